@@ -12,7 +12,7 @@ import type { Bench, Figure } from "./figure.ts";
 import { meshBench } from "./mesh.ts";
 import { receiptTraffic } from "./receipt-traffic.ts";
 import { GossipCrowd } from "./relay/gossip-crowd.ts";
-import { makeWay, ServerProcess } from "./relay/load.ts";
+import { makingWay, ServerProcess } from "./relay/load.ts";
 
 /** Of all whispers. */
 const loss = 0.2;
@@ -67,9 +67,8 @@ export const gossipBench: Bench = {
     }
     if (part === undefined || part === "mesh") figures.push(...(await meshBench.run(say, isShort)));
     if (part !== undefined && part !== "relay") return figures;
-    makeWay();
     for (const count of isShort ? [100] : [100, 500, 1_500]) {
-      figures.push(...(await atRelay(count, isShort ? 5 : 20, say)));
+      figures.push(...(await makingWay(say, () => atRelay(count, isShort ? 5 : 20, say))));
     }
     return figures;
   },

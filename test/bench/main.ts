@@ -66,8 +66,9 @@ if (unknown.length > 0) {
   process.exitCode = 2;
 } else {
   for (const bench of benches) {
-    // `gossip` prints those of the mesh as well.
-    if (asked.length === 0 && bench !== meshBench) await show(bench);
+    // `gossip` and `relay` print these as well.
+    if (asked.length === 0 && ![meshBench, yjsBench, postgresBench].includes(bench))
+      await show(bench);
     for (const { name, part } of asked) if (name === bench.name) await show(bench, part);
   }
 }

@@ -6,20 +6,28 @@
  */
 import { loadavg } from "node:os";
 import type { Bench, Figure } from "./figure.ts";
+import { postgresBench } from "./postgres.ts";
 import {
   askEveryMs,
   type Load,
-  makeWay,
+  makingWay,
   ServerProcess,
   Speakers,
   type Taken,
   underLoad,
+  warmSeconds,
 } from "./relay/load.ts";
 import type { Crowd, Size } from "./relay/member.ts";
 import { PlainCrowd } from "./relay/plain-crowd.ts";
 import type { ServerKind } from "./relay/server.ts";
 import { SyncCrowd } from "./relay/sync-crowd.ts";
-import { hocuspocusDialect, YjsCrowd, yWebsocketDialect } from "./relay/yjs-crowd.ts";
+import {
+  hocuspocusDialect,
+  YjsCrowd,
+  type YjsSpeech,
+  yWebsocketDialect,
+} from "./relay/yjs-crowd.ts";
+import { yjsBench } from "./yjs.ts";
 
 interface Subject {
   readonly name: string;
@@ -31,6 +39,8 @@ interface Subject {
 const messageBytes = 118;
 const fanOutPerSecond = 45_000;
 const whispersPerSecond = 17_000;
+/** Of a round. What a server does after the last message counts, too: so long that it matters little. */
+const measuredSeconds = 6;
 /** Beyond it a server is no longer in time. */
 const lateMs = 50;
 
@@ -46,10 +56,9 @@ const parts = {
 export const relayBench: Bench = {
   name: "relay",
   parts: Object.keys(parts),
-  about: "what a relay takes for each message it hands on, beside other servers",
+  about:
+    "what a relay takes for each message it hands on, beside other servers; with yjs and postgres",
   async run(say, isShort, part) {
-    const pinned = makeWay();
-    if (!pinned) say("server and clients share their processors: nothing here can keep them apart");
     const [load = 0] = loadavg();
     const plain: Subject = {
       name: "bare ws",
@@ -61,11 +70,14 @@ export const relayBench: Bench = {
     ];
     for (const [name, measure] of Object.entries(parts)) {
       if (part !== undefined && part !== name) continue;
-      const found = await measure(plain, say, isShort);
+      const found = await makingWay(say, () => measure(plain, say, isShort));
       // It takes minutes: what is known is told at once.
       for (const { figure, value, unit } of found)
         say(`${figure}: ${value.toPrecision(3)} ${unit}`);
       figures.push(...found);
+    }
+    if (part === undefined) {
+      for (const { run } of [yjsBench, postgresBench]) figures.push(...(await run(say, isShort)));
     }
     const [loadAfter = 0] = loadavg();
     const last = { figure: "machine's load at the end", value: loadAfter, unit: "" };
@@ -75,21 +87,26 @@ export const relayBench: Bench = {
 
 type Say = (words: string) => void;
 
+const yjsRoomsFor = (size: Size, says?: YjsSpeech): Subject => ({
+  name: "/yjs",
+  server: "skein",
+  crowd: new YjsCrowd(yWebsocketDialect("/yjs"), size, says),
+});
+
 /** Many rooms of ten, everybody writes. */
 async function fanOut(bare: Subject, say: Say, isShort: boolean): Promise<Figure[]> {
-  const seconds = isShort ? 1 : 3;
-  const size = roomsOfTen(isShort, fanOutPerSecond, seconds + 1);
+  const seconds = isShort ? 1 : measuredSeconds;
+  const size = roomsOfTen(isShort, fanOutPerSecond, seconds + warmSeconds);
   say("preparing what is said");
-  const quiet = await SyncCrowd.gather(size, { says: "entries", clocks: seconds + 2 });
+  const quiet = await SyncCrowd.gather(size, {
+    says: "entries",
+    clocks: seconds + warmSeconds + 4,
+  });
   const subjects: Subject[] = [
     bare,
     { name: "/sync", server: "skein", crowd: quiet },
     { name: "/sync with receipts", server: "skein", crowd: quiet.withReceipts() },
-    {
-      name: "/yjs",
-      server: "skein",
-      crowd: new YjsCrowd(yWebsocketDialect("/yjs"), size),
-    },
+    yjsRoomsFor(size),
     {
       name: "y-websocket 1.5 with LevelDB",
       server: "y-websocket",
@@ -109,43 +126,44 @@ async function fanOut(bare: Subject, say: Say, isShort: boolean): Promise<Figure
   });
 }
 
-/** More and more, until what is said comes late. */
+/** More and more, until what is said comes late twice in a row. */
 async function mostPerSecond(bare: Subject, say: Say, isShort: boolean): Promise<Figure[]> {
   const rates = isShort
     ? [100_000]
-    : [25, 50, 75, 100, 150, 200, 250, 300, 350, 400, 500].map(thousand);
-  const [seconds, slowest] = [1, Math.min(...rates)];
-  const total = rates.reduce((all, rate) => all + rate, slowest);
-  const inAll = (rates.length + 1) * seconds;
-  const size = roomsOfTen(isShort, total / inAll, inAll);
+    : [25, 50, 75, 100, 125, 150, 200, 250, 300, 350, 400, 500, 600].map(thousand);
+  const seconds = isShort ? 1 : 2;
+  const deliveries = rates.reduce((all, rate) => all + rate * seconds, 0);
+  const inAll = rates.length * seconds + warmSeconds;
+  const size = roomsOfTen(isShort, (deliveries + fanOutPerSecond * warmSeconds) / inAll, inAll);
   say("preparing what is said");
   const crowd = await SyncCrowd.gather(size, { says: "entries" });
-  const subjects: Subject[] = [bare, { name: "/sync", server: "skein", crowd }];
+  const subjects: Subject[] = [bare, { name: "/sync", server: "skein", crowd }, yjsRoomsFor(size)];
   const most = new Map<Subject, number>();
   for (const subject of subjects) {
-    say(`most a second, ${subject.name}`);
     const server = await ServerProcess.start(subject.server);
     try {
       const speakers = await Speakers.enter(server, { ...subject, ...size });
-      // A program's first second is slower than all others.
-      await speakers.speak(slowest, seconds);
+      await speakers.speak(fanOutPerSecond, warmSeconds);
+      let late = 0;
       for (const rate of rates) {
-        const taken = await speakers.speak(rate, seconds);
-        if (taken.p99Ms > lateMs) break;
-        most.set(subject, Math.max(most.get(subject) ?? 0, taken.deliveriesPerSecond));
+        const { p99Ms, deliveriesPerSecond } = await speakers.speak(rate, seconds);
+        say(`${subject.name} at ${rate}/s: p99 ${p99Ms.toFixed(0)} ms`);
+        late = p99Ms > lateMs ? late + 1 : 0;
+        if (late === 0) most.set(subject, deliveriesPerSecond);
+        if (late === 2) break;
       }
       speakers.close();
     } finally {
       await server.stop();
     }
   }
-  const reference = most.get(bare) ?? null;
+  const goals: Readonly<Record<string, string>> = { "/sync": ">= 350000", "/yjs": ">= 500000" };
   return subjects.map((subject) => ({
     figure: `most with p99 below ${lateMs} ms, ${subject.name}`,
     value: most.get(subject) ?? 0,
     unit: "/s",
-    reference: subject === bare ? null : reference,
-    goal: subject === bare ? null : ">= 350000",
+    reference: subject === bare ? null : (most.get(bare) ?? null),
+    goal: goals[subject.name] ?? null,
   }));
 }
 
@@ -153,34 +171,41 @@ const thousand = (count: number): number => count * 1_000;
 
 /** Five speak to hundreds. */
 async function oneLargeRoom(bare: Subject, say: Say, isShort: boolean): Promise<Figure[]> {
-  const seconds = isShort ? 1 : 3;
+  const seconds = isShort ? 1 : measuredSeconds;
   const seats = isShort ? 100 : 500;
   const writers = 5;
-  const total = fanOutPerSecond * (seconds + 1);
+  const total = fanOutPerSecond * (seconds + warmSeconds);
   const messages = Math.ceil(total / (seats - 1) / (writers - 1)) + 1;
-  const size = { rooms: 1, seats, writers, messages, long: longIn(seconds + 1) };
+  const size = { rooms: 1, seats, writers, messages, long: longIn(seconds + warmSeconds) };
   say("preparing what is said");
   const crowd = await SyncCrowd.gather(size, { says: "entries" });
-  const subjects: Subject[] = [bare, { name: "/sync", server: "skein", crowd }];
+  const subjects: Subject[] = [bare, { name: "/sync", server: "skein", crowd }, yjsRoomsFor(size)];
   const load = { ...size, deliveriesPerSecond: fanOutPerSecond, seconds };
   const taken = await inTurns(subjects, isShort ? 1 : 3, load, say);
   const title = `one room of ${seats}, ${writers} writers`;
   return [
-    ...cpuFigures(title, subjects, taken, { "/sync": "<= 0.9 ×" }),
+    ...cpuFigures(title, subjects, taken, { "/sync": "<= 0.9 ×", "/yjs": "<= 0.9 ×" }),
     ...latencyFigures(title, subjects, taken),
   ];
 }
 
 /** Cursors and the like, which nobody stores. */
 async function whispers(bare: Subject, say: Say, isShort: boolean): Promise<Figure[]> {
-  const seconds = isShort ? 1 : 3;
-  const size = roomsOfTen(isShort, whispersPerSecond, seconds + 1);
+  const seconds = isShort ? 1 : measuredSeconds;
+  const size = roomsOfTen(isShort, whispersPerSecond, seconds + warmSeconds);
   say("preparing what is whispered");
   const crowd = await SyncCrowd.gather(size, { says: "whispers" });
-  const subjects: Subject[] = [bare, { name: "/sync", server: "skein", crowd }];
+  const subjects: Subject[] = [
+    bare,
+    { name: "/sync", server: "skein", crowd },
+    yjsRoomsFor(size, "awareness"),
+  ];
   const load = { ...size, deliveriesPerSecond: whispersPerSecond, seconds };
   const taken = await inTurns(subjects, isShort ? 1 : 3, load, say);
-  return cpuFigures("whispers, rooms of 10", subjects, taken, { "/sync": "<= 1 ×" });
+  return cpuFigures("whispers or awareness, rooms of 10", subjects, taken, {
+    "/sync": "<= 1 ×",
+    "/yjs": "<= 1 ×",
+  });
 }
 
 /** Everybody is there, in rooms of ten, and says nothing. */

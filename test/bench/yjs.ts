@@ -8,7 +8,7 @@ import { DatabaseSync } from "node:sqlite";
 import * as Y from "yjs";
 import type { Bench, Figure } from "./figure.ts";
 import { recorded } from "./recorded.ts";
-import { makeWay, ServerProcess } from "./relay/load.ts";
+import { makingWay, ServerProcess } from "./relay/load.ts";
 import type { ServerKind } from "./relay/server.ts";
 import { masked, Wire } from "./relay/wire.ts";
 import { hocuspocusDialect, type YjsDialect, yWebsocketDialect } from "./relay/yjs-crowd.ts";
@@ -40,26 +40,27 @@ const subjects: readonly Subject[] = [
 export const yjsBench: Bench = {
   name: "yjs",
   about: "Yjs rooms: entering, typing and closing them, beside other servers",
-  async run(say, isShort) {
-    if (!makeWay()) say("server and clients share their processors");
-    const operations = isShort ? 20_000 : 250_000;
-    const document = typed(operations);
-    const figures: Figure[] = [];
-    for (const subject of subjects) {
-      say(`entering, ${subject.name}`);
-      figures.push(...(await entering(subject, document, operations)));
-    }
-    for (const subject of subjects) {
-      say(`typing, ${subject.name}`);
-      figures.push(...(await typing(subject, isShort ? 5_000 : 100_000)));
-    }
-    for (const subject of subjects) {
-      say(`opening and closing, ${subject.name}`);
-      figures.push(await closing(subject, isShort ? 300 : 6_000));
-    }
-    return figures;
-  },
+  run: (say, isShort) => makingWay(say, () => measureAll(say, isShort)),
 };
+
+async function measureAll(say: (words: string) => void, isShort: boolean): Promise<Figure[]> {
+  const operations = isShort ? 20_000 : 250_000;
+  const document = typed(operations);
+  const figures: Figure[] = [];
+  for (const subject of subjects) {
+    say(`entering, ${subject.name}`);
+    figures.push(...(await entering(subject, document, operations)));
+  }
+  for (const subject of subjects) {
+    say(`typing, ${subject.name}`);
+    figures.push(...(await typing(subject, isShort ? 5_000 : 100_000)));
+  }
+  for (const subject of subjects) {
+    say(`opening and closing, ${subject.name}`);
+    figures.push(await closing(subject, isShort ? 300 : 6_000));
+  }
+  return figures;
+}
 
 /** A text with so many characters inserted or deleted behind it, as people once typed them. */
 function typed(operations: number): Uint8Array {

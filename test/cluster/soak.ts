@@ -3,12 +3,13 @@
  * with 1 and the complaints as soon as something is lost, twice or wrong.
  *
  *   pnpm soak [--minutes 10] [--devices 120] [--seed 1] [--only "a relay is killed"]
+ *   pnpm soak --times 10 …      not at random and by the clock, but each trial so often
  */
 import { parseArgs } from "node:util";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { Figures } from "./figures.ts";
 import { openStage } from "./stage.ts";
-import { hold, isTrial, trialNames } from "./trials.ts";
+import { hold, isTrial, type TrialName, trialNames } from "./trials.ts";
 
 const devicesEach = 6;
 
@@ -17,6 +18,7 @@ const { values } = parseArgs({
     minutes: { type: "string", default: "10" },
     devices: { type: "string", default: "120" },
     seed: { type: "string", default: "1" },
+    times: { type: "string" },
     only: { type: "string" },
   },
 });
@@ -36,12 +38,11 @@ async function main(): Promise<number> {
   const stage = await openStage({ spaces, devicesEach, writesEveryMs: 3_000, prng });
   const stop = new AbortController();
   process.once("SIGINT", () => stop.abort());
-  const untilMs = performance.now() + Number(values.minutes) * 60_000;
   const figures = new Figures();
   let complaints: readonly string[] = [];
   try {
-    while (performance.now() < untilMs && complaints.length === 0 && !stop.signal.aborted) {
-      const name = only ?? prng.pick(trialNames);
+    for (const name of programme(only === undefined ? trialNames : [only], prng)) {
+      if (complaints.length > 0 || stop.signal.aborted) break;
       const startMs = performance.now();
       const held = await hold(name, stage);
       say(`${name}: ${((performance.now() - startMs) / 1_000).toFixed(1)} s`);
@@ -55,4 +56,13 @@ async function main(): Promise<number> {
   say(`\nseed ${values.seed}, ${figures.lines(stage.crowd).join("\n")}`);
   for (const complaint of complaints) say(complaint);
   return complaints.length === 0 ? 0 : 1;
+}
+
+function* programme(names: readonly TrialName[], prng: Prng): Generator<TrialName> {
+  if (values.times !== undefined) {
+    for (let left = Number(values.times); left > 0; left--) yield* names;
+    return;
+  }
+  const untilMs = performance.now() + Number(values.minutes) * 60_000;
+  while (performance.now() < untilMs) yield prng.pick(names);
 }

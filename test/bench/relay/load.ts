@@ -13,9 +13,23 @@ import type { ServerKind, Usage } from "./server.ts";
 const canPin = availableParallelism() > 1 && spawnSync("taskset", ["--version"]).status === 0;
 const serverCore = "1";
 
-/** Keeps this process off the server's processor; whether it could. */
-export function makeWay(): boolean {
-  return canPin && spawnSync("taskset", ["-apc", "0", String(process.pid)]).status === 0;
+/** Keeps this process off the server's processor meanwhile. What it starts later would inherit that. */
+export async function makingWay<T>(
+  say: (words: string) => void,
+  measure: () => Promise<T>,
+): Promise<T> {
+  const taskset = (...cores: string[]) =>
+    spawnSync("taskset", ["-apc", ...cores, String(process.pid)], { encoding: "utf8" });
+  const before = canPin ? /list: (\S+)/.exec(taskset().stdout)?.[1] : undefined;
+  if (before === undefined || taskset("0").status !== 0) {
+    say("server and clients share their processors: nothing here can keep them apart");
+    return measure();
+  }
+  try {
+    return await measure();
+  } finally {
+    taskset(before);
+  }
 }
 
 export class ServerProcess {
@@ -97,7 +111,8 @@ export async function underLoad(load: Load): Promise<Taken> {
   }
 }
 
-const warmSeconds = 1;
+/** Until V8 has compiled what is hot, on the processor that it shares with it. */
+export const warmSeconds = 3;
 
 /** All members of all rooms. */
 export class Speakers {
@@ -147,9 +162,14 @@ export class Speakers {
 
   async speak(deliveriesPerSecond: number, seconds: number): Promise<Taken> {
     const asking = new Asking(this.#first);
+    // Each once a second, and each at a moment of its own, as devices have.
+    let slice = 0;
     const ticking = setInterval(() => {
-      for (const member of this.members) member.tick();
-    }, 1_000);
+      for (let index = slice; index < this.members.length; index += tickSlices) {
+        this.members[index]?.tick();
+      }
+      slice = (slice + 1) % tickSlices;
+    }, 1_000 / tickSlices);
     const before = await this.#server.usage();
     const began = performance.now();
     const said = await this.#pace(deliveriesPerSecond / this.#others, seconds);
@@ -214,6 +234,7 @@ export class Speakers {
   }
 }
 
+const tickSlices = 25;
 const quietMs = 1_000;
 const passingMax = 8;
 

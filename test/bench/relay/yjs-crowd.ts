@@ -1,4 +1,5 @@
 /** Clients of servers of Yjs documents: each types into the text of its room, key by key. */
+import { Awareness, encodeAwarenessUpdate } from "y-protocols/awareness";
 import * as Y from "yjs";
 import { masked, Wire } from "./wire.ts";
 import { type Crowd, isAsker, longBytes, type Member, messagesOf, type Size } from "./member.ts";
@@ -27,27 +28,34 @@ export const hocuspocusDialect: YjsDialect = {
   opening: (room) => Buffer.concat([named(room), Buffer.from([2, 0, 0])]),
 };
 
-const sync = 0;
-const update = 2;
+const [sync, update, awareness] = [0, 2, 1];
+
+/** Keys, or where the cursor is. */
+export type YjsSpeech = "updates" | "awareness";
 
 export class YjsCrowd implements Crowd {
   readonly #dialect: YjsDialect;
+  /** What each message begins with, after the dialect's prefix. */
+  readonly #head: readonly number[];
   /** By room and seat. */
   readonly #messages: readonly (readonly (readonly Buffer[])[])[];
 
-  constructor(dialect: YjsDialect, size: Size) {
+  constructor(dialect: YjsDialect, size: Size, says: YjsSpeech = "updates") {
     this.#dialect = dialect;
+    this.#head = says === "updates" ? [sync, update] : [awareness];
+    const contents = says === "updates" ? typedUpdates : movedCursors;
     const keys = "abcdefghij ";
-    const typed = Array.from({ length: size.seats }, () => typedUpdates(size.messages, keys));
-    const pasted = typedUpdates(size.long, ["x".repeat(longBytes)]);
+    const typed = Array.from({ length: size.seats }, (_, seat) =>
+      contents(seat < size.writers ? size.messages : 0, keys),
+    );
+    const pasted = contents(size.long, ["x".repeat(longBytes)]);
+    const head = Buffer.from(this.#head);
     this.#messages = Array.from({ length: size.rooms }, (_, room) => {
       const prefix = dialect.prefix(roomName(room));
       return typed.map((updates, seat) =>
         (isAsker(room, seat) ? pasted : updates)
           .slice(0, messagesOf(size, room, seat))
-          .map((each) =>
-            masked(Buffer.concat([prefix, Buffer.from([sync, update]), withLength(each)])),
-          ),
+          .map((each) => masked(Buffer.concat([prefix, head, withLength(each)]))),
       );
     });
   }
@@ -65,10 +73,8 @@ export class YjsCrowd implements Crowd {
       return message;
     };
     const typeAt = prefix(name).length;
-    return new PlainMember(
-      wire,
-      next,
-      (bytes, begin) => bytes[begin + typeAt] === sync && bytes[begin + typeAt + 1] === update,
+    return new PlainMember(wire, next, (bytes, begin) =>
+      this.#head.every((byte, at) => bytes[begin + typeAt + at] === byte),
     );
   }
 }
@@ -85,6 +91,19 @@ function typedUpdates(count: number, texts: string | readonly string[]): Uint8Ar
     text.insert(text.length, texts[index % texts.length] ?? "");
   }
   return updates;
+}
+
+/** As editors tell them. */
+function movedCursors(count: number, texts: string | readonly string[]): Uint8Array[] {
+  const own = new Awareness(new Y.Doc());
+  const states = Array.from({ length: count }, (_, clock) => {
+    const place = { item: { client: own.clientID, clock }, assoc: 0 };
+    const user = { name: texts[clock % texts.length], color: "#7a5af5" };
+    own.setLocalState({ user, cursor: { anchor: place, head: place } });
+    return encodeAwarenessUpdate(own, [own.clientID]);
+  });
+  own.destroy();
+  return states;
 }
 
 function withLength(bytes: Uint8Array): Buffer {
