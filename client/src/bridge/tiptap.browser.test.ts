@@ -1,13 +1,15 @@
 /**
- * "Any Yjs editor", taken at its word: Tiptap with its own collaboration, as its guide has it, in rooms of a
- * real relay. Nothing of ours is between them.
+ * "Any Yjs editor", taken at its word: Tiptap with its own collaboration, as its guide has it, and
+ * ProseMirror with y-prosemirror, in rooms of a real relay. Nothing of ours is between them.
  */
 import { Editor, Extension } from "@tiptap/core";
 import Collaboration from "@tiptap/extension-collaboration";
-import type { Plugin } from "@tiptap/pm/state";
+import { EditorState, type Plugin } from "@tiptap/pm/state";
+import { EditorView } from "@tiptap/pm/view";
 import StarterKit from "@tiptap/starter-kit";
 import { yCursorPlugin } from "@tiptap/y-tiptap";
-import { afterEach, expect, inject, test } from "vitest";
+import { afterEach, expect, inject, onTestFinished, test } from "vitest";
+import { ySyncPlugin } from "y-prosemirror";
 import { WebsocketProvider } from "y-websocket";
 import * as Y from "yjs";
 
@@ -34,11 +36,14 @@ afterEach(() => {
 let rooms = 0;
 const newRoom = (): string => `tiptap ${Date.now()} ${rooms++}`;
 
-async function enter(room: string, name: string): Promise<Person> {
-  const doc = new Y.Doc();
+function connect(room: string): WebsocketProvider {
   const address = `ws://127.0.0.1:${inject("openRoomsPort")}/yjs`;
-  const provider = new WebsocketProvider(address, room, doc, { disableBc: true });
-  const { awareness } = provider;
+  return new WebsocketProvider(address, room, new Y.Doc(), { disableBc: true });
+}
+
+async function enter(room: string, name: string): Promise<Person> {
+  const provider = connect(room);
+  const { awareness, doc } = provider;
   awareness.setLocalStateField("user", { name, color: "#7a5af5" });
   const Cursors = Extension.create({
     name: "cursors",
@@ -122,4 +127,22 @@ test("whoever comes after all have left finds the document as it was", async () 
   for (const { provider } of people) provider.disconnect();
   const cem = await enter(room, "Cem");
   await expect.poll(() => cem.editor.getJSON()).toEqual(left);
+});
+
+test("somebody with ProseMirror and y-prosemirror writes along", async () => {
+  const room = newRoom();
+  const { editor: ana } = await enter(room, "Ana");
+  ana.commands.setContent("<p>from <em>Tiptap</em></p>");
+  const provider = connect(room);
+  const plugins = [ySyncPlugin(provider.doc.getXmlFragment("default")) as Plugin];
+  const state = EditorState.create({ schema: ana.schema, plugins });
+  const ben = new EditorView(document.body, { state });
+  onTestFinished(() => {
+    ben.destroy();
+    provider.destroy();
+  });
+  await expect.poll(() => ben.state.doc.textContent).toBe("from Tiptap");
+  ben.dispatch(ben.state.tr.insertText("from ProseMirror, and ", 1));
+  await expect.poll(() => ana.getHTML()).toBe("<p>from ProseMirror, and from <em>Tiptap</em></p>");
+  expect(ben.state.doc.toJSON()).toEqual(ana.getJSON());
 });
