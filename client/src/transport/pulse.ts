@@ -89,6 +89,8 @@ export class Pulse {
     this.#silentSinceMs = now;
     if (this.#state.kind === "doubting") {
       this.#state = { kind: "listening", untilMs: this.#state.untilMs };
+      // It lives, and its beats may be over: we count their time from when we heard an entry, perhaps late.
+      this.#isGiven &&= isBeat(frame);
     }
     this.#isAsked = false;
     const isListening = this.#state.kind === "listening" && now <= this.#state.untilMs;

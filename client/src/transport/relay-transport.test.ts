@@ -35,6 +35,7 @@ class ScriptedSocket extends EventTarget {
   readonly OPEN = 1;
   readyState = 0;
   binaryType = "";
+  answersPings = false;
   readonly host: string;
   readonly #relays: Relays;
 
@@ -61,7 +62,9 @@ class ScriptedSocket extends EventTarget {
 
   send(bytes: Uint8Array): void {
     const frame = decodeFrame(bytes);
-    if (isMalformed(frame) || frame.type !== "hello") return;
+    if (isMalformed(frame)) return;
+    if (frame.type === "ping" && this.answersPings) this.answer({ ...frame, type: "pong" });
+    if (frame.type !== "hello") return;
     const verdict = this.#relays.get(this.host)?.(frame);
     if (verdict === undefined) return;
     const yourSpace = frame.space;
@@ -343,6 +346,19 @@ describe("the way to relays", () => {
       await vi.waitFor(() => expect(sockets.map(({ readyState }) => readyState)).toEqual([3, 1]));
       await becomes(transport, tag, { kind: "connected" });
       expect(bugs).toEqual([]);
+      transport.close();
+    });
+
+    it("is kept if its beats are over and it answers, and not doubted again", async () => {
+      const never = new Promise<void>(() => {});
+      const answers = [Promise.resolve(), never];
+      const world = await amongWriters(() => answers.shift() ?? never);
+      const { transport, sockets, relay, wait, clock } = world;
+      relay.answersPings = true;
+      wait();
+      wait();
+      await vi.waitFor(() => expect(sockets.map(({ readyState }) => readyState)).toEqual([1, 3]));
+      expect(transport.wakeAtMs()).toBeGreaterThan(clock.ms + 10_000);
       transport.close();
     });
 

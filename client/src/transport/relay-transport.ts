@@ -283,7 +283,9 @@ export class RelayTransport implements Sleeper {
   }
 
   /** Where we share spaces does not matter there: that would lead us to the same relay again. */
-  #openBeside(relay: Relay, { beside }: Extract<Phase, { kind: "linked" }>): void {
+  #openBeside(relay: Relay, { link, beside }: Extract<Phase, { kind: "linked" }>): void {
+    // One that has only ended its beats sooner than we thought answers before another can.
+    if (beside.length === 0) link.connection.whenRead(() => {});
     beside.push(this.#dial(relay, [], () => {}));
   }
 
