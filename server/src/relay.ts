@@ -245,8 +245,7 @@ export class Relay implements ConnectionHost {
   /** To who holds earlier keys. Who does not understand it is only refused. */
   async #tellChanges(connection: Connection, context: HelloContext): Promise<void> {
     const { hello } = context;
-    const theirs = connection.theirs?.capabilities ?? 0;
-    if ((theirs & capabilities.rotations) === 0) return;
+    if (!connection.theyCan(capabilities.rotations)) return;
     const earlier: Earlier | undefined = await readEarlier(this.#options, context);
     const visit = this.#connections.get(connection);
     if (earlier === undefined || visit === undefined) return;

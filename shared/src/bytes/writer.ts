@@ -143,7 +143,7 @@ const utf8 = new TextEncoder();
  * Most byte strings are shorter than this, and a fresh buffer of this size costs as much as all that
  * is written into it. Who takes it leaves none, so writers that overlap have one each.
  */
-const spareBytes = 256;
+const spareBytes = 1_024;
 let spare: Uint8Array<ArrayBuffer> | undefined;
 
 /** Bytes that `value` takes as a varint. */

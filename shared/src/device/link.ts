@@ -366,8 +366,7 @@ export class RelayLink implements ConnectionHost {
 
   #plead({ number, access }: LinkedSpace): void {
     const { plea: whisper, replicaPublicKey: publicKey } = access;
-    const theirs = this.connection.theirs?.capabilities ?? 0;
-    if (whisper === undefined || (theirs & capabilities.rotations) === 0) return;
+    if (whisper === undefined || !this.connection.theyCan(capabilities.rotations)) return;
     this.connection.send({ type: "whisper", space: number, publicKey, whisper });
   }
 

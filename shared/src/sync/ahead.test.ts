@@ -65,6 +65,18 @@ describe("what an author says who has proven the key", () => {
     expect(writer.stored).toEqual([[author.replica, 5]]);
   });
 
+  it("is stored in as many runs as it takes, where more comes than one may hold", async () => {
+    const { author, relay, writer, kept, check } = await begin();
+    for (const count of [1, 600, 600, 3]) await ownAppend(writer, await author.write(count));
+    await settle();
+    check();
+    await settle();
+    expect(kept).toEqual([601, 603]);
+    expect(relay.exchange.holdings.head(author.replica)).toEqual(
+      writer.exchange.holdings.head(author.replica),
+    );
+  });
+
   it("under a wrong signature ends the author's session, is kept by nobody and ends no other", async () => {
     const { author, relay, writer, reader, sayForged, check } = await begin();
     await ownAppend(writer, await author.write(2));

@@ -36,8 +36,7 @@ export class BranchWords {
 
   /** Whether they understand what that log is. */
   isHeard(head: LogHead | undefined): boolean {
-    const theirs = this.#session.connection.theirs?.capabilities ?? 0;
-    return head?.branch === undefined || (theirs & capabilities.branches) !== 0;
+    return head?.branch === undefined || this.#session.connection.theyCan(capabilities.branches);
   }
 
   /** Before that log is named to them. */

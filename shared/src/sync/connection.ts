@@ -142,6 +142,10 @@ export class Connection {
   readonly nonce: Uint8Array<ArrayBuffer>;
   readonly #options: ConnectionOptions;
   #state: State = { kind: "opened" };
+  // Said by `#options` and `#state`, too; a relay asks for these with each message that it hands on.
+  /** Undefined once it has ended. */
+  #wire: Wire | undefined;
+  #theirCapabilities = 0;
   /** One for each space; most have one or a few. */
   readonly #sessions: Session[] = [];
   readonly #leftTheirSpaces = new SparseSet<number>();
@@ -163,6 +167,7 @@ export class Connection {
 
   constructor(options: ConnectionOptions) {
     this.#options = options;
+    this.#wire = options.wire;
     this.nonce = options.env.random.bytes(16);
     this.#openedAtMs = options.env.clock.now();
     this.#heardAtMs = this.#openedAtMs;
@@ -194,8 +199,9 @@ export class Connection {
     return this.#state.kind === "ended";
   }
 
-  get theyHearBeats(): boolean {
-    return ((this.theirs?.capabilities ?? 0) & capabilities.beats) !== 0;
+  /** Whether the other side has greeted with one of `capabilities`. */
+  theyCan(capability: number): boolean {
+    return (this.#theirCapabilities & capability) !== 0;
   }
 
   get sessions(): IterableIterator<Session> {
@@ -282,7 +288,7 @@ export class Connection {
 
   /** Bytes that were encoded once for many. */
   sendEncoded(frame: Uint8Array): void {
-    if (!this.ended) this.#options.wire.send(frame);
+    this.#wire?.send(frame);
   }
 
   /**
@@ -453,6 +459,7 @@ export class Connection {
     if (equalBytes(greet.nonce, this.nonce)) return this.end(codes.malformed, "nonce is ours");
     // The frame's buffer is the transport's: what outlives the step is copied.
     this.#state = { kind: "greeted", greet: { ...greet, nonce: greet.nonce.slice() } };
+    this.#theirCapabilities = greet.capabilities;
     this.#options.host.onGreeted(this);
   }
 
@@ -541,7 +548,7 @@ export class Connection {
   }
 
   #write(frame: Frame): void {
-    if (!this.ended) this.#options.wire.send(encodeFrame(frame));
+    this.#wire?.send(encodeFrame(frame));
   }
 
   /** A token nobody waits for says nothing. */
@@ -554,6 +561,7 @@ export class Connection {
   #finish(end: Ending): void {
     if (this.ended) return;
     this.#state = { kind: "ended", end };
+    this.#wire = undefined;
     for (const session of this.#sessions.splice(0)) session.closed();
     this.#aliases.clear();
     this.#announced.clear();

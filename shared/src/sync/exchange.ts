@@ -719,8 +719,11 @@ export class Exchange implements SessionOwner, IntakeHost {
 
   // IntakeHost
 
-  onAhead(run: VerifiedRun, source: RunSource): void {
-    this.#forward(run, source, (session) => session.checksHeads);
+  onAhead(run: Run, publicKey: Uint8Array, source: RunSource): void {
+    const parcel = new Parcel(run, publicKey);
+    for (const session of this.sessions) {
+      if (session !== source && session.checksHeads) session.offer(parcel);
+    }
   }
 
   onVerified(run: VerifiedRun, source: RunSource, wentAhead: boolean): void {

@@ -48,13 +48,15 @@ export class Underway {
 
   /** Of the log nothing up to `seq` is under way any more; how many bytes that frees. */
   end(replica: ReplicaId, seq: number): number {
-    if (this.#runs.length === 0) return 0;
+    const runs = this.#runs;
     let freed = 0;
-    this.#runs = this.#runs.filter((each) => {
-      if (each.replica !== replica || each.seq > seq) return true;
-      freed += each.bytes;
-      return false;
-    });
+    let kept = 0;
+    // In place: a new list for each log of each confirmation is much garbage on a busy relay.
+    for (const run of runs) {
+      if (run.seq <= seq && run.replica === replica) freed += run.bytes;
+      else runs[kept++] = run;
+    }
+    runs.length = kept;
     this.#bytes -= freed;
     return freed;
   }

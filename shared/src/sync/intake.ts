@@ -28,7 +28,7 @@ import type { Arrival, RunSource } from "./run-source.ts";
 
 export interface IntakeHost {
   /** Its chain holds, and its author has proven the key: a relay passes it on before the head is checked. */
-  onAhead(run: VerifiedRun, source: RunSource): void;
+  onAhead(run: Run, publicKey: Uint8Array, source: RunSource): void;
   /**
    * Verified, not yet durable: a relay forwards it now, to who has not got it.
    * @param wentAhead `onAhead` has had all of it.
@@ -205,19 +205,17 @@ export class Intake {
   #goesAhead(log: LogIntake, arrival: Arrival): boolean {
     const { suite, space, host, turnToCheck } = this.#options;
     const { source, run, publicKey } = arrival;
-    if (turnToCheck === undefined || log.pause !== undefined) return false;
+    if (turnToCheck === undefined || log.pause !== undefined || run.branch !== undefined)
+      return false;
     if (log.ahead === undefined) {
-      if (log.verifying || run.branch !== undefined || this.#doubted.has(run.replica)) return false;
+      if (log.verifying || this.#doubted.has(run.replica)) return false;
       if (!this.#isOfAuthor(log, arrival) || host.hasForked(run)) return false;
     }
-    const ahead = log.ahead ?? new Ahead(source, log.to, log.hash);
+    const ahead = log.ahead ?? new Ahead(arrival, log.to, log.hash);
     if (ahead.source !== source || run.first !== ahead.to + 1) return false;
-    const previous = ahead.hash;
-    const hashes = chainHashes(suite, space, run, previous);
-    const chained = { ...run, publicKey, previous, hashes };
-    ahead.add(arrival, chained);
+    ahead.add(arrival, chainHashes(suite, space, run, ahead.hash));
     log.ahead = ahead;
-    host.onAhead(chained, source);
+    host.onAhead(run, publicKey, source);
     return true;
   }
 

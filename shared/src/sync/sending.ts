@@ -63,7 +63,10 @@ interface Lent {
 const readAgainMs = 5_000;
 
 export class Sending {
-  readonly #options: SendingOptions;
+  readonly #session: Session;
+  readonly #owner: SessionOwner;
+  readonly #cursors: Cursors;
+  readonly #pushes: SendingOptions["pushes"];
   readonly #underway = new Underway();
   #reading = false;
   #closed = false;
@@ -77,7 +80,10 @@ export class Sending {
   #framesSent = 0;
 
   constructor(options: SendingOptions) {
-    this.#options = options;
+    this.#session = options.session;
+    this.#owner = options.owner;
+    this.#cursors = options.cursors;
+    this.#pushes = options.pushes;
   }
 
   /** Sent beyond the last `stored`. */
@@ -115,13 +121,12 @@ export class Sending {
   }
 
   offer(parcel: Parcel): void {
-    const { session, cursors, owner } = this.#options;
     const { run, passage } = parcel;
     const { replica, seq } = passage;
-    if (!session.isFollowing || !this.#pushesLog(replica, run.branch !== undefined)) return;
+    if (!this.#session.isFollowing || !this.#pushesLog(replica, run.branch !== undefined)) return;
     // Where a branch begins is told before it, and known once its first run is held.
-    if (run.branch !== undefined && owner.holdings.head(replica) === undefined) return;
-    const cursor = cursors.of(replica);
+    if (run.branch !== undefined && this.#owner.holdings.head(replica) === undefined) return;
+    const cursor = this.#cursors.of(replica);
     if (cursor.forked || seq <= cursor.sent) return;
     if (cursor.sent === run.first - 1 && this.#windowOpen()) this.#send(cursor, parcel);
     else this.offerFromStore(replica);
@@ -133,13 +138,13 @@ export class Sending {
   }
 
   offerRest(replica: ReplicaId, to: number): void {
-    const isBehind = this.#behind.size > 0 || this.#options.cursors.of(replica).sent < to;
+    const isBehind = this.#behind.size > 0 || this.#cursors.of(replica).sent < to;
     if (isBehind) this.offerFromStore(replica);
   }
 
   /** What they hold is known now, or known anew. */
   offerAll(): void {
-    for (const replica of this.#options.owner.holdings.logs.keys()) {
+    for (const replica of this.#owner.holdings.logs.keys()) {
       if (this.#pushesLog(replica)) this.#behind.add(replica);
     }
     this.pump();
@@ -157,7 +162,7 @@ export class Sending {
 
   /** Their own word on what they hold replaces what we believed, also where it is less. */
   theyHold(replica: ReplicaId, to: number, sent: number): void {
-    const cursor = this.#options.cursors.of(replica);
+    const cursor = this.#cursors.of(replica);
     cursor.theirs = to;
     cursor.stored = Math.min(cursor.stored, to);
     cursor.sent = sent;
@@ -172,14 +177,13 @@ export class Sending {
 
   /** Sends from the store what is behind, one log after the other, one read at a time. */
   pump(): void {
-    const { session, owner, cursors } = this.#options;
-    if (this.#closed || !session.isFollowing || this.#reading || !this.#windowOpen()) return;
+    if (this.#closed || !this.#session.isFollowing || this.#reading || !this.#windowOpen()) return;
     const lent = this.#lent[0];
     if (lent !== undefined) return this.#sendLent(lent);
     for (const replica of this.#behind.items) {
       this.#behind.delete(replica);
-      const cursor = cursors.of(replica);
-      const { from, to, branch } = owner.holdings.head(replica) ?? nothing;
+      const cursor = this.#cursors.of(replica);
+      const { from, to, branch } = this.#owner.holdings.head(replica) ?? nothing;
       // A branch begins anywhere before its own first entry.
       if (branch !== undefined && from <= branch.seq) cursor.sent = Math.max(cursor.sent, from - 1);
       // What lies below where the log begins here they get from a snapshot.
@@ -187,8 +191,8 @@ export class Sending {
       if (cursor.forked || !this.#pushesLog(replica) || !isBehind) continue;
       const first = cursor.sent + 1;
       this.#reading = true;
-      owner.effects.start(
-        owner.lend(replica, first, limits.runBytesMax),
+      this.#owner.effects.start(
+        this.#owner.lend(replica, first, limits.runBytesMax),
         (run) => this.#onRead(replica, first, run),
         () => this.#notRead(replica),
       );
@@ -199,13 +203,13 @@ export class Sending {
   #onRead(replica: ReplicaId, first: number, run: Run | undefined): void {
     this.#reading = false;
     if (this.#closed) return;
-    const cursor = this.#options.cursors.of(replica);
-    const publicKey = this.#options.owner.publicKeyOf(replica);
+    const cursor = this.#cursors.of(replica);
+    const publicKey = this.#owner.publicKeyOf(replica);
     const continues = cursor.sent === first - 1 && !cursor.forked;
     if (run !== undefined && publicKey !== undefined && continues) {
       this.#send(cursor, new Parcel(run, publicKey));
     }
-    if (cursor.sent < this.#options.owner.holdings.to(replica) && run !== undefined) {
+    if (cursor.sent < this.#owner.holdings.to(replica) && run !== undefined) {
       this.#behind.add(replica);
     }
     this.pump();
@@ -217,7 +221,7 @@ export class Sending {
     this.#unread.add(replica);
     this.#readAgainAtMs = Math.min(
       this.#readAgainAtMs,
-      this.#options.session.connection.env.clock.now() + readAgainMs,
+      this.#session.connection.env.clock.now() + readAgainMs,
     );
     this.pump();
   }
@@ -225,12 +229,11 @@ export class Sending {
   /** One stored run at a time: it should end where the damage does. */
   #sendLent(lent: Lent): void {
     const { replica, next, last } = lent;
-    const { cursors, owner } = this.#options;
     const sent = (run: Run | undefined): void => {
       this.#reading = false;
       if (this.#closed) return;
-      const cursor = cursors.of(replica);
-      const publicKey = owner.publicKeyOf(replica);
+      const cursor = this.#cursors.of(replica);
+      const publicKey = this.#owner.publicKeyOf(replica);
       const isSent = run !== undefined && publicKey !== undefined;
       if (isSent) {
         const parcel = new Parcel(run, publicKey);
@@ -248,30 +251,28 @@ export class Sending {
       this.pump();
     };
     this.#reading = true;
-    owner.effects.start(owner.lend(replica, next, 1), sent, () => sent(undefined));
+    this.#owner.effects.start(this.#owner.lend(replica, next, 1), sent, () => sent(undefined));
   }
 
   #send(cursor: Cursor, parcel: Parcel): void {
-    const { session } = this.#options;
     const { run, passage, epoch, publicKey } = parcel;
     const { replica, seq } = passage;
     // Where a branch begins may have to be told anew.
     if (cursor.announced?.epoch !== epoch || run.branch !== undefined) {
-      cursor.announced = session.announce(replica, epoch, publicKey);
+      cursor.announced = this.#session.announce(replica, epoch, publicKey);
     }
     this.#framesSent++;
     cursor.sent = Math.max(cursor.sent, seq);
     cursor.sentMost = Math.max(cursor.sentMost, seq);
     // Of another branch than theirs nothing is ever confirmed: they look at it and let it go.
     if (!cursor.forked) this.#underway.begin(passage);
-    session.connection.sendEncoded(parcel.frame(cursor.announced));
+    this.#session.connection.sendEncoded(parcel.frame(cursor.announced));
   }
 
   #pushesLog(replica: ReplicaId, mayBeBranch = true): boolean {
-    const { session, cursors, pushes } = this.#options;
-    if (mayBeBranch && !session.understands(replica)) return false;
-    if (pushes === "all" || pushes.has(replica)) return true;
-    return (cursors.known(replica)?.wantedTo ?? 0) > 0;
+    if (mayBeBranch && !this.#session.understands(replica)) return false;
+    if (this.#pushes === "all" || this.#pushes.has(replica)) return true;
+    return (this.#cursors.known(replica)?.wantedTo ?? 0) > 0;
   }
 
   /** A run that is being read now will be sent, whatever else is by then. */

@@ -17,7 +17,7 @@ import { SparseMap } from "../bytes/sparse.ts";
 import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
 import type { EpochId, ReplicaId, SpaceTag } from "../id/id.ts";
-import { type Branch, ifBranch } from "../log/branch.ts";
+import type { Branch } from "../log/branch.ts";
 import { lastSeq, type Run } from "../log/entry.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { runOfFrame } from "../protocol/codec.ts";
@@ -264,7 +264,7 @@ export class Session implements RunSource, Suspect {
 
   /** It takes runs whose heads were not checked before. */
   get checksHeads(): boolean {
-    return ((this.connection.theirs?.capabilities ?? 0) & capabilities.checksHeads) !== 0;
+    return this.connection.theyCan(capabilities.checksHeads);
   }
 
   /** The other party's store survives its restart. */
@@ -702,7 +702,8 @@ export class Session implements RunSource, Suspect {
     if (!this.#mayAppend) return this.leave(codes.forbidden, 0, "readers append nothing");
     const read = runOfFrame(replica, epoch, frame);
     if (isMalformed(read)) return this.connection.end(codeOfFault(read.fault), read.message);
-    const run = { ...read, ...ifBranch(this.#branches.theirs.get(replica)?.branch) };
+    const branch = this.#branches.theirs.get(replica)?.branch;
+    const run = branch === undefined ? read : { ...read, branch };
     const seq = lastSeq(run);
     if (!this.#received.begin(replica, seq, flowBytes(run))) {
       return this.connection.end(codes.tooFast, "more under way than the window allows", 1_000);
