@@ -176,6 +176,11 @@ export const relayLimits = {
   yjsDeletedRangesMax: 1_048_576,
   /** A whole document, which every newcomer is sent at once. */
   yjsDocumentBytesMax: 16_777_216,
+  /**
+   * Waiting for one reader, beside one long message. The protocol has no window, so this is all that bounds
+   * a reader who has stalled; who is sent away comes back and is given what they lack.
+   */
+  yjsOutBytesMax: 1_572_864,
   /** From an update to the call that brings it to the store, with whatever else has come. */
   yjsGatherMs: 50,
   /** While the store is out of reach: how often it is tried, and for how long before rooms end. */

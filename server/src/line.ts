@@ -9,7 +9,7 @@ import type { Env } from "@skein/shared/env.ts";
 import type { RelayLimits } from "./limits.ts";
 import type { Log } from "./log.ts";
 import type { Meter } from "./meter.ts";
-import type { Outgoing, Outlet } from "./outgoing.ts";
+import { type Outgoing, type Outlet, type Pace, paces } from "./outgoing.ts";
 import { type Rate, TokenBucket } from "./token-bucket.ts";
 
 /** Who speaks on a line. Whatever it throws ends this line and no other. */
@@ -52,6 +52,8 @@ export interface LineOptions {
   readonly env: Env;
   readonly limits: RelayLimits;
   readonly rates: LineRates;
+  /** What may wait for its reader, beside one long message. */
+  readonly outBytesMax: number;
   readonly meter: Meter;
   readonly log: Log;
   /** What came in counts for the address, too: in how many ms it may send again, 0 = now. */
@@ -64,6 +66,9 @@ export class Line {
   readonly #options: LineOptions;
   readonly #ws: WebSocket;
   readonly #outlet: Outlet;
+  // At hand for each message that goes out: every object on the way to them is a miss of the processor's cache.
+  readonly #meter: Meter;
+  readonly #outBytesMax: number;
   #speaker: Speaker | undefined;
   readonly #messages: TokenBucket;
   readonly #bytes: TokenBucket;
@@ -86,6 +91,8 @@ export class Line {
     const { ws, socket, outgoing, rates, env } = options;
     this.#ws = ws;
     this.#outlet = outgoing.outlet(ws, socket);
+    this.#meter = options.meter;
+    this.#outBytesMax = options.outBytesMax;
     const now = env.clock.now();
     this.#takenSinceMs = now;
     this.#messages = new TokenBucket(rates.messages, now);
@@ -126,25 +133,19 @@ export class Line {
     log.info({ connection: id }, "opened");
   }
 
-  /** A binary message; nobody may write into its array again. */
-  send(message: Uint8Array, isLossy = false): void {
-    if (this.#isSlow || this.#ws.readyState !== this.#ws.OPEN) return;
-    // A long message is no sign of a slow reader, nor is what comes while it is on its way.
-    if (this.#outlet.waitingBytes > this.#options.limits.outBytesMax + this.#longestBytes) {
-      return this.tooSlow();
+  /** A binary message; nobody may write into its array again. A lossy one is lost where much waits already. */
+  send(message: Uint8Array, pace: Pace = paces.answer): void {
+    if (this.#isSlow) return;
+    if (pace === paces.lossy && this.#outlet.isBehindBy(this.#options.limits.outWhisperBytes)) {
+      return this.#meter.whispersLost.add("slow_reader");
     }
+    // A long message is no sign of a slow reader, nor is what comes while it is on its way.
+    if (this.#outlet.isBehindBy(this.#outBytesMax + this.#longestBytes)) return this.tooSlow();
     this.isBusy = true;
     this.#longestBytes = Math.max(this.#longestBytes, message.length);
     this.#sentBytes += message.length;
-    this.#options.meter.sent(message);
-    this.#outlet.send(message, isLossy);
-  }
-
-  /** One that may be lost: it is where much waits already. */
-  sendLossy(message: Uint8Array): void {
-    const { limits, meter } = this.#options;
-    if (this.#outlet.waitingBytes <= limits.outWhisperBytes) this.send(message, true);
-    else meter.whispersLost.add("slow_reader");
+    this.#meter.sent(message);
+    this.#outlet.send(message, pace);
   }
 
   /** Asks, below what is spoken, whether the other side is there. */
@@ -155,7 +156,7 @@ export class Line {
   /** Begins the closing handshake after what was sent; the words are for the other side's developers. */
   close(code: number, words = ""): void {
     clearTimeout(this.#resuming);
-    this.#options.meter.closed.add(`${code}`);
+    this.#meter.closed.add(`${code}`);
     this.#ws.resume();
     this.#outlet.close(code, words);
   }
@@ -226,7 +227,7 @@ export class Line {
   /** Lets TCP slow the other side down until the debt is refilled. */
   #pause(ms: number): void {
     if (ms === 0) return;
-    if (!this.isPaused) this.#options.meter.pauses++;
+    if (!this.isPaused) this.#meter.pauses++;
     clearTimeout(this.#resuming);
     this.#ws.pause();
     this.#resuming = setTimeout(() => this.#ws.resume(), ms);

@@ -1,9 +1,10 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import type { Duplex } from "node:stream";
 import { afterEach, expect, test, vi } from "vitest";
 import { WebSocket, WebSocketServer } from "ws";
-import { Outgoing, type Outlet } from "./outgoing.ts";
+import { Outgoing, type Outlet, paces } from "./outgoing.ts";
 
 const over: (() => void)[] = [];
 afterEach(() => {
@@ -13,6 +14,7 @@ afterEach(() => {
 /** A real WebSocket with its outlet, and what its writes held. */
 interface Reader {
   readonly ws: WebSocket;
+  readonly socket: Duplex;
   readonly outlet: Outlet;
   readonly writes: Uint8Array[];
   readonly client: WebSocket;
@@ -42,7 +44,7 @@ async function open(count: number): Promise<Reader[]> {
       };
       const client = clients[readers.length];
       if (client === undefined) throw new Error("nobody asked");
-      readers.push({ ws, outlet: outgoing.outlet(ws, socket), writes, ...client });
+      readers.push({ ws, socket, outlet: outgoing.outlet(ws, socket), writes, ...client });
     });
   });
   for (let index = 0; index < count; index++) {
@@ -61,7 +63,7 @@ const bytes = (length: number, fill = 7): Uint8Array => new Uint8Array(length).f
 test("messages arrive one by one, whatever their length", async () => {
   const [reader] = await open(1);
   const sent = [0, 1, 125, 126, 65_535, 65_536, 200_000, 3].map((length) => bytes(length, length));
-  for (const message of sent) reader?.outlet.send(message);
+  for (const message of sent) reader?.outlet.send(message, paces.news);
   reader?.outlet.close(1000);
   await once(reader?.client as WebSocket, "close");
   expect(reader?.heard.map((each) => new Uint8Array(each))).toEqual(sent);
@@ -70,7 +72,7 @@ test("messages arrive one by one, whatever their length", async () => {
 test("what one turn sends is one write, and the same bytes for all who are sent the same", async () => {
   const readers = await open(3);
   for (const message of [bytes(10), bytes(20)]) {
-    for (const { outlet } of readers) outlet.send(message);
+    for (const { outlet } of readers) outlet.send(message, paces.news);
   }
   expect(readers.map(({ outlet }) => outlet.waitingBytes)).toEqual([34, 34, 34]);
   expect(readers.map(({ writes }) => writes.length)).toEqual([0, 0, 0]);
@@ -80,37 +82,72 @@ test("what one turn sends is one write, and the same bytes for all who are sent 
   expect(readers[2]?.writes[0]).toBe(readers[0]?.writes[0]);
 });
 
-test("a socket rests after a write, and what comes meanwhile is one write", async () => {
-  const [reader] = await open(1);
+const turn = () => new Promise((resolve) => setImmediate(resolve));
+
+/** A reader whose relay has sent so many messages in the last second, and whose clock stands still. */
+async function afterSecondOf(messages: number) {
   vi.useFakeTimers({ toFake: ["setTimeout", "performance"] });
   over.push(() => void vi.useRealTimers());
+  const [reader] = await open(1);
+  if (reader === undefined) throw new Error("no reader");
   vi.advanceTimersByTime(1_000);
-  for (let message = 0; message < 4; message++) {
-    reader?.outlet.send(bytes(10));
-    await new Promise((resolve) => setImmediate(resolve));
-    expect(reader?.writes.length).toBe(1);
-  }
-  vi.advanceTimersByTime(16);
-  expect(reader?.writes.map(({ length }) => length)).toEqual([12, 36]);
+  for (let left = messages; left > 0; left--) reader.outlet.send(bytes(0), paces.answer);
+  await turn();
+  reader.writes.length = 0;
+  const send = async (length: number, pace: keyof typeof paces): Promise<void> => {
+    reader.outlet.send(bytes(length), paces[pace]);
+    await turn();
+  };
+  return { send, lengths: () => reader.writes.map(({ length }) => length) };
+}
+
+test("a relay with little to do keeps nothing back", async () => {
+  const { send, lengths } = await afterSecondOf(100);
+  for (const pace of ["news", "news", "lossy", "lossy"] as const) await send(1, pace);
+  expect(lengths()).toEqual([3, 3, 3, 3]);
+});
+
+test("a busy one rests after a round, and what comes meanwhile is one write", async () => {
+  const { send, lengths } = await afterSecondOf(10_000);
+  await send(10, "news");
+  vi.advanceTimersByTime(10);
+  for (let message = 0; message < 3; message++) await send(10, "news");
+  expect(lengths()).toEqual([12]);
+  vi.advanceTimersByTime(6);
+  expect(lengths()).toEqual([12, 36]);
+});
+
+test("an answer waits for no round, and takes along what does", async () => {
+  const { send, lengths } = await afterSecondOf(10_000);
+  for (const pace of ["news", "news", "answer", "answer"] as const) await send(1, pace);
+  expect(lengths()).toEqual([3, 6, 3]);
 });
 
 test("what may be lost rests longer, and goes with what may not", async () => {
-  const [reader] = await open(1);
-  vi.useFakeTimers({ toFake: ["setTimeout", "performance"] });
-  over.push(() => void vi.useRealTimers());
-  vi.advanceTimersByTime(1_000);
-  const lengths = () => reader?.writes.map(({ length }) => length);
-  reader?.outlet.send(bytes(1));
-  await new Promise((resolve) => setImmediate(resolve));
-  reader?.outlet.send(bytes(2), true);
+  const { send, lengths } = await afterSecondOf(10_000);
+  await send(1, "lossy");
+  await send(2, "lossy");
   vi.advanceTimersByTime(16);
   expect(lengths()).toEqual([3]);
-  reader?.outlet.send(bytes(3));
-  await new Promise((resolve) => setImmediate(resolve));
+  await send(3, "news");
   expect(lengths()).toEqual([3, 9]);
-  reader?.outlet.send(bytes(4), true);
-  vi.advanceTimersByTime(50);
+  await send(4, "lossy");
+  vi.advanceTimersByTime(34);
   expect(lengths()).toEqual([3, 9, 6]);
+});
+
+test("a reader is behind by what the system does not take, and what waits for it keeps nothing else alive", async () => {
+  const [reader] = await open(1);
+  if (reader === undefined) throw new Error("no reader");
+  const { outlet, client, socket, writes } = reader;
+  outlet.send(bytes(1_000), paces.news);
+  expect(outlet.isBehindBy(100)).toBe(false);
+  client.pause();
+  while (!outlet.isBehindBy(100_000)) outlet.send(bytes(200_000), paces.news);
+  expect(socket.writableLength).toBeGreaterThan(100_000);
+  outlet.send(bytes(10), paces.news);
+  outlet.flush();
+  expect(writes.at(-1)?.buffer.byteLength).toBe(12);
 });
 
 test("who is not sent their own message gets all others in order", async () => {
@@ -118,7 +155,7 @@ test("who is not sent their own message gets all others in order", async () => {
   readers.forEach((_, author) => {
     const message = bytes(1, author);
     readers.forEach(({ outlet }, index) => {
-      if (index !== author) outlet.send(message);
+      if (index !== author) outlet.send(message, paces.news);
     });
   });
   for (const { outlet } of readers) outlet.close(1000);
@@ -133,14 +170,14 @@ test("who is not sent their own message gets all others in order", async () => {
 test("after the other side's close frame nothing is written", async () => {
   const [reader] = await open(1);
   if (reader === undefined) throw new Error("no reader");
-  reader.outlet.send(bytes(5));
+  reader.outlet.send(bytes(5), paces.news);
   reader.client.close(1000);
   // The answer to a close frame is on its way as soon as that was read.
   while (reader.ws.readyState === WebSocket.OPEN) {
     await new Promise((resolve) => setImmediate(resolve));
   }
   const before = reader.writes.length;
-  reader.outlet.send(bytes(5));
+  reader.outlet.send(bytes(5), paces.news);
   reader.outlet.flush();
   expect(reader.writes.length).toBe(before);
 });

@@ -2,74 +2,114 @@
  * What goes out on WebSockets. A server's messages are not masked, so the same bytes serve every
  * reader, and a write to a socket costs about the same whatever it holds. So all that one turn of the
  * event loop sends on a socket is written at its end, at once, and sockets that are sent the same
- * share its bytes. Where much is said a socket rests between two writes, and what comes meanwhile goes
+ * share its bytes. A relay that has much to hand on does so in rounds, and what comes between two goes
  * together. Every message stays a frame of its own (RFC 6455, section 5).
  */
 import type { Duplex } from "node:stream";
 import type { WebSocket } from "ws";
 
+/** How long a message may wait on a busy relay; the least patient takes along what waits before it. */
+export const paces = {
+  /** Somebody has asked for it, and does nothing until it is there. */
+  answer: 0,
+  /** What others have written. */
+  news: 1,
+  /** What may be lost, as others' cursors. */
+  lossy: 2,
+} as const;
+export type Pace = (typeof paces)[keyof typeof paces];
+
 /** Longer messages are written as they are: copying them costs more than another piece of a write. */
 const copiedBytesMax = 16_384;
 
 /**
- * From one write on a socket to the next, at least: what a screen takes to show another picture. Half of it
- * costs a relay with busy rooms a quarter more (`pnpm bench relay`).
+ * From one round of news to the next: what a screen takes to show another picture. Half of it costs a relay
+ * with busy rooms a quarter more (`pnpm bench relay`).
  */
-const restMs = 16;
-/** The same for what may be lost, as others' cursors: three pictures. */
+const newsRestMs = 16;
+/** Three pictures. */
 const lossyRestMs = 50;
+/**
+ * After a long round the rest is so many times as long as it was, up to half as long again: else writing to
+ * hundreds of sockets leaves a slow machine no time to read, and everything is later still.
+ */
+const restPerRound = 4;
+
+/** Fewer cost a twentieth of a processor at most, each with a write of its own: nobody waits to save that. */
+const busyMessagesPerSecond = 5_000;
+const countsMs = 200;
 
 /** One for all sockets of a server. */
 export class Outgoing {
   #nothing = new Batch(undefined, new Uint8Array(0));
-  #filled: Outlet[] = [];
-  readonly #resting = new Resting(restMs, (outlets) => this.#write(outlets));
-  readonly #restingLonger = new Resting(lossyRestMs, (outlets) => this.#write(outlets));
+  readonly #roundsByPace: readonly [Rounds, Rounds, Rounds];
+  #isBusy = false;
+  #messages = 0;
+  #countedSinceMs = performance.now();
+
+  constructor() {
+    const write = (outlets: readonly Outlet[]): void => this.#write(outlets);
+    this.#roundsByPace = [
+      new Rounds(0, write),
+      new Rounds(newsRestMs, write),
+      new Rounds(lossyRestMs, write),
+    ];
+  }
 
   /** @param socket what `ws` was given: it writes its own frames there (pong, close), each whole. */
   outlet(ws: WebSocket, socket: Duplex): Outlet {
     return new Outlet(this, ws, socket);
   }
 
-  get nothing(): Batch {
-    return this.#nothing;
+  /** What waits with one message more. */
+  add(batch: Batch | undefined, payload: Uint8Array): Batch {
+    this.#messages++;
+    return (batch ?? this.#nothing).and(payload);
   }
 
   /** The outlet has something to write. */
-  fill(outlet: Outlet, isLossy: boolean): void {
-    const resting = isLossy ? this.#restingLonger : this.#resting;
-    if (performance.now() < outlet.writtenAtMs + resting.restMs) return resting.add(outlet);
-    if (this.#filled.length === 0) setImmediate(() => this.#flush());
-    this.#filled.push(outlet);
-  }
-
-  #flush(): void {
-    const filled = this.#filled;
-    this.#filled = [];
-    this.#write(filled);
+  fill(outlet: Outlet, pace: Pace): void {
+    this.#roundsByPace[this.#isBusy ? pace : paces.answer].add(outlet);
   }
 
   #write(outlets: readonly Outlet[]): void {
     this.#nothing = new Batch(undefined, this.#nothing.payload);
     for (const outlet of outlets) outlet.flush();
+    const countedMs = performance.now() - this.#countedSinceMs;
+    if (countedMs < countsMs) return;
+    this.#isBusy = this.#messages > (busyMessagesPerSecond * countedMs) / 1_000;
+    this.#messages = 0;
+    this.#countedSinceMs += countedMs;
   }
 }
 
-/** Outlets that have been written to just now. */
-class Resting {
-  readonly restMs: number;
-  readonly #rested: (outlets: readonly Outlet[]) => void;
+/** Outlets that are written to together: at the end of the turn, or when the rest after the last round is. */
+class Rounds {
+  readonly #restMs: number;
+  readonly #write: (outlets: readonly Outlet[]) => void;
   #outlets: Outlet[] = [];
+  #restsUntilMs = 0;
 
-  constructor(restMs: number, rested: (outlets: readonly Outlet[]) => void) {
-    this.restMs = restMs;
-    this.#rested = rested;
+  constructor(restMs: number, write: (outlets: readonly Outlet[]) => void) {
+    this.#restMs = restMs;
+    this.#write = write;
   }
 
   add(outlet: Outlet): void {
-    if (this.#outlets.length === 0)
-      setTimeout(() => this.#rested(this.#outlets.splice(0)), this.restMs);
-    this.#outlets.push(outlet);
+    if (this.#outlets.push(outlet) > 1) return;
+    const waitMs = this.#restsUntilMs - performance.now();
+    if (waitMs > 0) setTimeout(() => this.#round(), Math.ceil(waitMs));
+    else setImmediate(() => this.#round());
+  }
+
+  #round(): void {
+    const outlets = this.#outlets;
+    this.#outlets = [];
+    const begunMs = performance.now();
+    this.#write(outlets);
+    const endedMs = performance.now();
+    const earnedMs = Math.min(restPerRound * (endedMs - begunMs), 1.5 * this.#restMs);
+    this.#restsUntilMs = endedMs + Math.max(this.#restMs, earnedMs);
   }
 }
 
@@ -78,10 +118,11 @@ export class Outlet {
   readonly #outgoing: Outgoing;
   readonly #ws: WebSocket;
   readonly #socket: Duplex;
-  writtenAtMs = 0;
   #batch: Batch | undefined;
-  /** Nothing but what may be lost waits. */
-  #isLossy = false;
+  /** Of the least patient in the batch. */
+  #pace: Pace = paces.answer;
+  /** What the system had not taken after the last write: asking the socket costs as much as a message. */
+  #leftBytes = 0;
 
   constructor(outgoing: Outgoing, ws: WebSocket, socket: Duplex) {
     this.#outgoing = outgoing;
@@ -94,16 +135,25 @@ export class Outlet {
     return this.#socket.writableLength + (this.#batch?.bytes ?? 0);
   }
 
+  /** Whether more than so many bytes are sent that the system does not take. */
+  isBehindBy(bytes: number): boolean {
+    if (this.#leftBytes + (this.#batch?.bytes ?? 0) <= bytes) return false;
+    // What it was not offered yet says nothing of the reader.
+    this.flush();
+    this.#leftBytes = this.#socket.writableLength;
+    return this.#leftBytes > bytes;
+  }
+
   /**
-   * A binary message. The array is not copied before the turn is over, if at all: nobody may write into
+   * A binary message. The array is not copied before it is written, if at all: nobody may write into
    * it again. Who sends the same array on many sockets has it framed once.
    */
-  send(payload: Uint8Array, isLossy = false): void {
-    if (this.#batch === undefined || (this.#isLossy && !isLossy)) {
-      this.#outgoing.fill(this, isLossy);
-      this.#isLossy = isLossy;
+  send(payload: Uint8Array, pace: Pace): void {
+    if (this.#batch === undefined || pace < this.#pace) {
+      this.#outgoing.fill(this, pace);
+      this.#pace = pace;
     }
-    this.#batch = (this.#batch ?? this.#outgoing.nothing).and(payload);
+    this.#batch = this.#outgoing.add(this.#batch, payload);
   }
 
   /** Begins the closing handshake after what was sent. */
@@ -112,19 +162,24 @@ export class Outlet {
     this.#ws.close(code, words);
   }
 
-  /** Writes what was sent in this turn. */
+  /** Writes what was sent. */
   flush(): void {
     const batch = this.#batch;
     this.#batch = undefined;
     // After a close frame nothing may follow.
     if (batch === undefined || this.#ws.readyState !== this.#ws.OPEN) return;
-    this.writtenAtMs = performance.now();
     const pieces = batch.pieces();
+    const waits = this.#socket.writableLength > 0;
     if (pieces.length > 1) this.#socket.cork();
-    for (const piece of pieces) this.#socket.write(piece);
+    for (const piece of pieces) this.#socket.write(waits ? apart(piece) : piece);
     if (pieces.length > 1) this.#socket.uncork();
+    this.#leftBytes = this.#socket.writableLength;
   }
 }
+
+/** A short piece lies in a buffer of Node's pool, and while it waits it would keep all of that alive. */
+const apart = (piece: Uint8Array): Uint8Array =>
+  piece.length < Buffer.poolSize ? new Uint8Array(piece) : piece;
 
 /**
  * Messages in their order, as a list that grows at its end and remembers who came next: sockets that are

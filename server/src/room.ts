@@ -395,7 +395,8 @@ export class Room implements ExchangeHost {
   }
 
   #publish(publication: Publication): void {
-    this.#options.bus.publish(this.#options.tag, encodePublication(publication));
+    const { bus, tag } = this.#options;
+    if (bus.isAlone !== true) bus.publish(tag, encodePublication(publication));
   }
 
   /** From another relay on the same store: durable already, and checked there. */

@@ -12,6 +12,7 @@ import { decodeFrame } from "@skein/shared/protocol/codec.ts";
 import { type Code, codes } from "@skein/shared/protocol/codes.ts";
 import { layouts } from "@skein/shared/protocol/frames.ts";
 import { limits as protocolLimits } from "@skein/shared/protocol/limits.ts";
+import { capabilities } from "@skein/shared/protocol/messages.ts";
 import type { Connection, Ending, Wire } from "@skein/shared/sync/connection.ts";
 import { Beats, type Listener } from "./beats.ts";
 import type { RelayLimits } from "./limits.ts";
@@ -20,7 +21,7 @@ import type { Log } from "./log.ts";
 import type { Meter, UpgradeRefusal } from "./meter.ts";
 import { STATUS_CODES } from "./node-http.ts";
 import type { Origins } from "./origins.ts";
-import { Outgoing } from "./outgoing.ts";
+import { Outgoing, paces } from "./outgoing.ts";
 import type { NewRate, Rate } from "./rate.ts";
 import type { Visitor, VisitorOf } from "./visitor.ts";
 import type { YjsRooms } from "./yjs/rooms.ts";
@@ -53,6 +54,7 @@ interface Refusal {
 /** One that is let in. */
 interface Opening {
   readonly server: WebSocketServer;
+  readonly outBytesMax: number;
   /** What is spoken on the line that opens. */
   readonly speak: (line: Line, id: string) => Speaker;
 }
@@ -223,7 +225,9 @@ export class Sockets {
     if (sync !== undefined) return sync;
     this.#opening++;
     const speak = await yjs?.admit(url).finally(() => this.#opening--);
-    if (typeof speak === "function") return { server: this.#yjsServer, speak };
+    if (typeof speak === "function") {
+      return { server: this.#yjsServer, outBytesMax: limits.yjsOutBytesMax, speak };
+    }
     const reason = speak ?? "no_store";
     const words = {
       no_store: "The store is out of reach. Try again.",
@@ -233,7 +237,7 @@ export class Sockets {
   }
 
   #admitToSync(request: IncomingMessage, visitor: Visitor): Opening | Refusal {
-    const { origins, env, meter, connect } = this.#options;
+    const { origins, env, limits, meter, connect } = this.#options;
     const now = env.clock.now();
     const origin = origins.reachedAt(visitor, now);
     if (origin === undefined) {
@@ -250,14 +254,19 @@ export class Sockets {
       this.#ids.set(speaker.connection, id);
       return speaker;
     };
-    return { server: this.#server, speak };
+    return { server: this.#server, outBytesMax: limits.outBytesMax, speak };
   }
 
-  #opened(ws: WebSocket, socket: Duplex, { speak }: Opening, { id, address }: Visitor): void {
+  #opened(
+    ws: WebSocket,
+    socket: Duplex,
+    { speak, outBytesMax }: Opening,
+    { id, address }: Visitor,
+  ): void {
     this.#countByAddress.set(address, (this.#countByAddress.get(address) ?? 0) + 1);
     const { env, limits, meter, log, onBug } = this.#options;
     const line = new Line({
-      ...{ id, ws, socket, outgoing: this.#outgoing, rates: this.#rates },
+      ...{ id, ws, socket, outgoing: this.#outgoing, rates: this.#rates, outBytesMax },
       ...{ env, limits, meter, log, onBug },
       charge: (messages, bytes) => this.#charge(address, messages, bytes),
       onClosed: () => {
@@ -324,11 +333,11 @@ class SyncSpeaker implements Speaker, Wire, Listener {
 
   send(frame: Uint8Array): void {
     const type = frame[0] ?? 0;
-    if (type === layouts.whisper.number) return this.#line.sendLossy(frame);
+    if (type === layouts.whisper.number) return this.#line.send(frame, paces.lossy);
     this.isSpokenTo = true;
     if (isOfEntries(type)) this.#stir();
     else if (mayRefuse.has(type)) this.#countRefusal(frame);
-    this.#line.send(frame);
+    this.#line.send(frame, isNews(type) ? paces.news : paces.answer);
   }
 
   close(code: Code): void {
@@ -369,7 +378,7 @@ class SyncSpeaker implements Speaker, Wire, Listener {
   }
 
   #stir(): void {
-    if (this.connection.theyHearBeats) this.#beats.stir(this);
+    if (this.connection.theyCan(capabilities.beats)) this.#beats.stir(this);
   }
 
   #countRefusal(bytes: Uint8Array): void {
@@ -381,6 +390,13 @@ class SyncSpeaker implements Speaker, Wire, Listener {
 
 const isOfEntries = (type: number | undefined): boolean =>
   type === layouts.entry.number || type === layouts.entries.number;
+
+/** What comes by the thousand where people write. */
+const isNews = (type: number): boolean =>
+  isOfEntries(type) ||
+  type === layouts.alias.number ||
+  type === layouts.stored.number ||
+  type === layouts.register.number;
 
 /** Frames that say no, whoever had a reason: so none goes by without being counted. */
 const mayRefuse: ReadonlySet<number> = new Set(

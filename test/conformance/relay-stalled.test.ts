@@ -1,10 +1,16 @@
+import { once } from "node:events";
 import { afterEach, expect, it, vi } from "vitest";
+import { WebSocket } from "ws";
 import type { RunningRelay } from "@skein/server/serve.ts";
-import { MovableClock, startRelay } from "../support/relay.ts";
+import { MovableClock, startRelay, yjsRooms } from "../support/relay.ts";
 import { RelayClient, TestSpace } from "../support/relay-client.ts";
+import { until, YjsEditor } from "../support/yjs-editor.ts";
 
 let relay: RunningRelay | undefined;
-afterEach(() => relay?.close());
+afterEach(async () => {
+  YjsEditor.closeAll();
+  await relay?.close();
+});
 
 const mebibyte = 1_048_576;
 
@@ -42,4 +48,29 @@ it("a reader that stops reading for good keeps two mebibytes at most, and is clo
   await vi.waitFor(() => expect(sockets.size).toBe(1), 5_000);
   expect(author.socket.readyState).toBe(author.socket.OPEN);
   await Promise.all([author.close(), reader.close()]);
+}, 30_000);
+
+it("so does one in a Yjs room, where those who read get everything", async () => {
+  relay = await startRelay({ yjs: yjsRooms(), limits: { closeMs: 50 } });
+  const { sockets, port } = relay;
+  const enter = () => new YjsEditor({ port, room: "r" }).synced();
+  const [author, reader] = [await enter(), await enter()];
+  const stalled = new WebSocket(`ws://127.0.0.1:${port}/yjs/r`);
+  await once(stalled, "open");
+  stalled.pause();
+  await vi.waitFor(() => expect(sockets.size).toBe(3), 5_000);
+  const lineOfReader = reader.provider.ws;
+
+  let most = 0;
+  // More than all buffers on the way hold together, and less than a room may.
+  for (let piece = 0; piece < 15 * 8 && sockets.size === 3; piece++) {
+    author.doc.getArray("pieces").push([new Uint8Array(mebibyte / 8)]);
+    await until(() => reader.doc.getArray("pieces").length > piece);
+    most = Math.max(most, sockets.waitingBytes);
+  }
+  expect(most).toBeGreaterThan(mebibyte);
+  expect(most).toBeLessThan(2 * mebibyte);
+  await vi.waitFor(() => expect(sockets.size).toBe(2), 5_000);
+  expect(reader.provider.ws).toBe(lineOfReader);
+  stalled.terminate();
 }, 30_000);

@@ -10,6 +10,9 @@ export interface Bus {
   /** While it is down nobody hears anything, and rooms look at the store more often. */
   readonly health: BusHealth;
 
+  /** No other relay is on it: nothing has to be put into words. */
+  readonly isAlone?: boolean;
+
   /**
    * Hands the message to whoever subscribed to the space on every other relay, never to this one:
    * it knows already. In order per relay and space, later than the call. Takes ownership of the

@@ -17,6 +17,7 @@ export class MemoryBusHub {
         for (const other of this.#relays) if (other !== bus) other.deliver(space, message);
       },
       () => this.#relays.delete(bus),
+      () => this.#relays.size === 1,
     );
     this.#relays.add(bus);
     return bus;
@@ -27,12 +28,22 @@ class MemoryBus implements Bus {
   readonly health: BusHealth = { state: "up", sinceMs: Date.now() };
   readonly #tell: (space: SpaceTag, message: Uint8Array) => void;
   readonly #leave: () => void;
+  readonly #isAlone: () => boolean;
   readonly #receivers = new Map<SpaceTag, Set<Receive>>();
   #closed = false;
 
-  constructor(tell: (space: SpaceTag, message: Uint8Array) => void, leave: () => void) {
+  constructor(
+    tell: (space: SpaceTag, message: Uint8Array) => void,
+    leave: () => void,
+    isAlone: () => boolean,
+  ) {
     this.#tell = tell;
     this.#leave = leave;
+    this.#isAlone = isAlone;
+  }
+
+  get isAlone(): boolean {
+    return this.#isAlone();
   }
 
   publish(space: SpaceTag, message: Uint8Array): void {

@@ -1,5 +1,6 @@
 /** Who is in a Yjs room at this relay: told things together, and sent away one by one or all at once. */
 import type { Meter, YjsRefusal } from "../meter.ts";
+import { paces } from "../outgoing.ts";
 import type { YjsClient } from "./client.ts";
 import { closeCodes, type CloseCode } from "./protocol.ts";
 
@@ -33,12 +34,12 @@ export class Audience {
   }
 
   tell(message: Uint8Array, except?: YjsClient): void {
-    for (const client of this.#clients) if (client !== except) client.send(message);
+    for (const client of this.#clients) if (client !== except) client.send(message, paces.news);
   }
 
-  /** For what may be lost where much waits already. */
+  /** For awareness, which is renewed before anybody misses it: lost where much waits already. */
   tellLossy(message: Uint8Array, except?: YjsClient): void {
-    for (const client of this.#clients) if (client !== except) client.sendLossy(message);
+    for (const client of this.#clients) if (client !== except) client.send(message, paces.lossy);
   }
 
   refuse(client: YjsClient, reason: YjsRefusal): void {

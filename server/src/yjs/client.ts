@@ -5,11 +5,12 @@
 import type { Env } from "@skein/shared/env.ts";
 import type { Line, Speaker } from "../line.ts";
 import type { RelayLimits } from "../limits.ts";
+import { type Pace, paces } from "../outgoing.ts";
 import type { AwarenessSource } from "./awareness.ts";
 import { closeCodes, type CloseCode, encodeDenied, silence } from "./protocol.ts";
 
 /** What a client needs of its line. */
-export type YjsLine = Pick<Line, "send" | "sendLossy" | "close" | "ping">;
+export type YjsLine = Pick<Line, "send" | "close" | "ping">;
 
 export interface ClientHost {
   receive(client: YjsClient, message: Uint8Array): void;
@@ -46,17 +47,10 @@ export class YjsClient implements Speaker, AwarenessSource {
     return this.#ended;
   }
 
-  send(message: Uint8Array): void {
+  send(message: Uint8Array, pace: Pace = paces.answer): void {
     if (this.#ended) return;
     this.#hasSent = true;
-    this.#options.line.send(message);
-  }
-
-  /** Awareness: renewed before anybody misses it. */
-  sendLossy(message: Uint8Array): void {
-    if (this.#ended) return;
-    this.#hasSent = true;
-    this.#options.line.sendLossy(message);
+    this.#options.line.send(message, pace);
   }
 
   end(code: CloseCode, words: string): void {

@@ -89,10 +89,6 @@ export class Guest implements YjsLine {
     queueMicrotask(() => this.#hear(message));
   }
 
-  sendLossy(message: Uint8Array): void {
-    this.send(message);
-  }
-
   close(code: number): void {
     this.closedWith = code;
     this.#stopListening();

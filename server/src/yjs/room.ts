@@ -305,7 +305,8 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
   // Other relays
 
   #publish(publication: YjsPublication): void {
-    this.#options.bus.publish(this.#options.address, encodeYjsPublication(publication));
+    const { bus, address } = this.#options;
+    if (bus.isAlone !== true) bus.publish(address, encodeYjsPublication(publication));
   }
 
   #onPublication(bytes: Uint8Array): void {
