@@ -3,8 +3,10 @@
  * the fewest connections first and once by space. The last two tests run at once: one of them waits a minute.
  */
 import { once } from "node:events";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { createServer } from "node:http";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { WebSocket } from "ws";
+import { besideAddress, type RelayOrigin } from "@skein/client/transport/address.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { FaultProxy } from "../support/fault-proxy.ts";
 import { Fleet } from "../support/fleet.ts";
@@ -51,6 +53,35 @@ test("devices that share a space meet at one relay, if the balancer goes by that
   for (const socket of sockets) socket.terminate();
   expect(before.filter((count) => count > 0)).toHaveLength(3);
   expect(more.toSorted(ascending)).toEqual([0, 0, 4]);
+});
+
+test("who looks for another relay is led on from one that has frozen, before the balancer knows it", async () => {
+  const [port, ...relays] = [
+    await freePort(),
+    await freePort(),
+    await freePort(),
+    await freePort(),
+  ] as const;
+  const asked = new Set<number>();
+  for (const relay of relays) {
+    // Well by its own word, and never lets anybody in.
+    const server = createServer((_, response) => response.end());
+    server.on("upgrade", (_, socket) => {
+      asked.add(relay);
+      socket
+        .on("error", () => {})
+        .on("end", () => socket.destroy())
+        .resume();
+    });
+    await once(server.listen(relay, "127.0.0.1"), "listening");
+    onTestFinished(() => void server.close());
+  }
+  const haproxy = await Haproxy.start({ port, relays });
+  onTestFinished(() => haproxy.stop());
+  const socket = new WebSocket(besideAddress(`http://127.0.0.1:${port}` as RelayOrigin));
+  onTestFinished(() => socket.on("error", () => {}).terminate());
+  // Any other request would be left there for 30 s.
+  await expect.poll(() => asked.size, { timeout: 15_000 }).toBeGreaterThan(1);
 });
 
 test.concurrent("editors of other makers work in one room at different relays, whichever of them restarts", async () => {

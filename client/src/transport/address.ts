@@ -40,6 +40,12 @@ export function socketAddress(origin: RelayOrigin, shared: readonly SpaceTag[]):
   return `ws${origin.slice(4)}/sync${hint}`;
 }
 
+/**
+ * Of a connection beside one whose relay has fallen silent: a balancer that leads it to that relay again
+ * should soon try another. Where spaces are shared is not said, for that would lead there for certain.
+ */
+export const besideAddress = (origin: RelayOrigin): string => `ws${origin.slice(4)}/sync?beside`;
+
 /** Below it are rooms for any Yjs editor; asked over HTTP, it says whether there are any. */
 export const roomServer = (origin: RelayOrigin): string => `ws${origin.slice(4)}/yjs`;
 export const roomOfferAddress = (origin: RelayOrigin): string => `${origin}/yjs`;

@@ -23,7 +23,7 @@ const rereadMs = 5;
 const spreadMs = 40;
 /**
  * One after the other: a balancer may lead to the same relay again, or to one that sleeps as well. Browsers
- * hold the next one back until the one before has opened or failed (RFC 6455, 4.1).
+ * hold the next one back until the one before has opened or failed (RFC 6455, 4.1): ours tries others itself.
  */
 const looksMax = 3;
 const lookAgainMs = 100;

@@ -28,7 +28,7 @@ import type { Ending, Wire } from "@skein/shared/sync/connection.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import { Retry, type RetryState } from "@skein/shared/sync/retry.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import { type RelayOrigin, relayName, socketAddress } from "./address.ts";
+import { besideAddress, type RelayOrigin, relayName, socketAddress } from "./address.ts";
 import type { Sleeper } from "./alarm.ts";
 import { blobsOverHttp, type Fetch } from "./blobs-over-http.ts";
 import { isBeat, Pulse } from "./pulse.ts";
@@ -274,7 +274,7 @@ export class RelayTransport implements Sleeper {
 
   #open(relay: Relay): void {
     const shared = this.#options.sharedAt?.(relay.origin) ?? [];
-    const quit = this.#dial(relay, shared, (code) => {
+    const quit = this.#dial(relay, socketAddress(relay.origin, shared), (code) => {
       const end = isCode(code) ? code : codes.goingAway;
       this.#ended(relay, { code: end, retryAfterMs: 0, detail: "no connection" });
     });
@@ -282,19 +282,18 @@ export class RelayTransport implements Sleeper {
     this.#options.host.onChanged();
   }
 
-  /** Where we share spaces does not matter there: that would lead us to the same relay again. */
   #openBeside(relay: Relay, { link, beside }: Extract<Phase, { kind: "linked" }>): void {
     // One that has only ended its beats sooner than we thought answers before another can.
     if (beside.length === 0) link.connection.whenRead(() => {});
-    beside.push(this.#dial(relay, [], () => {}));
+    beside.push(this.#dial(relay, besideAddress(relay.origin), () => {}));
   }
 
   /** The first that opens is the connection to that relay from then on. */
-  #dial(relay: Relay, shared: readonly SpaceTag[], onFailed: (code: number) => void): Quit {
+  #dial(relay: Relay, address: string, onFailed: (code: number) => void): Quit {
     const { newSocket, host, env } = this.#options;
     const dialledAtMs = env.clock.now();
     let link: RelayLink | undefined;
-    const quit = openRelaySocket(socketAddress(relay.origin, shared), newSocket, {
+    const quit = openRelaySocket(address, newSocket, {
       onOpen: (wire) => {
         const { phase } = relay;
         relay.pulse.opened(env.clock.now() - dialledAtMs);
