@@ -120,20 +120,22 @@ async function fanOut(bare: Subject, say: Say, isShort: boolean): Promise<Figure
   ];
   const load = { ...size, deliveriesPerSecond: fanOutPerSecond, seconds };
   const taken = await inTurns(subjects, isShort ? 1 : 3, load, say);
-  return cpuFigures("fan-out, rooms of 10", subjects, taken, {
-    "/sync": "<= 1.5 ×",
-    "/yjs": "<= 1 ×",
-  });
+  const title = "fan-out, rooms of 10";
+  return [
+    ...cpuFigures(title, subjects, taken, { "/sync": "<= 1.5 ×", "/yjs": "<= 1 ×" }),
+    ...latencyFigures(title, subjects, taken, null),
+  ];
 }
 
-/** More and more, until what is said comes late twice in a row. */
+/** More and more, until what is said comes late. Two rates may be tried again: machines hiccup. */
 async function mostPerSecond(bare: Subject, say: Say, isShort: boolean): Promise<Figure[]> {
   const rates = isShort
     ? [100_000]
     : [25, 50, 75, 100, 125, 150, 200, 250, 300, 350, 400, 500, 600].map(thousand);
   const seconds = isShort ? 1 : 2;
-  const deliveries = rates.reduce((all, rate) => all + rate * seconds, 0);
-  const inAll = rates.length * seconds + warmSeconds;
+  const steps = [...rates, ...rates.slice(-againMax)];
+  const deliveries = steps.reduce((all, rate) => all + rate * seconds, 0);
+  const inAll = steps.length * seconds + warmSeconds;
   const size = roomsOfTen(isShort, (deliveries + fanOutPerSecond * warmSeconds) / inAll, inAll);
   say("preparing what is said");
   const crowd = await SyncCrowd.gather(size, { says: "entries" });
@@ -144,13 +146,17 @@ async function mostPerSecond(bare: Subject, say: Say, isShort: boolean): Promise
     try {
       const speakers = await Speakers.enter(server, { ...subject, ...size });
       await speakers.speak(fanOutPerSecond, warmSeconds);
-      let late = 0;
+      const isInTime = async (rate: number): Promise<boolean> => {
+        const taken = await speakers.speak(rate, seconds);
+        say(`${subject.name} at ${rate}/s: p99 ${taken.p99Ms.toFixed(0)} ms`);
+        if (taken.p99Ms > lateMs) return false;
+        most.set(subject, whole(subject, taken).deliveriesPerSecond);
+        return true;
+      };
+      let again = 0;
       for (const rate of rates) {
-        const { p99Ms, deliveriesPerSecond } = await speakers.speak(rate, seconds);
-        say(`${subject.name} at ${rate}/s: p99 ${p99Ms.toFixed(0)} ms`);
-        late = p99Ms > lateMs ? late + 1 : 0;
-        if (late === 0) most.set(subject, deliveriesPerSecond);
-        if (late === 2) break;
+        if (await isInTime(rate)) continue;
+        if (++again > againMax || !(await isInTime(rate))) break;
       }
       speakers.close();
     } finally {
@@ -167,6 +173,7 @@ async function mostPerSecond(bare: Subject, say: Say, isShort: boolean): Promise
   }));
 }
 
+const againMax = 2;
 const thousand = (count: number): number => count * 1_000;
 
 /** Five speak to hundreds. */
@@ -185,7 +192,7 @@ async function oneLargeRoom(bare: Subject, say: Say, isShort: boolean): Promise<
   const title = `one room of ${seats}, ${writers} writers`;
   return [
     ...cpuFigures(title, subjects, taken, { "/sync": "<= 0.9 ×", "/yjs": "<= 0.9 ×" }),
-    ...latencyFigures(title, subjects, taken),
+    ...latencyFigures(title, subjects, taken, "<= 1 ×"),
   ];
 }
 
@@ -202,10 +209,11 @@ async function whispers(bare: Subject, say: Say, isShort: boolean): Promise<Figu
   ];
   const load = { ...size, deliveriesPerSecond: whispersPerSecond, seconds };
   const taken = await inTurns(subjects, isShort ? 1 : 3, load, say);
-  return cpuFigures("whispers or awareness, rooms of 10", subjects, taken, {
-    "/sync": "<= 1 ×",
-    "/yjs": "<= 1 ×",
-  });
+  const title = "whispers or awareness, rooms of 10";
+  return [
+    ...cpuFigures(title, subjects, taken, { "/sync": "<= 1 ×", "/yjs": "<= 1 ×" }),
+    ...latencyFigures(title, subjects, taken, null),
+  ];
 }
 
 /** Everybody is there, in rooms of ten, and says nothing. */
@@ -306,10 +314,16 @@ async function inTurns(
   for (let round = 1; round <= rounds; round++) {
     for (const subject of subjects) {
       say(`round ${round} of ${rounds}, ${subject.name}`);
-      taken.get(subject)?.push(await underLoad({ ...load, ...subject }));
+      taken.get(subject)?.push(whole(subject, await underLoad({ ...load, ...subject })));
     }
   }
   return taken;
+}
+
+/** What our relay has not delivered must not count for it. */
+function whole({ name, server }: Subject, taken: Taken): Taken {
+  if (server !== "skein" || taken.arrivedShare >= 1) return taken;
+  throw new Error(`${name} has delivered ${100 * taken.arrivedShare} % only`);
 }
 
 const median = (values: readonly number[]): number =>
@@ -338,6 +352,7 @@ function latencyFigures(
   title: string,
   subjects: readonly Subject[],
   taken: ReadonlyMap<Subject, readonly Taken[]>,
+  goal: string | null,
 ): Figure[] {
   const values = subjects.map((subject) =>
     median((taken.get(subject) ?? []).map(({ p99Ms }) => p99Ms)),
@@ -347,6 +362,6 @@ function latencyFigures(
     value: values[index] ?? Number.NaN,
     unit: "ms",
     reference: index === 0 ? null : (values[0] ?? null),
-    goal: index === 0 ? null : "<= 1 ×",
+    goal: index === 0 ? null : goal,
   }));
 }

@@ -95,6 +95,8 @@ export interface Taken {
   readonly deliveriesPerSecond: number;
   /** 99 % of messages took no longer, in ms. */
   readonly p99Ms: number;
+  /** Of `deliveries`: less than 1 where a server has dropped messages or readers, or joins messages. */
+  readonly arrivedShare: number;
 }
 
 /** Everybody enters, then speaks for so many seconds. */
@@ -161,6 +163,7 @@ export class Speakers {
   }
 
   async speak(deliveriesPerSecond: number, seconds: number): Promise<Taken> {
+    const heardBefore = this.#heard;
     const asking = new Asking(this.#first);
     // Each once a second, and each at a moment of its own, as devices have.
     let slice = 0;
@@ -181,10 +184,12 @@ export class Speakers {
     const deliveries = (said + asked) * this.#others;
     const after = await this.#server.usage();
     clearInterval(ticking);
+    const arrivedShare = (this.#heard - heardBefore) / deliveries;
     return {
       cpuUs: ((after.cpuMs - before.cpuMs) * 1_000) / deliveries,
       deliveriesPerSecond: deliveries / tookSeconds,
       p99Ms,
+      arrivedShare,
     };
   }
 
