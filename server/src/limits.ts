@@ -177,7 +177,7 @@ export const relayLimits = {
   /** A whole document, which every newcomer is sent at once. */
   yjsDocumentBytesMax: 16_777_216,
   /**
-   * Waiting for one reader, beside one long message. The protocol has no window, so this is all that bounds
+   * Waiting for one reader, beside documents and pictures. The protocol has no window, so this is what bounds
    * a reader who has stalled; who is sent away comes back and is given what they lack.
    */
   yjsOutBytesMax: 1_572_864,

@@ -52,7 +52,7 @@ export interface LineOptions {
   readonly env: Env;
   readonly limits: RelayLimits;
   readonly rates: LineRates;
-  /** What may wait for its reader, beside one long message. */
+  /** What may wait for its reader beside long messages; `limits.outBytesMax` holds in any case. */
   readonly outBytesMax: number;
   readonly meter: Meter;
   readonly log: Log;
@@ -62,13 +62,17 @@ export interface LineOptions {
   readonly onBug: (error: unknown) => void;
 }
 
+/** A document or a picture, which takes a while on any line. */
+const longBytes = 262_144;
+
 export class Line {
   readonly #options: LineOptions;
   readonly #ws: WebSocket;
   readonly #outlet: Outlet;
   // At hand for each message that goes out: every object on the way to them is a miss of the processor's cache.
   readonly #meter: Meter;
-  readonly #outBytesMax: number;
+  /** What may wait now. */
+  #allowedBytes: number;
   #speaker: Speaker | undefined;
   readonly #messages: TokenBucket;
   readonly #bytes: TokenBucket;
@@ -92,7 +96,7 @@ export class Line {
     this.#ws = ws;
     this.#outlet = outgoing.outlet(ws, socket);
     this.#meter = options.meter;
-    this.#outBytesMax = options.outBytesMax;
+    this.#allowedBytes = options.outBytesMax;
     const now = env.clock.now();
     this.#takenSinceMs = now;
     this.#messages = new TokenBucket(rates.messages, now);
@@ -139,10 +143,9 @@ export class Line {
     if (pace === paces.lossy && this.#outlet.isBehindBy(this.#options.limits.outWhisperBytes)) {
       return this.#meter.whispersLost.add("slow_reader");
     }
-    // A long message is no sign of a slow reader, nor is what comes while it is on its way.
-    if (this.#outlet.isBehindBy(this.#outBytesMax + this.#longestBytes)) return this.tooSlow();
+    if (this.#outlet.isBehindBy(this.#allowedBytes)) return this.tooSlow();
     this.isBusy = true;
-    this.#longestBytes = Math.max(this.#longestBytes, message.length);
+    if (message.length >= longBytes) this.#allow(message.length);
     this.#sentBytes += message.length;
     this.#meter.sent(message);
     this.#outlet.send(message, pace);
@@ -185,16 +188,26 @@ export class Line {
     this.#guard((speaker) => speaker.onTick());
     this.#settle();
     const waiting = this.waitingBytes;
-    if (waiting === 0) this.#longestBytes = 0;
+    if (waiting === 0) {
+      this.#longestBytes = 0;
+      this.#allowedBytes = this.#options.outBytesMax;
+    }
     this.isBusy = waiting > 0;
     const taken = this.#sentBytes - waiting;
-    // What waits has headers, and `ws` puts its own answers there: only more than ever is progress.
+    // What waits has headers and costs more than its bytes, and `ws` puts its own answers there: only more than ever is progress.
     if (taken > this.#takenBytes || waiting === 0) {
       this.#takenBytes = taken;
       this.#takenSinceMs = nowMs;
     }
     const stalled = nowMs - this.#takenSinceMs >= limits.outStallMs;
     if (stalled && waiting > limits.outStallBytes) this.tooSlow();
+  }
+
+  /** A long message is no sign of a slow reader, nor is what comes while it is on its way. */
+  #allow(bytes: number): void {
+    this.#longestBytes = Math.max(this.#longestBytes, bytes);
+    const mostBytes = this.#options.limits.outBytesMax + this.#longestBytes;
+    this.#allowedBytes = Math.min(this.#allowedBytes + bytes, mostBytes);
   }
 
   #received(data: RawData, isBinary: boolean): void {

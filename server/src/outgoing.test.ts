@@ -38,9 +38,9 @@ async function open(count: number): Promise<Reader[]> {
     const writes: Uint8Array[] = [];
     sockets.handleUpgrade(request, socket, head, (ws) => {
       const write = socket.write.bind(socket);
-      socket.write = (bytes: Uint8Array) => {
+      socket.write = (bytes: Uint8Array, done?: unknown) => {
         writes.push(bytes);
-        return write(bytes);
+        return write(bytes, done as undefined);
       };
       const client = clients[readers.length];
       if (client === undefined) throw new Error("nobody asked");
@@ -148,6 +148,15 @@ test("a reader is behind by what the system does not take, and what waits for it
   outlet.send(bytes(10), paces.news);
   outlet.flush();
   expect(writes.at(-1)?.buffer.byteLength).toBe(12);
+
+  const before = outlet.waitingBytes;
+  for (let letter = 0; letter < 100; letter++) {
+    outlet.send(bytes(10), paces.news);
+    outlet.flush();
+  }
+  expect(outlet.waitingBytes - before).toBeGreaterThan(100 * 300);
+  client.resume();
+  await vi.waitFor(() => expect(outlet.waitingBytes).toBe(0), 8_000);
 });
 
 test("who is not sent their own message gets all others in order", async () => {

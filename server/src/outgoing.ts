@@ -22,6 +22,9 @@ export type Pace = (typeof paces)[keyof typeof paces];
 /** Longer messages are written as they are: copying them costs more than another piece of a write. */
 const copiedBytesMax = 16_384;
 
+/** What a write that waits takes of memory beside its bytes: for a typed letter thirty times as much as they. */
+const waitingWriteBytes = 768;
+
 /**
  * From one round of news to the next: what a screen takes to show another picture. Half of it costs a relay
  * with busy rooms a quarter more (`pnpm bench relay`).
@@ -123,6 +126,8 @@ export class Outlet {
   #pace: Pace = paces.answer;
   /** What the system had not taken after the last write: asking the socket costs as much as a message. */
   #leftBytes = 0;
+  /** Writes that wait behind another. */
+  #waitingWrites = 0;
 
   constructor(outgoing: Outgoing, ws: WebSocket, socket: Duplex) {
     this.#outgoing = outgoing;
@@ -130,9 +135,10 @@ export class Outlet {
     this.#socket = socket;
   }
 
-  /** Sent, and not yet taken by the system. */
+  /** What it takes to keep all that is sent and not yet taken by the system. */
   get waitingBytes(): number {
-    return this.#socket.writableLength + (this.#batch?.bytes ?? 0);
+    const writtenBytes = this.#socket.writableLength + this.#waitingWrites * waitingWriteBytes;
+    return writtenBytes + (this.#batch?.bytes ?? 0);
   }
 
   /** Whether more than so many bytes are sent that the system does not take. */
@@ -140,7 +146,7 @@ export class Outlet {
     if (this.#leftBytes + (this.#batch?.bytes ?? 0) <= bytes) return false;
     // What it was not offered yet says nothing of the reader.
     this.flush();
-    this.#leftBytes = this.#socket.writableLength;
+    this.#leftBytes = this.waitingBytes;
     return this.#leftBytes > bytes;
   }
 
@@ -171,15 +177,21 @@ export class Outlet {
     const pieces = batch.pieces();
     const waits = this.#socket.writableLength > 0;
     if (pieces.length > 1) this.#socket.cork();
-    for (const piece of pieces) this.#socket.write(waits ? apart(piece) : piece);
+    for (const piece of pieces) {
+      if (waits) this.#writeBehind(piece);
+      else this.#socket.write(piece);
+    }
     if (pieces.length > 1) this.#socket.uncork();
-    this.#leftBytes = this.#socket.writableLength;
+    this.#leftBytes = this.waitingBytes;
+  }
+
+  #writeBehind(piece: Uint8Array): void {
+    // A short piece lies in a buffer of Node's pool, and while it waits it would keep all of that alive.
+    const own = piece.length < Buffer.poolSize ? new Uint8Array(piece) : piece;
+    this.#waitingWrites++;
+    this.#socket.write(own, () => this.#waitingWrites--);
   }
 }
-
-/** A short piece lies in a buffer of Node's pool, and while it waits it would keep all of that alive. */
-const apart = (piece: Uint8Array): Uint8Array =>
-  piece.length < Buffer.poolSize ? new Uint8Array(piece) : piece;
 
 /**
  * Messages in their order, as a list that grows at its end and remembers who came next: sockets that are

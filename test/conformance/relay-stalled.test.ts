@@ -74,3 +74,29 @@ it("so does one in a Yjs room, where those who read get everything", async () =>
   expect(reader.provider.ws).toBe(lineOfReader);
   stalled.terminate();
 }, 30_000);
+
+it("who is slow to read some pictures in a Yjs room stays", async () => {
+  relay = await startRelay({ yjs: yjsRooms(), limits: { closeMs: 50 } });
+  const { sockets, port } = relay;
+  const enter = () => new YjsEditor({ port, room: "r" }).synced();
+  const [author, reader] = [await enter(), await enter()];
+  const slow = new WebSocket(`ws://127.0.0.1:${port}/yjs/r`);
+  await once(slow, "open");
+  slow.pause();
+  await vi.waitFor(() => expect(sockets.size).toBe(3), 5_000);
+  let pictures = 0;
+  while (sockets.waitingBytes < 4 * mebibyte && pictures < 15) {
+    author.doc.getArray("pictures").push([new Uint8Array(mebibyte)]);
+    pictures++;
+    await until(() => reader.doc.getArray("pictures").length === pictures);
+  }
+  author.write("a word");
+  const last = new Promise((resolve) => {
+    slow.on("message", (data: Buffer) => data.includes("a word") && resolve("the word"));
+    slow.on("close", resolve);
+  });
+  await until(() => reader.text === "a word");
+  slow.resume();
+  expect(await last).toBe("the word");
+  slow.terminate();
+}, 30_000);
