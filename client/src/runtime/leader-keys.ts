@@ -49,6 +49,7 @@ import { LackingKeys, type LackingKeysOptions } from "./lacking-keys.ts";
 import { Soon } from "./observable.ts";
 import { answerPlea, sealPlea, unheardWords } from "./pleas.ts";
 import { renewInvites, withdrawInvites } from "./renewed-invites.ts";
+import { SignedEpochs } from "./signed-epochs.ts";
 import type { SpaceCore } from "./space-core.ts";
 import { isLetGo } from "./space-records.ts";
 
@@ -108,16 +109,12 @@ const never = Number.POSITIVE_INFINITY;
 export class LeaderKeys {
   readonly #options: LeaderKeysOptions;
   readonly #lacking: LackingKeys;
+  readonly #signed: SignedEpochs;
   readonly #allowance: Allowance;
   readonly #closings: Allowance;
   readonly #look: Soon;
   readonly #undo: (() => void)[];
   #epochs: Promise<Epochs> | undefined;
-  /** Whether certificates hold that others changed keys by, by hash. */
-  readonly #verdicts = new Map<string, boolean | undefined>();
-  #certificates:
-    | { readonly of: readonly Uint8Array[]; readonly byHash: ReadonlyMap<string, Uint8Array> }
-    | undefined;
   /** Grants that were tried of each epoch, by its hash. */
   readonly #tried = new Map<string, number>();
   /** What relays have told is taken in one after the other. */
@@ -164,6 +161,7 @@ export class LeaderKeys {
     const { core } = options;
     this.#options = options;
     this.#lacking = new LackingKeys(options);
+    this.#signed = new SignedEpochs(core);
     this.#allowance = new Allowance(core.device.env, changes);
     this.#closings = new Allowance(core.device.env, changes);
     this.#look = new Soon(
@@ -259,7 +257,12 @@ export class LeaderKeys {
       if (content.kind === "keys") return this.#lacking.take(content);
       const epochs = await this.#epochs;
       if (epochs === undefined) return;
-      await this.#lacking.answer(from, content, epochs, await this.#signed(epochs));
+      await this.#lacking.answer(
+        from,
+        content,
+        epochs,
+        await this.#signed.among(epochs, this.#isAtRelay),
+      );
     };
     heard().catch((error: unknown) => this.#failed(error));
   }
@@ -404,7 +407,7 @@ export class LeaderKeys {
           ),
     );
     if (said.length === 0) return;
-    this.#forgetRootless();
+    this.#signed.forgetRootless();
     this.#deliverAtMs = 0;
     this.#epochs = this.#epochs?.then((epochs) => {
       for (const { payload, ...stamp } of said) epochs.take(stamp, payload);
@@ -465,7 +468,7 @@ export class LeaderKeys {
       if (given === undefined || isTried || (isKnown && !isMore && !this.#follows(epoch))) continue;
       this.#tried.set(epoch.hash, epoch.grants.length);
       // Whoever invents keys would have some write under them whom others could not read.
-      if ((await this.#isSigned(epochs, epoch)) === false) continue;
+      if ((await this.#signed.isSigned(epochs, epoch)) === false) continue;
       const grant = await this.#open(epoch);
       if (grant === undefined) continue;
       if (isNewest) {
@@ -514,7 +517,7 @@ export class LeaderKeys {
     const { suite } = core.device;
     const { certificates, contentKeys } = core.record.get();
     // What came by a relay, and the log has not told of yet, anybody may hold who has gone.
-    const told = await this.#signed(epochs);
+    const told = await this.#signed.among(epochs, this.#isAtRelay);
     const all = [...told, ...untoldEpochs(suite, certificates, told)];
     const membership = core.membership.get();
     const wanted = writingKey(suite, membership, all, contentKeys);
@@ -622,7 +625,7 @@ export class LeaderKeys {
     const { n, hash } = knownCertificate(core.device.suite, certificates.at(-1));
     // Those that the relay knows go on; whoever is not there would only run a race with them.
     const isNewest = this.#isAtRelay && ahead === undefined;
-    const told = isNewest ? await this.#signed(epochs) : [];
+    const told = isNewest ? await this.#signed.among(epochs, this.#isAtRelay) : [];
     const isApart = isNewest && isSplit(core.membership.get(), told, { n, hash: toHex(hash) });
     if (!isUntold || !this.#isAtRelay) this.#untoldSinceMs = never;
     else this.#untoldSinceMs = Math.min(this.#untoldSinceMs, this.#now);
@@ -656,70 +659,6 @@ export class LeaderKeys {
     if (this.#allowance.take() === 0) return;
     if (isToHandBack) return handBack(core, this.#options.request);
     await changeMember(core, member && { kind: "remove", member, cut: [] }, isApart || isNobodys);
-  }
-
-  /**
-   * Without certificates that only say that they come after the newest ones: whoever invents some would have keys
-   * changed for ever, and others write under theirs. Who is not at a relay may lack what leads to the real ones.
-   */
-  async #signed(epochs: Epochs): Promise<readonly Epoch[]> {
-    const { core } = this.#options;
-    const { certificates, ahead } = core.record.get();
-    const newest = knownCertificate(core.device.suite, certificates.at(-1));
-    const hasAll = this.#isAtRelay && ahead === undefined;
-    const signed: Epoch[] = [];
-    for (const epoch of epochs.all) {
-      const isRival = epoch.n >= newest.n && epoch.n > 0 && epoch.hash !== toHex(newest.hash);
-      if (!isRival || ((await this.#isSigned(epochs, epoch)) ?? !hasAll)) signed.push(epoch);
-    }
-    return signed;
-  }
-
-  /**
-   * Whether a row of signatures leads there from a certificate that this device has; undefined without a row. Each is
-   * looked at once: anybody may invent thousands.
-   */
-  async #isSigned(epochs: Epochs, epoch: Epoch): Promise<boolean | undefined> {
-    const { core } = this.#options;
-    const { suite } = core.device;
-    const own = this.#ownCertificates;
-    const row: Epoch[] = [];
-    let at: Epoch | undefined = epoch;
-    while (at !== undefined && !own.has(at.hash) && !this.#verdicts.has(at.hash)) {
-      row.push(at);
-      at = epochs.get(at.previous);
-    }
-    const root = own.get(at?.hash ?? row.at(-1)?.previous ?? "");
-    let before = root ?? at?.certificate;
-    let isSigned = root === undefined ? at && this.#verdicts.get(at.hash) : true;
-    for (const { hash, certificate } of row.toReversed()) {
-      if (isSigned === true && before !== undefined) {
-        const parent = knownCertificate(suite, before);
-        const judged = await checkCertificates(suite, core.tag, [certificate], parent);
-        isSigned = judged.kind === "accepted";
-      }
-      this.#verdicts.set(hash, isSigned);
-      before = certificate;
-    }
-    return isSigned;
-  }
-
-  /** By hash. What had no row may have one with others than before. */
-  get #ownCertificates(): ReadonlyMap<string, Uint8Array> {
-    const { core } = this.#options;
-    const { certificates } = core.record.get();
-    if (this.#certificates?.of !== certificates) {
-      const byHash = new Map(certificates.map((each) => [hashOf(core.device.suite, each), each]));
-      this.#certificates = { of: certificates, byHash };
-      this.#forgetRootless();
-    }
-    return this.#certificates.byHash;
-  }
-
-  #forgetRootless(): void {
-    for (const [hash, verdict] of this.#verdicts) {
-      if (verdict === undefined) this.#verdicts.delete(hash);
-    }
   }
 
   /**
