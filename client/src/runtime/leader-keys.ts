@@ -48,7 +48,7 @@ import {
 import { LackingKeys, type LackingKeysOptions } from "./lacking-keys.ts";
 import { Soon } from "./observable.ts";
 import { answerPlea, sealPlea, unheardWords } from "./pleas.ts";
-import { renewInvites, withdrawInvites } from "./renewed-invites.ts";
+import { renewInvites, withdrawInvites, withdrawOwnInvites } from "./renewed-invites.ts";
 import { SignedEpochs } from "./signed-epochs.ts";
 import type { SpaceCore } from "./space-core.ts";
 import { isLetGo } from "./space-records.ts";
@@ -237,14 +237,10 @@ export class LeaderKeys {
 
   /** Somebody lacks keys, and this device may be the one to give them. */
   answer(from: ReplicaId, plea: Plea): void {
-    const { core } = this.#options;
     const answered = async (): Promise<void> => {
-      const { certificates } = core.record.get();
       const epochs = await this.#epochs;
-      const newest = epochs?.get(hashOf(core.device.suite, certificates.at(-1)));
-      // Why keys were changed stands beside them in the log: who has not read that may not know who was removed.
-      const isTold = certificates.length === 1 || newest !== undefined || this.#isNobodys;
-      if (epochs !== undefined && isTold && this.#isAtRelay && this.#hasReadAll) {
+      if (epochs === undefined || !this.#isAtRelay || !this.#hasReadAll) return;
+      if (this.#isTold(epochs) || this.#isNobodys) {
         await answerPlea(this.#options, epochs, from, plea);
       }
     };
@@ -365,6 +361,20 @@ export class LeaderKeys {
     return this.#options.isLevel() && this.#lacking.isOver;
   }
 
+  /** Why keys were changed stands beside them in the log: who has not read that may not know who was removed. */
+  #isTold(epochs: Epochs): boolean {
+    const { core } = this.#options;
+    const { certificates } = core.record.get();
+    if (certificates.length === 1) return true;
+    return epochs.get(hashOf(core.device.suite, certificates.at(-1))) !== undefined;
+  }
+
+  /** Whether the newest keys open the space at the relay, and this device knows all whom they are not for. */
+  #knowsWhy(epochs: Epochs): boolean {
+    const isShown = this.#isAtRelay && this.#options.core.record.get().ahead === undefined;
+    return isShown && this.#isTold(epochs) && this.#hasReadAll;
+  }
+
   /** By which keys the space is opened at relays. */
   get #shown(): string {
     const { core } = this.#options;
@@ -434,7 +444,7 @@ export class LeaderKeys {
       if (!this.#closed) await this.#deliver(epochs);
       if (!this.#closed) await this.#seeTo(epochs);
       if (!this.#closed) await this.#closeLinks();
-      if (!this.#closed) await this.#seeToInvites();
+      if (!this.#closed) await this.#seeToInvites(epochs);
       core.device.troubles.storage(`keys ${core.tag}`, undefined);
     } catch (error) {
       this.#epochs = undefined;
@@ -601,7 +611,7 @@ export class LeaderKeys {
   }
 
   /** Under the new keys: with these the session ended in which the relay took them. */
-  async #seeToInvites(): Promise<void> {
+  async #seeToInvites(epochs: Epochs): Promise<void> {
     const { core, request } = this.#options;
     const { ahead, isToWithdraw } = core.record.get();
     if (!this.#isAtRelay || ahead !== undefined) return;
@@ -611,7 +621,11 @@ export class LeaderKeys {
         await core.changeRecord((record) => ({ ...record, isToWithdraw: undefined }));
       } else this.#tryAgainAtMs = this.#now + tryAgainMs;
     }
-    await renewInvites(core, request);
+    if (!core.mayWrite) return;
+    if (!(await withdrawOwnInvites(core, request))) this.#tryAgainAtMs = this.#now + tryAgainMs;
+    const isRenewed = await renewInvites(core, request, () => this.#knowsWhy(epochs));
+    // Nothing says when the last entry has come; that the log tells of the keys does.
+    if (!isRenewed && this.#isTold(epochs)) this.#tryAgainAtMs = this.#now + soonMs;
   }
 
   async #seeTo(epochs: Epochs): Promise<void> {

@@ -78,6 +78,8 @@ export interface OwnLink {
   readonly asks?: boolean;
   /** How many certificates the space had when it was put at the relay last. */
   readonly underKeys?: number;
+  /** This device has taken it away at the relay, which is for good. */
+  readonly isWithdrawn?: boolean;
 }
 
 export const spaceRecords = (kv: Kv): Records<SpaceTag, SpaceRecord> =>

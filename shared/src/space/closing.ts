@@ -5,11 +5,24 @@
  */
 import type { MemberId } from "../id/id.ts";
 import type { InviteId, MembershipOperation } from "./membership-operation.ts";
-import type { Membership } from "./membership.ts";
+import type { Invite, Membership } from "./membership.ts";
 
 /** Both fit into one entry, with what else it says. */
 const invitesMax = 400;
 const membersMax = 2_000;
+
+/** Whether a link is to lead nowhere any more: it is revoked, or somebody who was removed may have kept it. */
+export function isSpent(
+  { events, members }: Pick<Membership, "events" | "members">,
+  { invite, by, revoked }: Invite,
+): boolean {
+  const isRemoved = (member: MemberId) => members.get(member)?.removedBy !== undefined;
+  if (revoked || isRemoved(by)) return true;
+  // Whoever removed them may not have known that they came by it.
+  return events.some(
+    (event) => event.kind === "joined" && event.invite === invite && isRemoved(event.member),
+  );
+}
 
 /** Undefined where there is nothing to close; it may take several. */
 export function closingFor({
