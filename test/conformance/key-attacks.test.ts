@@ -1,5 +1,11 @@
 /** Ways around a change of keys, and ways to keep owners from making one. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { encodeAccessCertificate, parseAccessCertificate } from "@skein/shared/protocol/access.ts";
+import { encodeEpoch } from "@skein/shared/space/epoch-operation.ts";
+import { staying } from "@skein/shared/space/epochs.ts";
+import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
+import { newKeys, sealGrants } from "@skein/shared/space/rotation.ts";
 import {
   another,
   arrive,
@@ -58,4 +64,36 @@ it("the link by which somebody came is not given the keys that are to keep them 
   expect(put).toHaveBeenCalledOnce();
   const { tab } = await arrive(world, "Cleo again");
   expect(await tab.app.readInvite(link)).toMatchObject({ reason: "unknown or revoked" });
+});
+
+it("nobody writes under a key that an editor has made up, at the relay or away from it", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const { core } = ben.space;
+  const { suite, env } = core.device;
+  const [certificate = new Uint8Array()] = core.record.get().certificates;
+  const keys = await newKeys(
+    suite,
+    env.random,
+    { certificate, admin: env.random.bytes(32) },
+    false,
+  );
+  const parsed = parseAccessCertificate(keys.certificates[0] ?? new Uint8Array());
+  if (isMalformed(parsed)) throw parsed;
+  // No signature can be found wrong where nobody knows the certificate before.
+  const rootless = encodeAccessCertificate({ ...parsed, previous: env.random.bytes(32) });
+  const grants = await sealGrants(suite, core.tag, keys, staying(core.membership.get()));
+  const { keyring, record } = ana.space.core;
+  const used = new Set([keyring.current]);
+  record.subscribe(() => used.add(keyring.current));
+  const payload = encodeEpoch(rootless, grants);
+  await core.append(core.documents.membership, () => [{ kind: membershipKinds.epoch, payload }]);
+  await vi.waitFor(() => expect(keyring.keys).toContainEqual(keys.contentKey), eventually);
+
+  relay.stop();
+  await vi.waitFor(() => expect(network(ana)).not.toBe("connected"), eventually);
+  // Keys are looked at again when anything is said of members.
+  await ana.space.core.appendMembership({ kind: "name", spaceName: "Orchard" });
+  await new Promise((done) => setTimeout(done, 100));
+  used.add(keyring.current);
+  expect(used.size).toBe(1);
 });

@@ -13,6 +13,7 @@ import {
   openHandover,
   sealHandover,
 } from "@skein/shared/space/handover.ts";
+import { countOfKeys } from "@skein/shared/space/invite-bundle.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
 import type { Observable } from "./api.ts";
 import type { Device } from "./device.ts";
@@ -190,7 +191,7 @@ export class HandingOver {
     const outside = devicesOutside(core, conversation);
     const record = conversation.record.get();
     // After its keys have changed they are handed over anew.
-    const devices = [record.contentKeys.length, ...[...outside.keys()].toSorted()].join();
+    const devices = [countOfKeys(record), ...[...outside.keys()].toSorted()].join();
     const before = this.#sealed.get(conversation.tag);
     if (outside.size === 0) return undefined;
     if (before?.devices === devices) return before.handover;

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { AccessSeeds } from "@skein/shared/crypto/access-keys.ts";
+import { countOfKeys } from "@skein/shared/space/invite-bundle.ts";
 import {
   addressesToHand,
   keysToHand,
@@ -8,6 +9,7 @@ import {
   withDelivered,
   withKeysAhead,
   withKeysOfRelay,
+  withKeysToRead,
 } from "./key-record.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import type { SpaceRecord } from "./space-records.ts";
@@ -62,6 +64,15 @@ it("the last content key is written under, and the first stays where it is", () 
   const many = withContentKeys(founded, [bytes(1), bytes(2)]);
   expect(values(withContentKeys(many, [bytes(1)]).contentKeys)).toEqual([0, 2, 1]);
   expect(values(withContentKeys(many, [bytes(0), bytes(2)]).contentKeys)).toEqual([0, 1, 2]);
+});
+
+it("keys to read with change nothing about the one that is written under, though it is the first", () => {
+  const reading = withKeysToRead(withKeysToRead(founded, [bytes(7)]), [bytes(8), bytes(0)]);
+  expect(values(keysToHand(reading).contentKeys)).toEqual([0, 7, 8, 0]);
+  const changed = withContentKeys(reading, [bytes(1)]);
+  expect(values(withKeysToRead(changed, [bytes(9)]).contentKeys)).toEqual([0, 7, 8, 9, 1]);
+  expect([reading, changed].map(countOfKeys)).toEqual([3, 4]);
+  expect(values(withKeysToRead(founded, [bytes(0)]).contentKeys)).toEqual([0]);
 });
 
 it("a newcomer is given the first keys and the newest", () => {

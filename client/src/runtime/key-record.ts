@@ -114,17 +114,20 @@ export const withKeysOfRelay = (
   ...{ ahead: undefined, undelivered: undefined, removed: undefined },
 });
 
-/** Each once; the last one is written under. */
+/**
+ * The last of these is written under. `K_0` names registers and stays in front, so where it is written under and there
+ * are others it stands twice: whoever is handed the list knows by it what to write under. All others stand once.
+ */
 export function withContentKeys(record: SpaceRecord, coming: readonly Uint8Array[]): SpaceRecord {
-  const [first, ...later] = record.contentKeys;
-  const isComing = (key: Uint8Array) => coming.some((each) => equalBytes(each, key));
-  const isFirst = (key: Uint8Array) => first !== undefined && equalBytes(key, first);
-  // The first one names registers and stays where it is.
-  const isLast = (key: Uint8Array, at: number) =>
-    !coming.some((each, after) => after > at && equalBytes(each, key));
-  const rest = [
-    ...later.filter((key) => !isComing(key)),
-    ...coming.filter((key, at) => !isFirst(key) && isLast(key, at)),
-  ];
-  return { ...record, contentKeys: first === undefined ? coming : [first, ...rest] };
+  const all = [...record.contentKeys, ...coming];
+  const [first, last] = [all[0], all.at(-1)];
+  if (first === undefined || last === undefined) return record;
+  const latest = new Map(all.map((key, at) => [toHex(key), at]));
+  const others = all.filter((key, at) => !equalBytes(key, first) && latest.get(toHex(key)) === at);
+  const again = others.length > 0 && equalBytes(last, first) ? [first] : [];
+  return { ...record, contentKeys: [first, ...others, ...again] };
 }
+
+/** They open what others have written, and may be anybody's: nothing is written under them for it. */
+export const withKeysToRead = (record: SpaceRecord, keys: readonly Uint8Array[]): SpaceRecord =>
+  withContentKeys(record, [...keys, ...record.contentKeys.slice(-1)]);

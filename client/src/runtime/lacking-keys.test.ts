@@ -2,7 +2,7 @@
 import { beforeEach, expect, it } from "vitest";
 import { concatBytes } from "@skein/shared/bytes/bytes.ts";
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
-import { openWithKey } from "@skein/shared/crypto/sealing-to-key.ts";
+import { openWithKey, sealToKey } from "@skein/shared/crypto/sealing-to-key.ts";
 import type { KeyContent } from "@skein/shared/gossip/whisper-content.ts";
 import { bytesOfId, type DeviceId, type DocumentId, type ReplicaId } from "@skein/shared/id/id.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
@@ -15,6 +15,7 @@ import { newKeys, sealGrants } from "@skein/shared/space/rotation.ts";
 import { HandedKeys } from "./handed-keys.ts";
 import { LackingKeys } from "./lacking-keys.ts";
 import type { SpaceCore } from "./space-core.ts";
+import type { SpaceRecord } from "./space-records.ts";
 
 const dice = new Prng(1);
 const suite = toySuite(dice);
@@ -101,6 +102,25 @@ it("waits for no more than a minute, though somebody seals each entry under anot
     expect(lacking.isOver).toBe(false);
   }
   expect(lacking.isOver).toBe(true);
+});
+
+it("goes on under the first key when it is given one that opens somebody's entry", async () => {
+  const agreement = await suite.newAgreementPair();
+  const own = dice.bytes(32);
+  let record = { contentKeys: [space.contentKey] } as unknown as SpaceRecord;
+  const core = {
+    ...{ tag: space.tag, device: { suite }, identity: () => ({ device: { agreement } }) },
+    changeRecord: (change: (before: SpaceRecord) => SpaceRecord) => (record = change(record)),
+  } as unknown as SpaceCore;
+  const lacking = new LackingKeys({
+    ...{ core, locked: () => new Map([[dan, epochIdOf(suite, own)]]), whisper: () => {} },
+    ...{ isLevel: () => true, othersHere: () => 1 },
+  });
+  const sealed = await sealToKey(suite, agreement.publicKey, own, bytesOfId(space.tag));
+  if (sealed === undefined) throw new Error("not sealed");
+  await lacking.take({ kind: "keys", ...sealed });
+  expect(record.contentKeys).toContainEqual(own);
+  expect(record.contentKeys.at(-1)).toEqual(space.contentKey);
 });
 
 it("opens what an owner hands out, however much somebody else invents", async () => {

@@ -15,7 +15,7 @@ import { bytesOfId, type EpochId, type ReplicaId } from "@skein/shared/id/id.ts"
 import type { Epoch, Epochs } from "@skein/shared/space/epochs.ts";
 import { contentKeyOf } from "@skein/shared/space/rotation.ts";
 import { isVouchedFor, joinedKeys } from "@skein/shared/space/writing-key.ts";
-import { hashOf, withContentKeys } from "./key-record.ts";
+import { hashOf, withKeysToRead } from "./key-record.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 export interface LackingKeysOptions {
@@ -203,10 +203,7 @@ export class LackingKeys {
     if (needed.length === 0) return false;
     this.#askAtMs = never;
     this.#attempts = 0;
-    await core.changeRecord((record) => {
-      const current = record.contentKeys.at(-1);
-      return withContentKeys(record, current === undefined ? needed : [...needed, current]);
-    });
+    await core.changeRecord((record) => withKeysToRead(record, needed));
     return true;
   }
 

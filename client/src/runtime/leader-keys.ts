@@ -22,6 +22,7 @@ import { verifyRotation } from "@skein/shared/protocol/rotation.ts";
 import { closingFor } from "@skein/shared/space/closing.ts";
 import type { Epoch, Epochs } from "@skein/shared/space/epochs.ts";
 import { holdingOf, untoldEpochs } from "@skein/shared/space/epochs.ts";
+import { countOfKeys } from "@skein/shared/space/invite-bundle.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import {
   contentKeyOf,
@@ -44,6 +45,7 @@ import {
   withContentKeys,
   withKeysAhead,
   withKeysOfRelay,
+  withKeysToRead,
 } from "./key-record.ts";
 import { LackingKeys, type LackingKeysOptions } from "./lacking-keys.ts";
 import { Soon } from "./observable.ts";
@@ -51,7 +53,7 @@ import { answerPlea, sealPlea, unheardWords } from "./pleas.ts";
 import { renewInvites, withdrawInvites, withdrawOwnInvites } from "./renewed-invites.ts";
 import { SignedEpochs } from "./signed-epochs.ts";
 import type { SpaceCore } from "./space-core.ts";
-import { isLetGo } from "./space-records.ts";
+import { isLetGo, type SpaceRecord } from "./space-records.ts";
 
 export interface LeaderKeysOptions extends LackingKeysOptions {
   /** Of a conversation: the space that it belongs to. */
@@ -169,7 +171,7 @@ export class LeaderKeys {
       options.soon ?? ((run) => setTimeout(run, lookEveryMs)),
     );
     const look = () => this.#look.ask();
-    let contentKeys = core.record.get().contentKeys.length;
+    let contentKeys = countOfKeys(core.record.get());
     let shown = this.#shown;
     this.#undo = [
       core.membership.subscribe(look),
@@ -185,7 +187,7 @@ export class LeaderKeys {
         if (isLetGo(core.record.get())) return;
         const [before, count] = [shown, contentKeys];
         shown = this.#shown;
-        contentKeys = core.record.get().contentKeys.length;
+        contentKeys = countOfKeys(core.record.get());
         if (contentKeys !== count) options.reconsider();
         if (shown !== before) options.onAccess();
         look();
@@ -517,7 +519,7 @@ export class LeaderKeys {
       const contentKeys = [contentKey];
       return judged.kind === "accepted" && judged.news
         ? withKeysAhead(record, { certificates, seeds, contentKeys }, isOurs)
-        : withContentKeys(record, [contentKey, record.contentKeys.at(-1) ?? contentKey]);
+        : withKeysToRead(record, contentKeys);
     });
   }
 
@@ -534,13 +536,15 @@ export class LeaderKeys {
     const joined = joinedKeys(suite, all, contentKeys, undefined, membership);
     const isKnown = (each: Uint8Array) => contentKeys.some((known) => equalBytes(known, each));
     const news = joined.filter((each) => !isKnown(each));
-    const [first, last] = [contentKeys[0], contentKeys.at(-1)];
-    if (first === undefined || last === undefined) return;
-    // The first one stays where it is (key-record.ts), so who has others goes on under the last of them.
-    const key = wanted === undefined || equalBytes(wanted, first) ? last : wanted;
-    if (equalBytes(key, last) && news.length === 0) return;
-    const coming = [...news, key];
-    await core.changeRecord((record) => withContentKeys(record, coming));
+    const last = contentKeys.at(-1);
+    if (wanted === undefined || last === undefined) return;
+    if (equalBytes(wanted, last) && news.length === 0) return;
+    // Newer keys may have come meanwhile: this is looked at again then.
+    const isSame = (record: SpaceRecord) =>
+      hashOf(suite, record.certificates.at(-1)) === hashOf(suite, certificates.at(-1));
+    await core.changeRecord((record) =>
+      isSame(record) ? withContentKeys(record, [...news, wanted]) : withKeysToRead(record, news),
+    );
   }
 
   async #noteRemoval(): Promise<void> {

@@ -3,6 +3,7 @@
  * real where a row of signatures leads to its certificate from one that this device has.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
+import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { checkCertificates } from "@skein/shared/protocol/access.ts";
 import type { Epoch, Epochs } from "@skein/shared/space/epochs.ts";
 import { hashOf, knownCertificate } from "./key-record.ts";
@@ -22,17 +23,22 @@ export class SignedEpochs {
 
   /**
    * Without certificates that only say that they come after the newest ones: whoever invents some would have keys
-   * changed for ever, and others write under theirs. Who is not at a relay may lack what leads to the real ones.
+   * changed for ever, and others write under theirs. Who is not at a relay may lack what leads to the real ones,
+   * and takes the word of who is an owner or was one. Of anybody else nothing counts without the signatures.
    */
   async among(epochs: Epochs, isAtRelay: boolean): Promise<readonly Epoch[]> {
     const core = this.#core;
     const { certificates, ahead } = core.record.get();
     const newest = knownCertificate(core.device.suite, certificates.at(-1));
     const hasAll = isAtRelay && ahead === undefined;
+    const { owners, memberByReplica } = core.membership.get();
+    const wasOwner = (log: ReplicaId) => owners.some((id) => id === memberByReplica.get(log));
     const signed: Epoch[] = [];
     for (const epoch of epochs.all) {
       const isRival = epoch.n >= newest.n && epoch.n > 0 && epoch.hash !== toHex(newest.hash);
-      if (!isRival || ((await this.isSigned(epochs, epoch)) ?? !hasAll)) signed.push(epoch);
+      const isOwners = [...epoch.authors].some(wasOwner);
+      if (isOwners && !isRival) signed.push(epoch);
+      else if ((await this.isSigned(epochs, epoch)) ?? (isOwners && !hasAll)) signed.push(epoch);
     }
     return signed;
   }

@@ -19,7 +19,7 @@ export interface SpaceRecord {
   readonly name: string;
   /** Access certificates, oldest first. */
   readonly certificates: readonly Uint8Array[];
-  /** Content keys, `K_0` first, the current one last. */
+  /** Content keys, `K_0` first, the one that is written under last, though it is `K_0` again. */
   readonly contentKeys: readonly Uint8Array[];
   readonly seeds: AccessSeeds;
   /** So many of the last certificates relays have not asked for yet, and the seeds of before (key-record.ts). */

@@ -3,7 +3,7 @@
  * joins, and the keys, fetched when they do. Both are sealed under the link's secret, which the
  * relay never sees; it finds them by the hash of the link's code.
  */
-import { concatBytes } from "../bytes/bytes.ts";
+import { concatBytes, toHex } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
@@ -61,13 +61,17 @@ export interface InviteKeys {
   readonly seeds: AccessSeeds;
   /** Access certificates, 214 bytes each, from certificate 0 to the newest. */
   readonly certificates: readonly Uint8Array[];
-  /** Content keys, `K_0` first, the current one last. */
+  /** Content keys, `K_0` first, the one that is written under last, though it is `K_0` again. */
   readonly contentKeys: readonly Uint8Array[];
   /** Of the invite's own pair, with which a joining member signs. */
   readonly inviteSeed: Uint8Array;
   /** Relay addresses, best first. */
   readonly addresses: readonly string[];
 }
+
+/** How many different content keys these are: it grows with each that somebody is given. */
+export const countOfKeys = ({ contentKeys }: Pick<InviteKeys, "contentKeys">): number =>
+  new Set(contentKeys.map(toHex)).size;
 
 /** `damaged`: the link's secret does not fit, or the bundle is not what was put there. */
 export type BundleRefusal = "damaged" | "newer version";

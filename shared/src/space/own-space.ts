@@ -10,7 +10,7 @@ import { numberOfRole } from "../crypto/access-keys.ts";
 import { bytesOfId, idBytes, spaceTag, type SpaceTag } from "../id/id.ts";
 import { parseAccessCertificate } from "../protocol/access.ts";
 import { limits } from "../protocol/limits.ts";
-import { decodeKeys, encodeKeys, type InviteKeys } from "./invite-bundle.ts";
+import { countOfKeys, decodeKeys, encodeKeys, type InviteKeys } from "./invite-bundle.ts";
 import { numberOfSpaceKind, type SpaceKind } from "./membership-operation.ts";
 
 export type OwnSpace =
@@ -87,7 +87,7 @@ export function isAhead(one: OwnKeys, other: OwnKeys): boolean {
   const steps = [
     newestOf(one) - newestOf(other),
     numberOfRole[one.seeds.role] - numberOfRole[other.seeds.role],
-    one.contentKeys.length - other.contentKeys.length,
+    countOfKeys(one) - countOfKeys(other),
   ];
   return (steps.find((step) => step !== 0) ?? 0) > 0;
 }
