@@ -288,6 +288,21 @@ export class Replica implements ExchangeHost {
     return this.#delivery.isHeldBack(replica);
   }
 
+  /**
+   * Whether that log stands still for something that it builds on, while nothing is being applied that could be it.
+   * Anybody may name an entry that nobody has written.
+   */
+  waitsForOthers(replica: ReplicaId): boolean {
+    const isBusy = this.#applying !== undefined || this.#installing !== undefined;
+    if (isBusy || this.#loading.has(replica)) return false;
+    if (this.#delivery.waiting(replica) > 0) return true;
+    const head = this.exchange.holdings.head(replica);
+    if (head?.branch === undefined || head.branch.seq === 1 || this.#rooted.has(replica))
+      return false;
+    const parent = this.#parents.get(replica);
+    return parent === undefined || this.#delivery.appliedTo(parent) < head.branch.seq - 1;
+  }
+
   // What the tab tells
 
   /** A tab of this device has appended: the log's new head, and the entries if this very tab has. */

@@ -14,6 +14,7 @@ import {
   joined,
   type Person,
   talking,
+  textsIn,
   untilMembers,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
@@ -96,4 +97,33 @@ it("nobody writes under a key that an editor has made up, at the relay or away f
   await new Promise((done) => setTimeout(done, 100));
   used.add(keyring.current);
   expect(used.size).toBe(1);
+});
+
+it("an entry that builds on one that nobody has written keeps no owner from giving keys and closing links", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const link = await inviteFrom(ana.space);
+  const cleo = await arrive(world, "Cleo");
+  const cleos = await joined(cleo.tab, link);
+  await untilMembers(ana.space, 3);
+  const { store } = ben.space.core.device;
+  const writerBase = store.writerBase.bind(store);
+  vi.spyOn(store, "writerBase").mockImplementation(async (...asked) => {
+    const base = await writerBase(...asked);
+    const frontier = [{ replica: ana.space.core.log, seq: 1_000 }];
+    return { ...base, applied: { ...base.applied, frontier } };
+  });
+  await ben.channel.post("Wait for it");
+  await vi.waitFor(() => expect(ana.space.sync.get().missing).toBe(1), eventually);
+
+  // Dora has fetched the keys of before, and nobody has heard of her.
+  const { browser, tab } = await arrive(world, "Dora");
+  const dora = { browser, tab, space: await joined(tab, await inviteFrom(ana.space)) };
+  browser.online.set(false);
+  await ana.space.removeMember(cleos.core.me);
+  await untilKeys(ana, 2);
+  browser.online.set(true);
+  await untilKeys(dora, 2);
+  const closed = () => ana.space.core.membership.get().invites.filter((each) => each.closed);
+  await vi.waitFor(() => expect(closed()).toHaveLength(1), eventually);
+  expect(textsIn(ana.channel)).toEqual([]);
 });

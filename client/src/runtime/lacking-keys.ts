@@ -22,7 +22,7 @@ export interface LackingKeysOptions {
   readonly core: SpaceCore;
   /** Logs whose next entry this device cannot open, each with the epoch of that entry. */
   readonly locked: () => ReadonlyMap<ReplicaId, EpochId>;
-  /** Whether this device has all that there is, and has read what it has the keys for. */
+  /** Whether this device has all that there is, and has read what it has the keys and the past of. */
   readonly isLevel: () => boolean;
   /** How many others are here. */
   readonly othersHere: () => number;

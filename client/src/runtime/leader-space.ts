@@ -299,10 +299,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
           ),
         ),
       onChanged: () => host.onChanged(),
-      isLevel: () => {
-        const { missing, unread } = this.#backlog();
-        return this.#isLevel && missing === unread;
-      },
+      isLevel: () => this.#isLevel && this.#backlog().coming === 0,
       hasStrangers: () => this.#backlog().unknownDevices > 0,
       locked: () => (this.replica.exchange.sessions.size > 0 ? this.replica.unknownEpochs : noLogs),
       othersHere: () => this.#present().length,
@@ -793,20 +790,24 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
    */
   #backlog(): {
     readonly missing: number;
-    readonly unread: number;
+    /** Those of the missing that are applied in a moment, if no more keys and entries come. */
+    readonly coming: number;
     readonly unknownDevices: number;
   } {
     const { core } = this;
     const { vector } = this.replica.applied;
-    let [missing, unread, unknownDevices] = [0, 0, 0];
+    let [missing, coming, unknownDevices] = [0, 0, 0];
     for (const { replica, to } of this.replica.exchange.holdings.logs.values()) {
       const behind = to - (vector.get(replica) ?? 0);
       if (behind === 0) continue;
       if (core.memberOf(replica) === undefined) unknownDevices++;
-      else if (this.replica.unknownEpochs.has(replica)) unread += behind;
-      else if (!this.replica.isHeldBack(replica)) missing += behind;
+      else if (this.replica.unknownEpochs.has(replica)) missing += behind;
+      else if (!this.replica.isHeldBack(replica)) {
+        missing += behind;
+        if (!this.replica.waitsForOthers(replica)) coming += behind;
+      }
     }
-    return { missing: missing + unread, unread, unknownDevices };
+    return { missing, coming, unknownDevices };
   }
 
   /** The newest of our own register that anybody here holds: what is written next goes above it. */
