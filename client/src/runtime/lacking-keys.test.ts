@@ -104,6 +104,32 @@ it("waits for no more than a minute, though somebody seals each entry under anot
   expect(lacking.isOver).toBe(true);
 });
 
+it("waits for each log, also where another one has been locked for long", async () => {
+  let nowMs = 0;
+  const record = { get: () => ({ certificates: [], contentKeys: [] }) };
+  const core = {
+    ...{ record, identity: () => ({ device: {} }), handed: new HandedKeys() },
+    device: { suite, env: { clock: { now: () => nowMs }, random: dice } },
+  } as unknown as SpaceCore;
+  const locked = new Map([[dan, epochIdOf(suite, Uint8Array.of(1))]]);
+  const lacking = new LackingKeys({
+    ...{ core, locked: () => locked, whisper: () => {} },
+    ...{ isLevel: () => true, othersHere: () => 1 },
+  });
+  for (; nowMs < 100_000; nowMs += 1_000) await lacking.tick(undefined);
+  expect(lacking.isOver).toBe(true);
+
+  locked.set(ana, epochIdOf(suite, Uint8Array.of(2)));
+  expect(lacking.isOver).toBe(false);
+  expect(lacking.wakeAtMs()).toBe(nowMs);
+  // It is asked for three times.
+  for (; nowMs <= 114_000; nowMs += 1_000) {
+    expect(lacking.isOver).toBe(false);
+    await lacking.tick(undefined);
+  }
+  expect(lacking.isOver).toBe(true);
+});
+
 it("goes on under the first key when it is given one that opens somebody's entry", async () => {
   const agreement = await suite.newAgreementPair();
   const own = dice.bytes(32);

@@ -49,8 +49,8 @@ export class LackingKeys {
   readonly #options: LackingKeysOptions;
   #attempts = 0;
   #askAtMs = never;
-  /** Since when there was always something that it could not read. */
-  #lockedSinceMs = never;
+  /** By log, since when there was always something in it that it could not read. */
+  #lockedSinceMs: ReadonlyMap<ReplicaId, number> = new Map();
   /** What was lacking when it began to ask. */
   #asked: ReadonlyMap<ReplicaId, EpochId> = new Map();
 
@@ -60,7 +60,7 @@ export class LackingKeys {
 
   wakeAtMs(): number {
     if (this.#options.locked().size === 0) return never;
-    return this.#askAtMs === never ? this.#now : this.#askAtMs;
+    return this.#askAtMs === never || this.#hasNew ? this.#now : this.#askAtMs;
   }
 
   /**
@@ -68,20 +68,29 @@ export class LackingKeys {
    * that they give to nobody, or be kept out until this device has judged what it can read.
    */
   get isOver(): boolean {
-    if (this.#options.locked().size === 0 || this.#attempts >= patienceAttempts) return true;
-    return this.#now >= this.#lockedSinceMs + patienceMs;
+    return [...this.#options.locked()].every(
+      ([log, epoch]) =>
+        (this.#attempts >= patienceAttempts && this.#asked.get(log) === epoch) ||
+        this.#now >= (this.#lockedSinceMs.get(log) ?? never) + patienceMs,
+    );
+  }
+
+  /** Something is lacking that it has not begun to ask for. */
+  get #hasNew(): boolean {
+    return [...this.#options.locked()].some(([log, epoch]) => this.#asked.get(log) !== epoch);
   }
 
   /** @param epochs what the log has told of keys. */
   async tick(epochs: Epochs | undefined): Promise<void> {
     const locked = this.#options.locked();
+    this.#lockedSinceMs = new Map(
+      [...locked.keys()].map((log) => [log, this.#lockedSinceMs.get(log) ?? this.#now]),
+    );
     if (locked.size === 0) {
-      [this.#attempts, this.#askAtMs, this.#lockedSinceMs] = [0, never, never];
+      [this.#attempts, this.#askAtMs] = [0, never];
       return;
     }
-    this.#lockedSinceMs = Math.min(this.#lockedSinceMs, this.#now);
-    const isNew = [...locked].some(([log, epoch]) => this.#asked.get(log) !== epoch);
-    if (isNew || this.#askAtMs === never) {
+    if (this.#hasNew || this.#askAtMs === never) {
       this.#asked = new Map(locked);
       [this.#attempts, this.#askAtMs] = [0, this.#now + firstAskMs];
     }
