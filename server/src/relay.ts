@@ -329,7 +329,11 @@ export class Relay implements ConnectionHost {
     );
     try {
       await subscription.ready;
-      const [heads, registers] = await Promise.all([store.heads(tag), store.registers(tag)]);
+      const [heads, registers, certificate] = await Promise.all([
+        store.heads(tag),
+        store.registers(tag),
+        store.certificate(tag),
+      ]);
       const room = new Room({
         tag,
         number: this.#nextRoom(),
@@ -341,6 +345,7 @@ export class Relay implements ConnectionHost {
         effects: this.#effects,
         heads,
         registers,
+        certificate,
         meanwhile,
         missed,
         turns: this.#turns,

@@ -56,6 +56,8 @@ export interface RoomOptions {
   readonly effects: Effects;
   readonly heads: readonly LogHead[];
   readonly registers: readonly StoredRegister[];
+  /** The newest. Whoever is on their way in may have been judged by one before it. */
+  readonly certificate: StoredCertificate | undefined;
   /** What other relays have published since before heads and registers were read. */
   readonly meanwhile: readonly Uint8Array[];
   /** Some of that was lost. */
@@ -101,7 +103,6 @@ export class Room implements ExchangeHost {
   readonly #certificates = new WeakMap<Session, Shown>();
   /** Hardly ever another than the one before: kept once for all. */
   #lastShown: Shown | undefined;
-  /** As far as it changed while the room is open. */
   #newest: StoredCertificate | undefined;
   /** When the store was read, or is to be. */
   #lookedAtMs: number;
@@ -111,6 +112,7 @@ export class Room implements ExchangeHost {
   constructor(options: RoomOptions) {
     const { tag, env, suite, store, effects, heads, bus } = options;
     this.#options = options;
+    this.#newest = options.certificate;
     this.#exchange = new Exchange({
       env,
       suite,

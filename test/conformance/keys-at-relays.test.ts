@@ -1,5 +1,5 @@
 /** What a relay does when the keys of a space change: for who is there, at any relay of a fleet, and who comes. */
-import { beforeAll, expect, it } from "vitest";
+import { beforeAll, expect, it, vi } from "vitest";
 import { quickSuite } from "@skein/shared/crypto/quick-suite.contract.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { capabilities } from "@skein/shared/protocol/messages.ts";
@@ -15,8 +15,9 @@ const { rotations } = capabilities;
 
 let relay: RunningRelay;
 let beside: RunningRelay;
+const store = new MemoryRelayStore();
 beforeAll(async () => {
-  const [hub, store] = [new MemoryBusHub(), new MemoryRelayStore()];
+  const hub = new MemoryBusHub();
   relay = await startRelay({ store, bus: hub.connect() });
   beside = await startRelay({ store, bus: hub.connect() });
   return async () => {
@@ -93,6 +94,28 @@ it("only the new keys open a space, at all relays, and who has the old ones gets
     expect(await each.nextOf("whisper", "pong")).toMatchObject({ type: "pong", token: 7 });
   }
   for (const each of [owner, member, far, old, plain, stranger]) await each.close();
+});
+
+it("keys that were the newest when a hello came open nothing if they have changed before it is answered", async () => {
+  const space = await TestSpace.found();
+  const [owner, late] = [await client(relay), await client(beside)];
+  await owner.enter(space);
+  // Nobody is in the space at that relay, so it hears of no change.
+  const [asked, changed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const certificate = store.certificate.bind(store);
+  vi.spyOn(store, "certificate").mockImplementationOnce(async (tag) => {
+    const known = await certificate(tag);
+    asked.resolve();
+    await changed.promise;
+    return known;
+  });
+  late.send(await late.hello(space));
+  await asked.promise;
+  owner.send({ type: "truncate", space: 0, request: 1, order: (await change(space)).order });
+  expect(await owner.next("leave")).toMatchObject({ code: codes.unproven });
+  changed.resolve();
+  expect(await late.nextOf("welcome", "leave")).toMatchObject({ code: codes.unproven });
+  for (const each of [owner, late]) await each.close();
 });
 
 it("whoever was an owner once leads a relay nowhere with the old keys", async () => {
