@@ -136,6 +136,8 @@ export class LeaderKeys {
   #deliverAtMs = 0;
   /** Since when the log does not tell of the keys that the relay has given. */
   #untoldSinceMs = never;
+  /** It had been so for too long at the last look: there is nothing to wake up for any more. */
+  #wasNobodys = false;
   /** Resolves when the relay has the keys that this device has made, or has had its time. */
   #relayFirst:
     | {
@@ -319,7 +321,7 @@ export class LeaderKeys {
       this.#actAtMs,
       tellAtMs,
       takeOverAtMs,
-      this.#untoldSinceMs + toldWithinMs,
+      this.#wasNobodys ? never : this.#untoldSinceMs + toldWithinMs,
       this.#tryAgainAtMs,
       this.#isAtRelay ? this.#closeAtMs : never,
       this.#lacking.wakeAtMs(),
@@ -648,6 +650,7 @@ export class LeaderKeys {
     if (!isUntold || !this.#isAtRelay) this.#untoldSinceMs = never;
     else this.#untoldSinceMs = Math.min(this.#untoldSinceMs, this.#now);
     const isNobodys = this.#isNobodys;
+    this.#wasNobodys = isNobodys;
     const isDue = isUntold ? isNobodys : count > 0 || isApart;
     // Whoever is no owner any more would hold the keys that they make, and make others for it.
     const me = core.membership.get().members.get(core.me);
