@@ -163,14 +163,16 @@ export function evaluateMembership(
     return member === undefined ? [] : [[log, member] as const];
   });
   const memberByReplica = new Map(logs.filter(([, member]) => members.has(member)));
+  const strangers = new Map(logs.filter(([, member]) => !members.has(member)));
   return {
     founding: foundingOf(sorted.founded),
     spaceName: spaceNameOf([...sorted.founded, ...counting(done.named)]),
     members,
     memberByReplica,
-    strangers: new Map(logs.filter(([, member]) => !members.has(member))),
+    strangers,
     reach: reachOf(
       memberByReplica,
+      strangers,
       members,
       introductions,
       counting([...done.seen, ...done.removed]),
@@ -448,6 +450,7 @@ function spaceNameOf(named: readonly (FactOf<"founded"> | FactOf<"named">)[]): s
  */
 function reachOf(
   memberByReplica: ReadonlyMap<ReplicaId, MemberId>,
+  strangers: ReadonlyMap<ReplicaId, MemberId>,
   members: ReadonlyMap<MemberId, Member>,
   introductions: Introductions,
   sightings: readonly (Done<"seen"> | Done<"removed">)[],
@@ -466,7 +469,7 @@ function reachOf(
   for (const { op, by } of sightings) {
     if (!mayWrite(by)) continue;
     for (const { replica, seq } of op.logs) {
-      const before = reach.get(replica);
+      const before = reach.get(replica) ?? (strangers.has(replica) ? 0 : undefined);
       if (before !== undefined) reach.set(replica, Math.max(before, seq));
     }
   }

@@ -46,16 +46,16 @@ const byReplica = (a: SeenLog, b: SeenLog): number => (a.replica < b.replica ? -
 
 /**
  * What this device has applied beyond where logs count, because it did not know yet that their author was
- * removed. It is not taken back; once said, everybody applies it.
+ * removed, or let in by somebody without a say. It is not taken back; once said, everybody applies it.
  */
 export function unsaidSight(
-  { reach }: Pick<Membership, "reach">,
+  { reach, strangers }: Pick<Membership, "reach" | "strangers">,
   applied: VersionVector,
 ): SeenLog[] {
   const unsaid = new Map<ReplicaId, number>();
-  for (const [log, counts] of reach) {
+  for (const log of [...reach.keys(), ...strangers.keys()]) {
     const to = applied.get(log) ?? 0;
-    if (to > counts) unsaid.set(log, to);
+    if (to > (reach.get(log) ?? 0)) unsaid.set(log, to);
   }
   return listOf(unsaid);
 }

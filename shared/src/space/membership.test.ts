@@ -11,6 +11,7 @@ import type { MembershipClaim, MembershipFact } from "./membership-fact.ts";
 import type { InviteId } from "./membership-operation.ts";
 import { evaluateMembership, MembershipRecord } from "./membership-record.ts";
 import { invite, member, replica, Story } from "./membership-story.contract.ts";
+import { unsaidSight } from "./membership-sight.ts";
 import { mayInvite, type Membership } from "./membership.ts";
 
 const [ana, ben, eve, dan] = [member("a"), member("b"), member("e"), member("d")];
@@ -125,6 +126,16 @@ describe("the membership record", () => {
     const after = story.membership;
     expect({ ...after, strangers: before.strangers }).toEqual(before);
     expect(after.strangers.size).toBe(2);
+  });
+
+  it("has a device say once what it had applied of somebody who turns out to be a stranger", () => {
+    const story = founded();
+    story.join(bens, ben, invite("1"));
+    const applied = new Map([[bens, 2]]);
+    expect(unsaidSight(story.membership, new Map())).toEqual([]);
+    expect(unsaidSight(story.membership, applied)).toEqual([{ replica: bens, seq: 2 }]);
+    story.see(anas, { replica: bens, seq: 2 });
+    expect(unsaidSight(story.membership, applied)).toEqual([]);
   });
 
   it("lets nobody take over or weaken an invite by publishing its key again", () => {

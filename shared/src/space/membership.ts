@@ -54,7 +54,8 @@ export interface Membership {
   readonly memberByReplica: ReadonlyMap<ReplicaId, MemberId>;
   /**
    * Of logs whose member may not write (any more), or that do not say whose they are: up to which entry they
-   * count, 0 for none. Of all others everything counts.
+   * count, 0 for none. Of all other members' everything counts; a stranger's stands here once somebody says
+   * that they have applied some of it.
    */
   readonly reach: ReadonlyMap<ReplicaId, number>;
   /** The last entry of each log with a word that counts about somebody's role or removal: what whoever writes another has seen. */
