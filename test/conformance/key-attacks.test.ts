@@ -1,5 +1,6 @@
 /** Ways around a change of keys, and ways to keep owners from making one. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { newReplica, SpaceRecords } from "@skein/client/runtime/space-records.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { encodeAccessCertificate, parseAccessCertificate } from "@skein/shared/protocol/access.ts";
 import { encodeEpoch } from "@skein/shared/space/epoch-operation.ts";
@@ -13,6 +14,7 @@ import {
   inviteFrom,
   joined,
   type Person,
+  spaceOf,
   talking,
   textsIn,
   untilMembers,
@@ -97,6 +99,29 @@ it("nobody writes under a key that an editor has made up, at the relay or away f
   await new Promise((done) => setTimeout(done, 100));
   used.add(keyring.current);
   expect(used.size).toBe(1);
+});
+
+it("who has the first admin key cannot found the space once more, as somebody else", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.space.setRole(ben.space.core.me, "owner");
+  const { record, tag } = ben.space.core;
+  await vi.waitFor(() => expect(record.get().seeds.role).toBe("owner"), eventually);
+  // A modified app, with a new person and Ben's keys.
+  const { browser, tab } = await arrive(world, "Eve");
+  const { device, identity } = spaceOf(tab, await tab.app.createSpace("Hers")).core;
+  const replica = await newReplica(device.suite, identity(), tag);
+  await new SpaceRecords(device.kv).add(tag, {
+    ...record.get(),
+    replica,
+    admission: { kind: "founder" },
+  });
+  tab.close();
+  await browser.tab();
+
+  const { core, members, sync } = ana.space;
+  await vi.waitFor(() => expect(sync.get().unknownDevices).toBe(1), eventually);
+  await vi.waitFor(() => expect(core.membership.get().strangers.size).toBe(1), eventually);
+  expect(members.get().map(({ name }) => name)).toEqual(["Ana", "Ben"]);
 });
 
 it("an entry that builds on one that nobody has written keeps no owner from giving keys and closing links", async () => {

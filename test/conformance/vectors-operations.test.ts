@@ -208,7 +208,12 @@ it("a founder's first entry makes them a member", async () => {
   if (genesis === undefined || first === undefined) throw new Error("vectors are missing");
   const space = spaceTag(fromHex(first.space));
   const replica = replicaIdOf(suite, fromHex(first.signer.public));
-  const gate = new MembershipGate({ suite, space, adminKey: fromHex(genesis.signer.public) });
+  const gate = new MembershipGate({
+    suite,
+    space,
+    adminKey: fromHex(genesis.signer.public),
+    salt: new Uint8Array(16),
+  });
   const plain = {
     deps: [],
     lamport: 1,

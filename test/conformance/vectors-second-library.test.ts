@@ -6,6 +6,9 @@ import { argon2Sync } from "node:crypto";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { relaySuite } from "@skein/server/suite.ts";
+import { memberId } from "@skein/shared/id/id.ts";
+import { saltOfFounder } from "@skein/shared/space/founder.ts";
 import { AES256GCM, ed25519PublicKey, H, KDF, S, x25519PublicKey } from "../support/open-ssl.ts";
 import { bytesOf, type Field, fieldOf, hexOf, loadVectors } from "../support/vectors.ts";
 
@@ -24,6 +27,7 @@ const first = (file: string): Vector => {
 const raw = (hex: unknown): Buffer => Buffer.from(String(hex), "hex");
 const text = (words: string): Buffer => Buffer.from(words);
 const u32 = (value: number): Buffer => Buffer.from(value.toString(16).padStart(8, "0"), "hex");
+const suite = relaySuite();
 const nothing = Buffer.of();
 const signed = (fields: readonly Field[]) => bytesOf(fields.slice(0, -1));
 const signatureOf = (fields: readonly Field[]) => hexOf(fields.slice(-1));
@@ -134,6 +138,15 @@ it.each(all("linking.json"))("%s", (_name, vector) => {
   const head = Buffer.concat([raw("0101"), u32(0), Buffer.alloc(32), part("salt").subarray(0, 16)]);
   const tag = H("skein/space", Buffer.concat([head, read, write, admin])).subarray(0, 16);
   expect(tag.toString("hex")).toBe(vector["space"]);
+});
+
+it.each(all("founders.json"))("%s", (_name, vector) => {
+  const [adminKey, founder] = [raw(vector["adminKey"]), raw(vector["founder"])];
+  const mark = H("skein/founder/1", adminKey).subarray(0, 4);
+  const name = H("skein/founder/1", Buffer.concat([adminKey, founder])).subarray(0, 12);
+  expect(Buffer.concat([mark, name]).toString("hex")).toBe(vector["salt"]);
+  const salt = saltOfFounder(suite, adminKey, memberId(founder));
+  expect(Buffer.from(salt).toString("hex")).toBe(vector["salt"]);
 });
 
 it("safety numbers", () => {

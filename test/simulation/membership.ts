@@ -198,7 +198,12 @@ class World {
     this.fault = fault;
     const certificate = parseAccessCertificate(space.certificate);
     if (isMalformed(certificate)) throw certificate;
-    this.context = { suite, space: space.tag, adminKey: certificate.adminKey };
+    this.context = {
+      suite,
+      space: space.tag,
+      adminKey: certificate.adminKey,
+      salt: certificate.salt,
+    };
     this.stage = new KeyStage(suite, space.tag, dice);
     this.stage.cheats = (log) =>
       fault.forges === true &&

@@ -32,7 +32,7 @@ export async function foundSpace(
   const { tag, certificate, seeds, contentKey } =
     kind === "personal" && seed !== undefined
       ? await spaceOfSecret(suite, seed, memberLabels.personal)
-      : await newSpace(suite, env.random);
+      : await newSpace(suite, env.random, identity.memberId);
   const record: SpaceRecord = {
     ...{ kind, name, seeds, certificates: [certificate], contentKeys: [contentKey] },
     relays: [relay],

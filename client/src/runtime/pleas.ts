@@ -190,7 +190,7 @@ async function claimsOf(
   const founding = parseAccessCertificate(first);
   if (isMalformed(founding)) return [];
   const { facts } = await verifyMembershipEntry(
-    { suite: device.suite, space: tag, adminKey: founding.adminKey },
+    { suite: device.suite, space: tag, adminKey: founding.adminKey, salt: founding.salt },
     {
       ...{ replica, seq: 1, lamport: 1, deps: [] },
       operations: operations.map((operation, index) => ({ ...operation, index })),

@@ -7,7 +7,6 @@
  *  1. Nothing is appended before the entry that says who we are (*introduce*) is committed.
  *  2. What views read here only grows: heads, applied versions, sent marks.
  */
-import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import {
   covers,
   dominates,
@@ -48,7 +47,6 @@ import type {
 import { knownDocument } from "@skein/shared/log/known-document.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import type { LogHead, StoredRegister } from "@skein/shared/log/store.ts";
-import { parseAccessCertificate } from "@skein/shared/protocol/access.ts";
 import { type LedgerOwner, ReceiptLedger } from "@skein/shared/receipt/ledger.ts";
 import type { Roster } from "@skein/shared/receipt/receipt.ts";
 import { signAdmission } from "@skein/shared/space/admission.ts";
@@ -66,6 +64,7 @@ import { Arrivals } from "./arrivals.ts";
 import type { Device } from "./device.ts";
 import { HandedKeys } from "./handed-keys.ts";
 import type { OwnIdentity } from "./identity.ts";
+import { foundingOf } from "./key-record.ts";
 import { logLock } from "./log-lock.ts";
 import { Cell, Events, Soon } from "./observable.ts";
 import { type ReceiptRow, readReceiptRow } from "./receipt-rows.ts";
@@ -224,7 +223,7 @@ export class SpaceCore {
       secret: pair.secret,
     };
     this.#log = this.sealer.replica;
-    this.#members = new MembershipGate({ suite, space: tag, adminKey: firstAdminKey(record) });
+    this.#members = new MembershipGate({ suite, space: tag, ...foundingOf(record) });
     this.membership = new Cell(this.#members.membership);
     this.gate = {
       know: (branch, signer) => this.#knowBranch(branch, signer),
@@ -886,15 +885,6 @@ function keyringOf(device: Device, tag: SpaceTag, { contentKeys }: SpaceRecord):
   const keyring = new Keyring(device.suite, tag, first);
   for (const key of later) keyring.use(keyring.add(key));
   return keyring;
-}
-
-function firstAdminKey({ certificates }: SpaceRecord): Uint8Array {
-  const [first] = certificates;
-  const certificate = first && parseAccessCertificate(first);
-  if (certificate === undefined || isMalformed(certificate)) {
-    throw new Error("a space without its first access certificate");
-  }
-  return certificate.adminKey;
 }
 
 const keptOperations = ({ replica, seq, lamport, deps, named, operations }: ReadyEntry) =>

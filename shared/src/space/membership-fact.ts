@@ -12,6 +12,7 @@ import type { PlainDependency } from "../log/plain.ts";
 import { isRefusal } from "../log/refusal.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { type AdmissionLabel, verifyAdmission } from "./admission.ts";
+import { type Founding, mayFound } from "./founder.ts";
 import {
   type InviteId,
   inviteId,
@@ -73,11 +74,9 @@ export interface MembershipEntry {
   readonly operations: readonly (RawOperation & { readonly index: number })[];
 }
 
-export interface MembershipContext {
+export interface MembershipContext extends Founding {
   readonly suite: VerifyingSuite;
   readonly space: SpaceTag;
-  /** Of access certificate 0. */
-  readonly adminKey: Uint8Array;
 }
 
 /** Why an operation is no fact, for diagnostics. It does nothing, the same way for everybody. */
@@ -147,9 +146,11 @@ async function claimOf(
     case "genesis": {
       const { spaceKind, spaceName, name, signature } = operation;
       const member = await admits("skein/genesis", adminKey, signature);
-      return member === undefined
-        ? "not signed by the space's first admin for this replica's member"
-        : { kind: "founded", member, name, spaceKind, spaceName };
+      if (member === undefined)
+        return "not signed by the space's first admin for this replica's member";
+      return mayFound(suite, context, member)
+        ? { kind: "founded", member, name, spaceKind, spaceName }
+        : "a genesis of somebody else than the founder";
     }
     case "join": {
       const { publicKey, name, signature } = operation;

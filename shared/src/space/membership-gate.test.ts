@@ -134,7 +134,7 @@ beforeAll(async () => {
   admin = await suite.signingPairFromSeed(created.seeds.admin);
   const certificate = parseAccessCertificate(created.certificate);
   if (isMalformed(certificate)) throw certificate;
-  context = { suite, space, adminKey: certificate.adminKey };
+  context = { suite, space, adminKey: certificate.adminKey, salt: certificate.salt };
   record = knownDocument(suite, space, "membership");
   [ana, ben] = [await person(), await person()];
   invitePair = await suite.newSigningPair();

@@ -7,7 +7,7 @@ import { seedBytes } from "../crypto/access-keys.ts";
 import { contentKeyBytes } from "../crypto/keyring.ts";
 import type { Suite } from "../crypto/suite.ts";
 import type { Random } from "../env.ts";
-import type { SpaceTag } from "../id/id.ts";
+import type { MemberId, SpaceTag } from "../id/id.ts";
 import { zeroHash } from "../log/chain.ts";
 import {
   accessLabels,
@@ -17,6 +17,7 @@ import {
   encodeAccessCertificate,
   spaceTagOf,
 } from "../protocol/access.ts";
+import { saltOfFounder } from "./founder.ts";
 
 export interface NewSpace {
   readonly tag: SpaceTag;
@@ -34,10 +35,14 @@ export interface FoundingSecrets {
   readonly write: Uint8Array;
   readonly admin: Uint8Array;
   readonly contentKey: Uint8Array<ArrayBuffer>;
+  /** Is named in place of the salt. */
+  readonly founder?: MemberId | undefined;
 }
 
-export const newSpace = (suite: Suite, random: Random): Promise<NewSpace> =>
+/** @param founder nobody else can say that they have founded it (founder.ts). */
+export const newSpace = (suite: Suite, random: Random, founder?: MemberId): Promise<NewSpace> =>
   foundSpace(suite, {
+    founder,
     salt: random.bytes(accessSaltBytes),
     read: random.bytes(seedBytes),
     write: random.bytes(seedBytes),
@@ -69,7 +74,7 @@ export async function spaceOfSecret(
 
 async function foundSpace(
   suite: Suite,
-  { salt, contentKey, ...secrets }: FoundingSecrets,
+  { salt, contentKey, founder, ...secrets }: FoundingSecrets,
 ): Promise<NewSpace> {
   const seeds: OwnerSeeds = { role: "owner", ...secrets };
   const [read, write, admin] = await Promise.all([
@@ -81,7 +86,7 @@ async function foundSpace(
     suite: suite.id,
     n: 0,
     previous: zeroHash,
-    salt,
+    salt: founder === undefined ? salt : saltOfFounder(suite, admin.publicKey, founder),
     readKey: read.publicKey,
     writeKey: write.publicKey,
     adminKey: admin.publicKey,
