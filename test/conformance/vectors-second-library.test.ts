@@ -6,8 +6,16 @@ import { argon2Sync } from "node:crypto";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { bridgeOrigin } from "@skein/client/bridge/bridge.ts";
 import { relaySuite } from "@skein/server/suite.ts";
-import { memberId } from "@skein/shared/id/id.ts";
+import { addressOfRoom } from "@skein/server/yjs/address.ts";
+import { omissionOrigin } from "@skein/shared/crdt/engine/omission.ts";
+import { remoteOrigin } from "@skein/shared/crdt/engine/yjs-document.ts";
+import type { Writing } from "@skein/shared/device/kv.ts";
+import { joined, newSegment, packRun } from "@skein/shared/device/log-segments.ts";
+import { putSpare } from "@skein/shared/device/spares.ts";
+import { epochId, memberId, replicaId, spaceTag } from "@skein/shared/id/id.ts";
+import type { Entry } from "@skein/shared/log/entry.ts";
 import { saltOfFounder } from "@skein/shared/space/founder.ts";
 import { AES256GCM, ed25519PublicKey, H, KDF, S, x25519PublicKey } from "../support/open-ssl.ts";
 import { bytesOf, type Field, fieldOf, hexOf, loadVectors } from "../support/vectors.ts";
@@ -32,6 +40,16 @@ const nothing = Buffer.of();
 const signed = (fields: readonly Field[]) => bytesOf(fields.slice(0, -1));
 const signatureOf = (fields: readonly Field[]) => hexOf(fields.slice(-1));
 const seedOf = ({ signer }: Vector) => raw((signer as { readonly seed: string }).seed);
+
+/** Certificate 0 of the space that follows from a secret, and so its address. */
+function tagOfSecret(secret: Uint8Array, label: string): string {
+  const part = (name: string) => KDF(secret, label, text(name));
+  const keys = ["read", "write", "admin"].map((name) => ed25519PublicKey(part(name)));
+  const head = Buffer.concat([raw("0101"), u32(0), Buffer.alloc(32), part("salt").subarray(0, 16)]);
+  return H("skein/space", Buffer.concat([head, ...keys]))
+    .subarray(0, 16)
+    .toString("hex");
+}
 
 it.each([
   ["truncations.json", "skein/truncation/1"],
@@ -129,15 +147,43 @@ it.each(all("linking.json"))("%s", (_name, vector) => {
   const digits = transcript.readUIntBE(0, 6) % 1_000_000;
   expect(`${digits}`.padStart(6, "0")).toBe(vector["digits"]);
 
-  // Certificate 0 of the space where they meet, and so its address.
-  const part = (name: string) => KDF(raw(vector["secret"]), "skein/linking-space/1", text(name));
-  const [read, write, admin] = ["read", "write", "admin"].map((name) =>
-    ed25519PublicKey(part(name)),
+  // Where they meet.
+  expect(tagOfSecret(raw(vector["secret"]), "skein/linking-space/1")).toBe(vector["space"]);
+});
+
+it("the anteroom of a link by which one asks", () => {
+  const vector = first("asking.json");
+  const { plain } = vector["preview"] as { readonly plain: readonly Field[] };
+  const secret = fieldOf(plain, "anteroom secret");
+  expect(tagOfSecret(secret, "skein/anteroom/1")).toBe(vector["anteroom"]);
+});
+
+it("check values of what lies on a device's disk", () => {
+  const previous = Buffer.alloc(32, 1);
+  const [one, two] = [text("a group"), text("another")];
+  const check = H("skein/segment/1", Buffer.concat([previous, one]));
+  const segment = newSegment(suite, previous, one, 1);
+  expect(Buffer.from(segment.check)).toEqual(check);
+  expect(Buffer.from(joined(suite, segment, two, 2).check)).toEqual(
+    H("skein/segment/1", Buffer.concat([check, two])),
   );
-  if (!read || !write || !admin) throw new Error("three keys");
-  const head = Buffer.concat([raw("0101"), u32(0), Buffer.alloc(32), part("salt").subarray(0, 16)]);
-  const tag = H("skein/space", Buffer.concat([head, read, write, admin])).subarray(0, 16);
-  expect(tag.toString("hex")).toBe(vector["space"]);
+
+  const rows: { readonly bytes: Uint8Array; readonly check: Uint8Array }[] = [];
+  const tx = { put: (_store: string, _key: unknown, row: (typeof rows)[number]) => rows.push(row) };
+  const entry: Entry = {
+    epoch: epochId(Buffer.alloc(8)),
+    writer: { kind: "opens", nonce: Buffer.alloc(16) },
+    body: { kind: "sealed", sealed: Buffer.alloc(80, 3) },
+  };
+  const run = { first: 1, entries: [entry], signature: Buffer.alloc(64, 2) };
+  const id = Buffer.alloc(16);
+  putSpare(tx as unknown as Writing, suite, spaceTag(id), replicaId(id), run);
+  expect(rows.map((row) => Buffer.from(row.check))).toEqual([H("skein/spare/1", packRun(run))]);
+});
+
+it("the address of a Yjs room", () => {
+  const address = H("skein/yjs-room", text("garden")).subarray(0, 16);
+  expect(addressOfRoom("garden")).toBe(address.toString("hex"));
 });
 
 it.each(all("founders.json"))("%s", (_name, vector) => {
@@ -235,10 +281,20 @@ it("the key of a backup", () => {
   expect(sealed).toEqual(Buffer.from(fieldOf(vector["pieces"] as readonly Field[], "sealed")));
 });
 
-it("no label of the protocol is without such a test", () => {
+it("no label of the protocol or the code is without such a test", () => {
   const folder = join(import.meta.dirname, "..");
   const read = (...path: string[]) => readFileSync(join(folder, ...path), "utf8");
-  const labels = new Set(read("../docs/protocol.md").match(/(?<=")skein\/[a-z0-9/-]+(?=")/g));
+  const sources = globSync("../{shared,server,client}/src/**/*.{ts,tsx}", { cwd: folder }).filter(
+    (path) => !/\.(test|contract)\.tsx?$/.test(path),
+  );
+  const labels = new Set(
+    ["../docs/protocol.md", ...sources].flatMap(
+      (path) => read(path).match(/(?<=["'`])skein\/[a-z0-9/-]+/g) ?? [],
+    ),
+  );
+  expect(labels).toContain("skein/segment/1");
+  // Origins of Yjs transactions, which are compared and never hashed.
+  for (const origin of [bridgeOrigin, omissionOrigin, remoteOrigin]) labels.delete(origin);
   const tests = globSync("conformance/vectors-*.test.ts", { cwd: folder }).map((path) =>
     read(path),
   );
