@@ -26,7 +26,7 @@ it("goes on where somebody forges times and names whom they like", async () => {
 }, 60_000);
 
 it("changes keys no more often for keys that somebody invents, and lets nobody in by what they say they had said", async () => {
-  for (const seed of [11, 27, 35, 93, 115, 132, 180, 209, 231]) {
+  for (const seed of [11, 27, 35, 93, 115, 132, 180, 197, 209, 231]) {
     expect(await runMembership(seed, { forges: true }), `seed ${seed}`).toBeUndefined();
   }
 }, 60_000);

@@ -4,7 +4,7 @@
  * excludes. Until somebody has made newer ones, a key that follows from all of them together is held by those
  * alone who hold each.
  */
-import { compareBytes, toHex } from "../bytes/bytes.ts";
+import { compareBytes, equalBytes, toHex } from "../bytes/bytes.ts";
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import type { ReplicaId } from "../id/id.ts";
@@ -25,8 +25,9 @@ export function writingKey(
   contentKeys: readonly Uint8Array[],
 ): Uint8Array | undefined {
   const all = withKeys(suite, epochs, contentKeys);
-  // The first one everybody knows who ever came, also where somebody was handed it later.
-  const changed = all.filter(({ epoch }) => epoch.n > 0);
+  // The first one everybody knows who ever came, also where somebody was handed it later, or calls it a new one.
+  const [first = new Uint8Array()] = contentKeys;
+  const changed = all.filter(({ epoch, key }) => epoch.n > 0 && !equalBytes(key, first));
   const known = changed.length > 0 ? changed : all;
   // Who is no owner may have left some, or invented them, that seem newer than all others, or to follow them.
   const vouched = known.filter(({ epoch }) => isVouchedFor(membership, epoch));
