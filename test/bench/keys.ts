@@ -1,6 +1,6 @@
 /**
  * What it costs that keys change when somebody is removed: opening a space of 200 members after ten changes,
- * beside the same space before them, and the bytes of each change. Whole apps on a whole relay; only disks and
+ * beside one that never had any, and the bytes of each change. Whole apps on a whole relay; only disks and
  * sockets are memory.
  */
 import { webcrypto } from "node:crypto";
@@ -17,6 +17,7 @@ import {
 } from "@skein/shared/crypto/identity.ts";
 import { sealEntry } from "@skein/shared/crypto/seal.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import type { VerifiedRun } from "@skein/shared/log/store.ts";
@@ -25,11 +26,17 @@ import {
   encodeMembershipOperation,
   membershipKinds,
 } from "@skein/shared/space/membership-operation.ts";
-import { arrive, spaceOf } from "../support/app-people.ts";
-import { AppWorld, type Browser } from "../support/app-world.ts";
+import { arrive, joined, spaceOf } from "../support/app-people.ts";
+import { AppWorld, type Browser, type Tab } from "../support/app-world.ts";
 import type { Bench, Figure } from "./figure.ts";
 
 const membersLeft = 200;
+
+const ways = [
+  ["furtherTab", "open in a further tab"],
+  ["leading", "open and be level with the relay"],
+  ["newcomer", "join with an empty device"],
+] as const;
 
 export const keysBench: Bench = {
   name: "keys",
@@ -37,81 +44,134 @@ export const keysBench: Bench = {
   async run(say, isShort) {
     const changes = isShort ? 2 : 10;
     const rounds = isShort ? 1 : 7;
-    const world = new AppWorld();
-    const relay = world.relay();
-    const { browser, tab } = await arrive(world, "Ana");
-    const tag = await tab.app.createSpace("Garden");
-    const space = spaceOf(tab, tag);
-    say(`${membersLeft + changes - 1} members come in`);
-    const { core } = space;
-    await until(() => space.sync.get().network.kind === "connected");
-    const suite = await webSuite(webcrypto as unknown as Crypto);
-    const inviteSeed = crypto.getRandomValues(new Uint8Array(32));
-    const { publicKey } = await suite.signingPairFromSeed(inviteSeed);
-    const terms = { expiresMs: undefined, uses: undefined, codeHash: new Uint8Array(16) };
-    await core.appendMembership({ kind: "invite", publicKey, role: "editor", ...terms });
-    const runs: VerifiedRun[] = [];
-    while (runs.length < membersLeft + changes - 1) {
-      runs.push(await joins(suite, space, inviteSeed, runs.length));
-    }
-    relay.stop();
-    await relay.store.append(tag, runs);
-    relay.start();
-    const count = () => space.members.get().length;
-    await until(() => count() === membersLeft + changes);
-    const before = await opening(browser, tag, rounds);
-
-    const removed = space.members.get().filter(({ isMe }) => !isMe);
-    for (const [index, { id }] of removed.slice(0, changes).entries()) {
-      say(`change ${index + 1} of ${changes}`);
-      await space.removeMember(id);
-      await until(() => core.record.get().undelivered === undefined);
-    }
-    await until(() => count() === membersLeft);
-    await until(() => core.sent.get().storedTo === core.head.get());
-    const after = await opening(browser, tag, rounds);
-
-    const operations = await core.device.models.operations(tag, core.documents.membership);
-    const inLog = operations
-      .filter(({ kind }) => kind === membershipKinds.epoch)
-      .reduce((sum, { payload }) => sum + payload.length, 0);
-    let atRelay = 0;
-    const { certificates } = core.record.get();
-    for (const certificate of certificates) {
-      const hash = core.device.suite.hash("skein/access-certificate", certificate.subarray(0, 150));
-      for (const { length } of await relay.store.rotations(tag, hash)) atRelay += length;
-    }
-    await world.end();
+    const before = await measure(say, 0, rounds);
+    const after = await measure(say, changes, rounds);
     const each = changes * membersLeft;
     const figures: Figure[] = [
-      {
-        figure: `open a space of ${membersLeft} members after ${changes} changes of keys`,
-        ...{ value: after, unit: "ms", reference: before, goal: null },
-      },
+      ...ways.map(([way, words]) => ({
+        figure: `${words}: ${membersLeft} members, ${changes} changes of keys (median; reference: none)`,
+        ...{ value: after[way], unit: "ms", reference: before[way], goal: null },
+      })),
       {
         figure: "a change of keys, for each member, in the log",
-        ...{ value: inLog / each, unit: "bytes", reference: null, goal: null },
+        ...{ value: after.inLog / each, unit: "bytes", reference: null, goal: null },
       },
       {
         figure: "the same at the relay",
-        ...{ value: atRelay / each, unit: "bytes", reference: null, goal: null },
+        ...{ value: after.atRelay / each, unit: "bytes", reference: null, goal: null },
       },
     ];
     return figures;
   },
 };
 
-/** The least ms until a tab that is opened anew has the space with its members, the relay apart. */
-async function opening(browser: Browser, tag: LiveSpace["tag"], rounds: number): Promise<number> {
-  let best = Number.POSITIVE_INFINITY;
+/** A space in which so many were removed, one by one, that `membersLeft` are left. */
+async function measure(say: (words: string) => void, changes: number, rounds: number) {
+  const world = new AppWorld();
+  const relay = world.relay();
+  const { browser, tab } = await arrive(world, "Ana");
+  const tag = await tab.app.createSpace("Garden");
+  const space = spaceOf(tab, tag);
+  say(`${membersLeft + changes - 1} members come in`);
+  const { core } = space;
+  await until(() => space.sync.get().network.kind === "connected");
+  const suite = await webSuite(webcrypto as unknown as Crypto);
+  const inviteSeed = crypto.getRandomValues(new Uint8Array(32));
+  const { publicKey } = await suite.signingPairFromSeed(inviteSeed);
+  const terms = { expiresMs: undefined, uses: undefined, codeHash: new Uint8Array(16) };
+  await core.appendMembership({ kind: "invite", publicKey, role: "editor", ...terms });
+  const runs: VerifiedRun[] = [];
+  while (runs.length < membersLeft + changes - 1) {
+    runs.push(await joins(suite, space, inviteSeed, runs.length));
+  }
+  relay.stop();
+  await relay.store.append(tag, runs);
+  relay.start();
+  const count = () => space.members.get().length;
+  await until(() => count() === membersLeft + changes);
+
+  const removed = space.members.get().filter(({ isMe }) => !isMe);
+  for (const [index, { id }] of removed.slice(0, changes).entries()) {
+    say(`change ${index + 1} of ${changes}`);
+    await space.removeMember(id);
+    await until(() => core.record.get().undelivered === undefined);
+  }
+  await until(() => count() === membersLeft);
+  await until(() => core.sent.get().storedTo === core.head.get());
+
+  const operations = await core.device.models.operations(tag, core.documents.membership);
+  const inLog = operations
+    .filter(({ kind }) => kind === membershipKinds.epoch)
+    .reduce((sum, { payload }) => sum + payload.length, 0);
+  let atRelay = 0;
+  for (const certificate of core.record.get().certificates) {
+    const hash = core.device.suite.hash("skein/access-certificate", certificate.subarray(0, 150));
+    for (const { length } of await relay.store.rotations(tag, hash)) atRelay += length;
+  }
+  tab.close();
+  say("it is opened");
+  const times = await openings(world, browser, tag, rounds);
+  await world.end();
+  return { ...times, inLog, atRelay };
+}
+
+/** Medians, in ms, until somebody has the space with all its members. */
+interface Openings {
+  /** Beside one that leads: from the database alone. */
+  readonly furtherTab: number;
+  /** The only tab of its device, until it is at the relay and holds what that does. */
+  readonly leading: number;
+  /** From the link on, with an empty device. Each of them is one more member for the next. */
+  readonly newcomer: number;
+}
+
+/** @param owner has no tab open, and none afterwards. */
+async function openings(
+  world: AppWorld,
+  owner: Browser,
+  tag: SpaceTag,
+  rounds: number,
+): Promise<Openings> {
+  const isLevel = ({ sync }: LiveSpace) =>
+    sync.get().network.kind === "connected" && sync.get().equal;
+  const leading = await medianOf(rounds, async () => {
+    const tab = await owner.tab();
+    await until(() => isLevel(spaceOf(tab, tag)));
+    return tab;
+  });
+  const first = await owner.tab();
+  const space = spaceOf(first, tag);
+  await until(() => isLevel(space));
+  const furtherTab = await medianOf(rounds, async () => {
+    const tab = await owner.tab();
+    await spaceOf(tab, tag).core.ready;
+    return tab;
+  });
+  const link = await space.createInvite({ role: "editor", expiresMs: undefined, uses: undefined });
+  if (link.kind !== "link") throw new Error(link.detail);
+  const count = space.members.get().length;
+  const tabs: Tab[] = [];
+  while (tabs.length < rounds) tabs.push((await arrive(world, `Newcomer ${tabs.length}`)).tab);
+  const newcomer = await medianOf(rounds, async (round) => {
+    const tab = tabs[round];
+    if (tab === undefined) throw new Error("nobody to come in");
+    const theirs = await joined(tab, link.url);
+    await until(() => isLevel(theirs) && theirs.members.get().length >= count);
+    return tab;
+  });
+  first.close();
+  return { furtherTab, leading, newcomer };
+}
+
+async function medianOf(rounds: number, open: (round: number) => Promise<Tab>): Promise<number> {
+  const times: number[] = [];
   for (let round = 0; round < rounds; round++) {
     const began = performance.now();
-    const tab = await browser.tab();
-    await spaceOf(tab, tag).core.ready;
-    best = Math.min(best, performance.now() - began);
+    const tab = await open(round);
+    times.push(performance.now() - began);
     tab.close();
   }
-  return best;
+  return times.toSorted((a, b) => a - b)[Math.floor(rounds / 2)] ?? Number.NaN;
 }
 
 /** The first entry of somebody who comes in by the invite. */
@@ -160,5 +220,5 @@ async function joins(
 }
 
 async function until(isTrue: () => boolean): Promise<void> {
-  while (!isTrue()) await new Promise((done) => setTimeout(done, 10));
+  while (!isTrue()) await new Promise((done) => setTimeout(done, 2));
 }
