@@ -46,6 +46,15 @@ test("a second device is linked by a code, has the whole history, and ticks are 
   await expect(second.tick("The plums are ripe")).toHaveText(/Read by everyone/);
   await expect(second.syncPill).toContainText("Up to date");
 
+  const further = ben.tab.page.getByText("Ana is here with a further device.");
+  await expect(further).toBeVisible();
+  await expect(ana.tab.page.getByText("You are here with a further device.")).toBeVisible();
+  await ben.tab.page
+    .locator(".trouble", { has: further })
+    .getByRole("button", { name: "Close" })
+    .click();
+  await expect(further).toHaveCount(0);
+
   await ana.tab.openNote("Welcome");
   await second.say("And I a basket");
   await expect(second.tick("And I a basket")).toHaveText(/Read by everyone/);

@@ -14,6 +14,8 @@ import type { OpenChannel, Space } from "@skein/client/runtime/api.ts";
 import {
   arrive,
   eventually,
+  inviteFrom,
+  joined,
   openGeneral,
   spaceOf,
   talking,
@@ -143,6 +145,44 @@ it("who has lost all devices comes back by their words", async () => {
   const { authorName } = ben.channel.messages.get().at(-1) ?? {};
   expect(authorName).toBe("Ana");
   expect(ben.space.members.get()).toHaveLength(2);
+});
+
+it("who has taken somebody's words is seen to come, and is shut out when that person begins with new keys", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const further = ({ space }: { readonly space: Space }) =>
+    space.furtherDevices.get().map(({ name, isMe }) => (isMe ? "me" : name));
+  const stolen = await world.browser("a thief’s").tab();
+  const known = () => [ana, ben].map(({ space }) => space.core.record.get().knownDevices?.counts);
+  await vi.waitFor(() => expect(known()).toEqual([{}, {}]), eventually);
+  expect(await stolen.app.link(await ben.tab.app.recoveryWords())).toBe("restored");
+  const thiefs = await vi.waitFor(() => spaceOf(stolen, ana.space.tag), eventually);
+  await vi.waitFor(() => expect([ana, ben].map(further)).toEqual([["Ben"], ["me"]]), eventually);
+  await ana.space.knowDevices();
+  expect([ana, ben, { space: thiefs }].map(further)).toEqual([[], ["me"], []]);
+
+  const own = await ben.tab.app.ownDevices();
+  await vi.waitFor(() => expect(own.get()).toHaveLength(2), eventually);
+  // Devices that a person has follow them into a new space, which is no news to them.
+  const orchard = spaceOf(ben.tab, await ben.tab.app.createSpace("Orchard"));
+  await vi.waitFor(() => expect(orchard.members.get()[0]?.devices).toHaveLength(2), eventually);
+  expect(further({ space: orchard })).toEqual([]);
+
+  expect([ana, ben].map(({ space }) => space.removers.get())).toEqual([[], ["Ana"]]);
+  await ana.space.removeMember(ben.space.core.me);
+  await ben.tab.app.lock.erase();
+  ben.tab.close();
+  const anew = await ben.browser.tab();
+  await anew.app.introduce("Ben");
+  expect(anew.app.troubles.get()).toEqual([]);
+  await vi.waitFor(() => expect(ana.space.core.record.get().entered).toBe(2), eventually);
+  const bens = await joined(anew, await inviteFrom(ana.space));
+  await ana.channel.post("Without the thief");
+  await vi.waitFor(() => expect(bens.channels.get()).toHaveLength(1), eventually);
+  const [there, theirs] = [await openGeneral(bens), await openGeneral(thiefs)];
+  await vi.waitFor(() => expect(textsIn(there)).toEqual(["Without the thief"]), eventually);
+  await vi.waitFor(() => expect(thiefs.sync.get().network.kind).toBe("refused"), eventually);
+  expect(textsIn(theirs)).toEqual([]);
+  expect(thiefs.core.keyring.has(bens.core.keyring.current)).toBe(false);
 });
 
 it("where new spaces need the operator's token, the device that has it brings the place to meet", async () => {

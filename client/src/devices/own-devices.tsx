@@ -31,19 +31,19 @@ export function OwnDevices() {
           <Row key={device.device} device={device} />
         ))}
       </ul>
-      {devices.length > 1 && (
-        <p className="field-hint">
-          Has somebody got one of them who can open it? Signing it out may come too late: whoever
-          has copied your keys can go on as you. Ask an owner of each space to remove you, and join
-          again as somebody new.
-        </p>
-      )}
       <div className="own-devices-ways">
         <Button onPress={() => show({ kind: "link device", link: undefined })}>
           Link a device
         </Button>
         <Button onPress={() => show({ kind: "recovery words" })}>Recovery words</Button>
         <Button onPress={() => show({ kind: "backup" })}>Back up</Button>
+      </div>
+      <p className="field-hint">
+        Has somebody opened a device of yours, or got your recovery words? They can go on as you,
+        also if you sign that device out.
+      </p>
+      <div className="own-devices-ways">
+        <Button onPress={() => show({ kind: "new keys" })}>Begin with new keys …</Button>
       </div>
     </section>
   );

@@ -30,7 +30,7 @@ export function SignOutDialog({ device, name, onClose }: SignOutDialogProps) {
         <p className="panel-quiet">
           Until then whoever can open that device reads what is on it. No keys change: somebody who
           has copied yours from it can still read and write as you, also later. If you fear that,
-          ask an owner of each space to remove you, and join again as somebody new.
+          begin with new keys as well.
         </p>
         {state === "failed" && (
           <p className="field-problem" role="alert">
@@ -38,6 +38,9 @@ export function SignOutDialog({ device, name, onClose }: SignOutDialogProps) {
           </p>
         )}
         <div className="dialog-actions">
+          <Button look="quiet" onPress={() => show({ kind: "new keys" })}>
+            New keys …
+          </Button>
           <Button startsFocused onPress={() => show({ kind: "settings" })}>
             Not now
           </Button>

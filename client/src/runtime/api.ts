@@ -143,6 +143,8 @@ export interface Lock {
   setIdleMinutes(minutes: number | undefined): Promise<void>;
   /** In all tabs. The page begins anew. */
   lockNow(): Promise<void>;
+  /** Takes away all that is stored on this device, its person too. The page begins anew. */
+  erase(): Promise<void>;
 }
 
 export type TokenAnswer = "taken" | "wrong token" | "too fast" | "relay unreachable";
@@ -403,6 +405,14 @@ export interface Space {
   readonly members: Observable<readonly MemberRow[]>;
   /** Whom owners have removed, last one first. */
   readonly removedMembers: Observable<readonly RemovedMember[]>;
+  /**
+   * Names of owners who can remove this person for good, should somebody else have their keys. Undefined for who is
+   * no member any more.
+   */
+  readonly removers: Observable<readonly string[] | undefined>;
+  /** Who has come with a further device since `knowDevices`, or since this device came in. */
+  readonly furtherDevices: Observable<readonly FurtherDevice[]>;
+  knowDevices(): Promise<void>;
   readonly myRole: Observable<Role>;
   /** True while nothing of the others has arrived yet: "Waiting for a member's device". */
   readonly waitingForFirst: Observable<boolean>;
@@ -748,6 +758,8 @@ export interface RemovedMember {
   /** Who removed them. */
   readonly by: string;
 }
+
+export type FurtherDevice = Pick<MemberRow, "id" | "name" | "isMe">;
 
 export interface MemberRow {
   readonly id: MemberId;

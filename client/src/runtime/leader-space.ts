@@ -49,6 +49,7 @@ import { type AwarenessNews, LeaderPresence } from "./leader-presence.ts";
 import { LeaderExpiry } from "./leader-expiry.ts";
 import { ForkWatch } from "./leader-forks.ts";
 import { LeaderFiles } from "./leader-files.ts";
+import { followFirstDevices } from "./further-devices.ts";
 import { Handing } from "./handing.ts";
 import { shownKeys } from "./key-record.ts";
 import { LeaderKeys } from "./leader-keys.ts";
@@ -81,6 +82,8 @@ export interface LeaderSpaceHost {
   keepMark(document: DocumentId, vector: VersionVector): Promise<void>;
   /** The space that a conversation belongs to. */
   parentOf(core: SpaceCore): SpaceCore | undefined;
+  /** That of this person's devices. */
+  personal(): SpaceCore | undefined;
   /** Other keys open the space at relays. */
   onAccess(space: LeaderSpace): void;
   /** Asks the space's relay. */
@@ -332,6 +335,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
         this.#putReceipts();
         this.replica.beforeLeaving();
       }),
+      followFirstDevices(core, () => host.personal()),
       core.sent.subscribe(keep),
       core.registersVersion.subscribe(keep),
     );

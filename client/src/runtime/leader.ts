@@ -363,6 +363,7 @@ export class Leader {
         keepMark: (document, vector) => this.#keepMark(document, vector),
         onSignal: (from, signal) => this.#peers.hear(tag, from, signal),
         onAccess: (space) => this.#renew(space),
+        personal: () => cores.get().find(({ record }) => record.get().kind === "personal"),
         parentOf: ({ record }) => cores.get().find(({ tag: of }) => of === record.get().within),
         onAwareness: (space, news) => {
           device.tabs.post({ kind: "awareness", space, ...news });

@@ -2,8 +2,11 @@
 import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { registerPace, renewEveryMs } from "@skein/shared/device/register-pace.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import { namesFounder } from "@skein/shared/space/founder.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
+import { removersForGood } from "@skein/shared/space/shutting-out.ts";
 import type { Behind, DeviceRow, LastSeen, MemberRow, Observable, RemovedMember } from "./api.ts";
+import { foundingOf } from "./key-record.ts";
 import { derived, sameValue } from "./observable.ts";
 import { isVerified, namesakes } from "./safety.ts";
 import { goneKey } from "./signed-out.ts";
@@ -20,6 +23,18 @@ export const removedMembers = (core: SpaceCore): Observable<readonly RemovedMemb
           hasLeft && by !== undefined ? [{ id, name: core.nameOf(id), by: core.nameOf(by) }] : [],
         )
         .toSorted((a, b) => last(b.id) - last(a.id));
+    },
+    sameValue,
+  );
+
+export const removers = (core: SpaceCore): Observable<readonly string[] | undefined> =>
+  derived(
+    [core.membership, core.record, core.registersVersion],
+    (membership, record) => {
+      if (record.removed !== undefined || record.left !== undefined || core.hasLeft)
+        return undefined;
+      const isNamed = namesFounder(core.device.suite, foundingOf(record));
+      return removersForGood(membership, core.me, isNamed).map((id) => core.nameOf(id));
     },
     sameValue,
   );

@@ -7,7 +7,7 @@ import type { AccessSeeds } from "@skein/shared/crypto/access-keys.ts";
 import { makeReplicaCertificate } from "@skein/shared/crypto/identity.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { Records } from "@skein/shared/device/records.ts";
-import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import { type OwnIdentity, type StoredPair, storePair } from "./identity.ts";
@@ -52,6 +52,14 @@ export interface SpaceRecord {
   readonly isLeftTold?: boolean;
   /** Joined again after it was left: the person's other devices are to hear of it. */
   readonly isAnew?: boolean | undefined;
+  /** Devices of members that are no news here (further-devices.ts). */
+  readonly knownDevices?: {
+    /** Another one where this record has come by a backup. */
+    readonly by: ReplicaId;
+    /** Of who has several. */
+    readonly counts: Readonly<Record<MemberId, number>>;
+    readonly own: readonly DeviceId[];
+  };
   /** Links made on this device, which nobody else can show again. */
   readonly links: readonly OwnLink[];
 }

@@ -14,6 +14,7 @@ import type {
   DeviceTrace,
   FoundTexts,
   HandAnswer,
+  FurtherDevice,
   InviteLink,
   InviteOptions,
   InviteRow,
@@ -52,9 +53,10 @@ import { watchEveryMs } from "./connection-watch.ts";
 import { CommentedNotes } from "./commented-notes.ts";
 import { compactWhileLeading } from "./compaction.ts";
 import type { SpaceFiles } from "./files.ts";
+import { furtherDevices, knowDevices } from "./further-devices.ts";
 import { askerRows, inviteRows } from "./invite-rows.ts";
 import type { LeaderLink } from "./leader-link.ts";
-import { memberRows, removedMembers } from "./members.ts";
+import { memberRows, removedMembers, removers } from "./members.ts";
 import type { NoteActivity } from "./note-activity.ts";
 import { noteTimes } from "./note-times.ts";
 import { NotePeers } from "./note-peers.ts";
@@ -88,6 +90,8 @@ export class LiveSpace implements Space {
   readonly inner = new Conversations();
   readonly members: Observable<readonly MemberRow[]>;
   readonly removedMembers: Observable<readonly RemovedMember[]>;
+  readonly removers: Observable<readonly string[] | undefined>;
+  readonly furtherDevices: Observable<readonly FurtherDevice[]>;
   readonly myRole: Observable<Role>;
   readonly waitingForFirst: Observable<boolean>;
   readonly sync: Observable<SyncState>;
@@ -208,6 +212,8 @@ export class LiveSpace implements Space {
     );
     this.members = memberRows(core, link.status, device.platform.page.active, settingsByKey);
     this.removedMembers = removedMembers(core);
+    this.removers = removers(core);
+    this.furtherDevices = furtherDevices(core);
     this.myRole = derived([core.membership, core.record], ({ members }, { seeds, removed }) => {
       if (removed !== undefined) return "reader";
       const role = members.get(core.me)?.role ?? seeds.role;
@@ -555,6 +561,10 @@ export class LiveSpace implements Space {
   ): Promise<{ readonly kind: "done" } | { readonly kind: "failed"; readonly detail: string }> {
     const { revokeInvite } = await import("./invites.ts");
     return revokeInvite(this.core, this.#link, invite);
+  }
+
+  knowDevices(): Promise<void> {
+    return knowDevices(this.core);
   }
 
   setEnding(ends: boolean): Promise<void> {

@@ -38,6 +38,10 @@ const PassphraseDialog = later(
   async () => (await import("../lock/passphrase-dialog.tsx")).PassphraseDialog,
 );
 
+const NewKeysDialog = later(
+  async () => (await import("../devices/new-keys-dialog.tsx")).NewKeysDialog,
+);
+
 const LeaveSpaceDialog = later(async () => (await import("./leave-space.tsx")).LeaveSpaceDialog);
 
 const MemberHistoryDialog = later(
@@ -110,6 +114,12 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
       return <LinkDeviceDialog link={overlay.link} onClose={onClose} />;
     case "sign out":
       return <SignOutDialog device={overlay.device} name={overlay.name} onClose={onClose} />;
+    case "new keys":
+      return (
+        <Suspense>
+          <NewKeysDialog onClose={onClose} />
+        </Suspense>
+      );
     case "backup":
       return <BackupDialog onClose={onClose} />;
     case "passphrase":

@@ -61,7 +61,7 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
         <div className="frame">
           <Sidebar>{!isAlone && <SidebarContent place={place} />}</Sidebar>
           <main className="main" data-region="content">
-            <TroublesBar />
+            <TroublesBar isTalking={place.kind === "channel"} />
             <Content open={open} place={place} />
           </main>
           {!narrow && side !== undefined && (
@@ -167,7 +167,7 @@ function Phone({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
     <div className="phone">
       <PhoneBar slim={isOpen} />
       <main className="phone-main" data-region="content">
-        <TroublesBar />
+        <TroublesBar isTalking={place.kind === "channel"} />
         {isOpen || isPage(list) ? (
           <Content open={open} place={place} />
         ) : (

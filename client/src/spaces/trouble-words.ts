@@ -1,7 +1,7 @@
 /** What is wrong with this tab or device, in words, and what can be done about it. */
 import { codes } from "@skein/shared/protocol/codes.ts";
-import type { SendingFault, Trouble } from "../runtime/api.ts";
-import { counted } from "../ui/list-words.ts";
+import type { FurtherDevice, SendingFault, Trouble } from "../runtime/api.ts";
+import { counted, namesInWords } from "../ui/list-words.ts";
 
 export interface TroubleWords {
   readonly title: string;
@@ -216,4 +216,20 @@ export function storageCaution(storage: {
   if (storage.isPrivate) return "Private window: when you close it, what is only here is gone.";
   if (!storage.persistent) return "The browser may erase this device’s data when it needs room.";
   return undefined;
+}
+
+/** Mostly somebody has linked a telephone. It is also all that shows of somebody who has taken their keys. */
+export function furtherDevicesWords(members: readonly FurtherDevice[]) {
+  const isMine = members.some(({ isMe }) => isMe);
+  const names = [
+    ...(isMine ? ["You"] : []),
+    ...members.flatMap(({ name, isMe }) => (isMe ? [] : name)),
+  ];
+  const verb = names.length > 1 || isMine ? "are" : "is";
+  return {
+    title: `${namesInWords(names)} ${verb} here with a further device.`,
+    advice: isMine
+      ? "If you have not added one, somebody else has your keys."
+      : "It reads all that they can. If in doubt, ask them outside Skein whether it is theirs.",
+  };
 }

@@ -1,6 +1,6 @@
 /** What is wrong or worth knowing for the whole tab, above what is open. Never a pop-up. */
 import { useState, type ReactNode } from "react";
-import { X } from "lucide-react";
+import { MonitorSmartphone, X } from "lucide-react";
 import type { Trouble } from "../runtime/api.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
@@ -9,18 +9,19 @@ import { useNow, useObservable } from "../ui/observable.ts";
 import { dayWords, sameDay } from "../ui/time-words.ts";
 import { Shape } from "../ui/shape.tsx";
 import { waitingUpdate } from "../updates.ts";
-import { storageCaution, troubleWords } from "./trouble-words.ts";
+import { furtherDevicesWords, storageCaution, troubleWords } from "./trouble-words.ts";
 import "./troubles-bar.css";
 
 /** Newest of each kind; more than two at a time nobody reads. */
 const shownMax = 2;
 
 /** In a space, where the side can show details. */
-export function TroublesBar() {
+export function TroublesBar({ isTalking }: { readonly isTalking: boolean }) {
   const waiting = useObservable(useSpace().waitingForFirst);
   return (
     <Troubles hasDetails>
       <EndingLine />
+      {isTalking && <FurtherDevicesLine />}
       {waiting && (
         <p className="trouble trouble-calm">
           <Shape of="clock" />
@@ -61,6 +62,34 @@ function EndingLine() {
           Keep the space
         </Button>
       )}
+    </div>
+  );
+}
+
+/** Above every channel and conversation of the space, until it is closed: who only reads along writes in none. */
+function FurtherDevicesLine() {
+  const { show } = useWays();
+  const space = useSpace();
+  const members = useObservable(space.furtherDevices);
+  if (members.length === 0) return null;
+  const { title, advice } = furtherDevicesWords(members);
+  return (
+    <div className="trouble trouble-calm">
+      <MonitorSmartphone size={16} aria-hidden />
+      <span className="trouble-words">
+        <b>{title}</b> {advice}
+      </span>
+      {members.some(({ isMe }) => isMe) && (
+        <Button size="small" onPress={() => show({ kind: "settings" })}>
+          My devices
+        </Button>
+      )}
+      <IconButton
+        label="Close"
+        onPress={() => attempt(space.knowDevices(), "That could not be saved.")}
+      >
+        <X aria-hidden />
+      </IconButton>
     </div>
   );
 }

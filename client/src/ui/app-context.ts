@@ -25,6 +25,7 @@ export type Overlay =
   | { readonly kind: "link device"; readonly link: string | undefined }
   /** `device`: another one of this person's. */
   | { readonly kind: "sign out"; readonly device: DeviceId; readonly name: string }
+  | { readonly kind: "new keys" }
   | { readonly kind: "recovery words" }
   | { readonly kind: "backup" }
   | { readonly kind: "passphrase" }
