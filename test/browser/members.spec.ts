@@ -12,7 +12,7 @@ import { openTab } from "./harness/device.ts";
 import { arrive } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
-test("who joins by a link to read along finds no place to write, forges nothing, and hears on their return that they were removed", async ({
+test("who joins by a link to read along finds no place to write, forges nothing, and reads nothing after their removal, away or there", async ({
   browser,
   relay,
 }) => {
@@ -45,15 +45,37 @@ test("who joins by a link to read along finds no place to write, forges nothing,
   await ana.tab.say("Who is there?");
   expect(await ana.tab.messages()).toEqual(["Who is there?"]);
 
+  await ben.tab.page.reload();
+  await expect(ben.tab.message("Who is there?")).toBeVisible();
+
   await ben.tab.page.close();
   const { page } = ana.tab;
+  const letIn = page.getByRole("button", { name: "Let Ben in again" });
+  const removeAndSay = async (text: string) => {
+    await page.getByRole("button", { name: "More about Ben" }).click();
+    await page.getByRole("menuitem", { name: "Remove from the space" }).click();
+    await page.getByRole("button", { name: "Remove", exact: true }).click();
+    await expect(letIn).toBeVisible();
+    await ana.tab.say(text);
+    await expect(ana.tab.tick(text)).toHaveText(/Sent/);
+  };
   await page.getByRole("button", { name: "Members (2)" }).click();
-  await page.getByRole("button", { name: "More about Ben" }).click();
-  await page.getByRole("menuitem", { name: "Remove from the space" }).click();
-  await page.getByRole("button", { name: "Remove", exact: true }).click();
-  await expect(page.getByRole("button", { name: "Let Ben in again" })).toBeVisible();
+  await removeAndSay("While Ben is away");
   const back = await openTab(ben.context, relay.origin);
-  await expect(back.page.getByText("An owner removed you from “Garden”")).toBeVisible();
+  const told = back.page.getByText(/removed you from “Garden”/);
+  await expect(told).toBeVisible();
+  await back.page.getByRole("link", { name: "general" }).click();
+  await expect.poll(() => back.messages()).toEqual(["Who is there?"]);
+
+  // It was there to be had, for a member.
+  await letIn.click();
+  await expect(ana.tab.syncPill).toContainText("Up to date");
+  await back.page.reload();
+  await expect(back.message("While Ben is away")).toBeVisible();
+  await expect(told).toHaveCount(0);
+  await removeAndSay("While Ben is there");
+  await expect(told).toBeVisible();
+  expect(await back.messages()).toEqual(["Who is there?", "While Ben is away"]);
 });
 
 /** In a page, before the app: keeps the sockets that it opens. */
@@ -105,13 +127,16 @@ function heardBy(page: Page) {
   return { space, leaves };
 }
 
-test("a backup brings a person back, and a passphrase closes their device", async ({
+test("a backup brings everything back with no relay, a passphrase closes the device, and new keys erase it", async ({
   browser,
   relay,
 }) => {
   const passphrase = "plums ladder basket moon";
   const ana = await arrive(browser, relay, "Ana");
   await ana.tab.createSpace("Garden");
+  await ana.tab.openChannel();
+  await ana.tab.say("The plums are ripe");
+  await expect(ana.tab.tick("The plums are ripe")).toHaveText(/Sent/);
   const { page } = ana.tab;
   await page.getByRole("button", { name: /settings$/i }).click();
   await page.getByRole("button", { name: "Back up" }).click();
@@ -121,7 +146,10 @@ test("a backup brings a person back, and a passphrase closes their device", asyn
   const file = await (await saving).path();
 
   const context = await browser.newContext();
-  const { page: other } = await openTab(context, relay.origin);
+  // Whatever this device comes to show is from the file.
+  await context.routeWebSocket(/.*/, (socket) => socket.close());
+  const restored = await openTab(context, relay.origin);
+  const { page: other } = restored;
   await other.getByRole("button", { name: "I use Skein on another device" }).click();
   await other.getByRole("button", { name: "Bring everything back from a backup" }).click();
   const choosing = other.waitForEvent("filechooser");
@@ -130,7 +158,10 @@ test("a backup brings a person back, and a passphrase closes their device", asyn
   await other.getByLabel("Passphrase").fill(passphrase);
   await other.getByRole("button", { name: "Bring everything back" }).click();
   const note = other.getByRole("link", { name: "Welcome" });
-  await expect(note).toBeVisible();
+  await restored.openNote("Welcome");
+  await expect(restored.editor).toContainText("To begin with");
+  await restored.openChannel();
+  await expect(restored.message("The plums are ripe")).toBeVisible();
 
   await other.getByRole("button", { name: /settings$/i }).click();
   await other.getByRole("button", { name: "Set a passphrase" }).click();
@@ -145,4 +176,11 @@ test("a backup brings a person back, and a passphrase closes their device", asyn
   await other.getByLabel("Passphrase of this device").fill(passphrase);
   await other.keyboard.press("Enter");
   await expect(note).toBeVisible();
+
+  await other.getByRole("button", { name: /settings$/i }).click();
+  await other.getByRole("button", { name: "Begin with new keys" }).click();
+  await expect(other.getByText("Nobody else is here who could remove you.")).toBeVisible();
+  await other.getByRole("button", { name: "Erase this device" }).click();
+  await other.getByRole("button", { name: "Erase and begin anew" }).click();
+  await expect(other.getByRole("button", { name: "I use Skein on another device" })).toBeVisible();
 });
