@@ -89,7 +89,7 @@ export default defineConfig({
             // What notes are made of, with the editor's engine that it needs.
             {
               name: "note-kit",
-              test: /notes[\\/]editor[\\/](?:attributes|links|note-kit|use-editor-state|choose-files)\.ts$/,
+              test: /notes[\\/]editor[\\/](?:attributes|links|note-kit|quiet-binding|use-editor-state|choose-files)\.ts$/,
             },
             // Comes with the first menu, dialog or tooltip, and for all of them.
             {
