@@ -78,7 +78,19 @@ export class Forger {
     return { kind: membershipKinds.epoch, payload: encodeEpoch(certificate, grants) };
   }
 
-  /** The same for a relay. */
+  /** One for everybody, after a certificate that nobody knows: so no signature can be found wrong. */
+  async rootless(held: HeldKeys, membership: Membership) {
+    const { dice } = this;
+    const before = { certificate: dice.pick(held.certificates), admin: dice.bytes(seedBytes) };
+    const keys = await newKeys(this.#suite, dice, before, false);
+    const previous = dice.bytes(32);
+    const certificate = encodeAccessCertificate({ ...parsed(keys.certificates[0]), previous });
+    const grants = await sealGrants(this.#suite, this.#space, keys, staying(membership));
+    const operation = { kind: membershipKinds.epoch, payload: encodeEpoch(certificate, grants) };
+    return { operation, contentKey: keys.contentKey };
+  }
+
+  /** A change of keys for a relay. */
   async order(held: HeldKeys, membership: Membership): Promise<readonly Uint8Array[]> {
     const { certificates, keys } = await this.#change(held);
     const [before = new Uint8Array()] = held.contentKeys;

@@ -11,8 +11,8 @@ it("leaves all honest devices with the same members and entries, whatever is don
 
 it("leaves them with the keys for it, and nobody else", async () => {
   for (const seed of [
-    3, 11, 32, 64, 68, 78, 92, 174, 295, 389, 395, 604, 692, 734, 785, 787, 824, 924, 1208, 1281,
-    1528, 1530, 1622, 1886, 2074, 3055, 3435, 3464, 4006, 4133, 40438,
+    3, 11, 25, 32, 64, 68, 78, 92, 174, 295, 389, 395, 604, 692, 734, 785, 787, 824, 924, 1208,
+    1281, 1528, 1530, 1622, 1886, 2074, 3055, 3435, 3464, 4006, 4133, 40438,
   ]) {
     expect(await runMembership(seed), `seed ${seed}`).toBeUndefined();
   }
@@ -28,6 +28,12 @@ it("goes on where somebody forges times and names whom they like", async () => {
 it("changes keys no more often for keys that somebody invents, and lets nobody in by what they say they had said", async () => {
   for (const seed of [11, 27, 35, 93, 115, 132, 180, 197, 209, 231]) {
     expect(await runMembership(seed, { forges: true }), `seed ${seed}`).toBeUndefined();
+  }
+}, 60_000);
+
+it("writes under no key that an editor makes up, and gives new ones to no link of who was removed", async () => {
+  for (const seed of [9, 23]) {
+    expect(await runMembership(seed, { tricks: true }), `seed ${seed}`).toBeUndefined();
   }
 }, 60_000);
 

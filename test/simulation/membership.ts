@@ -4,7 +4,7 @@
  * end all honest ones agree, everything that counts has come out everywhere, and what somebody wrote after all
  * others knew of their removal nowhere. `pnpm simulate --workload membership` runs many seeds.
  */
-import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
+import { equalBytes, fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { entriesWithin, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
@@ -33,10 +33,17 @@ import { parseAccessCertificate } from "@skein/shared/protocol/access.ts";
 import { signAdmission } from "@skein/shared/space/admission.ts";
 import { Forger } from "./forger.ts";
 import { closingFor } from "@skein/shared/space/closing.ts";
+import { openKeys } from "@skein/shared/space/invite-bundle.ts";
+import {
+  inviteCodeHash,
+  type InviteToken,
+  newInviteToken,
+} from "@skein/shared/space/invite-link.ts";
 import { type MembershipContext } from "@skein/shared/space/membership-fact.ts";
 import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import {
   encodeMembershipOperation,
+  inviteId,
   membershipKinds,
   type MembershipOperation,
   type SeenLog,
@@ -52,7 +59,7 @@ import { type NewSpace, newSpace } from "@skein/shared/space/new-space.ts";
 import { numberOfRole, seedsForRole } from "@skein/shared/crypto/access-keys.ts";
 import { type DeviceKeys, type HeldKeys, KeyRelay, KeyStage, NoKeys, SimKeys } from "./sim-keys.ts";
 import { toySuite } from "@skein/shared/simulated/toy-suite.ts";
-import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
+import { contentKeyBytes, epochIdOf } from "@skein/shared/crypto/keyring.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 
 const rounds = 8;
@@ -71,6 +78,11 @@ export interface MembershipFault {
   readonly onlyAtRelay?: boolean;
   /** The one who cheats also forges times, keys, orders and pleas (forger.ts). */
   readonly forges?: boolean;
+  /**
+   * The one who cheats is never made an owner, makes up content keys, and builds on entries that nobody has written. Links are kept up by the
+   * code that ships, and whoever is removed fetches theirs again.
+   */
+  readonly tricks?: boolean;
   readonly withSight?: typeof withSight;
   readonly unsaidSight?: typeof unsaidSight;
   readonly closingFor?: typeof closingFor;
@@ -116,6 +128,10 @@ interface Link {
   readonly firstKeys: HeldKeys;
   /** As its maker has put them at the relay last. */
   keys: HeldKeys;
+  /** What it is sealed under, where the code that ships keeps it up. */
+  readonly token: InviteToken | undefined;
+  /** Content keys that were ever brought to the relay for it afterwards, in hexadecimal. */
+  readonly renewedWith: Set<string>;
 }
 
 class World {
@@ -136,6 +152,10 @@ class World {
   readonly atRelay = new Map<ReplicaId, number>();
   /** Under which content key each entry was sealed. */
   readonly sealedUnder = new Map<string, string>();
+  /** Content keys that no owner has made. */
+  readonly madeUp = new Set<string>();
+  /** Those that somebody only says are the newest, with who does. */
+  readonly onOwnersWord = new Map<string, MemberId>();
   /** By entry, whom somebody has removed. */
   readonly removals = new Map<string, SeenLog & { readonly member: MemberId }>();
   /** Removals after which somebody who had read of them counted that member in again. */
@@ -175,7 +195,7 @@ class World {
       name,
       signature,
     });
-    const cheater = dice.between(1, 3);
+    const cheater = fault.tricks === true ? 3 : dice.between(1, 3);
     for (const role of ["owner", "owner", "editor", "editor"] as const) {
       await device.invite(role);
       const person = await world.newPerson(world.people.length === cheater);
@@ -206,11 +226,12 @@ class World {
     };
     this.stage = new KeyStage(suite, space.tag, dice);
     this.stage.cheats = (log) =>
-      fault.forges === true &&
+      (fault.forges === true || fault.tricks === true) &&
       this.devices.some(({ replica, person }) => person.cheats && replica === log);
     this.relay = new KeyRelay(this.stage, {
       onGiving: (from, to) => this.#noteGiving(from, to),
       onGivenAway: (from) => this.#lookAtGiving(from),
+      onRenewed: (codeHash, sealed) => this.#noteRenewal(codeHash, sealed),
     });
     this.forger = new Forger(suite, space.tag, forgery);
     this.membership = knownDocument(suite, space.tag, "membership");
@@ -367,8 +388,17 @@ class World {
         break;
       }
     }
+    await this.#checkRest();
     this.#check();
     await this.#checkSecrets();
+  }
+
+  /** Whoever is always due keeps a processor busy. What one has done may be due for another, a few times. */
+  async #checkRest(): Promise<void> {
+    for (let turn = 0; this.devices.some(({ keys }) => keys.wakeAtMs <= this.stage.nowMs); turn++) {
+      if (turn === 5) throw new Broken("a timer spins");
+      await this.#pass(0);
+    }
   }
 
   /** Whose view of the space is that of everybody who gets in and can read all there is, or was the last to do so. */
@@ -407,6 +437,16 @@ class World {
     const { member } = taker.person;
     if (giver.gate.membership.members.get(member)?.hasLeft !== false) return;
     this.given(member, giver, giver.read);
+  }
+
+  /** A relay may side with who was removed, and serve what it was told to take away. */
+  async #noteRenewal(codeHash: Uint8Array, sealed: Uint8Array): Promise<void> {
+    const link = this.links.find((each) => equalBytes(each.codeHash, codeHash));
+    const keys = link?.token && (await openKeys(this.suite, link.token, sealed));
+    if (link === undefined || typeof keys !== "object") throw new Error("a link that nobody made");
+    const { certificates, contentKeys, seeds } = keys;
+    link.keys = { certificates, contentKeys, seeds };
+    for (const key of contentKeys) link.renewedWith.add(toHex(key));
   }
 
   /** Who gives an owner's keys away for good has to be no owner by all that the relay has, and they themselves. */
@@ -470,6 +510,18 @@ class World {
     }
   }
 
+  #wasOwner(member: MemberId): boolean {
+    return (
+      this.owners.has(member) ||
+      this.honest.some(({ gate }) => gate.membership.owners.includes(member))
+    );
+  }
+
+  /** An owner who keeps the keys to their own words from some decides who sees which members (docs/security.md). */
+  mayBe(member: MemberId, role: Role): boolean {
+    return this.fault.tricks !== true || role !== "owner" || !this.#cheats(member);
+  }
+
   #cheats(member: MemberId): boolean {
     return this.people.some((person) => person.member === member && person.cheats);
   }
@@ -481,9 +533,13 @@ class World {
   }
 
   /** Whoever has written it knew whom it is not for. */
-  sealed(entry: SeenLog, author: Device): void {
-    const key = author.keys.current;
+  sealed(entry: SeenLog, author: Device, key = author.keys.current): void {
     this.sealedUnder.set(nameOf(entry), key);
+    const sayer = this.onOwnersWord.get(key);
+    const isMadeUp = this.madeUp.has(key) || (sayer !== undefined && !this.#wasOwner(sayer));
+    if (!author.person.cheats && isMadeUp) {
+      this.#wrong ??= "somebody writes under a key that no owner has made";
+    }
     // Some have no other key until an owner's device has seen to it (docs/security.md).
     if (author.person.cheats || !author.isHere || !author.keys.hasOthers) return;
     const { members, events } = author.knownInPeace;
@@ -507,12 +563,27 @@ class World {
     for (const { keys, person } of this.devices) {
       const secrets = this.secrets.get(person.member);
       if (secrets === undefined || members?.get(person.member)?.hasLeft !== true) continue;
-      for (const key of await keys.allWithin([...this.logs.values()].flat())) {
+      const isRemoved = members.get(person.member)?.removedBy !== undefined;
+      const fetched = [...secrets].flatMap(([key, said]) =>
+        isRemoved && this.#revokedBy(said).some(({ renewedWith }) => renewedWith.has(key))
+          ? key
+          : [],
+      );
+      for (const key of [...(await keys.allWithin([...this.logs.values()].flat())), ...fetched]) {
         const said = secrets.get(key);
         if (said === undefined || this.#isGivenAnew(person.member, key, said)) continue;
         throw new Broken("who was removed opens what was not for them");
       }
     }
+  }
+
+  /** Links by which somebody came, as far as whoever removed them knew. All others let in whoever has them. */
+  #revokedBy({ id }: Stamp): readonly Link[] {
+    const operations = this.logs.get(id.replica)?.[id.seq - 1]?.plain?.operations ?? [];
+    return this.links.filter(({ pair: { publicKey } }) => {
+      const { payload } = encodeMembershipOperation({ kind: "revoke", publicKey });
+      return operations.some((operation) => equalBytes(operation.payload, payload));
+    });
   }
 
   /** Whom two remove at once, one of them may let in again who has not heard of the other (docs/security.md). */
@@ -528,6 +599,8 @@ class World {
     // Of them it takes an owner to let in who was forgotten.
     const isHelpless = this.#restsWithCheater;
     if (this.#lockedOut.length > 0 && !isHelpless) throw new Broken("a member is locked out");
+    // How far a log is read that stands still may differ, and so what it says (docs/security.md).
+    if (this.fault.tricks === true) return;
     const inside = this.honest.filter(({ keys, isHere, locked }) => {
       return keys.isInside && isHere && (!isHelpless || locked.size === 0);
     });
@@ -708,11 +781,15 @@ class Device {
 
   async invite(role: Role): Promise<void> {
     const pair = await this.#world.suite.newSigningPair();
-    const codeHash = this.#world.dice.bytes(16);
+    const { suite, dice, fault, links } = this.#world;
+    const token = fault.tricks === true ? newInviteToken(dice) : undefined;
+    const codeHash = token === undefined ? dice.bytes(16) : inviteCodeHash(suite, token.code);
     const keys = this.#keysFor(role);
     // Nobody can hand on more than they hold, whatever they may.
     if (keys === undefined) return;
-    this.#world.links.push({ pair, role, codeHash, by: this, keys, firstKeys: keys });
+    const renewedWith = new Set<string>();
+    links.push({ pair, role, codeHash, by: this, keys, firstKeys: keys, token, renewedWith });
+    if (token !== undefined) this.keys.keepUp(inviteId(pair.publicKey), token);
     await this.#word({
       ...{ kind: "invite", publicKey: pair.publicKey, role, codeHash },
       ...{ expiresMs: undefined, uses: undefined },
@@ -728,7 +805,7 @@ class Device {
 
   /** Links outlive a change of keys (renewed-invites.ts). */
   renewLinks(): void {
-    if (this.keys.held.ahead !== undefined) return;
+    if (this.keys.held.ahead !== undefined || this.#world.fault.tricks === true) return;
     for (const link of this.#world.links) {
       const { invites } = this.gate.membership;
       const invite = invites.find(({ codeHash }) => toHex(codeHash) === toHex(link.codeHash));
@@ -756,7 +833,7 @@ class Device {
       }
     } else if (what < 0.82) {
       const role = dice.pick(roles);
-      if (!mayGiveRole(membership, member, whom)) return;
+      if (!mayGiveRole(membership, member, whom) || !this.#world.mayBe(whom, role)) return;
       const wasOut = membership.members.get(whom)?.hasLeft === true;
       const { read } = this;
       if (!(await this.keys.change({ kind: "role", member: whom, role }))) return;
@@ -781,7 +858,8 @@ class Device {
         const isOut = membership.members.get(person.member)?.hasLeft === true;
         // Whoever has a link has the space: somebody who was removed has only those by which they came.
         const isFetched = this.#world.fault.onlyAtRelay !== true || this.keys.isInside;
-        if (isFetched && (!isOut || person.links.has(link))) {
+        const mayCome = !isOut || person.links.has(link);
+        if (isFetched && mayCome && this.#world.mayBe(person.member, link.role)) {
           await this.#world.join(person, this, link);
         }
       }
@@ -792,6 +870,7 @@ class Device {
   async cheat(): Promise<void> {
     const { dice, people, logs, fault, forger } = this.#world;
     if (fault.forges === true && forger.dice.chance(0.6)) return this.#forge(forger);
+    if (fault.tricks === true && forger.dice.chance(0.5)) return this.#trick(forger);
     const whom = dice.pick(people).member;
     const seen = (seq: number): SeenLog[] => [...logs.keys()].map((replica) => ({ replica, seq }));
     const claimed = dice.pick([[], seen(1), seen(1_000_000)]);
@@ -830,6 +909,27 @@ class Device {
     }
   }
 
+  async #trick(forger: Forger): Promise<void> {
+    const { membership: document, madeUp, devices } = this.#world;
+    const { membership } = this.gate;
+    const what = forger.dice.fraction();
+    if (what < 0.45) {
+      // Their app gives it to whoever says that they lack it.
+      const key = forger.dice.bytes(contentKeyBytes);
+      madeUp.add(toHex(key));
+      this.keys.keepToRead(key);
+      await this.#write({ key: toHex(key) });
+    } else if (what < 0.9) {
+      const { operation, contentKey } = await forger.rootless(this.keys.held, membership);
+      await this.#append(document, [operation]);
+      // An owner's word for it is taken where no relay knows better (signed-epochs.ts).
+      this.#world.onOwnersWord.set(toHex(contentKey), this.person.member);
+    } else {
+      const { replica } = forger.dice.pick(devices);
+      await this.#write({ deps: [{ replica: prefixOf(replica), seq: 1_000_000 }] });
+    }
+  }
+
   #forgedPlea(held: HeldKeys): Uint8Array | undefined {
     const { forger, people, fault, logs } = this.#world;
     if (fault.forges !== true || !this.person.cheats || forger.dice.chance(0.3)) return undefined;
@@ -865,7 +965,7 @@ class Device {
     return this.#append(this.#world.membership, operations.map(encodeMembershipOperation));
   }
 
-  async #write(past: Partial<Pick<Past, "lamport" | "deps">> = {}): Promise<void> {
+  async #write(past: Forged = {}): Promise<void> {
     const { honest, tooLate, logs, channel } = this.#world;
     const isOut = ({ gate, mayWrite }: Device) => {
       const author = gate.membership.members.get(this.person.member);
@@ -882,7 +982,7 @@ class Device {
   async #append(
     document: DocumentId,
     operations: readonly RawOperation[],
-    past: Partial<Past> = {},
+    { key, ...past }: Forged = {},
   ): Promise<void> {
     if (operations[0]?.kind !== membershipKinds.introduce) await this.begin();
     const { frontier, lamport } = this.#delivery.state;
@@ -902,7 +1002,7 @@ class Device {
     const seq = own.length + 1;
     const nonces = new Map<number, Uint8Array>();
     own.push({ replica: this.replica, seq, hash: new Uint8Array(32), plain, nonces, openedAt: 1 });
-    this.#world.sealed({ replica: this.replica, seq }, this);
+    this.#world.sealed({ replica: this.replica, seq }, this, key);
     this.#held.set(this.replica, seq);
     await this.#takeIn();
     this.#note();
@@ -1046,6 +1146,9 @@ class Device {
 }
 
 const nameOf = ({ replica, seq }: SeenLog): string => `${replica}:${seq}`;
+
+/** `key` in hexadecimal. */
+type Forged = Partial<Past> & { readonly key?: string };
 
 interface Past {
   readonly lamport: number;

@@ -5,7 +5,7 @@
  */
 import { changeMember, leave, type MemberChange } from "@skein/client/runtime/key-change.ts";
 import { HandedKeys } from "@skein/client/runtime/handed-keys.ts";
-import { shownKeys } from "@skein/client/runtime/key-record.ts";
+import { shownKeys, withKeysToRead } from "@skein/client/runtime/key-record.ts";
 import { LeaderKeys } from "@skein/client/runtime/leader-keys.ts";
 import { Cell, Events } from "@skein/client/runtime/observable.ts";
 import type { SpaceCore } from "@skein/client/runtime/space-core.ts";
@@ -38,6 +38,7 @@ import {
 } from "@skein/shared/protocol/access.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { Epochs, holdingOf, untoldEpochs } from "@skein/shared/space/epochs.ts";
+import { formatInviteLink, type InviteToken } from "@skein/shared/space/invite-link.ts";
 import type { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import {
   membershipKinds,
@@ -122,6 +123,7 @@ export type DeviceKeys = Pick<
   SimKeys,
   | ("allWithin" | "change" | "current" | "hasOthers" | "held" | "isInside")
   | ("examine" | "know" | "leave" | "opens" | "order" | "restart" | "tick" | "visit")
+  | ("keepToRead" | "keepUp" | "wakeAtMs")
 >;
 
 export class SimKeys {
@@ -152,6 +154,7 @@ export class SimKeys {
     this.holder = holder;
     this.record = new Cell({
       kind: "shared",
+      name: "Garden",
       links: [],
       relays: [],
       ...held,
@@ -243,6 +246,18 @@ export class SimKeys {
   /** Asks the relay for what only a modified app would. */
   async order(order: Uint8Array): Promise<void> {
     await this.#relay.request(this, { type: "truncate", order });
+  }
+
+  /** A link that was made on this device. */
+  keepUp(invite: string, token: InviteToken): void {
+    const record = this.record.get();
+    const url = formatInviteLink(origin, token);
+    const link = { invite, url, seed: new Uint8Array(32), underKeys: record.certificates.length };
+    this.record.set({ ...record, links: [...record.links, link] });
+  }
+
+  keepToRead(contentKey: Uint8Array): void {
+    this.record.set(withKeysToRead(this.record.get(), [contentKey]));
   }
 
   /** This person leaves. */
@@ -400,7 +415,7 @@ export class SimKeys {
           },
         },
       },
-      identity: () => ({ device, deviceId }),
+      identity: () => ({ device, deviceId, name: "Ben" }),
       logsOf: (replica: ReplicaId) => [replica],
       supposing: holder.supposing,
       log: holder.replica,
@@ -441,6 +456,8 @@ export interface KeyWatch {
   onGiving(from: ReplicaId, to: ReplicaId): void;
   /** Somebody has brought the relay keys that they do not have themselves. */
   onGivenAway(from: ReplicaId): Promise<void>;
+  /** Somebody brings the relay a link anew, with these sealed keys. */
+  onRenewed(codeHash: Uint8Array, keys: Uint8Array): Promise<void>;
 }
 
 /** Whether a device that knocks may come in, and what it is given if not. */
@@ -538,6 +555,7 @@ export class KeyRelay {
     const refused = { kind: "refused", code: codes.unavailable, detail: "not connected" } as const;
     if (!device.isInside) return refused;
     if (request.type === "uninvite") this.withdrawn.add(toHex(request.codeHash));
+    if (request.type === "invite") await this.#watch.onRenewed(request.codeHash, request.keys);
     if (request.type !== "truncate") return { kind: "done" };
     const taken = await takeRotation(this.#desk, this.#stage.space, request.order);
     if (isRefusal(taken)) return { ...refused, detail: taken.words };
@@ -581,6 +599,7 @@ export class NoKeys implements DeviceKeys {
   readonly isInside = true;
   readonly hasOthers = false;
   readonly current = "";
+  readonly wakeAtMs = Number.POSITIVE_INFINITY;
   readonly held: HeldKeys;
   readonly #holder: KeyHolder;
 
@@ -617,6 +636,8 @@ export class NoKeys implements DeviceKeys {
   }
 
   examine(): void {}
+  keepToRead(): void {}
+  keepUp(): void {}
   know(): void {}
   restart(): void {}
   tick(): void {}
