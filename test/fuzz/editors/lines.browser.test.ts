@@ -3,6 +3,7 @@ import type { Editor } from "@tiptap/core";
 import { yUndoPluginKey } from "@tiptap/y-tiptap";
 import type * as Y from "yjs";
 import { afterEach, expect, it } from "vitest";
+import { noteContent, noteCopies } from "@skein/shared/note/note-schema.ts";
 import { blockKinds } from "../../../client/src/notes/aids/block-kinds.tsx";
 import { moveBlocks } from "../../../client/src/notes/aids/move-blocks.ts";
 import { press, type } from "./random-edits.ts";
@@ -228,4 +229,46 @@ it("a word that two put into the next line at once keeps its letters in their or
   type(ana.editor.editor.view, "ll");
   await share();
   expect(linesOf(ben.editor)).toEqual(["first line", "bees", " sleep well", "last line"]);
+});
+
+it("a line that two people cut at once is there once also for who is in the middle of a long paste", async () => {
+  const [ana, ben] = await begin();
+  for (const person of [ana, ben]) {
+    caretIn(person.editor.editor, "bees", 4);
+    press(person.editor.editor.view, "Enter");
+  }
+  for (const { editor } of people) editor.editor.setEditable(false, false);
+  await share();
+  expect(linesOf(ana.editor).join("")).toBe("first linebees sleeplast line");
+});
+
+it("a note opens whatever number of letters somebody says that they have cut", async () => {
+  const [ana, ben] = await begin();
+  const { doc } = ben.session;
+  doc.transact(() => {
+    for (let at = 0; at < 2_500; at++) noteCopies(doc).set(`7:${at}`, [1, 0, 20_000, 0]);
+  });
+  for (const person of people.slice(1)) person.leave();
+  await share();
+  ben.comeBack();
+  for (const { editor } of [ana, ben]) {
+    expect(linesOf(editor)).toEqual(["first line", "bees sleep", "last line"]);
+  }
+});
+
+it("words stay where they are if somebody says that a block stands for the letter before them", async () => {
+  const [ana, ben] = await begin();
+  const { doc } = ben.session;
+  const [first, second] = noteContent(doc).toArray() as Y.XmlElement[];
+  const [block, letter] = [first?._item?.id, (second?.get(0) as Y.XmlText)._start?.id];
+  if (block === undefined || letter === undefined) throw new Error("no lines");
+  ana.leave();
+  doc.transact(() => {
+    (second?.get(0) as Y.XmlText).delete(0, 1);
+    noteCopies(doc).set(`${block.client}:0`, [letter.client, letter.clock, 1, block.clock]);
+  });
+  for (const person of people) person.leave();
+  await share();
+  ana.comeBack();
+  expect(linesOf(ana.editor)).toEqual(["first line", "ees sleep", "last line"]);
 });

@@ -14,6 +14,7 @@ import type { Awareness } from "y-protocols/awareness";
 import { ySyncPluginKey, yUndoPluginKey } from "@tiptap/y-tiptap";
 import * as Y from "yjs";
 import { noteCopies } from "@skein/shared/note/note-schema.ts";
+import type { Observable } from "../../runtime/api.ts";
 import { wroteEvent } from "../editor/quiet-binding.ts";
 import {
   Copies,
@@ -42,16 +43,19 @@ interface Written {
   readonly doc: Y.Doc;
   /** Who else has the note open, by the id under which they write. */
   readonly awareness: Awareness;
+  /** A newer version may have written what was just heard. */
+  readonly readOnly: Observable<boolean>;
 }
 
 /** Of an editor in which somebody may write. Returns its own end. */
-export function followCuts(editor: Editor, { doc, awareness }: Written): () => void {
+export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written): () => void {
   const cuts = noteCopies(doc);
   const copies = new Copies();
   /** That have had letters which stand for others, or for which others stand. */
   const lines = new Set<unknown>();
   /** Under which this session has written. */
   const own = new Set<number>();
+  let isOver = false;
 
   const learn = (pieces: readonly Piece[]): void => {
     copies.learn(pieces);
@@ -117,7 +121,8 @@ export function followCuts(editor: Editor, { doc, awareness }: Written): () => v
     texts: ReadonlySet<unknown>,
     { gone, isFirst }: { readonly gone: Deleted; readonly isFirst: boolean },
   ): void => {
-    if (editor.isDestroyed || !editor.isEditable) return;
+    // Not by whether the editor takes keys: it does not in a long paste, and only a moment after this begins.
+    if (isOver || editor.isDestroyed || readOnly.get()) return;
     copies.begin();
     const twice = thereTwice(doc, pieces, copies);
     if (twice.length > 0) {
@@ -170,6 +175,7 @@ export function followCuts(editor: Editor, { doc, awareness }: Written): () => v
   doc.on("afterTransaction", undone);
   doc.on("afterTransaction", heard);
   return () => {
+    isOver = true;
     awareness.setLocalStateField("mends", false);
     doc.off(wroteEvent, wrote as never);
     doc.off("afterTransaction", undone);
@@ -202,8 +208,9 @@ function take(transaction: Y.Transaction, letters: readonly Letter[]): void {
 function thereTwice(doc: Y.Doc, pieces: readonly Piece[], copies: Copies): readonly Piece[] {
   const isBefore = orderOfLetters();
   const seen = new Set<string>();
-  return pieces.flatMap(lettersIn).flatMap(([letter]) => {
-    if (seen.has(nameOf(letter))) return [];
+  const twice: Piece[] = [];
+  for (const letter of copies.lettersOf(pieces)) {
+    if (seen.has(nameOf(letter))) continue;
     const all = copies.of(letter);
     for (const each of all) seen.add(nameOf(each));
     const there = all.flatMap((each) => {
@@ -211,12 +218,14 @@ function thereTwice(doc: Y.Doc, pieces: readonly Piece[], copies: Copies): reado
       return item === undefined || item.deleted ? [] : [{ ...each, item }];
     });
     const [first, ...others] = there;
-    if (first === undefined || others.length === 0) return [];
+    if (first === undefined || others.length === 0) continue;
     const last = others.reduce((one, other) => (isBefore(one, other) ? other : one), first);
-    return there
-      .filter((each) => each !== last && charOf(each) === charOf(last))
-      .map(({ client, clock }) => ({ client, clock, length: 1, copy: last }));
-  });
+    for (const each of there) {
+      if (each === last || charOf(each) !== charOf(last)) continue;
+      twice.push({ client: each.client, clock: each.clock, length: 1, copy: last });
+    }
+  }
+  return twice;
 }
 
 interface Standing extends Letter {

@@ -145,7 +145,6 @@ export class Copies {
   readonly #to = new Stretches(({ copy }) => copy);
   /** Steps that may still be taken: rather a word twice than a page that stands still. */
   #left = 0;
-  readonly #step = () => this.#left-- > 0;
 
   learn(pieces: readonly Piece[]): void {
     for (const piece of pieces) {
@@ -159,6 +158,19 @@ export class Copies {
     this.#left = 1_000_000;
   }
 
+  /** Takes one; false when there are none left. */
+  readonly step = (): boolean => this.#left-- > 0;
+
+  /** The letters of these pieces, for as long as there are steps: a few bytes name thousands. */
+  *lettersOf(pieces: readonly Piece[]): Generator<Letter> {
+    for (const piece of pieces) {
+      for (let at = 0; at < piece.length; at++) {
+        if (!this.step()) return;
+        yield letterOf(piece, at);
+      }
+    }
+  }
+
   /** Letters of which several others have been made: who opens a note looks at these. */
   forks(): readonly Piece[] {
     return this.#from.overlaps();
@@ -166,7 +178,7 @@ export class Copies {
 
   /** Some of these letters stand for others, or others for them. */
   has({ id, length }: Y.Item): boolean {
-    return [this.#from, this.#to].some((each) => each.with(id, length, this.#step).length > 0);
+    return [this.#from, this.#to].some((each) => each.with(id, length, this.step).length > 0);
   }
 
   /** All that ever stood for what this letter was in the beginning, itself among them. */
@@ -176,12 +188,12 @@ export class Copies {
     let steps = 0;
     for (let at: Letter | undefined = letter; at !== undefined && steps < chainMax; steps++) {
       root = at;
-      const [piece] = this.#to.with(root, 1, this.#step);
+      const [piece] = this.#to.with(root, 1, this.step);
       at = piece && letterOf(piece, root.clock - piece.copy.clock);
     }
     const found = new Map([[nameOf(root), root]]);
     for (const each of found.values()) {
-      for (const piece of this.#from.with(each, 1, this.#step)) {
+      for (const piece of this.#from.with(each, 1, this.step)) {
         const copy = letterOf(piece.copy, each.clock - piece.clock);
         found.set(nameOf(copy), copy);
       }

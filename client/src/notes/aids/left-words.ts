@@ -54,7 +54,8 @@ export function followLetters(
       const behind = behindWhich(doc, item, left);
       if (behind === undefined) continue;
       const before = ends.get(nameOf(behind)) ?? behind;
-      const into = itemOf(doc, before)?.parent as Y.XmlText;
+      const into = textWith(doc, before);
+      if (into === undefined) continue;
       const { str: words } = item.content as Y.ContentString;
       const index = indexBehind(into, before);
       const set = Object.entries(marks).filter(([, value]) => value !== null);
@@ -87,7 +88,7 @@ function behindWhich(
   if (item.deleted || !isText(item) || !isWanted(item.id.client)) return undefined;
   /** What stands behind a mark that others knew may have been written there later. */
   let isBehindMark = false;
-  for (let at: Letter | null = item.origin; at !== null;) {
+  for (let at: Letter | null = item.origin; at !== null && copies.step();) {
     const before = itemOf(doc, at);
     if (before === undefined) return undefined;
     // Of what is gone nobody can tell later whether it was a mark or a letter.
@@ -96,10 +97,10 @@ function behindWhich(
       isBehindMark = true;
     }
     const stands = copies.has(before)
-      ? copies.of(at).find((each) => isThere(doc, each))
+      ? copies.of(at).find((each) => textWith(doc, each) !== undefined)
       : undefined;
     if (stands !== undefined) {
-      const isElsewhere = itemOf(doc, stands)?.parent !== item.parent;
+      const isElsewhere = textWith(doc, stands) !== item.parent;
       const isUnheard = !isBehindMark || Y.isDeleted(gone, Y.createID(at.client, at.clock));
       return isElsewhere && isUnheard && !isTwice(doc, item, copies) ? stands : undefined;
     }
@@ -108,6 +109,13 @@ function behindWhich(
       copies.has(before) && clock > before.id.clock ? { client, clock: clock - 1 } : before.origin;
   }
   return undefined;
+}
+
+/** In which it is to be seen. Others may say of anything in the document that it stands for a letter. */
+function textWith(doc: Y.Doc, letter: Letter): Y.XmlText | undefined {
+  const item = itemOf(doc, letter);
+  const isLetter = item?.deleted === false && isText(item);
+  return isLetter && item.parent instanceof Y.XmlText ? item.parent : undefined;
 }
 
 /** One of both goes. */
