@@ -4,6 +4,7 @@
  */
 import type { Attrs } from "@tiptap/pm/model";
 import type { Token } from "markdown-it";
+import { gapsOf, type Spans } from "../notes/editor/attributes.ts";
 import { pasteCellsMax } from "../notes/paste-slices.ts";
 import type { NewToken } from "./markdown-blocks.ts";
 
@@ -55,12 +56,15 @@ export function tableTags(html: string): readonly TableTag[] | undefined {
 /** A browser lays out all cells of a table with every key: of more than anybody works with, rows come as lines. */
 export function gridsAsLines(tokens: readonly Token[], newToken: NewToken): Token[] {
   const kept: Token[] = [];
+  let gapsLeft = pasteCellsMax;
   for (let at = 0; at < tokens.length; at++) {
     const token = tokens[at] as Token;
     const end = token.type === "table_open" ? endOfTable(tokens, at) : at;
     const table = tokens.slice(at, end + 1);
     const cells = table.filter(({ type }) => type === "th_open" || type === "td_open").length;
-    if (cells <= pasteCellsMax) {
+    const gaps = gapsOf(rowsOf(table));
+    if (cells <= pasteCellsMax && gaps <= gapsLeft) {
+      gapsLeft -= gaps;
       kept.push(token);
       continue;
     }
@@ -79,6 +83,18 @@ export function gridsAsLines(tokens: readonly Token[], newToken: NewToken): Toke
     at = end;
   }
   return kept;
+}
+
+/** Without those of tables in its cells. */
+function rowsOf(table: readonly Token[]): readonly (readonly Spans[])[] {
+  const rows: Spans[][] = [];
+  for (let at = 1; at < table.length; at++) {
+    const { type, meta } = table[at] as Token;
+    if (type === "table_open") at = endOfTable(table, at);
+    else if (type === "tr_open") rows.push([]);
+    else if (type === "th_open" || type === "td_open") rows.at(-1)?.push((meta ?? {}) as Spans);
+  }
+  return rows;
 }
 
 function endOfTable(tokens: readonly Token[], start: number): number {

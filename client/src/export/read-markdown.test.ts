@@ -149,6 +149,18 @@ it("a table with more cells than a browser bears comes as lines", () => {
 describe("HTML of tables", () => {
   const read = (...lines: readonly string[]) => documentOf(lines.join("\n\n"));
 
+  it("with few cells, and room for thousands, comes as lines", () => {
+    const table = (rows: number) => [
+      ...['<table><tr><td colspan="100">', "a"],
+      ...Array.from({ length: rows }, () => ["</td></tr><tr><td>", "b"]).flat(),
+      "</td></tr></table>",
+    ];
+    const kinds = (...lines: readonly string[]) => new Set(read(...lines).map(({ type }) => type));
+    expect(kinds(...table(15))).toEqual(new Set(["table"]));
+    expect(kinds(...table(30))).toEqual(new Set(["paragraph"]));
+    expect(kinds(...table(15), ...table(15))).toEqual(new Set(["table", "paragraph"]));
+  });
+
   it("that is not whole keeps its words", () => {
     for (const lines of [
       ["<table><tr><td>", "one", "<td>", "two", "</td></tr></table>"],

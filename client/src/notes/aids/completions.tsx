@@ -16,7 +16,7 @@ import { blockKinds } from "./block-kinds.tsx";
 import { type Completing, completingIn, fitting } from "./completing.ts";
 import { emojiCalled } from "./emoji-names.ts";
 import { Floating } from "./floating.tsx";
-import { Place } from "./place.ts";
+import { Place } from "../editor/place.ts";
 import { tableActions } from "./table-actions.tsx";
 
 interface Entry {

@@ -1,5 +1,5 @@
 /** Pages that are pasted with their pictures. */
-import type { JSONContent } from "@tiptap/core";
+import type { Editor, JSONContent } from "@tiptap/core";
 import { expect, it, onTestFinished } from "vitest";
 import { Awareness } from "y-protocols/awareness";
 import * as Y from "yjs";
@@ -9,7 +9,7 @@ import { defineNote } from "@skein/shared/note/note-schema.ts";
 import type { App, OpenNote, Space } from "../../runtime/api.ts";
 import { Cell } from "../../runtime/observable.ts";
 import { noteEditor } from "../editor/note-editor.ts";
-import { pastePictures } from "./paste-pictures.ts";
+import { keepPictures } from "./paste-pictures.ts";
 
 async function pictureAddress(): Promise<string> {
   const canvas = new OffscreenCanvas(8, 6);
@@ -19,7 +19,11 @@ async function pictureAddress(): Promise<string> {
 }
 
 /** The note after somebody has pasted, or dropped it there, and what they were told. */
-async function pasted(html: string, way: "paste" | "drop" = "paste") {
+async function pasted(
+  html: string,
+  way: "paste" | "drop" = "paste",
+  { before, meanwhile }: Partial<Record<"before" | "meanwhile", (editor: Editor) => void>> = {},
+) {
   const attached: AttachedFile[] = [];
   const doc = new Y.Doc();
   defineNote(doc);
@@ -34,16 +38,17 @@ async function pasted(html: string, way: "paste" | "drop" = "paste") {
   const space = { files: async () => files } as unknown as Space;
   const app = { setting: () => new Cell(undefined) } as unknown as App;
   let words: string | undefined;
-  let end: Promise<void> | undefined;
+  let end: Promise<string> | undefined;
   const nothing = () => {};
   const made = noteEditor({
     ...{ element: document.body, note, user: { member: "00", name: "Mira" }, editable: true },
     ...{ onStranger: nothing, onUnbindable: nothing, onPaste: nothing, onFiles: nothing },
     ...{ onLink: nothing, onEdit: nothing },
     onPictures: (given) => {
-      if (made === undefined) return;
+      if (made === undefined) throw new Error("no editor");
       const onWords = (said: string | undefined) => void (words = said);
-      end = pastePictures({ app, space, note, editor: made.editor, onWords }, given);
+      end = keepPictures({ app, space, note, editor: made.editor, onWords }, given);
+      return end;
     },
   });
   if (made === undefined) throw new Error("no editor");
@@ -51,6 +56,7 @@ async function pasted(html: string, way: "paste" | "drop" = "paste") {
     made.destroy();
     awareness.destroy();
   });
+  before?.(made.editor);
   const data = new DataTransfer();
   data.setData("text/html", html);
   data.setData("text/plain", "words");
@@ -62,9 +68,11 @@ async function pasted(html: string, way: "paste" | "drop" = "paste") {
       ? new ClipboardEvent("paste", { ...common, clipboardData: data })
       : new DragEvent("drop", { ...common, dataTransfer: data, clientX, clientY }),
   );
+  meanwhile?.(made.editor);
   await end;
+  await new Promise((done) => setTimeout(done));
   const { content } = made.editor.getJSON() as JSONContent;
-  return { blocks: content ?? [], attached, words };
+  return { blocks: content ?? [], attached, words, editor: made.editor };
 }
 
 it.each(["paste", "drop"] as const)("pictures in a page become files (%s)", async (way) => {
@@ -122,4 +130,32 @@ it("of a page's other pictures the address stays, or the words, and nothing is f
 it("tags that never end hold up nothing", async () => {
   const { blocks } = await pasted(`<p>words</p>${"<img ".repeat(50_000)}`);
   expect(blocks[0]?.content?.[0]?.text).toBe("words");
+});
+
+it("a page comes where it was pasted, and leaves alone what is selected while its pictures are read", async () => {
+  const { blocks, editor } = await pasted(
+    `<p>new</p><img src="${await pictureAddress()}">`,
+    "paste",
+    {
+      before: (made) =>
+        made
+          .chain()
+          .setContent("<p>old</p><p>stays</p>")
+          .setTextSelection({ from: 1, to: 4 })
+          .run(),
+      meanwhile: ({ commands }) => commands.setTextSelection({ from: 6, to: 11 }),
+    },
+  );
+  expect(blocks.map(({ type, content }) => content?.[0]?.text ?? type)).toEqual([
+    "new",
+    "file",
+    "stays",
+  ]);
+  const { from, to } = editor.state.selection;
+  expect(editor.state.doc.textBetween(from, to)).toBe("stays");
+});
+
+it("words that only look like a picture count as words", async () => {
+  const { blocks } = await pasted(`<img alt="🐝"> "data:${"bees ".repeat(100_000)}"`);
+  expect(blocks.map(({ content }) => content?.[0]?.text)).toEqual(["words"]);
 });

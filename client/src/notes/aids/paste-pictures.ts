@@ -25,8 +25,9 @@ const blockEnd = /<\/(?:p|h\d|[uo]l|div|table|blockquote|pre)>$/iu;
 /** Ends where another one begins: of thousands that are never closed each would be sought to the end of the text. */
 const pictureTag = /<img\s(?:[^<>"']|"[^"]*"|'[^']*')*>/giu;
 
-export async function pastePictures(putting: PuttingFiles, html: string): Promise<void> {
-  const { editor, onWords } = putting;
+/** Answers the same HTML as a note takes it. */
+export async function keepPictures(putting: PuttingFiles, html: string): Promise<string> {
+  const { onWords } = putting;
   const parts: string[] = [];
   let [done, lost] = [0, 0];
   let [isInLink, isInLine] = [false, false];
@@ -56,13 +57,12 @@ export async function pastePictures(putting: PuttingFiles, html: string): Promis
       }
     }
   }
-  if (editor.isDestroyed) return;
-  editor.view.pasteHTML((parts.join("") + html.slice(done)).replace(besideFiles, "$1"));
   onWords(
     lost === 0
       ? undefined
       : `${counted(lost, "picture")} could not be taken over. Copied alone, or as a file, a picture comes along.`,
   );
+  return (parts.join("") + html.slice(done)).replace(besideFiles, "$1");
 }
 
 /** Whether such an element is open behind `html`. */

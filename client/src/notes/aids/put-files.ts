@@ -6,7 +6,7 @@ import { largestOf, largestSetting } from "../../files/sizes.ts";
 import type { App, OpenNote, Space } from "../../runtime/api.ts";
 import { bytesInWords } from "../../ui/list-words.ts";
 import type { FileAttributes } from "../editor/note-file.ts";
-import { Place } from "./place.ts";
+import { Place } from "../editor/place.ts";
 
 export interface PuttingFiles {
   readonly app: App;

@@ -27,3 +27,28 @@ const spanMax = 100;
 
 const isWhole = (value: unknown, min: number, max: number): boolean =>
   Number.isInteger(value) && Number(value) >= min && Number(value) <= max;
+
+export interface Spans {
+  readonly colspan?: number;
+  readonly rowspan?: number;
+}
+
+/**
+ * How many more places a table has than cells. An editor counts them all, and fills those that no cell covers: one
+ * long row and many short ones make millions.
+ */
+export function gapsOf(rows: readonly (readonly Spans[])[]): number {
+  /** By row the columns of the cells that end above it. */
+  const ending = new Map<number, number>();
+  let [covered, width, cells] = [0, 0, 0];
+  for (const [at, row] of rows.entries()) {
+    covered -= ending.get(at) ?? 0;
+    for (const { colspan = 1, rowspan = 1 } of row) {
+      covered += colspan;
+      ending.set(at + rowspan, (ending.get(at + rowspan) ?? 0) + colspan);
+    }
+    width = Math.max(width, covered);
+    cells += row.length;
+  }
+  return width * rows.length - cells;
+}

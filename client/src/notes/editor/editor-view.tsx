@@ -46,20 +46,17 @@ export function EditorView({ note, me, readOnly, onStranger, onReady, onUp }: Ed
     const put = import("../aids/put-files.ts").then((part) => part.putFiles(putting, files, at));
     attempt(put, "The file could not be put into the note. Please try again.");
   };
-  const pastePictures = (html: string) => {
-    if (editor === undefined) return;
+  const keepPictures = async (html: string) => {
+    if (editor === undefined) return html;
     const putting = { app, space, note, editor, onWords: setFileWords };
-    const put = import("../aids/paste-pictures.ts").then((part) =>
-      part.pastePictures(putting, html),
-    );
-    attempt(put, "That could not be pasted. Please try again.");
+    return (await import("../aids/paste-pictures.ts")).keepPictures(putting, html);
   };
   const now = {
     readOnly,
     onStranger,
     onReady,
     putFiles,
-    pastePictures,
+    keepPictures,
     name: me.name,
     member: me.member,
   };
@@ -85,7 +82,7 @@ export function EditorView({ note, me, readOnly, onStranger, onReady, onUp }: Ed
       onUnbindable: showPlain,
       onPaste: setPaste,
       onFiles: (files, at) => latest.current.putFiles(files, at),
-      onPictures: (html) => latest.current.pastePictures(html),
+      onPictures: (html) => latest.current.keepPictures(html),
       onEdit: () => firstEdit(app),
       onLink: () => setLinking(true),
     });

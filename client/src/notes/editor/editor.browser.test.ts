@@ -278,6 +278,21 @@ describe("what no editor can hold", () => {
   });
 });
 
+it("a table of others with room for a million cells is not drawn, and stays", async () => {
+  const row = (cells: number, colspan: number) =>
+    node(
+      "tableRow",
+      {},
+      ...Array.from({ length: cells }, () => node("tableCell", { colspan }, paragraph("a"))),
+    );
+  const rows = [row(100, 100), ...Array.from({ length: 100 }, () => row(1, 1))];
+  const at = bench((content) => content.push([paragraph("words"), node("table", {}, ...rows)]));
+  expect(prose(at).querySelector(".stranger")?.textContent).toContain("cannot be shown");
+  at.editor()?.editor.commands.insertContentAt(1, "more ");
+  expect(at.content.toJSON()).toMatch(/^<paragraph>more words<\/paragraph><table>/u);
+  expect((at.content.get(1) as Y.XmlElement).length).toBe(101);
+});
+
 describe("typing", () => {
   it("becomes Markdown, and links as one writes them", async () => {
     const at = bench();
@@ -763,6 +778,50 @@ describe("a large paste", () => {
     ]);
   });
 
+  it("goes on where it was, whatever is selected meanwhile and wherever others write", async () => {
+    const at = bench((content) => content.push(["first", "middle", "last"].map(paragraph)));
+    const { editor } = at.editor()!;
+    editor.commands.setTextSelection(11);
+    const lines = Array.from({ length: 60 }, (_, line) => `${line}${" bees".repeat(400)}`);
+    paste(at, { "text/plain": lines.join("\n") });
+    expect(at.news).toMatchObject([{ kind: "pasting" }]);
+    editor.commands.setTextSelection({ from: 1, to: 6 });
+    remotely(at.doc, (content) => {
+      content.insert(0, [paragraph("above")]);
+      content.push([paragraph("below")]);
+    });
+    await expect.poll(done(at), { timeout: 15_000 }).toBe("done");
+    expect([...prose(at).children].map(({ textContent }) => textContent)).toEqual([
+      ...["above", "first", `mid${lines[0]}`, ...lines.slice(1, -1), `${lines.at(-1)}dle`],
+      ...["last", "below"],
+    ]);
+  });
+
+  it.each([
+    ["a rule", "---", "HR"],
+    ["a list", "- peas", "UL"],
+  ])("has its blocks side by side, also where a part ends with %s", async (_, block, tag) => {
+    const at = bench();
+    const line = "bees ".repeat(3_000);
+    paste(at, { "text/plain": ["# Beds", line, block, line, block, line].join("\n\n") });
+    await expect.poll(done(at), { timeout: 15_000 }).toBe("done");
+    const tags = [...prose(at).children].map(({ tagName }) => tagName);
+    expect(tags).toEqual(["H1", "P", tag, "P", tag, "P"]);
+  });
+
+  it("into code keeps its lines", async () => {
+    const at = bench((content) => content.push([node("codeBlock", {}, text("()"))]));
+    at.editor()?.editor.commands.setTextSelection(2);
+    const code = Array.from({ length: 500 }, (_, line) => `${line}${" bees".repeat(20)}`).join(
+      "\n",
+    );
+    paste(at, { "text/plain": code });
+    await expect.poll(done(at), { timeout: 15_000 }).toBe("done");
+    expect(at.editor()?.editor.state.doc.children.map(({ textContent }) => textContent)).toEqual([
+      `(${code})`,
+    ]);
+  });
+
   it("of formatted text keeps its formatting and comes in parts too", async () => {
     const at = bench();
     const html = "<p>some <b>rich</b> words</p>".repeat(2_000);
@@ -795,6 +854,47 @@ describe("a large paste", () => {
     expect(at.news.at(-1)).toEqual({ kind: "done", plain: true });
     expect(prose(at).querySelector("table")).toBeNull();
     expect(prose(at).querySelectorAll("p")).toHaveLength(100);
+  });
+
+  it.each([
+    ["columns", '<table><tr><td colspan="50000">a</td></tr></table>'],
+    ["rows", '<table><tr><td rowspan="50000">a</td></tr></table>'],
+    [
+      "columns around it",
+      `<p data-pm-slice='0 0 ["table",null,"tableRow",null,"tableCell",{"colspan":50000}]'>a</p>`,
+    ],
+  ])("of a cell that claims thousands of %s has one that claims none", (_, html) => {
+    const at = bench();
+    paste(at, { "text/html": html, "text/plain": "a" });
+    expect(prose(at).textContent).toBe("a");
+    expect(prose(at).querySelectorAll("col").length).toBeLessThan(2);
+    expect(at.content.toJSON()).not.toContain("50000");
+  });
+
+  it("of a table with few cells, and room for thousands, comes as lines of text", () => {
+    const at = bench();
+    const html = `<table><tr><td colspan="100">a</td></tr>${"<tr><td>b</td></tr>".repeat(30)}</table>`;
+    paste(at, { "text/html": html, "text/plain": "ab" });
+    expect(prose(at).querySelector("table")).toBeNull();
+    expect(prose(at).textContent).toBe(`a${"b".repeat(30)}`);
+  });
+
+  it("of markup that pretends to be a picture comes as plain text", async () => {
+    const at = bench();
+    const html = `"data:${"<b>bees</b> and ".repeat(20_000)}"`;
+    paste(at, { "text/html": html, "text/plain": "bees" });
+    await expect.poll(done(at), { timeout: 15_000 }).toBe("done");
+    expect(at.news.at(-1)).toEqual({ kind: "done", plain: true });
+    expect(prose(at).textContent).toBe("bees");
+  });
+
+  it("of nothing but ends of lines holds up nothing", async () => {
+    const at = bench();
+    // Nobody waits for them to be laid out.
+    at.element.hidden = true;
+    paste(at, { "text/plain": "\u2028".repeat(290_000) });
+    await expect.poll(done(at), { timeout: 15_000 }).toBe("done");
+    expect(prose(at).textContent).toHaveLength(290_000);
   });
 
   it("that is nested without end keeps its lines", () => {

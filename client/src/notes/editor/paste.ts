@@ -3,7 +3,7 @@
  * free to paint between them; and those that are larger than a note should ever take, explained.
  * Everything smaller is left to ProseMirror.
  */
-import { Extension } from "@tiptap/core";
+import { type Editor, Extension } from "@tiptap/core";
 import {
   DOMParser,
   Fragment,
@@ -12,9 +12,10 @@ import {
   type ParseOptions,
   type Schema,
 } from "@tiptap/pm/model";
-import { Plugin, TextSelection } from "@tiptap/pm/state";
+import { Plugin, Selection, TextSelection, type Transaction } from "@tiptap/pm/state";
 import type { EditorView } from "@tiptap/pm/view";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
+import { attempt } from "../../ui/attempt.ts";
 import {
   pasteCellsMax,
   pasteCharsDirect,
@@ -22,6 +23,9 @@ import {
   pasteHtmlCharsMax,
   pasteSlices,
 } from "../paste-slices.ts";
+import { gapsOf, isTaken } from "./attributes.ts";
+import { inPlaceOfSelection, Place } from "./place.ts";
+import { gapsAmong } from "./table.ts";
 
 export type PasteNews =
   | { readonly kind: "pasting"; readonly share: number }
@@ -32,8 +36,8 @@ export interface PasteOptions {
   readonly onNews: (news: PasteNews) => void;
   /** Files were pasted, dropped or chosen; `at` is where they were dropped. */
   readonly onFiles: (files: readonly File[], at: number | undefined) => void;
-  /** HTML with pictures was pasted or dropped; whoever takes them puts the rest in, too. Without it they are left out. */
-  readonly onPictures?: ((html: string) => void) | undefined;
+  /** HTML with pictures was pasted or dropped; answers what to put in for it. Without it they are left out. */
+  readonly onPictures?: ((html: string) => Promise<string>) | undefined;
 }
 
 declare module "@tiptap/core" {
@@ -54,7 +58,7 @@ export const LargePastes = Extension.create<PasteOptions>({
     };
   },
   addProseMirrorPlugins() {
-    const { options } = this;
+    const { editor, options } = this;
     let isPlain = false;
     return [
       new Plugin({
@@ -64,19 +68,19 @@ export const LargePastes = Extension.create<PasteOptions>({
           transaction.selection.$from.depth <= depthMax,
         props: {
           transformPastedHTML: carryStyles,
-          transformPasted: flattened,
+          transformPasted: (slice) => flattened(cleaned(slice)),
           clipboardParser: new StyleBearingParser(
-            this.editor.schema,
-            DOMParser.fromSchema(this.editor.schema).rules,
+            editor.schema,
+            DOMParser.fromSchema(editor.schema).rules,
           ),
           handleDOMEvents: {
             keydown: (_, { key, shiftKey }) => {
               // Ctrl+Shift+V: the letters as they are.
               if (key.toLowerCase() === "v") isPlain = shiftKey;
             },
-            paste: (view, event) =>
-              (!isPlain && takeMarkdown(view, event, options)) ||
-              take(view, event.clipboardData, event, {
+            paste: (_, event) =>
+              (!isPlain && takeMarkdown(editor, event, options)) ||
+              take(editor, event.clipboardData, event, {
                 ...options,
                 ...(isPlain && { onPictures: undefined }),
               }),
@@ -84,13 +88,12 @@ export const LargePastes = Extension.create<PasteOptions>({
               // Moving text inside the note is ProseMirror's business.
               if (view.dragging !== null) return false;
               const at = view.posAtCoords({ left: event.clientX, top: event.clientY });
-              const taken = take(view, event.dataTransfer, event, options, at?.pos);
-              return taken;
+              return take(editor, event.dataTransfer, event, options, at?.pos);
             },
           },
           handlePaste: (view, _event, slice) => {
             if (!view.editable || slice.content.size <= pasteCharsDirect) return false;
-            void insertInParts(view, partsOf(slice.content), false, options.onNews);
+            void insertInParts(editor, partsOf(slice.content), false, options.onNews);
             return true;
           },
         },
@@ -126,16 +129,46 @@ class StyleBearingParser extends DOMParser {
   }
 }
 
+/** With the attributes that others' editors take from the note, and no others. */
+function cleaned({ content, openStart, openEnd }: Slice): Slice {
+  const clean = (node: Node): Node => {
+    const { type, attrs, children, marks } = node;
+    const taken = Object.entries(attrs).filter(([name, value]) =>
+      isTaken(name, value, type.spec.attrs ?? {}),
+    );
+    const inside = children.map(clean);
+    // A block that is dragged is known again by being the very same (write-blocks.ts).
+    const isClean =
+      taken.length === Object.keys(attrs).length &&
+      inside.every((each, at) => each === children[at]);
+    return isClean ? node : type.create(Object.fromEntries(taken), inside, marks);
+  };
+  return new Slice(Fragment.from(content.content.map(clean)), openStart, openEnd);
+}
+
 /** Deeper than that nobody nests on purpose; a note that is too deep cannot be shown (bindable.ts). */
 const pasteDepthMax = 16;
 const depthMax = 40;
 
-/** Of blocks that are nested too deeply only the lines stay. */
+/** Of blocks that are nested too deeply only the lines stay, and so of tables that would be filled up without end. */
 function flattened(slice: Slice): Slice {
-  const isDeep = (node: Node): boolean => depthOf(node) > pasteDepthMax;
-  if (!slice.content.content.some(isDeep)) return slice;
-  const nodes = slice.content.content.flatMap((node) => (isDeep(node) ? linesIn(node) : [node]));
+  const { content: blocks } = slice.content;
+  const isGrid = gapsIn(blocks) > pasteCellsMax;
+  const isFlat = (node: Node): boolean =>
+    depthOf(node) > pasteDepthMax ||
+    (isGrid && (node.type.spec["tableRole"] !== undefined || gapsIn([node]) > 0));
+  if (!blocks.some(isFlat)) return slice;
+  const nodes = blocks.flatMap((node) => (isFlat(node) ? linesIn(node) : [node]));
   return Slice.maxOpen(Fragment.from(nodes));
+}
+
+/** Of all tables in these, which may themselves be rows, or the cells of one. */
+function gapsIn(nodes: readonly Node[]): number {
+  const isCell = (node: Node) => "colspan" in node.attrs;
+  const within = (node: Node): number =>
+    node.children.reduce((sum, child) => sum + within(child), gapsAmong(node.children));
+  const own = nodes.some(isCell) ? gapsOf([nodes.map(({ attrs }) => attrs)]) : gapsAmong(nodes);
+  return nodes.reduce((sum, node) => sum + within(node), own);
 }
 
 function depthOf(node: Node): number {
@@ -154,10 +187,11 @@ function linesIn(node: Node): Node[] {
 
 /** What only who writes Markdown begins a line with, or has in one. */
 const marks =
-  /^(?:#{1,6} \S|[^\S\n]*(?:[-*+]|\d+[.)]) \S|```|> \S|\|.+\|[^\S\n]*$)|\*\*\S.*\*\*|\]\((?:https?:|note:)/mu;
+  /^(?:#{1,6} \S|[ \t]*(?:[-*+]|\d+[.)]) \S|```|> \S|\|.+\|[ \t]*$)|\*\*\S.*\*\*|\]\((?:https?:|note:)/mu;
 
 /** Text that says by its marks what it is becomes that; what reads it is loaded with the first. */
-function takeMarkdown(view: EditorView, event: ClipboardEvent, options: PasteOptions): boolean {
+function takeMarkdown(editor: Editor, event: ClipboardEvent, options: PasteOptions): boolean {
+  const { view, schema } = editor;
   const { clipboardData: data } = event;
   const text = data?.getData("text/plain") ?? "";
   const isCode = view.state.selection.$from.parent.type.spec.code === true;
@@ -166,27 +200,30 @@ function takeMarkdown(view: EditorView, event: ClipboardEvent, options: PasteOpt
     return false;
   }
   event.preventDefault();
-  const put = async () => {
-    const { readMarkdown } = await import("../../export/read-markdown.ts");
-    if (view.isDestroyed) return;
-    const { schema } = view.state;
-    const read = schema.nodeFromJSON(readMarkdown(text).toJSON());
+  const reading = import("../../export/read-markdown.ts")
+    .then(({ readMarkdown }) => schema.nodeFromJSON(readMarkdown(text).toJSON()))
+    .catch(() => undefined);
+  const put = inPlaceOfSelection(editor, reading, (read) => {
+    // Without a connection it comes as it stands there.
+    if (read === undefined) return void view.pasteText(text);
     const { content } = flattened(new Slice(read.content, 0, 0));
-    await insertInParts(view, partsOf(content), false, options.onNews);
-  };
-  // Without a connection it comes as it stands there.
-  put().catch(() => void (!view.isDestroyed && view.pasteText(text)));
+    void insertInParts(editor, partsOf(content), false, options.onNews);
+  });
+  attempt(put, pasteFailed);
   return true;
 }
 
+const pasteFailed = "That could not be pasted. Please try again.";
+
 /** Whether it was taken care of, before ProseMirror would have parsed it. */
 function take(
-  view: EditorView,
+  editor: Editor,
   data: DataTransfer | null,
   event: Event,
   { onNews, onFiles, onPictures }: PasteOptions,
   at?: number,
 ): boolean {
+  const { view } = editor;
   if (data === null || !view.editable) return false;
   const text = data.getData("text/plain");
   const html = data.getData("text/html");
@@ -202,30 +239,36 @@ function take(
     return true;
   }
   const isGrid = (html.match(/<t[dh][\s>]/giu)?.length ?? 0) > pasteCellsMax;
-  // Pictures that stand in it are long, and quickly read.
-  const isLong = html.replaceAll(/"data:[^"]*"/gu, "").length > pasteHtmlCharsMax;
-  const isRich = html !== "" && !isLong && !isGrid;
   const inCode = view.state.selection.$from.parent.type.spec.code === true;
-  if (isRich && !inCode && onPictures && /<img\s/iu.test(html)) {
+  const hasPictures = onPictures !== undefined && !inCode && /<img\s/iu.test(html);
+  // Pictures that stand in it are long, and taken out before it is parsed.
+  const markup = hasPictures ? html.replaceAll(/"data:[^"<>]*"/gu, "") : html;
+  const isLong = markup.length > pasteHtmlCharsMax;
+  const isRich = html !== "" && !isLong && !isGrid;
+  const putPlain = (): void => {
+    if (text === "") return onNews({ kind: "refused", chars: html.length });
+    const slices = pasteSlices(text);
+    const parts = inCode
+      ? slices.map((lines, index) => (index === 0 ? "" : "\n") + lines.join("\n"))
+      : slices.map((lines) => paragraphs(editor.schema, lines));
+    void insertInParts(editor, parts, html !== "", onNews);
+  };
+  if (isRich && hasPictures) {
     event.preventDefault();
     selectPlace(view, at);
     if (at !== undefined) beginLine(view);
-    onPictures(html);
+    const put = inPlaceOfSelection(editor, onPictures(html), (rest) => {
+      // What looked like a picture may have been none.
+      if (rest.length > pasteHtmlCharsMax) putPlain();
+      else view.pasteHTML(rest);
+    });
+    attempt(put, pasteFailed);
     return true;
   }
   if (isRich || (text.length <= pasteCharsDirect && !isGrid && !isLong)) return false;
-  if (text === "") {
-    event.preventDefault();
-    onNews({ kind: "refused", chars: html.length });
-    return true;
-  }
   event.preventDefault();
   selectPlace(view, at);
-  const slices = pasteSlices(text);
-  const parts = inCode
-    ? slices.map((lines, index) => (index === 0 ? "" : "\n") + lines.join("\n"))
-    : slices.map((lines) => paragraphs(view.state.schema, lines));
-  void insertInParts(view, parts, html !== "", onNews);
+  putPlain();
   return true;
 }
 
@@ -274,31 +317,50 @@ function partsOf(content: Fragment): Fragment[] {
   return parts;
 }
 
+/** The first in place of what is selected, and each of the others where the one before it ends by then. */
 async function insertInParts(
-  view: EditorView,
+  editor: Editor,
   parts: readonly (Fragment | string)[],
   plain: boolean,
   onNews: PasteOptions["onNews"],
 ): Promise<void> {
+  const { view, schema } = editor;
+  let end: number | undefined;
   for (const [index, part] of parts.entries()) {
-    if (view.isDestroyed) return;
-    const { tr, schema } = view.state;
-    if (typeof part === "string") tr.insertText(part);
-    else tr.replaceSelection(joining(schema, part, index > 0));
+    const { tr } = view.state;
+    const slice =
+      typeof part === "string"
+        ? new Slice(Fragment.from(part === "" ? null : schema.text(part)), 0, 0)
+        : joining(schema, part, parts[index - 1]);
+    if (end === undefined) tr.replaceSelection(slice);
+    else tr.replaceRange(end, end, slice);
+    const last = endOfChange(tr) ?? end ?? tr.selection.to;
+    if (end !== undefined) tr.setSelection(Selection.near(tr.doc.resolve(last), -1));
     view.dispatch(tr.setMeta("paste", true));
     if (parts.length > 1) onNews({ kind: "pasting", share: (index + 1) / parts.length });
+    const place = new Place(editor, last, -1);
     await nextFrame();
+    place.leave();
+    if (editor.isDestroyed) return;
+    end = place.now;
   }
-  if (view.isDestroyed) return;
   view.dispatch(view.state.tr.scrollIntoView());
   onNews({ kind: "done", plain });
 }
 
-/** Open at both ends, so that it joins the paragraph of the caret; later parts begin a new one. */
-function joining(schema: Schema, content: Fragment, later: boolean): Slice {
-  const paragraph = schema.nodes["paragraph"]?.create();
-  const whole = later && paragraph !== undefined ? content.addToStart(paragraph) : content;
+/** Behind what was put in. */
+function endOfChange({ mapping }: Transaction): number | undefined {
+  let end: number | undefined;
+  mapping.maps.at(-1)?.forEach((_from, _to, _newFrom, newTo) => (end ??= newTo));
+  return end;
+}
+
+/** Open at both ends, so that it joins the paragraph of the caret; but not that with which the part before it ends. */
+function joining(schema: Schema, content: Fragment, before: Fragment | string | undefined): Slice {
   const opens = (node: Node | null) => (node?.type.name === "paragraph" ? 1 : 0);
+  const paragraph = schema.nodes["paragraph"]?.create();
+  const isInLine = before instanceof Fragment && opens(before.lastChild) === 1;
+  const whole = isInLine && paragraph !== undefined ? content.addToStart(paragraph) : content;
   return new Slice(whole, opens(whole.firstChild), opens(whole.lastChild));
 }
 

@@ -9,6 +9,7 @@ import { Mark as TiptapMark, mergeAttributes, Node as TiptapNode } from "@tiptap
 import {
   type AttributeSpec,
   type Attrs,
+  Fragment,
   Mark,
   type MarkType,
   type Node,
@@ -16,9 +17,13 @@ import {
   type Schema,
 } from "@tiptap/pm/model";
 import { isTaken } from "./attributes.ts";
+import { gapsAmong } from "./table.ts";
 
 const strangerNode = "stranger";
 const strangerMark = "strangerMark";
+
+/** Ten times what can be pasted. Nobody merges so many cells, and no two people leave rows so unequal. */
+const tableGapsMax = 20_000;
 
 /** Stands for a block this version does not know, or that concurrent changes made invalid. */
 export const Stranger = TiptapNode.create({
@@ -63,6 +68,9 @@ export function makePatient(schema: Schema, onStranger: () => void): void {
     const known = typeof type === "string" ? schema.nodes[type] : type;
     if (known === undefined) {
       onStranger();
+      return makeNode(strangerNode);
+    }
+    if (known.name === "table" && gapsAmong(Fragment.from(content).content) > tableGapsMax) {
       return makeNode(strangerNode);
     }
     const clean = cleanAttributes(attrs, known.spec.attrs, onStranger);

@@ -5,14 +5,24 @@
  */
 import { InputRule } from "@tiptap/core";
 import { Table } from "@tiptap/extension-table/table";
+import type { Node } from "@tiptap/pm/model";
 import { Plugin, TextSelection, type Transaction } from "@tiptap/pm/state";
 import { columnResizing, tableEditing } from "@tiptap/pm/tables";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
+import { gapsOf } from "./attributes.ts";
 
 const columnPxMin = 64;
 
 const isMine = (transaction: Transaction): boolean =>
   transaction.docChanged && transaction.getMeta(ySyncPluginKey) === undefined;
+
+/** Of the table that the rows among these make. */
+export const gapsAmong = (nodes: readonly Node[]): number =>
+  gapsOf(
+    nodes.flatMap(({ type, children }) =>
+      type.name === "tableRow" ? [children.map(({ attrs }) => attrs)] : [],
+    ),
+  );
 
 /** Where nothing stands behind the table with the caret, people could not write on. */
 export function lineBehindTable(tr: Transaction): boolean {
@@ -41,14 +51,14 @@ export const NoteTable = Table.extend({
       new Plugin({
         ...editing.spec,
         appendTransaction(transactions, before, now) {
-          let repaired: Transaction | null | undefined;
           try {
-            repaired = repair?.(transactions, before, now);
+            // It looks at the tables that differ between the two.
+            return repair?.(transactions, transactions.some(isMine) ? before : now, now);
           } catch (error) {
             // Whoever selects a row that is shorter than others; the selection stays as it is.
-            if (!(error instanceof RangeError)) throw error;
+            if (error instanceof RangeError) return null;
+            throw error;
           }
-          return repaired?.docChanged && !transactions.some(isMine) ? null : repaired;
         },
       }),
     ];

@@ -1,6 +1,6 @@
 import { getSchema } from "@tiptap/core";
 import { expect, it } from "vitest";
-import { noteKit } from "../editor/note-kit.ts";
+import { noteKit } from "./note-kit.ts";
 import { besideChange } from "./place.ts";
 
 const schema = getSchema(noteKit);
