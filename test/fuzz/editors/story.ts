@@ -11,6 +11,7 @@ import type { AuthoredUpdate } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { followCuts } from "../../../client/src/notes/aids/cut-lines.ts";
+import { addWritingKeys } from "../../../client/src/notes/aids/writing-keys.ts";
 import { noteEditor, type NoteEditor } from "../../../client/src/notes/editor/note-editor.ts";
 import type { OpenNote } from "../../../client/src/runtime/api.ts";
 import { Cell } from "../../../client/src/runtime/observable.ts";
@@ -153,7 +154,9 @@ export class Person {
     });
     if (editor === undefined) throw new Trouble("a note that no editor can hold");
     const endCuts = followCuts(editor.editor, note);
+    const endKeys = addWritingKeys(editor.editor, () => {});
     const close = () => {
+      endKeys();
       endCuts();
       editor.destroy();
       awareness.destroy();

@@ -5,14 +5,13 @@
 import type { Editor } from "@tiptap/core";
 import { keydownHandler } from "@tiptap/pm/keymap";
 import type { ResolvedPos } from "@tiptap/pm/model";
-import { type Command, Plugin, PluginKey, TextSelection } from "@tiptap/pm/state";
+import { type Command, TextSelection } from "@tiptap/pm/state";
 import { plainText } from "./plain-text.ts";
 
 const indent = "  ";
 
 /** @param onUp from the first line of the note. Returns its own end. */
 export function addWritingKeys(editor: Editor, onUp: () => void): () => void {
-  const key = new PluginKey("writing keys");
   const handleKeyDown = keydownHandler({
     "Mod-Enter": tickOrFold,
     Enter: intoToggle,
@@ -27,9 +26,9 @@ export function addWritingKeys(editor: Editor, onUp: () => void): () => void {
       return true;
     },
   });
-  const plugin = new Plugin({ key, props: { handleKeyDown, clipboardTextSerializer: plainText } });
-  // Before those of the note's parts.
-  editor.registerPlugin(plugin, (added, others) => [added, ...others]);
+  // The view's own come before those of the note's parts. With one more plugin all others would begin anew, and the
+  // binding draw the whole note again.
+  editor.view.setProps({ handleKeyDown, clipboardTextSerializer: plainText });
   const page = editor.view.dom.closest<HTMLElement>(".note-scroll");
   const press = (event: MouseEvent) => {
     const { bottom } = editor.view.dom.getBoundingClientRect();
@@ -44,7 +43,9 @@ export function addWritingKeys(editor: Editor, onUp: () => void): () => void {
   page?.addEventListener("mousedown", press);
   return () => {
     page?.removeEventListener("mousedown", press);
-    if (!editor.isDestroyed) editor.unregisterPlugin(key);
+    if (editor.isDestroyed) return;
+    const { handleKeyDown: _, clipboardTextSerializer: __, ...others } = editor.view.props;
+    editor.view.update(others);
   };
 }
 

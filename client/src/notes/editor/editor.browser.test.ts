@@ -293,6 +293,19 @@ it("a table of others with room for a million cells is not drawn, and stays", as
   expect((at.content.get(1) as Y.XmlElement).length).toBe(101);
 });
 
+it("keys that come later leave the note as it is drawn", () => {
+  const at = bench((content) => content.push([paragraph("words")]));
+  const { editor } = at.editor()!;
+  const { doc } = editor.state;
+  const observers = () => at.content._dEH.l.length;
+  const before = observers();
+  let transactions = 0;
+  editor.on("transaction", () => transactions++);
+  addWritingKeys(editor, () => {})();
+  expect([transactions, observers()]).toEqual([0, before]);
+  expect(editor.state.doc).toBe(doc);
+});
+
 describe("typing", () => {
   it("becomes Markdown, and links as one writes them", async () => {
     const at = bench();
