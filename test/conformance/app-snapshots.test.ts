@@ -201,6 +201,44 @@ it("brings somebody new all notes, messages and members, and goes on from there"
   for (const each of [ana, ben.tab, cleo.tab]) expect(each.app.troubles.get()).toEqual([]);
 }, 90_000);
 
+it("is told what a note said earlier also after a reload while that was on its way", async () => {
+  const ana = await world.browser("Ana").tab();
+  await ana.app.introduce("Ana");
+  const space = spaceOf(ana, await ana.app.createSpace("Garden"));
+  const url = await link(space);
+  const roses = await write(space, "Roses", ["red"]);
+  world.aheadMs += 10 * minuteMs;
+  const hers = await space.openNote(roses);
+  hers.doc.getXmlFragment(hers.fragment).push([new Y.XmlText("thorns")]);
+  await hers.close();
+  const general = await space.openChannel(space.core.documents.general);
+  for (let at = 0; at < 60; at++) await general.post(`message ${at}`);
+  const index = await vi.waitFor(() => {
+    const [handed] = space.core.board.pasts.values();
+    if (handed?.index === undefined) throw new Error("nothing is handed on yet");
+    return handed.index;
+  }, eventually);
+
+  const { store } = world.relayAt("http://relay.test") ?? {};
+  if (store === undefined) throw new Error("no relay");
+  const blob = store.blob.bind(store);
+  const [asked, reloaded] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  store.blob = async (tag, id) => {
+    if (index.chunks.includes(id)) {
+      asked.resolve();
+      await reloaded.promise;
+    }
+    return blob(tag, id);
+  };
+  const ben = await joined("Ben", url);
+  await asked.promise;
+  ben.tab.die();
+  reloaded.resolve();
+  const history = await spaceOf(await ben.browser.tab(), space.tag).openHistory(roses);
+  await vi.waitFor(() => expect(history.versions.get()).toHaveLength(2), eventually);
+  history.close();
+}, 90_000);
+
 it("opens a note that is still to come as soon as it is here, and says so until then", async () => {
   const ana = await world.browser("Ana").tab();
   await ana.app.introduce("Ana");

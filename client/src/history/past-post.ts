@@ -61,7 +61,12 @@ interface Look {
   readonly number: number;
   /** Objects that need not be fetched again, by their first pieces. */
   readonly packs: readonly string[];
+  /** How often an object was opened since the last one was taken in. */
+  readonly tries?: number;
 }
+
+/** What ends this tab is not to end every next one as well; but people also just reload. */
+const triesMax = 3;
 
 interface Sealed {
   readonly ref: ObjectRef;
@@ -79,7 +84,10 @@ export class PastPost {
   constructor(options: PastPostOptions) {
     this.#options = options;
     const { kv } = options.core.device;
-    this.#looked = new Records(kv, "meta", { form: 2, upgrade: () => new Map() });
+    this.#looked = new Records(kv, "meta", {
+      form: 3,
+      upgrade: (looks, form) => (form === 2 ? (looks as ReadonlyMap<ReplicaId, Look>) : new Map()),
+    });
   }
 
   close(): void {
@@ -234,16 +242,17 @@ export class PastPost {
     const hasAll = heads.every(({ from, branch }) => from <= ownFirst(branch));
     for (const [replica, { number, index }] of news) {
       if (this.#isClosed) return;
-      const { packs = [], number: before = 0 } = looked.get(replica) ?? {};
+      const before = looked.get(replica) ?? { number: 0, packs: [] };
       const saw = async (look: Look) => {
         looked.set(replica, look);
         await this.#looked.update(this.#looksName, () => looked);
       };
-      // First: what ends this tab is not to end the next one as well.
-      await saw({ number, packs });
-      if (hasAll || index === undefined) continue;
-      const seen = await this.#takeFrom(replica, index, new Set(packs));
-      await saw({ number: seen.hasAll ? number : before, packs: seen.packs });
+      if (hasAll || index === undefined || (before.tries ?? 0) >= triesMax) {
+        await saw({ number, packs: before.packs });
+        continue;
+      }
+      const all = await this.#takeFrom(replica, index, before, saw);
+      if (all !== undefined) await saw({ number, packs: all });
     }
   }
 
@@ -256,36 +265,51 @@ export class PastPost {
       .toSorted(([a], [b]) => rank(a) - rank(b) || (a < b ? -1 : 1));
   }
 
+  /** Answers all objects that the index names; undefined unless nothing more is to be had of them. */
   async #takeFrom(
     replica: ReplicaId,
     index: ObjectRef,
-    known: ReadonlySet<string>,
-  ): Promise<{ readonly hasAll: boolean; readonly packs: readonly string[] }> {
+    before: Look,
+    saw: (look: Look) => Promise<void>,
+  ): Promise<readonly string[] | undefined> {
     const { core, object, memberOf, onTaken, untilIdle } = this.#options;
     const by = { replica, isOwn: memberOf(replica) === core.me };
     const plain = await object(index);
-    if (plain === undefined) return { hasAll: false, packs: [...known] };
+    if (plain === undefined) return undefined;
     const packs = plain === "void" ? [] : decodePastIndex(plain);
-    if (isMalformed(packs)) return { hasAll: true, packs: [] };
-    const seen: string[] = [];
-    for (const pack of packs) {
-      const [name = ""] = pack.object.chunks;
-      if (this.#isClosed) break;
+    if (isMalformed(packs)) return [];
+    const names = packs.map(({ object: { chunks } }) => chunks[0] ?? "");
+    const known = new Set(before.packs);
+    const seen = new Set<string>(names.filter((name) => known.has(name)));
+    let { tries = 0 } = before;
+    const keep = () => saw({ number: before.number, packs: [...seen], tries });
+    for (const [at, pack] of packs.entries()) {
+      const name = names[at] ?? "";
+      if (this.#isClosed) return undefined;
+      if (seen.has(name)) continue;
       const lacking = new Set<DocumentId>();
-      if (!known.has(name)) {
-        for (const { note } of pack.notes) if (await lacksPast(core, note)) lacking.add(note);
-      }
+      for (const each of pack.notes) if (await lacksPast(core, each.note)) lacking.add(each.note);
       const held = lacking.size === 0 ? "void" : await object(pack.object);
       if (held === undefined) continue;
-      seen.push(name);
-      const pasts = held === "void" ? [] : decodePasts(held);
+      if (held === "void") {
+        seen.add(name);
+        continue;
+      }
+      await untilIdle();
+      if (this.#isClosed) return undefined;
+      tries++;
+      await keep();
+      const pasts = decodePasts(held);
       for (const past of isMalformed(pasts) ? [] : pasts) {
         await untilIdle();
-        if (this.#isClosed) break;
+        if (this.#isClosed) return undefined;
         if (lacking.has(past.note) && (await takePast(core, past, by))) onTaken(past.note);
       }
+      seen.add(name);
+      tries = 0;
+      await keep();
     }
-    return { hasAll: seen.length === packs.length, packs: seen };
+    return names.every((name) => seen.has(name)) ? names : undefined;
   }
 }
 
