@@ -16,7 +16,9 @@ import {
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { nodesOf, readNodes } from "../export/space-file.ts";
 import {
+  givenKey,
   keepPast,
+  lettersGiven,
   type NotesHolder,
   type PastVersion,
   readPast,
@@ -89,6 +91,8 @@ export async function takePast(
     (left, { from, bytes }) => (from === undefined ? left - bytes : left),
     versionBytesMax,
   );
+  const own = new Set([...core.ownReplicas(), ...(by.isOwn ? [by.replica] : [])]);
+  const isOwnWord: IsOwnWord = ({ from }) => from !== undefined && own.has(from);
   const theirs: Handed[] = [];
   for (const [at, version] of [...versions.entries()].toReversed()) {
     const text = textOf(version);
@@ -97,15 +101,27 @@ export async function takePast(
     if (room < 0) break;
     if (readNodes(text.content) === undefined) continue;
     const { letters: _, blocks: __, ...told } = version;
-    const key = `${by.replica} ${version.toMs} ${at}`;
     // Own devices are believed in whom they had it from.
     const from = (by.isOwn ? version.from : undefined) ?? by.replica;
+    // What was given to one of them has a gap before it here, too.
+    const isGiven = own.has(from) && version.fromMs === sinceEver;
+    const key = `${isGiven ? givenKey : ""}${by.replica} ${version.toMs} ${at}`;
     theirs.unshift({ ...told, key, from, text, bytes: text.content.length });
   }
-  const joined = joinedVersions(mine.versions, theirs);
+  const joined = joinedVersions(mine.versions, theirs, isOwnWord);
   if (joined === undefined) return false;
   const newest = [...mine.versions.keys()].at(-1) ?? 0;
-  const allMoved = [...mine.moved, ...unknownMoves(mine.moved, moved)];
+  // Of letters that came later this device has seen for itself who put them there.
+  const given = await lettersGiven(core, note, mine.versions.values());
+  const isGiven = ({ client, clock }: MovedLetters) => clock < (given.get(client) ?? 0);
+  // Where a device of this person knows the note from its beginning, no other has a say.
+  const isOwnPast = joined.slice(0, 1).some((first) => isOwnWord(first) && !wasGiven(first));
+  const known = isOwnPast && by.isOwn ? mine.moved.filter((each) => !isGiven(each)) : mine.moved;
+  const said = (isOwnPast && !by.isOwn ? [] : moved).filter(isGiven).map((each) => ({
+    ...each,
+    length: Math.min(each.length, (given.get(each.client) ?? 0) - each.clock),
+  }));
+  const allMoved = [...known, ...unknownMoves(known, said)];
   return placeVersions(device.kv, tag, note, newest, joined, allMoved);
 }
 
@@ -124,13 +140,17 @@ function textOf({ blocks, letters }: HandedVersion): VersionText {
 
 type Handed = KeptVersion & { readonly text: VersionText };
 
+/** Another device of this person has seen it for itself. */
+type IsOwnWord = (version: Pick<KeptVersion, "from">) => boolean;
+
 /**
- * All of them, oldest first; undefined if there is no place for any of `theirs`. A gap that somebody has told of
- * already is filled anew by who knows more.
+ * All of them, oldest first; undefined if there is no place for any of `theirs`. A gap that another member has
+ * told of is filled anew by who knows more, or by a device of this person; what that has told stays.
  */
 function joinedVersions(
   mine: ReadonlyMap<number, KeptVersion>,
   theirs: readonly Handed[],
+  isOwnWord: IsOwnWord,
 ): readonly PlacedVersion[] | undefined {
   const joined: PlacedVersion[] = [];
   let known: VersionVector = new Map();
@@ -138,7 +158,7 @@ function joinedVersions(
   let isMore = false;
   for (const [number, version] of mine) {
     const placed = { ...version, text: number };
-    if (version.from !== undefined && !wasGiven(version)) {
+    if (version.from !== undefined && !isOwnWord(version) && !wasGiven(version)) {
       told.push(placed);
       continue;
     }
@@ -146,14 +166,20 @@ function joinedVersions(
     const way = wasGiven(version)
       ? theirs.filter((each) => !dominates(known, each.vector) && dominates(vector, each.vector))
       : [];
-    const last = way.at(-1);
-    if (last !== undefined && way.length > told.length + (version.from === undefined ? 0 : 1)) {
+    const [first, last] = [way[0], way.at(-1)];
+    const isLonger = way.length > told.length + (version.from === undefined ? 0 : 1);
+    const isOwn = way.some(isOwnWord) && !isOwnWord(version);
+    if (first !== undefined && last !== undefined && (isLonger || isOwn)) {
       isMore = true;
       // Of what stands at the end of the gap this device has the text itself; who wrote it, and when, is told.
       const isSame = dominates(last.vector, vector);
       const { by, fromMs, toMs, from } = last;
-      const rest = isSame ? { ...placed, by, fromMs, toMs, ...(from && { from }) } : placed;
-      const all = [...(isSame ? way.slice(0, -1) : way), rest];
+      const key = isOwnWord(last) ? last.key : version.key;
+      const rest = isSame ? { ...placed, key, by, fromMs, toMs, ...(from && { from }) } : placed;
+      // Others' word stays for the times of which an own device knows nothing.
+      const before = told.filter((each) => wasGiven(first) && isBefore(each, first));
+      const behind = told.filter((each) => isOwn && isBefore(last, each));
+      const all = [...before, ...(isSame ? way.slice(0, -1) : way), ...behind, rest];
       joined.push(...all.map((each, at) => (known.size + at === 0 ? each : asMoment(each))));
     } else joined.push(...told, placed);
     told = [];
@@ -161,6 +187,9 @@ function joinedVersions(
   }
   return isMore ? [...joined, ...told] : undefined;
 }
+
+const isBefore = ({ vector: one }: KeptVersion, { vector: other }: KeptVersion): boolean =>
+  dominates(other, one) && !dominates(one, other);
 
 /** What came to a device there comes after something here. */
 const asMoment = <Version extends KeptVersion>(version: Version): Version =>

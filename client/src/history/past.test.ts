@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import * as Y from "yjs";
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.ts";
+import type { HandedPast } from "@skein/shared/device/handed-past.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { ReadModels } from "@skein/shared/device/read-models.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
@@ -21,7 +22,7 @@ import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { plainText } from "../bridge/content.ts";
 import { readNodes } from "../export/space-file.ts";
 import { pastToHandOn, takePast } from "./handed-versions.ts";
-import { keepPast, type NotesHolder, type PastVersion, readPast } from "./past.ts";
+import { keepPast, type NotesHolder, type PastVersion, readPast, sinceEver } from "./past.ts";
 
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
@@ -36,9 +37,11 @@ class Desk {
   readonly models = new ReadModels(this.kv);
   readonly members = new Map<ReplicaId, MemberId>();
   readonly people: Writer[] = [];
+  /** Other devices of the same person. */
+  readonly own = new Set<ReplicaId>();
   readonly core: NotesHolder = {
     tag: space,
-    ownReplicas: () => new Set(),
+    ownReplicas: () => this.own,
     memberOf: (replica) => this.members.get(replica),
     signerOf: (log) => log,
     device: {
@@ -315,3 +318,75 @@ it("keeps what is written later, whatever others tell, and believes who knows mo
   const last = versions.at(-1);
   expect(last && plainText(await desk.contentOf(last))).toBe("Carrots\nBeans\nKale\nPeas");
 });
+
+/** Ana has written three lines at three times; the device was given the note, and knows none of that. */
+async function givenNote() {
+  const desk = new Desk();
+  const people = await Promise.all([1, 2, 3].map((id) => Writer.at(desk, id)));
+  const [ana, ben, own] = people as [Writer, Writer, Writer];
+  desk.own.add(own.replica);
+  for (const words of ["Carrots", "Beans", "Kale"]) {
+    await ana.edit((content) => content.push([line(words)]));
+    desk.nowMs += 10 * minuteMs;
+  }
+  await desk.compact();
+  const handed = await pastToHandOn(desk.core, note);
+  if (handed === undefined) throw new Error("nothing to tell");
+  await forgetVersions(desk);
+  const [hers, his] = [ana, ben].map(({ session }) => session.doc.clientID) as [number, number];
+  return {
+    ...{ desk, ana, ben, own, handed },
+    /** All that Ana ever writes is said to be Ben's. */
+    lie: [{ client: hers, clock: 0, length: 2 ** 40, from: his }],
+    tell: ({ replica }: Writer, what: Partial<HandedPast>) =>
+      takePast(desk.core, { ...handed, ...what }, { replica, isOwn: replica === own.replica }),
+    toldBy: async () =>
+      (await readPast(desk.core, note, undefined)).versions.map(({ version }) => version.from),
+    /** Of the letters that it has after Ana has written one more line. */
+    authors: async () => {
+      await ana.edit((content) => content.push([line("Peas")]));
+      const { text } = (await readPast(desk.core, note, undefined)).versions.at(-1) ?? {};
+      return text?.letters.map(([count, author]) => [count, text.authors[author]]);
+    },
+  };
+}
+
+it("believes nobody in who wrote letters that came after what it was given", async () => {
+  const { desk, ana, ben, lie, tell, authors } = await givenNote();
+  await ana.edit((content) => content.push([line("Leeks")]));
+  await desk.compact();
+  expect(await tell(ben, { moved: lie })).toBe(true);
+  expect(await authors()).toEqual([
+    ["CarrotsBeansKale".length, ben.replica],
+    ["LeeksPeas".length, ana.replica],
+  ]);
+});
+
+it.each(["before", "after"])(
+  "believes its person's own device, which tells %s a member with more versions",
+  async (when) => {
+    const { ana, ben, own, handed, lie, tell, toldBy, authors } = await givenNote();
+    const versions = handed.versions.flatMap((each) => [each, each]);
+    if (when === "after") expect(await tell(ben, { versions, moved: lie })).toBe(true);
+    expect(await tell(own, {})).toBe(true);
+    expect(await tell(ben, { versions, moved: lie })).toBe(false);
+    expect(await toldBy()).toEqual(handed.versions.map(() => own.replica));
+    expect(await authors()).toEqual([["CarrotsBeansKalePeas".length, ana.replica]]);
+  },
+);
+
+it.each(["before", "after"])(
+  "is told by a member what came before all that its person's own device knows, which tells %s them",
+  async (when) => {
+    const { ben, own, handed, tell, toldBy } = await givenNote();
+    const versions = handed.versions
+      .slice(1)
+      .map((each, at) => (at === 0 ? { ...each, fromMs: sinceEver } : each));
+    if (when === "before") await tell(own, { versions });
+    await tell(ben, {});
+    if (when === "after") await tell(own, { versions });
+    const [first, , last] = await toldBy();
+    expect([first, last]).toEqual([ben.replica, own.replica]);
+    expect(await toldBy()).toHaveLength(3);
+  },
+);

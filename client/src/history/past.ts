@@ -3,6 +3,7 @@
  * the updates since. These are played back one after the other, so that nothing need be written down while
  * people write; before a snapshot takes their place, what they tell is kept (`keepPast`).
  */
+import * as Y from "yjs";
 import { dominates, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";
 import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
@@ -63,9 +64,9 @@ export interface Past {
 export const sinceEver = 0;
 
 /** Begins the key of a version that a device was given, without the way there. */
-const given = "came ";
+export const givenKey = "came ";
 
-export const wasGiven = ({ key }: Pick<KeptVersion, "key">): boolean => key.startsWith(given);
+export const wasGiven = ({ key }: Pick<KeptVersion, "key">): boolean => key.startsWith(givenKey);
 
 /** @param seen how far this person had read when they came; undefined if that is of no interest. */
 export async function readPast(
@@ -91,7 +92,10 @@ export async function readPast(
   const vector = new Map<ReplicaId, number>(before.at(-1)?.version.vector);
   const told = new Map(vector);
   const player = new Player(core, note, state.snapshot?.bytes, moved);
-  const fresh: { sitting: Sitting; key: string; vector: VersionVector; text: PlayedText }[] = [];
+  const fresh: (Pick<KeptVersion, "key" | "vector" | "clocks"> & {
+    sitting: Sitting;
+    text: PlayedText;
+  })[] = [];
   const strokes = strokesOf(core, state.updates, (update) => {
     const { replica, seq } = update.id;
     return { isTold: seq <= (told.get(replica) ?? 0), isNew: isNew(replica, seq) };
@@ -111,8 +115,9 @@ export async function readPast(
         toMs,
         isNew: came.some(([replica, seq]) => isNew(replica, seq)),
       },
-      key: `${given}${state.snapshot.upTo}`,
+      key: `${givenKey}${state.snapshot.upTo}`,
       vector: new Map(vector),
+      clocks: player.clocks,
       text: player.text(),
     });
   }
@@ -142,11 +147,11 @@ export async function readPast(
 
   const replicas = new Map(strokes.map(({ by, update }) => [by, update.id.replica] as const));
   const replicaOf = (name: string) => replicas.get(name) ?? (name as ReplicaId);
-  const made = fresh.map(({ sitting, key, vector: upTo, text: played }): PastVersion => {
+  const made = fresh.map(({ sitting, text: played, ...known }): PastVersion => {
     const text = textOf(played, authors);
     const by = sitting.by.map(replicaOf);
     const { fromMs, toMs } = sitting;
-    const version = { key, by, fromMs, toMs, bytes: sizeOf(text.content), vector: upTo };
+    const version = { ...known, by, fromMs, toMs, bytes: sizeOf(text.content) };
     return { version, number: undefined, text, isNew: sitting.isNew };
   });
 
@@ -161,9 +166,25 @@ export async function readPast(
     return { versions: [...before, ...made], replaced: undefined, newest, moved: movedNow };
   }
   const { fromMs, toMs } = joined(one, other);
-  const version = { ...next.version, key: last.version.key, fromMs, toMs };
+  const version = { ...last.version, ...next.version, key: last.version.key, fromMs, toMs };
   const versions = [...before.slice(0, -1), { ...next, version }, ...made.slice(1)];
   return { versions, replaced: last.number, newest, moved: movedNow };
+}
+
+/** By client id how many letters there were when the device was last given the note. */
+export async function lettersGiven(
+  core: NotesHolder,
+  note: DocumentId,
+  kept: Iterable<KeptVersion>,
+): Promise<ReadonlyMap<number, number>> {
+  const known = [...kept].findLast(({ clocks }) => clocks !== undefined)?.clocks;
+  if (known !== undefined) return Y.decodeStateVector(known);
+  // Earlier versions of the app kept none: no more than there are now.
+  const { snapshot } = await core.device.models.document(core.tag, note);
+  const player = new Player(core, note, snapshot?.bytes, []);
+  const { clocks } = player;
+  player.close();
+  return Y.decodeStateVector(clocks);
 }
 
 /** Whose letters others have moved, as far as this device saw it. */
@@ -296,6 +317,10 @@ class Player {
 
   get moved(): readonly MovedLetters[] {
     return this.#authorship.movedIn(noteContent(this.#session.doc));
+  }
+
+  get clocks(): Uint8Array {
+    return Y.encodeStateVector(this.#session.doc);
   }
 
   play(update: TailUpdate): void {

@@ -22,6 +22,8 @@ export interface KeptVersion {
   readonly vector: VersionVector;
   /** Another device has kept it, and handed it on: what it tells is that one's word. */
   readonly from?: ReplicaId;
+  /** Of one that the device was given: which letters there were by then, as a state vector of Yjs. */
+  readonly clocks?: Uint8Array;
 }
 
 export interface VersionText {
