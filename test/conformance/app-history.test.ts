@@ -4,6 +4,7 @@ import * as Y from "yjs";
 import { stores } from "@skein/shared/device/stores.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { takeOverLine } from "@skein/shared/note/lines.ts";
+import { noteSchemaVersion } from "@skein/shared/note/note-schema.ts";
 import { plainText } from "@skein/client/bridge/content.ts";
 import { LiveContent } from "@skein/client/bridge/live-content.ts";
 import { nodesOf, type SavedNode } from "@skein/client/export/space-file.ts";
@@ -392,4 +393,37 @@ it("says who changed a note since somebody last looked, and which versions are n
   const history = await ben.space.openHistory(note.id);
   expect(history.versions.get().map(({ isNew }) => isNew)).toEqual([true, false]);
   history.close();
+});
+
+it("a note that a newer version has written in is only read from then on, and loses nothing", async () => {
+  world.relay();
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const note = await ana.space.openNote(await ana.space.createNote("Plans"));
+  await write(ana, note, "Carrots");
+  const open = await ben.space.openNote(note.id);
+  await vi.waitFor(() => expect(linesOf(open)).toEqual(["Carrots"]), eventually);
+  expect(open.readOnly.get()).toBe(false);
+  world.aheadMs += 10 * minuteMs;
+  note.doc.transact(() => {
+    note.doc.getMap("meta").set("schema", noteSchemaVersion + 1);
+    note.doc.getXmlFragment(note.fragment).push([new Y.XmlElement("chart")]);
+  });
+  const said = (each: OpenNote) => each.doc.getXmlFragment(each.fragment).toJSON();
+  await vi.waitFor(() => expect(said(open)).toContain("<chart>"), eventually);
+  expect(open.readOnly.get()).toBe(true);
+  await open.close();
+
+  const again = await ben.space.openNote(note.id);
+  expect(again.readOnly.get()).toBe(true);
+  const head = ben.space.core.head.get();
+  const history = await ben.space.openHistory(note.id);
+  expect(await history.restore(history.versions.get().at(-1)?.key ?? "")).toEqual({
+    kind: "refused",
+  });
+  history.close();
+  // As an editor would that drops what it does not know.
+  again.doc.getXmlFragment(again.fragment).delete(1, 1);
+  await again.close();
+  expect(ben.space.core.head.get()).toBe(head);
+  expect(said(await ben.space.openNote(note.id))).toBe(said(note));
 });
