@@ -164,6 +164,8 @@ async function walk(
   await screen.check("a note that is just read");
   await page.getByRole("button", { name: "Write in it" }).click();
   await expect(ana.editor).toHaveAttribute("contenteditable", "true");
+  await aids(ana, screen, onPhone);
+  await comments(ana, ben, screen);
 
   await ben.openChannel();
   await ben.say("Shall we plant the plums on Saturday? https://example.org/plums");
@@ -252,7 +254,12 @@ async function walk(
   await screen.check("an invite with its code");
   await keyboard.press("Escape");
 
+  await ben.openNote("Welcome");
+  await ben.type("Gloves");
+  await expect(ben.noteLevel).toHaveText("On 1 other device");
   await goTo("Notes");
+  await wayBack(ana, ben, screen);
+  if (onPhone) await page.getByRole("button", { name: "Back to notes" }).click();
   await page.getByRole("button", { name: "More about Welcome" }).click();
   await screen.check("a menu");
   await page.getByRole("menuitem", { name: "Move to trash" }).click();
@@ -262,6 +269,113 @@ async function walk(
   if (!onPhone) return;
   await goTo("Members");
   await screen.check("the list of members");
+}
+
+/** What helps while somebody writes, in a note that has `everyBlock` and a picture. */
+async function aids({ page, editor }: DeviceTab, screen: Screens, onPhone: boolean): Promise<void> {
+  const { keyboard } = page;
+  const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
+  await press("More about bees.png");
+  await page.getByRole("menuitem", { name: "Caption and description" }).click();
+  await page.getByLabel("Caption").fill("Our hive");
+  await page.getByLabel("Description").fill("A black box");
+  await keyboard.press("Enter");
+  await expect(editor.locator("figcaption")).toHaveText("Our hive");
+  await expect(editor.getByRole("button", { name: "Picture: A black box" })).toBeVisible();
+
+  await press("Outline and length");
+  const outline = page.getByRole("dialog", { name: "Outline" });
+  await expect(outline.getByRole("listitem")).toHaveCount(3);
+  await expect(outline).toContainText(/1\d\d words/u);
+  await screen.check("the outline");
+  await outline.getByRole("button", { name: "While you write" }).press("Enter");
+  await expect(editor.getByRole("heading", { name: "While you write" })).toBeInViewport();
+  await expect(editor).toBeFocused();
+  await keyboard.type(":honeybee");
+  await expect(page.getByRole("listbox", { name: "Emoji" })).toContainText("honeybee");
+  await keyboard.press("Enter");
+  await expect(editor.getByRole("heading", { name: "🐝While you write" })).toBeVisible();
+  await keyboard.type(" /");
+  await expect(page.getByRole("listbox", { name: "Blocks" })).toBeVisible();
+  await screen.check("what can be put in");
+  await keyboard.press("Escape");
+
+  if (!onPhone) await editor.getByRole("heading", { name: "While you write" }).hover();
+  await page.getByRole("button", { name: /^This block/u }).click();
+  await expect(page.getByRole("menuitem", { name: "Duplicate" })).toBeVisible();
+  await screen.check("what can be done with a block");
+  await keyboard.press("Escape");
+
+  await press("Find and replace");
+  const bar = page.getByRole("search", { name: "In this note" });
+  await bar.getByLabel("Find").fill("peas");
+  await expect(bar).toContainText("1 of 2");
+  await bar.getByLabel("Replace with").fill("sweet peas");
+  await keyboard.press("Enter");
+  // On to the next, though what it has put there is found as well.
+  await expect(bar).toContainText("2 of 2");
+  await expect(page.getByRole("listbox")).toBeHidden();
+  await screen.check("finding and replacing");
+  await editor.getByText("Once", { exact: true }).click();
+  await keyboard.press("Control+f");
+  await expect(bar.getByLabel("Find")).toBeFocused();
+  await bar.getByLabel("Replace with").fill("beans");
+  await press("All");
+  await expect(bar).toContainText("Nothing");
+  await expect(editor.getByRole("cell", { name: "sweet beans" })).toBeVisible();
+  await expect(editor.locator("pre")).toContainText("// of beans");
+  await keyboard.press("Escape");
+  await expect(bar).toBeHidden();
+
+  await press("More about this note");
+  await page.getByRole("menuitem", { name: "Save, copy or print" }).click();
+  await expect(page.getByRole("button", { name: /^Web page/u })).toBeVisible();
+  await screen.check("saving a note");
+  await keyboard.press("Escape");
+}
+
+/** Both have the same note open. */
+async function comments(ana: DeviceTab, ben: DeviceTab, screen: Screens): Promise<void> {
+  const { page } = ana;
+  await ben.editor.getByText("Once", { exact: true }).dblclick({ position: { x: 10, y: 10 } });
+  await ben.page
+    .getByRole("toolbar", { name: "Selected words" })
+    .getByRole("button", { name: "Comment" })
+    .click();
+  await ben.page.getByLabel("Comment on these words").fill("Or twice?");
+  await ben.page.keyboard.press("Enter");
+  await page.getByRole("button", { name: "More about this note" }).click();
+  await page.getByRole("menuitem", { name: "Comments (1 new)" }).click();
+  const open = (tab: DeviceTab) => tab.page.getByRole("list", { name: "Open comments" });
+  await open(ana).getByRole("textbox", { name: "Answer" }).fill("Once will do, @Ben.");
+  await page.keyboard.press("Enter");
+  for (const tab of [ana, ben]) await expect(open(tab)).toContainText(/Once.*Or twice.*will do/u);
+  await screen.check("a comment with its answer");
+  await open(ana).getByRole("button", { name: "Resolve" }).press("Enter");
+  await expect(page.getByRole("button", { name: "1 comment resolved" })).toBeFocused();
+  await ben.page.getByRole("button", { name: "1 comment resolved" }).click();
+  await ben.page.getByRole("button", { name: "Open again" }).click();
+  await expect(open(ben).getByRole("button", { name: "Resolve" })).toBeFocused();
+  await expect(open(ana)).toContainText("will do");
+  for (const tab of [ana, ben])
+    await tab.page.getByRole("button", { name: "Close comments" }).click();
+}
+
+/** Ben has written “Gloves” in the welcome note since Ana looked at it. */
+async function wayBack(ana: DeviceTab, ben: DeviceTab, screen: Screens): Promise<void> {
+  const { page } = ana;
+  await ana.openNote("Welcome");
+  await expect(page.getByText("While you were away, Ben changed this note.")).toBeVisible();
+  await page.getByRole("button", { name: "Show changes" }).click();
+  const away = page.getByRole("article", { name: "While you were away" });
+  await expect(away.locator("ins")).toContainText(["Gloves"]);
+  await screen.check("what was changed meanwhile");
+  await page.getByRole("button", { name: "All versions" }).click();
+  await page.locator(".version-row").nth(1).click();
+  await page.getByRole("button", { name: "Bring it back" }).click();
+  for (const { editor } of [ana, ben]) await expect(editor).not.toContainText("Gloves");
+  await expect(ben.editor).toContainText("sweet beans");
+  await page.getByRole("button", { name: "Close history" }).click();
 }
 
 /** What it shows is told by lab.spec.ts. */

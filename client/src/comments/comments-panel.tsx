@@ -96,6 +96,20 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   const soughtName = sought?.note === note ? sought.name : undefined;
   const isSought = ({ name, messages }: CommentThread) =>
     name === soughtName || messages.some(({ key }) => channel.nameOf(key) === soughtName);
+  // A thread goes into the other list, and its button with it: the keyboard follows as far as that is shown.
+  const moving = useRef<string>(undefined);
+  const toggle = useRef<HTMLDivElement>(null);
+  const onResolve = (thread: CommentThread) => {
+    moving.current = thread.name;
+    comments.resolve(thread, !thread.mark.isResolved);
+  };
+  useEffect(() => {
+    const name = moving.current;
+    if (name === undefined || document.activeElement !== document.body) return;
+    moving.current = undefined;
+    const holder = document.getElementById(idOf(name)) ?? toggle.current;
+    holder?.querySelector<HTMLElement>(":scope > button:last-child")?.focus();
+  }, [threads]);
   const show = (thread: CommentThread) => (
     <Thread
       key={thread.name}
@@ -104,6 +118,7 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
       isSought={soughtName !== undefined && isSought(thread)}
       isGone={at?.has(thread.name) === true && at.get(thread.name) === undefined}
       watch={watch}
+      onResolve={() => onResolve(thread)}
     />
   );
   return (
@@ -123,7 +138,7 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
       )}
       {resolved.length > 0 && (
         <>
-          <div>
+          <div ref={toggle}>
             {" "}
             <Button size="small" look="quiet" onPress={() => setShowsResolved(!showsResolved)}>
               {showsResolved
@@ -216,9 +231,13 @@ interface ThreadProps {
   /** The words that it is about are not in the note any more. */
   readonly isGone: boolean;
   readonly watch: ReadWatch;
+  /** Or opens it again. */
+  readonly onResolve: () => void;
 }
 
-function Thread({ comments, thread, isSought, isGone, watch }: ThreadProps) {
+const idOf = (thread: string): string => `thread-${thread}`;
+
+function Thread({ comments, thread, isSought, isGone, watch, onResolve }: ThreadProps) {
   const { name, mark, messages } = thread;
   const mayWrite = useMayWrite();
   const { setSide } = useWays();
@@ -230,7 +249,7 @@ function Thread({ comments, thread, isSought, isGone, watch }: ThreadProps) {
   const quote = mark.place?.quote;
   const isCommitted = comments.channel.nameOf(messages[0]?.key ?? "") !== undefined;
   return (
-    <li ref={box} className={`comment-thread${isSought ? " is-sought" : ""}`}>
+    <li ref={box} id={idOf(name)} className={`comment-thread${isSought ? " is-sought" : ""}`}>
       {quote !== undefined &&
         (isGone ? (
           <p className="comment-quote is-gone">
@@ -271,7 +290,7 @@ function Thread({ comments, thread, isSought, isGone, watch }: ThreadProps) {
             size="small"
             look="quiet"
             icon={mark.isResolved ? <RotateCcw aria-hidden /> : <Check aria-hidden />}
-            onPress={() => comments.resolve(thread, !mark.isResolved)}
+            onPress={onResolve}
           >
             {mark.isResolved ? "Open again" : "Resolve"}
           </Button>

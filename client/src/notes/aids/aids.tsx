@@ -1,5 +1,5 @@
 /** What helps while somebody writes in a note. Loaded when the note stands there: nobody waits for it. */
-import { Suspense, useEffect, useMemo, useRef } from "react";
+import { Suspense, useEffect, useMemo, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
 import { spaceOfNotes } from "../../chat/note-links.ts";
@@ -60,7 +60,12 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
   const showsAuthors = useObservable(authorsShownIn) === note.id;
   const hasMouse = matchMedia("(pointer: fine)").matches;
   const islands = <Islands {...{ editor, attached: note.files, readOnly }} />;
-  useNoteKeys(editor, () => onFinding(true), onComment);
+  const [asked, setAsked] = useState(0);
+  const onFind = () => {
+    onFinding(true);
+    setAsked(asked + 1);
+  };
+  useNoteKeys(editor, onFind, onComment);
   const up = useRef(onUp);
   useEffect(() => {
     up.current = onUp;
@@ -69,7 +74,7 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
   const always = (
     <>
       {islands}
-      {isFinding && <FindBar {...{ editor, readOnly }} onClose={() => onFinding(false)} />}
+      {isFinding && <FindBar {...{ editor, readOnly, asked }} onClose={() => onFinding(false)} />}
       {showsAuthors && (
         <Suspense>
           <AuthorsBar {...{ editor, note }} onClose={() => authorsShownIn.set(undefined)} />

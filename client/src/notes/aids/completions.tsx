@@ -140,7 +140,8 @@ function useCompleting(editor: Editor): readonly [Completing | undefined, stop: 
     };
     const follow = ({ transaction }: { readonly transaction: Transaction }) => {
       const isTheirs = transaction.getMeta(ySyncPluginKey) !== undefined;
-      const isTyped = transaction.docChanged && !isTheirs;
+      // Words are also replaced from elsewhere, while the caret stands behind a mark.
+      const isTyped = transaction.docChanged && !isTheirs && editor.view.hasFocus();
       if (isTyped || now.current !== undefined) become(completingIn(editor.state));
     };
     const leave = () => become(undefined);

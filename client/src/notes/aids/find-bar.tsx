@@ -13,10 +13,12 @@ import { ReplaceWords } from "./replacing.ts";
 export interface FindBarProps {
   readonly editor: Editor;
   readonly readOnly: boolean;
+  /** Another number whenever somebody asks for it by keys: they want to type in it. */
+  readonly asked: number;
   readonly onClose: () => void;
 }
 
-export function FindBar({ editor, readOnly, onClose }: FindBarProps) {
+export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
   const doc = useEditorState<Block>(
     editor,
     ({ state }) => state.doc,
@@ -32,7 +34,10 @@ export function FindBar({ editor, readOnly, onClose }: FindBarProps) {
   usePainted(editor, found, now);
 
   const field = useRef<HTMLInputElement>(null);
-  useEffect(() => field.current?.select(), []);
+  useEffect(() => {
+    field.current?.focus();
+    field.current?.select();
+  }, [asked]);
   const go = (by: 1 | -1) => {
     if (found.length === 0) return;
     const next = (at + by + found.length) % found.length;
@@ -63,6 +68,17 @@ export function FindBar({ editor, readOnly, onClose }: FindBarProps) {
   }, []);
   const replace = (all: readonly Found[]) => {
     editor.view.dispatch(editor.state.tr.step(new ReplaceWords(all, instead)));
+    const left = findIn(editor.state.doc, words, matchesCase);
+    // Behind what was put there, which may have the words in it again.
+    const end = (all[0]?.from ?? 0) + instead.length;
+    const next = Math.max(
+      0,
+      left.findIndex(({ from }) => from >= end),
+    );
+    setPlace(next);
+    show(editor, left[next]);
+    // A button that has nothing more to do cannot keep the focus.
+    if (left.length === 0) field.current?.focus();
   };
   const count = found.length >= foundMax ? `${foundMax} and more` : String(found.length);
   return (

@@ -31,11 +31,15 @@ export function Outline({ editor, onLeave }: OutlineProps) {
             <li key={at} data-level={level}>
               <button
                 type="button"
-                onClick={() => {
+                onClick={({ detail: clicks }) => {
                   onLeave();
                   const heading = editor.view.nodeDOM(at);
                   if (heading instanceof Element) heading.scrollIntoView({ block: "start" });
                   editor.commands.setTextSelection(at + 1);
+                  // A finger only wants to look: a phone's keyboard would cover the text.
+                  if (clicks === 0 || matchMedia("(pointer: fine)").matches) {
+                    editor.commands.focus(null, { scrollIntoView: false });
+                  }
                 }}
               >
                 <bdi>{title}</bdi>
