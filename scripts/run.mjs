@@ -29,7 +29,7 @@ const commands = {
   soak: [["test/cluster/soak.ts"]],
   lab: [["scripts/build.ts"], ["test/lab/main.ts"]],
   fuzz: [["test/fuzz/main.ts"]],
-  bench: [["test/bench/main.ts"]],
+  bench: [["scripts/build.ts"], ["test/bench/main.ts"]],
   build: [["scripts/build.ts"]],
   format: [["scripts/format.ts"]],
 };
