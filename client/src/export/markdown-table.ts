@@ -89,7 +89,7 @@ export function gridsAsLines(tokens: readonly Token[], newToken: NewToken): Toke
 function rowsOf(table: readonly Token[]): readonly (readonly Spans[])[] {
   const rows: Spans[][] = [];
   for (let at = 1; at < table.length; at++) {
-    const { type, meta } = table[at] as Token;
+    const { type, meta } = table[at] as { readonly type: string; readonly meta: unknown };
     if (type === "table_open") at = endOfTable(table, at);
     else if (type === "tr_open") rows.push([]);
     else if (type === "th_open" || type === "td_open") rows.at(-1)?.push((meta ?? {}) as Spans);

@@ -367,7 +367,8 @@ it.each(["before", "after"])(
   async (when) => {
     const { ana, ben, own, handed, lie, tell, toldBy, authors } = await givenNote();
     const versions = handed.versions.flatMap((each) => [each, each]);
-    if (when === "after") expect(await tell(ben, { versions, moved: lie })).toBe(true);
+    const wasBelieved = when === "after" && (await tell(ben, { versions, moved: lie }));
+    expect(wasBelieved).toBe(when === "after");
     expect(await tell(own, {})).toBe(true);
     expect(await tell(ben, { versions, moved: lie })).toBe(false);
     expect(await toldBy()).toEqual(handed.versions.map(() => own.replica));

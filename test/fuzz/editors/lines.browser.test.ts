@@ -260,11 +260,12 @@ it("words stay where they are if somebody says that a block stands for the lette
   const [ana, ben] = await begin();
   const { doc } = ben.session;
   const [first, second] = noteContent(doc).toArray() as Y.XmlElement[];
-  const [block, letter] = [first?._item?.id, (second?.get(0) as Y.XmlText)._start?.id];
+  const text = second?.get(0) as Y.XmlText;
+  const [block, letter] = [first?._item?.id, text._start?.id];
   if (block === undefined || letter === undefined) throw new Error("no lines");
   ana.leave();
   doc.transact(() => {
-    (second?.get(0) as Y.XmlText).delete(0, 1);
+    text.delete(0, 1);
     noteCopies(doc).set(`${block.client}:0`, [letter.client, letter.clock, 1, block.clock]);
   });
   for (const person of people) person.leave();
