@@ -38,7 +38,7 @@ async function pasted(
   const space = { files: async () => files } as unknown as Space;
   const app = { setting: () => new Cell(undefined) } as unknown as App;
   let words: string | undefined;
-  let end: Promise<string> | undefined;
+  const end = Promise.withResolvers<string>();
   const nothing = () => {};
   const made = noteEditor({
     ...{ element: document.body, note, user: { member: "00", name: "Mira" }, editable: true },
@@ -47,8 +47,8 @@ async function pasted(
     onPictures: (given) => {
       if (made === undefined) throw new Error("no editor");
       const onWords = (said: string | undefined) => void (words = said);
-      end = keepPictures({ app, space, note, editor: made.editor, onWords }, given);
-      return end;
+      end.resolve(keepPictures({ app, space, note, editor: made.editor, onWords }, given));
+      return end.promise;
     },
   });
   if (made === undefined) throw new Error("no editor");
@@ -69,7 +69,7 @@ async function pasted(
       : new DragEvent("drop", { ...common, dataTransfer: data, clientX, clientY }),
   );
   meanwhile?.(made.editor);
-  await end;
+  await end.promise;
   await new Promise((done) => setTimeout(done));
   const { content } = made.editor.getJSON() as JSONContent;
   return { blocks: content ?? [], attached, words, editor: made.editor };
@@ -158,4 +158,13 @@ it("a page comes where it was pasted, and leaves alone what is selected while it
 it("words that only look like a picture count as words", async () => {
   const { blocks } = await pasted(`<img alt="🐝"> "data:${"bees ".repeat(100_000)}"`);
   expect(blocks.map(({ content }) => content?.[0]?.text)).toEqual(["words"]);
+});
+
+it("nor does it replace what somebody has typed there meanwhile", async () => {
+  const { editor } = await pasted('<p>new<img alt="🐝"></p>', "paste", {
+    before: (made) =>
+      made.chain().setContent("<p>the old</p>").setTextSelection({ from: 5, to: 8 }).run(),
+    meanwhile: ({ view, state }) => view.dispatch(state.tr.insertText("very ")),
+  });
+  expect(editor.getText()).toBe("the very new🐝");
 });

@@ -796,17 +796,23 @@ describe("a large paste", () => {
     const { editor } = at.editor()!;
     editor.commands.setTextSelection(11);
     const lines = Array.from({ length: 60 }, (_, line) => `${line}${" bees".repeat(400)}`);
+    const disturb = (above: string, below: string) => {
+      editor.commands.setTextSelection({ from: 1, to: 6 });
+      remotely(at.doc, (content) => {
+        content.insert(0, [paragraph(above)]);
+        content.push([paragraph(below)]);
+      });
+    };
     paste(at, { "text/plain": lines.join("\n") });
+    // Before the first part, and right behind it.
+    disturb("above", "below");
+    await new Promise((came) => editor.once("update", came));
     expect(at.news).toMatchObject([{ kind: "pasting" }]);
-    editor.commands.setTextSelection({ from: 1, to: 6 });
-    remotely(at.doc, (content) => {
-      content.insert(0, [paragraph("above")]);
-      content.push([paragraph("below")]);
-    });
+    disturb("top", "bottom");
     await expect.poll(done(at), { timeout: 15_000 }).toBe("done");
     expect([...prose(at).children].map(({ textContent }) => textContent)).toEqual([
-      ...["above", "first", `mid${lines[0]}`, ...lines.slice(1, -1), `${lines.at(-1)}dle`],
-      ...["last", "below"],
+      ...["top", "above", "first", `mid${lines[0]}`, ...lines.slice(1, -1), `${lines.at(-1)}dle`],
+      ...["last", "below", "bottom"],
     ]);
   });
 

@@ -1,30 +1,22 @@
 /**
- * Pastes and drops that are too large for one go: inserted in slices, one transaction each, with the page
- * free to paint between them; and those that are larger than a note should ever take, explained.
- * Everything smaller is left to ProseMirror.
+ * What becomes of pastes and drops. Those that are too large for one go, or have Markdown or pictures to be read, are
+ * put in by late-paste.ts; those that are larger than a note should ever take are explained. Everything else is left
+ * to ProseMirror, and cleaned.
  */
 import { type Editor, Extension } from "@tiptap/core";
-import {
-  DOMParser,
-  Fragment,
-  Slice,
-  type Node,
-  type ParseOptions,
-  type Schema,
-} from "@tiptap/pm/model";
-import { Plugin, Selection, TextSelection, type Transaction } from "@tiptap/pm/state";
+import { DOMParser, Fragment, Slice, type Node, type ParseOptions } from "@tiptap/pm/model";
+import { Plugin, TextSelection } from "@tiptap/pm/state";
 import type { EditorView } from "@tiptap/pm/view";
-import { ySyncPluginKey } from "@tiptap/y-tiptap";
+import { getRelativeSelection, ySyncPluginKey } from "@tiptap/y-tiptap";
 import { attempt } from "../../ui/attempt.ts";
 import {
   pasteCellsMax,
   pasteCharsDirect,
   pasteCharsMax,
   pasteHtmlCharsMax,
-  pasteSlices,
 } from "../paste-slices.ts";
 import { gapsOf, isTaken } from "./attributes.ts";
-import { inPlaceOfSelection, Place } from "./place.ts";
+import type { Pasted } from "./late-paste.ts";
 import { gapsAmong } from "./table.ts";
 
 export type PasteNews =
@@ -93,7 +85,7 @@ export const LargePastes = Extension.create<PasteOptions>({
           },
           handlePaste: (view, _event, slice) => {
             if (!view.editable || slice.content.size <= pasteCharsDirect) return false;
-            void insertInParts(editor, partsOf(slice.content), false, options.onNews);
+            attempt(pasteLate(editor, { blocks: slice.content }, options), pasteFailed);
             return true;
           },
         },
@@ -191,7 +183,7 @@ const marks =
 
 /** Text that says by its marks what it is becomes that; what reads it is loaded with the first. */
 function takeMarkdown(editor: Editor, event: ClipboardEvent, options: PasteOptions): boolean {
-  const { view, schema } = editor;
+  const { view } = editor;
   const { clipboardData: data } = event;
   const text = data?.getData("text/plain") ?? "";
   const isCode = view.state.selection.$from.parent.type.spec.code === true;
@@ -200,17 +192,19 @@ function takeMarkdown(editor: Editor, event: ClipboardEvent, options: PasteOptio
     return false;
   }
   event.preventDefault();
-  const reading = import("../../export/read-markdown.ts")
-    .then(({ readMarkdown }) => schema.nodeFromJSON(readMarkdown(text).toJSON()))
-    .catch(() => undefined);
-  const put = inPlaceOfSelection(editor, reading, (read) => {
-    // Without a connection it comes as it stands there.
-    if (read === undefined) return void view.pasteText(text);
-    const { content } = flattened(new Slice(read.content, 0, 0));
-    void insertInParts(editor, partsOf(content), false, options.onNews);
-  });
-  attempt(put, pasteFailed);
+  // Without a connection it comes as it stands there.
+  pasteLate(editor, { markdown: text }, options).catch(
+    () => void (!view.isDestroyed && view.pasteText(text)),
+  );
   return true;
+}
+
+/** In place of what is selected now. */
+async function pasteLate(editor: Editor, pasted: Pasted, options: PasteOptions): Promise<void> {
+  const { state } = editor;
+  const { binding } = ySyncPluginKey.getState(state) as { readonly binding: never };
+  const meant = { selection: state.selection, inNote: getRelativeSelection(binding, state) };
+  await (await import("./late-paste.ts")).putPasted(editor, meant, pasted, options);
 }
 
 const pasteFailed = "That could not be pasted. Please try again.";
@@ -220,9 +214,10 @@ function take(
   editor: Editor,
   data: DataTransfer | null,
   event: Event,
-  { onNews, onFiles, onPictures }: PasteOptions,
+  options: PasteOptions,
   at?: number,
 ): boolean {
+  const { onNews, onFiles, onPictures } = options;
   const { view } = editor;
   if (data === null || !view.editable) return false;
   const text = data.getData("text/plain");
@@ -245,30 +240,12 @@ function take(
   const markup = hasPictures ? html.replaceAll(/"data:[^"<>]*"/gu, "") : html;
   const isLong = markup.length > pasteHtmlCharsMax;
   const isRich = html !== "" && !isLong && !isGrid;
-  const putPlain = (): void => {
-    if (text === "") return onNews({ kind: "refused", chars: html.length });
-    const slices = pasteSlices(text);
-    const parts = inCode
-      ? slices.map((lines, index) => (index === 0 ? "" : "\n") + lines.join("\n"))
-      : slices.map((lines) => paragraphs(editor.schema, lines));
-    void insertInParts(editor, parts, html !== "", onNews);
-  };
-  if (isRich && hasPictures) {
-    event.preventDefault();
-    selectPlace(view, at);
-    if (at !== undefined) beginLine(view);
-    const put = inPlaceOfSelection(editor, onPictures(html), (rest) => {
-      // What looked like a picture may have been none.
-      if (rest.length > pasteHtmlCharsMax) putPlain();
-      else view.pasteHTML(rest);
-    });
-    attempt(put, pasteFailed);
-    return true;
-  }
-  if (isRich || (text.length <= pasteCharsDirect && !isGrid && !isLong)) return false;
+  const isDirect = isRich ? !hasPictures : text.length <= pasteCharsDirect && !isGrid && !isLong;
+  if (isDirect) return false;
   event.preventDefault();
   selectPlace(view, at);
-  putPlain();
+  const pasted = { text, html, hasPictures: isRich, isDropped: at !== undefined };
+  attempt(pasteLate(editor, pasted, options), pasteFailed);
   return true;
 }
 
@@ -277,94 +254,4 @@ function selectPlace(view: EditorView, at: number | undefined): void {
   if (at === undefined) return;
   const place = TextSelection.near(view.state.doc.resolve(at));
   view.dispatch(view.state.tr.setSelection(place));
-}
-
-/** Below what stands there: blocks that come into a line become part of it. */
-function beginLine(view: EditorView): void {
-  const { state } = view;
-  const { $from } = state.selection;
-  const paragraph = state.schema.nodes["paragraph"]?.create();
-  if (!paragraph || $from.depth === 0 || $from.parent.content.size === 0) return;
-  const [holder, index] = [$from.node(-1), $from.indexAfter(-1)];
-  if (!holder.canReplaceWith(index, index, paragraph.type)) return;
-  const tr = state.tr.insert($from.after(), paragraph);
-  view.dispatch(tr.setSelection(TextSelection.near(tr.doc.resolve($from.after() + 1))));
-}
-
-function paragraphs(schema: Schema, lines: readonly string[]): Fragment {
-  const type = schema.nodes["paragraph"];
-  if (type === undefined) return Fragment.empty;
-  return Fragment.from(
-    lines.map((line) => type.create(null, line === "" ? null : schema.text(line))),
-  );
-}
-
-/** Groups whole blocks, so that each part is about the size of a slice of plain text. */
-function partsOf(content: Fragment): Fragment[] {
-  const parts: Fragment[] = [];
-  let nodes: Node[] = [];
-  let size = 0;
-  content.forEach((node) => {
-    if (size > 0 && size + node.nodeSize > pasteCharsDirect) {
-      parts.push(Fragment.from(nodes));
-      nodes = [];
-      size = 0;
-    }
-    nodes.push(node);
-    size += node.nodeSize;
-  });
-  if (nodes.length > 0) parts.push(Fragment.from(nodes));
-  return parts;
-}
-
-/** The first in place of what is selected, and each of the others where the one before it ends by then. */
-async function insertInParts(
-  editor: Editor,
-  parts: readonly (Fragment | string)[],
-  plain: boolean,
-  onNews: PasteOptions["onNews"],
-): Promise<void> {
-  const { view, schema } = editor;
-  let end: number | undefined;
-  for (const [index, part] of parts.entries()) {
-    const { tr } = view.state;
-    const slice =
-      typeof part === "string"
-        ? new Slice(Fragment.from(part === "" ? null : schema.text(part)), 0, 0)
-        : joining(schema, part, parts[index - 1]);
-    if (end === undefined) tr.replaceSelection(slice);
-    else tr.replaceRange(end, end, slice);
-    const last = endOfChange(tr) ?? end ?? tr.selection.to;
-    if (end !== undefined) tr.setSelection(Selection.near(tr.doc.resolve(last), -1));
-    view.dispatch(tr.setMeta("paste", true));
-    if (parts.length > 1) onNews({ kind: "pasting", share: (index + 1) / parts.length });
-    const place = new Place(editor, last, -1);
-    await nextFrame();
-    place.leave();
-    if (editor.isDestroyed) return;
-    end = place.now;
-  }
-  view.dispatch(view.state.tr.scrollIntoView());
-  onNews({ kind: "done", plain });
-}
-
-/** Behind what was put in. */
-function endOfChange({ mapping }: Transaction): number | undefined {
-  let end: number | undefined;
-  mapping.maps.at(-1)?.forEach((_from, _to, _newFrom, newTo) => (end ??= newTo));
-  return end;
-}
-
-/** Open at both ends, so that it joins the paragraph of the caret; but not that with which the part before it ends. */
-function joining(schema: Schema, content: Fragment, before: Fragment | string | undefined): Slice {
-  const opens = (node: Node | null) => (node?.type.name === "paragraph" ? 1 : 0);
-  const paragraph = schema.nodes["paragraph"]?.create();
-  const isInLine = before instanceof Fragment && opens(before.lastChild) === 1;
-  const whole = isInLine && paragraph !== undefined ? content.addToStart(paragraph) : content;
-  return new Slice(whole, opens(whole.firstChild), opens(whole.lastChild));
-}
-
-function nextFrame(): Promise<void> {
-  // Not requestAnimationFrame: a page in the background would never finish.
-  return new Promise((resolve) => setTimeout(resolve, 12));
 }

@@ -1,6 +1,6 @@
 import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
-import { TextSelection, type Transaction } from "@tiptap/pm/state";
+import type { Transaction } from "@tiptap/pm/state";
 import {
   absolutePositionToRelativePosition,
   relativePositionToAbsolutePosition,
@@ -33,9 +33,8 @@ export class Place {
         this.#at = mapping.map(this.#at, this.#side);
       }
     } else {
-      const { doc, type, mapping } = this.#binding;
       this.#at =
-        relativePositionToAbsolutePosition(doc, type, this.#inNote, mapping) ??
+        placeInEditor(this.#editor, this.#inNote) ??
         besideChange(transaction.before, transaction.doc, this.#at);
     }
     this.#hold();
@@ -58,48 +57,19 @@ export class Place {
     this.#editor.off("transaction", this.#follow);
   }
 
-  get #binding(): Binding {
-    return (ySyncPluginKey.getState(this.#editor.state) as { readonly binding: Binding }).binding;
-  }
-
   #hold(): void {
-    const { type, mapping } = this.#binding;
+    const { type, mapping } = bindingOf(this.#editor);
     this.#inNote = absolutePositionToRelativePosition(this.now, type, mapping);
   }
 }
 
-/** What is selected now, wherever it is by then. */
-function selectedIn(editor: Editor) {
-  const { from, to, empty } = editor.state.selection;
-  const [start, end] = [new Place(editor, from, 1), new Place(editor, to, empty ? 1 : -1)];
-  return {
-    now: () => ({ from: start.now, to: Math.max(start.now, end.now) }),
-    leave: () => [start, end].forEach((place) => place.leave()),
-  };
-}
+const bindingOf = ({ state }: Editor): Binding =>
+  (ySyncPluginKey.getState(state) as { readonly binding: Binding }).binding;
 
-/** Has `put` find selected what is selected now, however long it takes. Whoever is elsewhere by then stays there. */
-export async function inPlaceOfSelection<Thing>(
-  editor: Editor,
-  coming: Promise<Thing>,
-  put: (thing: Thing) => void,
-): Promise<void> {
-  const meant = selectedIn(editor);
-  const thing = await coming.finally(meant.leave);
-  if (editor.isDestroyed) return;
-  const { from, to } = meant.now();
-  const { selection } = editor.state;
-  if (selection.from === from && selection.to === to) return put(thing);
-  const elsewhere = selectedIn(editor);
-  select(editor, { from, to });
-  put(thing);
-  elsewhere.leave();
-  select(editor, elsewhere.now());
-}
-
-function select({ state, view }: Editor, { from, to }: { from: number; to: number }): void {
-  const { doc, tr } = state;
-  view.dispatch(tr.setSelection(TextSelection.between(doc.resolve(from), doc.resolve(to))));
+/** Of a relative position of Yjs; null where its block is not shown any more. */
+export function placeInEditor(editor: Editor, inNote: unknown): number | null {
+  const { doc, type, mapping } = bindingOf(editor);
+  return relativePositionToAbsolutePosition(doc, type, inNote, mapping);
 }
 
 /**
