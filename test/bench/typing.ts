@@ -257,7 +257,7 @@ async function bareCopy(page: Page): Promise<Page> {
   return bare;
 }
 
-/** Runs in the page: as many letters as others write, as often as the app draws them. */
+/** Runs in the page: as many letters as others write, as often as the app draws them at most. */
 function writeOn(writers: number): void {
   const lines = [...document.querySelectorAll("[contenteditable] p")];
   setInterval(() => {

@@ -50,7 +50,8 @@ it("puts snapshots in the place of long tails, and nothing looks different after
   }
   await Promise.all(Array.from({ length: many }, (_, at) => space.createNote(`note ${at}`)));
   const { catalog } = space.core.documents;
-  // The tab that leads does the same by itself, later.
+  // The tab that leads does the same by itself, when nobody has typed for a while.
+  world.aheadMs += 10_000;
   await vi.waitFor(async () => {
     await compact(space);
     for (const document of [id, catalog]) {

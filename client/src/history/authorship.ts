@@ -128,7 +128,14 @@ export class Authorship {
   }
 }
 
-const textOf = (line: readonly Letters[]): string => line.map(({ text }) => text).join("");
+/** Each of what is gone is looked through for all that comes. */
+const texts = new WeakMap<readonly Letters[], string>();
+
+function textOf(line: readonly Letters[]): string {
+  const whole = texts.get(line) ?? line.map(({ text }) => text).join("");
+  texts.set(line, whole);
+  return whole;
+}
 
 function* lettersIn(type: Y.XmlFragment, depth = 0): Generator<Letters> {
   if (depth > depthMax) return;

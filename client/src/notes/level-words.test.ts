@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { NoteLevel } from "../runtime/api.ts";
-import { levelWords } from "./level-words.ts";
+import { type Steady, steady } from "../sync/steady.ts";
+import { levelRules, levelWords } from "./level-words.ts";
 
 const ana = "a" as MemberId;
 const ben = "b" as MemberId;
@@ -19,4 +20,26 @@ it.each<[NoteLevel["level"], number, MemberId[], string | undefined]>([
   ["read", 2, [gone], "Seen by a former member"],
 ])("a change that is %s (%i, %j) reads %s", (level, otherDevices, seenBy, words) => {
   expect(levelWords({ level, otherDevices, seenBy }, nameOf)?.words).toBe(words);
+});
+
+it("says “Saving” at once, and for as long as somebody types on", () => {
+  const shown = (...moments: readonly (readonly [atMs: number, level: NoteLevel["level"]])[]) => {
+    let state: Steady<NoteLevel> | undefined;
+    return moments.map(([atMs, level]) => {
+      state = steady(state, { level, otherDevices: 0, seenBy: [] }, atMs, levelRules);
+      return state.shown.level;
+    });
+  };
+  expect(
+    shown(
+      [0, "read"],
+      [1, "saving"],
+      [10, "waiting"],
+      [30, "sent"],
+      [120, "saving"],
+      [410, "waiting"],
+      [710, "sent"],
+      [711, "delivered"],
+    ),
+  ).toEqual(["read", "saving", "saving", "saving", "saving", "saving", "sent", "delivered"]);
 });

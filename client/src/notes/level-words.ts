@@ -3,6 +3,7 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import type { NoteLevel } from "../runtime/api.ts";
 import { counted, namesInWords } from "../ui/list-words.ts";
 import type { Glyph } from "../chat/tick.ts";
+import type { SteadyRules } from "../sync/steady.ts";
 
 export interface LevelWords {
   readonly glyph: Glyph;
@@ -31,3 +32,13 @@ export function levelWords(
     }
   }
 }
+
+/**
+ * Whoever types on reads "Saving" until they pause: three other levels with every entry would flicker, be read out,
+ * and have the browser draw the whole note each time. Nothing is said early, and any step back at once.
+ */
+export const levelRules: SteadyRules<NoteLevel> = {
+  same: (a, b) => a.level === b.level,
+  urgent: (_, shown) => shown.level !== "saving",
+  holdMs: 300,
+};

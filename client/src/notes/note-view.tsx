@@ -28,6 +28,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteRow, OpenNote, PublishedNote } from "../runtime/api.ts";
 import { takeFresh } from "../spaces/new-note.ts";
 import { troubleWords } from "../spaces/trouble-words.ts";
+import { heldSteady } from "../sync/held-steady.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Avatar } from "../ui/avatar.tsx";
@@ -43,7 +44,7 @@ import { Menu } from "../ui/menu.tsx";
 import { later } from "../ui/later.tsx";
 import { Shape } from "../ui/shape.tsx";
 import { useOpen } from "../ui/use-open.ts";
-import { levelWords } from "./level-words.ts";
+import { levelRules, levelWords } from "./level-words.ts";
 import { publishingWords, trashedWords } from "./publish-words.ts";
 import { authorsShownIn, justRead, readOnlyHere } from "./reading.ts";
 import "./note-view.css";
@@ -303,7 +304,7 @@ function OpenToOthers({
 
 function LevelLine({ note }: { readonly note: OpenNote }) {
   const members = useMembers();
-  const level = useObservable(note.level);
+  const level = useObservable(useMemo(() => heldSteady(note.level, levelRules), [note]));
   const shown = levelWords(level, (member) => members.find(({ id }) => id === member)?.name);
   return (
     <output className="note-level" data-testid="note-level">

@@ -51,6 +51,8 @@ export async function compactLongTails(
   const compacted: DocumentId[] = [];
   for (const { document, wantsSnapshot } of await device.models.tails(tag)) {
     if (!wantsSnapshot) continue;
+    await device.typing.longPause();
+    if (isOver()) break;
     // What the updates tell of the past goes with them.
     if (document !== documents.catalog) {
       const { keepPast } = await import("../history/past.ts");

@@ -209,7 +209,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#passingOn = new PassingOn(env, core.replica);
     this.#keepReceipts = new Soon(
       () => this.#putReceipts(),
-      (run) => setTimeout(run, keepReceiptsEveryMs),
+      (run) => setTimeout(() => void device.typing.shortPause().then(run), keepReceiptsEveryMs),
     );
     const shelf = new SnapshotShelf(device.kv, tag);
     this.replica = new Replica(

@@ -98,7 +98,7 @@ export class Leader {
     this.#alarm = new Alarm(device.env.clock);
     this.#tell = new Soon(
       () => this.#tellAll(),
-      (run) => setTimeout(run, tellEveryMs),
+      (run) => setTimeout(() => void device.typing.shortPause().then(run), tellEveryMs),
     );
     this.#transport = new RelayTransport({
       env: device.env,

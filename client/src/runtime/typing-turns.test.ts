@@ -32,3 +32,31 @@ it("nobody waits a second after the last key", async () => {
   await vi.advanceTimersByTimeAsync(1_000);
   expect(turns.next()).toBeUndefined();
 });
+
+/** When, after the first key, it is somebody's turn who waits while keys come `everyMs` for `forMs`. */
+async function waited(
+  wait: (turns: TypingTurns) => Promise<void> | undefined,
+  everyMs: number,
+  forMs: number,
+): Promise<number | undefined> {
+  const turns = new TypingTurns(Date);
+  const beginMs = Date.now();
+  let tookMs: number | undefined;
+  for (let atMs = everyMs; atMs <= forMs; atMs += everyMs) setTimeout(() => turns.typed(), atMs);
+  turns.typed();
+  void wait(turns)?.then(() => (tookMs = Date.now() - beginMs));
+  await vi.runAllTimersAsync();
+  return tookMs;
+}
+
+it("while somebody types on, a turn comes right after a key, or without one that fails to come", async () => {
+  expect(await waited((turns) => turns.next(), 120, 2_000)).toBe(3 * 120 + 16);
+  expect(await waited((turns) => turns.next(), 120, 240)).toBe(400);
+});
+
+it("what can wait comes when somebody pauses, and in the end also if they never do", async () => {
+  expect(await waited((turns) => turns.shortPause(), 120, 240)).toBe(240 + 300);
+  expect(await waited((turns) => turns.shortPause(), 120, 5_000)).toBe(1_000);
+  expect(await waited((turns) => turns.longPause(), 2_000, 10_000)).toBe(13_000);
+  expect(await waited((turns) => turns.longPause(), 2_000, 600_000)).toBe(300_000);
+});

@@ -151,3 +151,11 @@ it.each<[string, Partial<SyncState>, Partial<SyncState>, string]>([
   const shown = steady(steady(undefined, was!, now, pillRules), is!, now + 1, pillRules);
   expect(pillWords(shown.shown, now)).toBe(expected);
 });
+
+it("a few more or less to sync show after two seconds, and many at once", () => {
+  const syncing = (left: number): PillState => ({ kind: "syncing", left, devices: 5 });
+  const few = steady(steady(undefined, syncing(5), now, pillRules), syncing(6), now, pillRules);
+  expect(few.shown).toEqual(syncing(5));
+  expect(steady(few, syncing(6), now + 2_000, pillRules).shown).toEqual(syncing(6));
+  expect(steady(few, syncing(500), now + 1, pillRules).shown).toEqual(syncing(500));
+});

@@ -78,16 +78,22 @@ function kept(count: number): string {
 
 /**
  * Two seconds before another kind of state shows; trouble and one's own switch show at once. So does whether
- * anybody else is there: the list of members beside it does not wait.
+ * anybody else is there: the list of members beside it does not wait. A few more or less to sync wait like another kind: where
+ * several people type that changes with every entry.
  */
 export const pillRules: SteadyRules<PillState> = {
-  same: (a, b) => a.kind === b.kind,
+  same: (a, b) => a.kind === b.kind && !differByFew(a, b),
   urgent: (state, shown) =>
     state.kind === "trouble" ||
     (state.kind === "offline" && state.byChoice) ||
     isBelied(shown, state),
   holdMs: 2_000,
 };
+
+function differByFew(a: PillState, b: PillState): boolean {
+  const by = a.kind === "syncing" && b.kind === "syncing" ? Math.abs(a.left - b.left) : 0;
+  return by > 0 && by < 10;
+}
 
 /** It says that others are there, or that nobody is, and that is not so any more. */
 function isBelied(shown: PillState, state: PillState): boolean {

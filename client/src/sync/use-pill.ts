@@ -1,6 +1,6 @@
 /** The state of the sync pill, held steady for what is on the screen. */
 import { useMemo } from "react";
-import { derived } from "../runtime/observable.ts";
+import { derived, sameValue } from "../runtime/observable.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { online } from "../ui/media.ts";
 import { useObservable } from "../ui/observable.ts";
@@ -13,8 +13,10 @@ export function usePill(): PillState {
   const pill = useMemo(
     () =>
       heldSteady(
-        derived([space.sync, app.troubles, online], (sync, troubles, isOnline) =>
-          pillState(sync, troublesOf(space.tag, troubles), isOnline),
+        derived(
+          [space.sync, app.troubles, online],
+          (sync, troubles, isOnline) => pillState(sync, troublesOf(space.tag, troubles), isOnline),
+          sameValue,
         ),
         pillRules,
       ),

@@ -13,6 +13,8 @@ export const canPaint = (): boolean => registry() !== undefined;
 export function paint(look: string, ranges: readonly Range[], priority = 0): void {
   const highlights = registry();
   if (highlights === undefined) return;
+  // Each one that is set has the browser paint the page anew, and most notes have nothing of most looks.
+  if (ranges.length === 0 && !highlights.get(look)?.size) return;
   const all = new Highlight(...ranges);
   all.priority = priority;
   highlights.set(look, all);

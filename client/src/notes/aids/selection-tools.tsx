@@ -50,10 +50,13 @@ function kindHere(editor: Editor): string {
 export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProps) {
   const isSelecting = useSelecting(editor);
   const hasFocus = useFocus(editor);
+  const [isOpen, setOpen] = useState(false);
   const shown = useEditorState(
     editor,
     ({ state }) => {
       const { selection } = state;
+      // Nothing is drawn anew with every key.
+      if (selection.empty && !isOpen) return null;
       const isWords =
         selection instanceof TextSelection &&
         state.doc.textBetween(selection.from, selection.to).trim() !== "" &&
@@ -66,8 +69,7 @@ export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProp
     },
     (a, b) => JSON.stringify(a) === JSON.stringify(b),
   );
-  const [isOpen, setOpen] = useState(false);
-  if (!isOpen && (!shown.isWords || !hasFocus || isSelecting)) return null;
+  if (shown === null || (!isOpen && (!shown.isWords || !hasFocus || isSelecting))) return null;
   const { from, to, on, kind } = shown;
   return (
     <Floating editor={editor} from={from} to={to} side="above">

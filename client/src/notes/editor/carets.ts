@@ -124,7 +124,8 @@ function keepTold(view: EditorView, awareness: Awareness) {
       );
       return position as Y.RelativePosition;
     };
-    const now = { anchor: place(anchor), head: place(head) };
+    const atHead = place(head);
+    const now = { anchor: anchor === head ? atHead : place(anchor), head: atHead };
     const isSame =
       told !== null &&
       Y.compareRelativePositions(told.anchor, now.anchor) &&
