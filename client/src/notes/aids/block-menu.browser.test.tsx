@@ -5,12 +5,13 @@ import { expect, it, onTestFinished } from "vitest";
 import { page, userEvent } from "vitest/browser";
 import { noteKit } from "../editor/note-kit.ts";
 import { BlockHandle, BlockMenu } from "./block-handle.tsx";
+import { SelectionTools } from "./selection-tools.tsx";
 import "./aids.css";
 
 /** A note with what stands beside it. */
 function open(content: string, beside: (editor: Editor) => React.ReactNode) {
   document.body.innerHTML =
-    '<div class="note-scroll" style="padding:40px"><div id="here" style="position:relative"></div><div id="note"></div></div>';
+    '<div class="note-scroll editor" style="padding:40px"><div id="here" style="position:relative"></div><div id="note"></div></div>';
   const element = document.querySelector("#note");
   const editor = new Editor({ element, extensions: noteKit, content, injectCSS: false });
   const root = createRoot(document.querySelector("#here") ?? document.body);
@@ -61,4 +62,15 @@ it("a block is dragged by the grip beside it, and so is an item of a list", asyn
   await drag("four", "five");
   await expect.poll(() => said()[3]).toBe("bulletList fivefour");
   expect(editor.view.dragging).toBeNull();
+});
+
+it("selected words have their tools also where the text took the focus just as these were loaded", async () => {
+  const { editor } = open(lines, (made) => (
+    <div ref={() => void (made.isDestroyed || made.view.focus())}>
+      <SelectionTools editor={made} onLink={() => {}} onComment={() => {}} />
+    </div>
+  ));
+  await expect.poll(() => editor.view.hasFocus()).toBe(true);
+  editor.commands.setTextSelection({ from: 1, to: 4 });
+  await expect.element(page.getByRole("toolbar", { name: "Selected words" })).toBeVisible();
 });

@@ -71,7 +71,8 @@ export function Completions({ editor, ...known }: CompletionsProps) {
     pressed.current = press;
   });
 
-  useEffect(() => {
+  // As soon as it is seen: emoji come later than the key, and so would an ordinary effect.
+  useLayoutEffect(() => {
     const { dom } = editor.view;
     if (!isOpen) return;
     const hear = (event: KeyboardEvent) => {

@@ -156,6 +156,8 @@ export function useFocus(editor: Editor): boolean {
   useEffect(() => {
     const around = editor.view.dom.closest<HTMLElement>(".editor");
     const begin = () => set(true);
+    // It may have come since this was drawn, and then stays for as long as somebody writes.
+    if (editor.view.hasFocus()) begin();
     const end = ({ relatedTarget }: FocusEvent) =>
       set(relatedTarget instanceof Node && around?.contains(relatedTarget) === true);
     around?.addEventListener("focusin", begin);
