@@ -140,6 +140,28 @@ it("what is to disappear does, with all that became of it, and nothing else", as
   }
 });
 
+it.each(["open", "closed"])(
+  "an edit that is not done goes, too, in a channel that is %s",
+  async (state) => {
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    await setStays(ana, 7, [ana]);
+    await ana.channel.post("for a week");
+    await shows(ben, ["for a week"]);
+    const key = keyOf(ana, "for a week");
+    await vi.waitFor(() => expect(ana.channel.receipt(key).get().delivered).toBe(1), eventually);
+    const edit = { message: ana.channel.nameOf(key) ?? "", text: "for a week!" };
+    ana.channel.changeDraft({ text: "half a sen", edit });
+    if (state === "closed") ana.channel.close();
+    const { device, tag } = ana.space.core;
+    const kept = () => device.models.draft(tag, ana.channel.id);
+    await vi.waitFor(async () => expect(await kept()).toContain("for a week!"), eventually);
+    daysLater(8, ana);
+    await vi.waitFor(async () => expect(await kept()).toBe("half a sen"), eventually);
+    const shown = state === "open" ? ana.channel : await openGeneral(ana.space);
+    await vi.waitFor(() => expect(shown.draft.get()).toEqual({ text: "half a sen" }), eventually);
+  },
+);
+
 it("files go with their message, unless one that stays has them as well", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await setStays(ana, 1, [ben]);

@@ -665,46 +665,57 @@ describe("what a device keeps to itself", () => {
   it("a draft, though another tab with the same channel is closed after its own", async () => {
     const [ana] = await talking(world, "Ana");
     const other = await another(ana);
-    ana.channel.setDraft("half a thought");
+    ana.channel.changeDraft({ text: "half a thought" });
     ana.tab.close();
     other.tab.close();
-    expect((await another(ana)).channel.draft()).toBe("half a thought");
+    expect((await another(ana)).channel.draft.get().text).toBe("half a thought");
   });
 
   it("a draft, though the page goes before its database is done", async () => {
     const [ana] = await talking(world, "Ana");
-    ana.channel.setDraft("half a thought");
+    ana.channel.changeDraft({ text: "half a thought" });
     ana.browser.slowMs = 50;
     ana.tab.hide();
     ana.tab.die();
     ana.browser.slowMs = 0;
     const { channel } = await another(ana);
-    expect(channel.draft()).toBe("half a thought");
-    channel.setDraft("");
-    const isKept = async () => expect((await another(ana)).channel.draft()).toBe("");
+    expect(channel.draft.get().text).toBe("half a thought");
+    channel.changeDraft({ text: "" });
+    const isKept = async () => expect((await another(ana)).channel.draft.get().text).toBe("");
     await vi.waitFor(isKept, eventually);
+  });
+
+  it("a later version's draft, until somebody writes there", async () => {
+    const [ana] = await talking(world, "Ana");
+    const { device, tag } = ana.space.core;
+    const later = '\0{"form":2,"words":[]}';
+    await device.models.putDraft(tag, ana.channel.id, later);
+    const { channel } = await another(ana);
+    expect(channel.draft.get().text).toBe("");
+    channel.close();
+    expect(await device.models.draft(tag, ana.channel.id)).toBe(later);
   });
 
   it("drafts, until they are sent and committed", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const channel = await openGeneral(spaceOf(ana.tab, tag));
-    channel.setDraft("half a tho");
-    channel.setDraft("half a thought");
+    channel.changeDraft({ text: "half a tho" });
+    channel.changeDraft({ text: "half a thought" });
     ana.tab.close();
     const second = await ana.browser.tab();
     const again = await openGeneral(spaceOf(second, tag));
-    expect(again.draft()).toBe("half a thought");
-    const posted = await again.post(again.draft());
+    expect(again.draft.get().text).toBe("half a thought");
+    const posted = await again.post(again.draft.get().text);
     if (posted.kind !== "posted") throw new Error(posted.kind);
-    again.setDraft("");
+    again.changeDraft({ text: "" });
     await vi.waitFor(
       () => expect(again.receipt(posted.message).get().level).not.toBe("saving"),
       eventually,
     );
     second.close();
     const third = await ana.browser.tab();
-    expect((await openGeneral(spaceOf(third, tag))).draft()).toBe("");
+    expect((await openGeneral(spaceOf(third, tag))).draft.get().text).toBe("");
   });
 
   it("settings, in all tabs and after a reload", async () => {

@@ -183,7 +183,7 @@ it("a private channel is renamed, takes in somebody else with its history, and i
   );
   // A draft for which the disk had no room when the page went away lies beside it.
   cleo.browser.full = true;
-  cleos.setDraft("Shall I bring");
+  cleos.changeDraft({ text: "Shall I bring" });
   cleo.tab.hide();
   cleos.close();
   const drafts = () => [...cleo.browser.marks.keys()].filter((key) => key.includes(tag));

@@ -16,25 +16,18 @@ import { Button, IconButton } from "../ui/button.tsx";
 import { tell } from "../ui/notices.tsx";
 import { useApp, useSpace, useWays } from "../ui/app-context.ts";
 import { later } from "../ui/later.tsx";
-import { useLate, useObservable } from "../ui/observable.ts";
+import { useLate, useObservable, useShown } from "../ui/observable.ts";
 import { useOpen } from "../ui/use-open.ts";
 import { bringsFiles, choose } from "./choosing.ts";
 import { StaysHint } from "./channel-stays.tsx";
 import { Composer } from "./composer.tsx";
-import { KeptWriting } from "./kept-writing.ts";
 import { MessageList, type Sought } from "./message-list.tsx";
 import { type Mentionable, MentionContext } from "./message-words.tsx";
 import { openChannels } from "./open-channels.ts";
 import { takeAhead } from "./opened-ahead.ts";
 import { soughtMessage } from "./sought-message.ts";
 import { typingWords } from "./typing-words.ts";
-import {
-  answerWanted,
-  ConversingContext,
-  type Writing,
-  type WritingAbout,
-  writingAnew,
-} from "./writing.ts";
+import { answerWanted, ConversingContext, type WritingKind } from "./writing.ts";
 import "./channel-view.css";
 
 const PinnedMessages = later(async () => (await import("./pinned-messages.tsx")).PinnedMessages);
@@ -220,24 +213,24 @@ function Conversation({ channel, name, sought, seek }: ConversationProps) {
   const conversation = useObservable(useSpace().conversation);
   const mayWrite = useMayWrite();
   const [sent, setSent] = useState(0);
-  const [kept] = useState(() => new KeptWriting(channel));
-  const [writing, setWriting] = useState(() => goneOnWith(channel, kept));
+  const [asked, setAsked] = useState(0);
+  const edited = useShown(channel.draft, ({ edit }) => edit?.message);
   const write = useCallback(
-    (next: Writing) => {
-      if (next.kind === "edit") kept.change({ edit: { message: next.name } });
-      else if (next.kind === "answer") kept.change({ answers: next.name, edit: undefined });
-      // After an edit goes on what was written before it.
-      else kept.change(kept.edit === undefined ? { answers: undefined } : { edit: undefined });
-      setWriting(next.kind === "new" ? goneOnWith(channel, kept) : next);
+    (kind: WritingKind, message: string) => {
+      if (kind === "answer") channel.changeDraft({ answers: message, edit: undefined });
+      else if (channel.draft.get().edit?.message !== message) {
+        channel.changeDraft({ edit: { message } });
+      }
+      setAsked((count) => count + 1);
     },
-    [channel, kept],
+    [channel],
   );
   useEffect(() => {
     const look = () => {
       const wanted = answerWanted.get();
       if (wanted?.channel !== channel.id) return;
       answerWanted.set(undefined);
-      write({ ...wanted, kind: "answer" });
+      write("answer", wanted.name);
     };
     // Somebody may have wanted it before the channel was open.
     const timer = setTimeout(look);
@@ -248,8 +241,7 @@ function Conversation({ channel, name, sought, seek }: ConversationProps) {
     };
   }, [channel, write]);
   const conversing = useMemo(() => {
-    const about = (kind: WritingAbout["kind"], message: Message) =>
-      write({ kind, message, name: channel.nameOf(message.key) ?? message.key });
+    const about = (kind: WritingKind, { key }: Message) => write(kind, channel.nameOf(key) ?? key);
     return { write: about, seek };
   }, [channel, write, seek]);
   const mentionable = useMentionable();
@@ -285,12 +277,10 @@ function Conversation({ channel, name, sought, seek }: ConversationProps) {
           {mayWrite ? (
             <Composer
               // An edit has a text of its own; the draft waits for it to end.
-              key={writing.kind === "edit" ? writing.name : ""}
+              key={edited}
               channel={channel}
-              kept={kept}
               name={name}
-              writing={writing}
-              onWriting={write}
+              asked={asked}
               onSent={() => setSent((count) => count + 1)}
             />
           ) : (
@@ -302,21 +292,6 @@ function Conversation({ channel, name, sought, seek }: ConversationProps) {
       </MentionContext>
     </ConversingContext>
   );
-}
-
-/** What was being written when the channel was left, or the page. */
-function goneOnWith(channel: OpenChannel, kept: KeptWriting): Writing {
-  const { answers, edit } = kept;
-  const name = edit?.message ?? answers;
-  if (name === undefined) return writingAnew;
-  const message = channel.messages.get().find(({ key }) => channel.nameOf(key) === name);
-  const isLost = message === undefined && edit !== undefined && edit.text === undefined;
-  if (message?.isDeleted !== true && !isLost) {
-    return { kind: edit === undefined ? "answer" : "edit", name, message };
-  }
-  if (edit === undefined) return writingAnew;
-  kept.forgetEdit();
-  return goneOnWith(channel, kept);
 }
 
 function useMentionable(): Mentionable {

@@ -5,6 +5,7 @@
 import { Suspense, useContext, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
 import { ArrowUp, Check, Paperclip } from "lucide-react";
 import { draftPost } from "@skein/shared/chat/post.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { OpenChannel, PostResult } from "../runtime/api.ts";
 import { firstEdit } from "../first-edit.ts";
 import { useApp, useSpace } from "../ui/app-context.ts";
@@ -19,11 +20,10 @@ import { troubleWords } from "../spaces/trouble-words.ts";
 import { bringBackChosen, choose as chooseFiles, chosenIn, pastedFiles } from "./choosing.ts";
 import { EmojiPanel } from "./emoji-panel.tsx";
 import { type Completion, completed, completionAt } from "./mentions.ts";
-import type { KeptWriting } from "./kept-writing.ts";
 import { MemberNames, nameId, pressInNames } from "./member-names.tsx";
 import { MentionContext } from "./message-words.tsx";
 import { saidNotes, spaceOfNotes, titlesOf, writtenNotes } from "./note-links.ts";
-import { mayChange, useConversing, type Writing, writingAnew } from "./writing.ts";
+import { mayChange, useConversing } from "./writing.ts";
 import { WritingAbout } from "./writing-about.tsx";
 import "./composer.css";
 
@@ -31,31 +31,31 @@ const ChosenList = later(async () => (await import("../files/chosen-list.tsx")).
 
 const focusAfterMs = 100;
 
+/** Channels in which a message waits for its files, which may take longer than its composer stays. */
+const waitingForFiles = new Set<DocumentId>();
+
 export interface ComposerProps {
   readonly channel: OpenChannel;
-  readonly kept: KeptWriting;
   readonly name: string;
-  /** Whoever edits another message gets another composer. */
-  readonly writing: Writing;
-  readonly onWriting: (writing: Writing) => void;
+  /** Counts how often somebody wanted to answer or edit. */
+  readonly asked: number;
   readonly onSent: () => void;
 }
 
-export function Composer({ channel, kept, name, writing, onWriting, onSent }: ComposerProps) {
+/** Whoever edits another message gets another one. */
+export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const app = useApp();
   const space = useSpace();
   const { names } = useContext(MentionContext);
   const listId = useId();
   const { write } = useConversing();
-  const edited = writing.kind === "edit" ? writing : undefined;
-  const answered = writing.kind === "answer" ? writing.name : undefined;
+  const draft = useObservable(channel.draft);
+  const about = useObservable(channel.draftAbout);
+  const { edit: edited, answers: answered } = draft;
+  const isAbout = edited !== undefined || answered !== undefined;
   const { notes } = spaceOfNotes(app, space);
-  const [before] = useState(
-    () => edited?.message && writtenNotes(edited.message.text, notes.get()),
-  );
-  const [text, setText] = useState(() =>
-    edited === undefined ? kept.text : (kept.edit?.text ?? before ?? ""),
-  );
+  const [before] = useState(() => edited && about && writtenNotes(about.text, notes.get()));
+  const text = edited === undefined ? draft.text : (edited.text ?? before ?? "");
   const [completion, setCompletion] = useState<Completion>();
   const [chosen, setChosen] = useState(0);
   const [problem, setProblem] = useState<string>();
@@ -78,21 +78,20 @@ export function Composer({ channel, kept, name, writing, onWriting, onSent }: Co
   useLayoutEffect(() => grow(field.current), [text]);
   // Who answers or edits wants to write, also by touch.
   useEffect(() => {
-    if (writing.kind === "new") return;
+    if (!isAbout) return;
     field.current?.focus({ preventScroll: true });
     // A field that is filled before it has the focus has its caret at the beginning.
     const end = field.current?.value.length ?? 0;
     field.current?.setSelectionRange(end, end);
-  }, [writing]);
+  }, [isAbout, asked]);
   // A mouse or keyboard is at hand: the caret waits in the composer. On touch a keyboard would jump up.
   useEffect(() => {
     if (matchMedia("(pointer: fine)").matches) field.current?.focus({ preventScroll: true });
   }, [channel]);
 
   const change = (next: string) => {
-    setText(next);
     setProblem(undefined);
-    kept.change(edited ? { edit: { message: edited.name, text: next } } : { text: next });
+    channel.changeDraft(edited ? { edit: { ...edited, text: next } } : { text: next });
     if (next !== "") channel.typing();
   };
 
@@ -135,7 +134,11 @@ export function Composer({ channel, kept, name, writing, onWriting, onSent }: Co
 
   const leave = () => {
     setProblem(undefined);
-    onWriting(writingAnew);
+    // After an edit goes on what was written before it.
+    if (edited === undefined) channel.changeDraft({ answers: undefined });
+    else if (channel.draft.get().edit?.message === edited.message) {
+      channel.changeDraft({ edit: undefined });
+    }
     field.current?.focus();
   };
 
@@ -143,7 +146,8 @@ export function Composer({ channel, kept, name, writing, onWriting, onSent }: Co
     // From then on the files go out: not for words that no message can have.
     const drafted = said.trim() === "" ? undefined : draftPost(said, 0);
     if (drafted?.kind === "refused") return drafted;
-    const files = await attached?.say();
+    waitingForFiles.add(channel.id);
+    const files = await attached?.say().finally(() => waitingForFiles.delete(channel.id));
     // One of them could not be kept, which it says itself.
     if (files === undefined) return undefined;
     const result = await channel.post(said, answered, files);
@@ -153,11 +157,12 @@ export function Composer({ channel, kept, name, writing, onWriting, onSent }: Co
 
   const send = () => {
     if (isBusy.current || isEmpty) return;
+    if (edited === undefined && waitingForFiles.has(channel.id)) return;
     if (edited !== undefined && text === before) return leave();
     isBusy.current = true;
     const said = saidNotes(text, notes.get());
     const saying = edited
-      ? channel.edit(edited.name, said)
+      ? channel.edit(edited.message, said)
       : hasFiles
         ? post(said)
         : channel.post(said, answered);
@@ -166,11 +171,13 @@ export function Composer({ channel, kept, name, writing, onWriting, onSent }: Co
         if (result === undefined) return;
         if (result.kind === "posted" && edited !== undefined) return leave();
         if (result.kind === "posted") {
-          // What was typed meanwhile stays.
-          setText((now) => (now === text ? "" : now));
-          if (field.current?.value === text) kept.change({ text: "" });
+          // What was typed or begun meanwhile stays.
+          const now = channel.draft.get();
+          channel.changeDraft({
+            text: now.text === text ? "" : now.text,
+            answers: now.answers === answered ? undefined : now.answers,
+          });
           setProblem(undefined);
-          onWriting(writingAnew);
           onSent();
           firstEdit(app);
         } else {
@@ -199,11 +206,11 @@ export function Composer({ channel, kept, name, writing, onWriting, onSent }: Co
       send();
       return true;
     }
-    if (key === "Escape" && writing.kind !== "new") {
+    if (key === "Escape" && isAbout) {
       leave();
       return true;
     }
-    if (key !== "ArrowUp" || text !== "" || writing.kind !== "new") return false;
+    if (key !== "ArrowUp" || text !== "" || isAbout) return false;
     const last = () => channel.messages.get().findLast(mayChange);
     const editLast = (message = last()) => message && write("edit", message);
     if (channel.hasNewer.get()) {
@@ -229,7 +236,7 @@ export function Composer({ channel, kept, name, writing, onWriting, onSent }: Co
           {problem}
         </p>
       )}
-      <WritingAbout writing={writing} onLeave={leave} />
+      {isAbout && <WritingAbout isEdit={edited !== undefined} message={about} onLeave={leave} />}
       {attached && (
         <Failure what="What you chose">
           <Suspense>

@@ -125,8 +125,9 @@ class FakeChannel implements OpenChannel {
   markRead = (key: string) => void this.read.push(key);
   nameOf = () => undefined;
   typing = () => {};
-  draft = () => "";
-  setDraft = () => {};
+  readonly draft = new Cell({ text: "" });
+  readonly draftAbout = new Cell(undefined);
+  changeDraft = () => {};
   close = () => {};
 }
 

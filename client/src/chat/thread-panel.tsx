@@ -81,9 +81,9 @@ function Messages({
   };
   const answer = () => {
     const name = first && thread.nameOf(first.key);
-    if (first === undefined || name === undefined) return;
+    if (name === undefined) return;
     // It need not be in the part of the channel that is shown.
-    answerWanted.set({ channel, name, message: first });
+    answerWanted.set({ channel, name });
     lead();
   };
   return (

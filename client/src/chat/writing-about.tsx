@@ -1,28 +1,29 @@
 /** Above the composer: which message is answered or edited, and the way out of that. */
 import { X } from "lucide-react";
+import type { Message } from "../runtime/api.ts";
 import { IconButton } from "../ui/button.tsx";
 import { excerpt } from "./message-quote.tsx";
-import type { Writing } from "./writing.ts";
 
 export interface WritingAboutProps {
-  readonly writing: Writing;
+  readonly isEdit: boolean;
+  readonly message: Message | undefined;
   readonly onLeave: () => void;
 }
 
-export function WritingAbout({ writing, onLeave }: WritingAboutProps) {
-  if (writing.kind === "new") return null;
-  const { message } = writing;
-  const isEdit = writing.kind === "edit";
-  const words = message && (message.text || (message.files[0]?.name ?? ""));
+function wordsOf(message: Message | undefined): string {
+  if (message === undefined) return "A message that is not on this device";
+  if (message.isDeleted) return "Message deleted";
+  return excerpt(message.text || (message.files[0]?.name ?? ""));
+}
+
+export function WritingAbout({ isEdit, message, onLeave }: WritingAboutProps) {
   return (
     <div className="composer-about">
       <span className="composer-about-what">
         {isEdit ? "Editing" : "Answering "}
         {!isEdit && message && <bdi>{message.authorName}</bdi>}
       </span>
-      <bdi className="composer-about-words">
-        {words === undefined ? "A message further up" : excerpt(words)}
-      </bdi>
+      <bdi className="composer-about-words">{wordsOf(message)}</bdi>
       <IconButton
         label={isEdit ? "Leave it as it was" : "Do not answer"}
         keys="Esc"

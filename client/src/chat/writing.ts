@@ -9,21 +9,11 @@ import { attempt } from "../ui/attempt.ts";
 import { tell } from "../ui/notices.tsx";
 import { openChannels } from "./open-channels.ts";
 
-/** A message is answered or edited. */
-export interface WritingAbout {
-  readonly kind: "answer" | "edit";
-  /** As the channel calls it, whichever part it shows by then. */
-  readonly name: string;
-  /** Undefined where it was begun before the page was opened, and stands further up. */
-  readonly message: Message | undefined;
-}
-
-export type Writing = { readonly kind: "new" } | WritingAbout;
-
-export const writingAnew: Writing = { kind: "new" };
+/** What is done to a message. */
+export type WritingKind = "answer" | "edit";
 
 export interface Conversing {
-  readonly write: (kind: WritingAbout["kind"], message: Message) => void;
+  readonly write: (kind: WritingKind, message: Message) => void;
   /** Goes to a message, by its key or as a quote names it. */
   readonly seek: (message: string) => void;
 }
@@ -51,7 +41,7 @@ export function removeMessage(channel: OpenChannel, message: Message): void {
 
 /** Somebody wants to answer from beside the channel, which takes that. */
 export const answerWanted = new Cell<
-  { readonly channel: DocumentId; readonly name: string; readonly message: Message } | undefined
+  { readonly channel: DocumentId; readonly name: string } | undefined
 >(undefined);
 
 /** For this person alone: what they have no time for now meets them again. */

@@ -35,13 +35,13 @@ export class CommentDrafts {
   /** Words on which somebody has begun to comment, the last ones first. */
   readonly places: Observable<readonly CommentPlace[]>;
   readonly #places = new Cell<readonly CommentPlace[]>([]);
-  readonly #channel: Pick<OpenChannel, "draft" | "setDraft">;
+  readonly #channel: Pick<OpenChannel, "draft" | "changeDraft">;
   readonly #begun: Map<string, Begun>;
 
-  constructor(channel: Pick<OpenChannel, "draft" | "setDraft">) {
+  constructor(channel: Pick<OpenChannel, "draft" | "changeDraft">) {
     this.places = this.#places;
     this.#channel = channel;
-    this.#begun = read(channel.draft());
+    this.#begun = read(channel.draft.get().text);
     this.#tellPlaces();
   }
 
@@ -71,7 +71,7 @@ export class CommentDrafts {
       .filter(([, { text }]) => text.trim() !== "")
       .map(([name, { text, place }]) => [name, text, place?.quote ?? ""] as const);
     const kept: Kept = { form: 1, begun };
-    this.#channel.setDraft(begun.length === 0 ? "" : JSON.stringify(kept));
+    this.#channel.changeDraft({ text: begun.length === 0 ? "" : JSON.stringify(kept) });
   }
 
   #tellPlaces(): void {

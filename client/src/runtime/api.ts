@@ -994,9 +994,21 @@ export interface OpenChannel {
   markUnread(message: string): Promise<void>;
   /** Told on every keystroke; becomes "typing" for others, and ends by itself. */
   typing(): void;
-  draft(): string;
-  setDraft(text: string): void;
+  /** The same wherever this tab has the channel open, or had. */
+  readonly draft: Observable<Draft>;
+  /** What the draft edits, or else answers, as it is now and wherever it stands; undefined if it is not here. */
+  readonly draftAbout: Observable<Message | undefined>;
+  changeDraft(change: Partial<Draft>): void;
   close(): void;
+}
+
+/** What is being written in a channel. Messages are called as `nameOf` does. */
+export interface Draft {
+  readonly text: string;
+  /** The message that `text` answers. */
+  readonly answers?: string | undefined;
+  /** While it is there `text` waits. It ends when its message does. Without `text` where nothing was changed yet. */
+  readonly edit?: { readonly message: string; readonly text?: string } | undefined;
 }
 
 export type PostResult =

@@ -19,12 +19,20 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { keyOfId, type OpId, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { applyMax } from "@skein/shared/device/projection.ts";
-import type { Message, MessageInfo, Observable, OpenChannel, PostResult, Receipt } from "./api.ts";
+import type {
+  Draft,
+  Message,
+  MessageInfo,
+  Observable,
+  OpenChannel,
+  PostResult,
+  Receipt,
+} from "./api.ts";
 import { ChannelAmendments } from "./channel-amendments.ts";
 import { ChannelPages, firstPage } from "./channel-pages.ts";
 import { ChannelReceipts } from "./channel-receipts.ts";
 import { ChannelWindow, type WindowRow } from "./channel-window.ts";
-import { Draft } from "./draft.ts";
+import { isEditOf, KeptDraft } from "./draft.ts";
 import { FirstUnread, type Reading } from "./first-unread.ts";
 import { Cell, derived } from "./observable.ts";
 import { MessageViews, nameOfStamp, stampOfName } from "./message-views.ts";
@@ -62,6 +70,8 @@ export class LiveChannel implements OpenChannel {
   readonly hasNewer: Observable<boolean>;
   readonly olderComing: Observable<boolean>;
   readonly firstUnread: Observable<string | undefined>;
+  readonly draft: Observable<Draft>;
+  readonly draftAbout: Observable<Message | undefined>;
 
   readonly #options: ChannelOptions;
   readonly #window = new ChannelWindow();
@@ -74,7 +84,7 @@ export class LiveChannel implements OpenChannel {
   readonly #pages: ChannelPages;
   readonly #receipts: ChannelReceipts;
   readonly #unread: FirstUnread;
-  readonly #draft: Draft;
+  readonly #draft: KeptDraft;
   readonly #undo: (() => void)[] = [];
   #written = 0;
   #closed = false;
@@ -93,7 +103,8 @@ export class LiveChannel implements OpenChannel {
     const { core, channel } = options;
     this.#options = options;
     this.id = channel;
-    this.#draft = new Draft(core, channel);
+    this.#draft = KeptDraft.of(core, channel);
+    this.draft = this.#draft.now;
     this.hasOlder = this.#hasOlder;
     this.hasNewer = this.#hasNewer;
     this.#unread = new FirstUnread(core, channel, options.reading);
@@ -135,10 +146,19 @@ export class LiveChannel implements OpenChannel {
     );
     const pinned = () => standing(this.#views.pinned(this.#window.rows));
     this.pinned = derived(sources, pinned, isSame);
+    this.draftAbout = derived([...sources, this.draft], (rows) => {
+      const stamp = aboutOf(this.draft.get());
+      const message = stamp && this.#views.named(stamp, rows);
+      return message && standing([message])[0];
+    });
     this.#undo.push(
+      this.draftAbout.subscribe(() => {
+        if (this.draftAbout.get()?.isDeleted === true) this.#endEdit();
+      }),
       core.onArriving.on((entry) => this.#applied([entry])),
       core.onApplied.on((entries) => this.#applied(entries)),
       core.onHollow.on(({ replica, seq }) => {
+        if (isEditOf(core, this.draft.get(), { replica, seq })) this.#endEdit();
         this.#amendments.remove(replica, seq);
         if (this.#window.remove(replica, seq)) this.#changed();
       }),
@@ -254,7 +274,7 @@ export class LiveChannel implements OpenChannel {
       this.#views.sending.delete(key);
       this.#changed();
       // Until now the draft was the only copy that would have survived.
-      if (!this.#closed) this.#draft.keep();
+      this.#draft.keep();
       if (files.length > 0) this.#options.onFilesSent(files);
     });
     return Promise.resolve({ kind: "posted", message: key });
@@ -331,12 +351,12 @@ export class LiveChannel implements OpenChannel {
     this.#options.onTyping(true);
   }
 
-  draft(): string {
-    return this.#draft.text;
-  }
-
-  setDraft(text: string): void {
-    this.#draft.set(text);
+  changeDraft(change: Partial<Draft>): void {
+    const { troubles } = this.#options.core.device;
+    this.#readAbout({ ...this.draft.get(), ...change }).catch((error: unknown) =>
+      troubles.storage(`channel ${this.id}`, error),
+    );
+    this.#draft.change(change);
   }
 
   close(): void {
@@ -351,7 +371,7 @@ export class LiveChannel implements OpenChannel {
   async #begin(): Promise<void> {
     const [unread] = await Promise.all([
       this.#unread.find(),
-      this.#draft.read(),
+      this.#readDraft(),
       this.#pages.older(firstPage),
       this.#amendments.readPins(),
     ]);
@@ -364,6 +384,30 @@ export class LiveChannel implements OpenChannel {
       await this.#pages.older(unreadPage);
     const shown = unread.find((message) => !this.#amendments.of(message).isDeleted);
     this.#unread.begin(shown);
+  }
+
+  /** Its message may have gone while nobody had the channel open. */
+  async #readDraft(): Promise<void> {
+    await this.#draft.read();
+    const { edit, answers } = this.draft.get();
+    const stamps = [edit?.message, answers].flatMap((name) => stampOfName(name ?? "") ?? []);
+    await this.#amendments.readNamed(stamps);
+    if (this.draftAbout.get()?.isDeleted !== false) this.#endEdit();
+  }
+
+  /** One that stands in the window is known at once. */
+  async #readAbout(draft: Draft): Promise<void> {
+    const stamp = aboutOf(draft);
+    if (stamp === undefined || this.#amendments.named(stamp) !== undefined) return;
+    const here = this.#window.message(this.#keyHere(nameOfStamp(stamp)) ?? "");
+    if (here !== undefined) this.#amendments.know(here);
+    else await this.#amendments.readNamed([stamp]);
+  }
+
+  #endEdit(): void {
+    if (this.draft.get().edit === undefined) return;
+    this.#draft.change({ edit: undefined });
+    this.#draft.keep();
   }
 
   /** What is shown at first is read at once; what is older, when somebody looks for it. */
@@ -474,6 +518,9 @@ export class LiveChannel implements OpenChannel {
       .find((stored) => stored && keyOfId(stored.id) === message);
   }
 }
+
+const aboutOf = ({ edit, answers }: Draft): Stamp | undefined =>
+  stampOfName(edit?.message ?? answers ?? "");
 
 /** The messages that an applied entry brings into its channel. */
 export function* messagesOf(entry: ReadyEntry): Generator<KeptMessage> {

@@ -1,9 +1,14 @@
 /**
- * The text of a channel's composer, kept while somebody types. A page that goes away cannot wait for its
+ * What stands in a channel's composer, kept while somebody types. A page that goes away cannot wait for its
  * database: what that had no time for lies beside it, for the next page.
  */
+import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { Draft } from "./api.ts";
 import type { Device } from "./device.ts";
+import { decodeDraft, encodeDraft } from "./draft-form.ts";
+import { stampOfName } from "./message-views.ts";
+import { Cell, derived } from "./observable.ts";
 import type { Marks } from "./platform.ts";
 import type { SpaceCore } from "./space-core.ts";
 
@@ -19,11 +24,43 @@ export function forgetDrafts(device: Pick<Device, "name" | "platform">, space: S
   for (const key of keys) if (key.startsWith(placeOf(device, space))) marks.removeItem(key);
 }
 
+/** Before these disappear: an edit that is not done has all the words of its message. */
+export async function forgetEdits(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<void> {
+  const { device, tag } = core;
+  for (const [channel, going] of Map.groupBy(entries, ({ plain }) => plain?.document)) {
+    if (channel === undefined) continue;
+    const without = (kept: string): string => {
+      const draft = decodeDraft(kept);
+      const isOver = going.some((entry) => isEditOf(core, draft, entry));
+      return isOver ? encodeDraft({ ...draft, edit: undefined }) : kept;
+    };
+    beside(core, channel, (marks, key) => {
+      const left = marks.getItem(key);
+      if (left !== null) marks.setItem(key, without(left));
+    });
+    await device.models.changeDraft(tag, channel, without);
+  }
+}
+
+/** Whether it edits a message of that entry. */
+export function isEditOf(
+  core: SpaceCore,
+  { edit }: Draft,
+  { replica, seq }: Pick<OpenedEntry, "replica" | "seq">,
+): boolean {
+  const id = stampOfName(edit?.message ?? "")?.id;
+  return id?.replica === core.signerOf(replica) && id.seq === seq;
+}
+
 /** It is written when typing pauses. */
 const keepAfterMs = 300;
 
-export class Draft {
-  text = "";
+const draftsBySpace = new WeakMap<SpaceCore, Map<DocumentId, KeptDraft>>();
+
+export class KeptDraft {
+  /** As the database is to have it. That of a later version stays until somebody writes here. */
+  readonly #text = new Cell("");
+  readonly now = derived([this.#text], decodeDraft);
   readonly #core: SpaceCore;
   readonly #channel: DocumentId;
   /** As this tab read or wrote it last, if it could: another tab may have kept another one since. */
@@ -32,53 +69,66 @@ export class Draft {
   #writing = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(core: SpaceCore, channel: DocumentId) {
+  /** One for a tab, however often it opens the channel: a message may be sent when that was left, or is open anew. */
+  static of(core: SpaceCore, channel: DocumentId): KeptDraft {
+    const drafts = draftsBySpace.get(core) ?? new Map<DocumentId, KeptDraft>();
+    const draft = drafts.get(channel) ?? new KeptDraft(core, channel);
+    draftsBySpace.set(core, drafts.set(channel, draft));
+    return draft;
+  }
+
+  private constructor(core: SpaceCore, channel: DocumentId) {
     this.#core = core;
     this.#channel = channel;
   }
 
   async read(): Promise<void> {
     const { device, tag } = this.#core;
-    this.#kept = await device.models.draft(tag, this.#channel);
-    const left = this.#beside((marks, key) => marks.getItem(key)) ?? undefined;
-    this.text = left ?? this.#kept;
+    const before = this.#text.get();
+    const kept = await device.models.draft(tag, this.#channel);
+    // This tab has a newer one.
+    if (this.#text.get() !== before || before !== this.#kept) return;
+    const left = beside(this.#core, this.#channel, (marks, key) => marks.getItem(key)) ?? undefined;
+    this.#kept = kept;
+    this.#text.set(left ?? kept);
     if (left !== undefined) this.#write();
   }
 
-  set(text: string): void {
-    this.text = text;
+  change(change: Partial<Draft>): void {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.keep(), keepAfterMs);
+    this.#text.set(encodeDraft({ ...this.now.get(), ...change }));
   }
 
   /** What was sent stays a draft until it is committed: a crash in between loses nothing. */
   keep(): void {
     clearTimeout(this.#timer);
-    if (this.text !== this.#kept && !this.#isBeingSent) this.#write();
+    if (this.#text.get() !== this.#kept && !this.#isBeingSent) this.#write();
   }
 
   /** The page is out of sight, and may never be seen again. */
   leave(): void {
     this.keep();
     if (this.#writing > 0 && !this.#isBeingSent) {
-      this.#beside((marks, key) => marks.setItem(key, this.text));
+      beside(this.#core, this.#channel, (marks, key) => marks.setItem(key, this.#text.get()));
     }
   }
 
   get #isBeingSent(): boolean {
-    return this.text === "" && this.#core.pending > 0;
+    return this.#text.get() === "" && this.#core.pending > 0;
   }
 
   #write(): void {
     const { device, tag } = this.#core;
-    this.#kept = this.text;
+    this.#kept = this.#text.get();
     this.#writing++;
     device.models
-      .putDraft(tag, this.#channel, this.text)
+      .putDraft(tag, this.#channel, this.#kept)
       .then(
         () => {
           device.troubles.writing("drafts", undefined);
-          if (this.#writing === 1) this.#beside((marks, key) => marks.removeItem(key));
+          if (this.#writing === 1)
+            beside(this.#core, this.#channel, (marks, key) => marks.removeItem(key));
         },
         (error: unknown) => {
           this.#kept = undefined;
@@ -87,15 +137,18 @@ export class Draft {
       )
       .finally(() => this.#writing--);
   }
+}
 
-  #beside<T>(act: (marks: Marks, key: string) => T) {
-    const { device, tag } = this.#core;
-    try {
-      const { marks } = device.platform;
-      return marks && act(marks, `${placeOf(device, tag)}${this.#channel}`);
-    } catch {
-      // Full, or forbidden: then the database alone has it.
-      return undefined;
-    }
+function beside<T>(
+  { device, tag }: SpaceCore,
+  channel: DocumentId,
+  act: (marks: Marks, key: string) => T,
+) {
+  try {
+    const { marks } = device.platform;
+    return marks && act(marks, `${placeOf(device, tag)}${channel}`);
+  } catch {
+    // Full, or forbidden: then the database alone has it.
+    return undefined;
   }
 }

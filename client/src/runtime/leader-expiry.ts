@@ -11,6 +11,7 @@ import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Sleeper } from "../transport/alarm.ts";
 import { dropKeyIn, mayOrderDrops } from "./body-drops.ts";
+import { forgetEdits } from "./draft.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 /** What could not be read or told is tried again then: the disk, or the relay, may be back. */
@@ -102,7 +103,7 @@ export class LeaderExpiry implements Sleeper {
     const options = {
       ...{ kv, store, keyring: core.keyring, mayOrder, goesAtMs },
       beforeGoing: async (entries: readonly OpenedEntry[]) => {
-        await beforeGoing(entries);
+        await Promise.all([beforeGoing(entries), forgetEdits(core, entries)]);
         // What was cut short has not looked at everything.
         return !this.#closed;
       },

@@ -44,13 +44,18 @@ export class MessageViews {
   /** The newest pin first. Those that stand in the window keep their keys. */
   pinned(rows: readonly WindowRow[]): readonly Message[] {
     return this.#amendments.pinned.flatMap((stamp) => {
-      const stored = this.#amendments.named(stamp);
-      if (stored === undefined) return [];
-      const { text, timeMs } = stored;
-      const row = rows.find((each) => each.stored && isSame(each.stored, stored));
-      const message = this.of(row ?? { key: keyOfId(stored.id), stored, text, timeMs });
-      return message.isDeleted ? [] : [message];
+      const message = this.named(stamp, rows);
+      return message === undefined || message.isDeleted ? [] : [message];
     });
+  }
+
+  /** One that was read by its name, wherever it stands. */
+  named(stamp: Stamp, rows: readonly WindowRow[]): Message | undefined {
+    const stored = this.#amendments.named(stamp);
+    if (stored === undefined) return undefined;
+    const { text, timeMs } = stored;
+    const row = rows.find((each) => each.stored && isSame(each.stored, stored));
+    return this.of(row ?? { key: keyOfId(stored.id), stored, text, timeMs });
   }
 
   /** What a quote calls the message it is from. */

@@ -10,7 +10,7 @@ import type { Amendment } from "../crdt/op/amendment.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import { amendmentsAfter, amendmentsOf, pinsOf } from "./amendment-rows.ts";
 import { filesBefore, filesBetween } from "./file-rows.ts";
-import type { Kv, Reading } from "./kv.ts";
+import type { Kv, Reading, Writing } from "./kv.ts";
 import {
   allChannelCounts,
   channelCounts,
@@ -214,20 +214,38 @@ export class ReadModels {
 
   /** What stands in the composer; empty if nothing does. */
   async draft(space: SpaceTag, channel: DocumentId): Promise<string> {
-    return this.#read([stores.drafts], async (tx) => {
-      return ((await tx.get(stores.drafts, [space, channel])) as string | undefined) ?? "";
-    });
+    return this.#read([stores.drafts], (tx) => draftIn(tx, space, channel));
   }
 
   /** Relaxed: it is written while somebody types, and survives all but a power cut. */
   async putDraft(space: SpaceTag, channel: DocumentId, text: string): Promise<void> {
     return this.#kv.write([stores.drafts], "relaxed", async (tx) => {
-      if (text === "") tx.delete(stores.drafts, [space, channel]);
-      else tx.put(stores.drafts, [space, channel], text);
+      keepDraft(tx, space, channel, text);
+    });
+  }
+
+  /** The same for who does not type there: nothing that another tab writes meanwhile is lost. */
+  async changeDraft(
+    space: SpaceTag,
+    channel: DocumentId,
+    change: (text: string) => string,
+  ): Promise<void> {
+    return this.#kv.write([stores.drafts], "relaxed", async (tx) => {
+      const before = await draftIn(tx, space, channel);
+      const text = change(before);
+      if (text !== before) keepDraft(tx, space, channel, text);
     });
   }
 
   async #read<T>(scope: readonly string[], body: (tx: Reading) => Promise<T>): Promise<T> {
     return this.#kv.read(scope, body);
   }
+}
+
+const draftIn = async (tx: Reading, space: SpaceTag, channel: DocumentId): Promise<string> =>
+  ((await tx.get(stores.drafts, [space, channel])) as string | undefined) ?? "";
+
+function keepDraft(tx: Writing, space: SpaceTag, channel: DocumentId, text: string): void {
+  if (text === "") tx.delete(stores.drafts, [space, channel]);
+  else tx.put(stores.drafts, [space, channel], text);
 }

@@ -1,0 +1,159 @@
+/** The composer in a channel of the real app, without a network: what is being written, whatever happens beside it. */
+import { createRoot, type Root } from "react-dom/client";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { page, userEvent } from "vitest/browser";
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
+import { deviceStores } from "@skein/shared/device/stores.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { type LiveApp, openApp } from "../runtime/app.ts";
+import { browserPlatform } from "../runtime/platform.ts";
+import type { LiveSpace } from "../runtime/space.ts";
+import { SpaceContext, WaysContext } from "../ui/app-context.ts";
+import "../ui/theme.css";
+import "../ui/base.css";
+import { ChannelView } from "./channel-view.tsx";
+import { choose } from "./choosing.ts";
+
+const eventually = { timeout: 15_000 };
+const composer = page.getByRole("textbox", { name: /^Message to/ });
+const edited = page.getByRole("textbox", { name: "Edited message" });
+
+let app: LiveApp;
+let space: LiveSpace;
+let general: DocumentId;
+let root: Root;
+let aheadMs = 0;
+
+beforeEach(async () => {
+  const real = browserPlatform();
+  const kv = new MemoryDisk(deviceStores).open();
+  aheadMs = 0;
+  app = await openApp({
+    platform: {
+      ...real,
+      env: { ...real.env, clock: { now: () => real.env.clock.now() + aheadMs } },
+      replica: crypto.randomUUID().slice(0, 8),
+      openKv: () => Promise.resolve({ kind: "open", kv }),
+      loadNotifications: undefined,
+    },
+  });
+  await app.setOffline(true);
+  await app.introduce("Ana");
+  space = app.space(await app.createSpace("Garden"))!;
+  general = space.core.documents.general;
+  const frame = document.body.appendChild(document.createElement("div"));
+  frame.style.cssText = "display:flex;flex-direction:column;height:500px";
+  root = createRoot(frame);
+  await show(general);
+});
+
+afterEach(() => {
+  root.unmount();
+  app.close();
+  document.body.replaceChildren();
+});
+
+/** @param channel undefined for some other place. */
+async function show(channel: DocumentId | undefined): Promise<void> {
+  const ways = { app, go: () => {}, show: () => {}, side: undefined, setSide: () => {} };
+  root.render(
+    <WaysContext value={ways}>
+      <SpaceContext value={space}>{channel && <ChannelView id={channel} />}</SpaceContext>
+    </WaysContext>,
+  );
+  const fields = () => page.getByRole("textbox").elements().length;
+  await expect.poll(fields, eventually).toBe(channel === undefined ? 0 : 1);
+}
+
+const message = (text: string) => page.getByRole("article").filter({ hasText: text });
+const onDisk = () => space.core.device.models.draft(space.tag, general);
+
+async function say(text: string): Promise<void> {
+  await composer.fill(text);
+  await userEvent.keyboard("{Enter}");
+  await expect.element(message(text).getByText(/^Waiting/), eventually).toBeInTheDocument();
+}
+
+async function pressAt(text: string, key: string): Promise<void> {
+  await expect.element(message(text), eventually).toBeVisible();
+  (message(text).element() as HTMLElement).focus();
+  await userEvent.keyboard(key);
+}
+
+/** A file goes with what is sent next, and takes until the answer is called. */
+async function chooseSlowFile(): Promise<() => void> {
+  const files = await space.files();
+  const sealed = Promise.withResolvers<void>();
+  const keep = files.keep.bind(files);
+  vi.spyOn(files, "keep").mockImplementation((...all) => sealed.promise.then(() => keep(...all)));
+  await choose(app, space, general, [new File(["Dear Ben"], "letter.txt")]);
+  await expect.element(page.getByText("letter.txt"), eventually).toBeVisible();
+  return sealed.resolve;
+}
+
+it("an edit that is begun once more goes on where it was", async () => {
+  await say("Plums");
+  await pressAt("Plums", "e");
+  await userEvent.keyboard(" and pears");
+  await pressAt("Plums", "e");
+  await expect.element(edited).toHaveFocus();
+  await show(undefined);
+  await show(general);
+  await expect.element(edited).toHaveValue("Plums and pears");
+});
+
+it("an edit ends with its message, and what was written before it goes on", async () => {
+  await say("Plums");
+  await composer.fill("half a sen");
+  await pressAt("Plums", "e");
+  await userEvent.keyboard("!");
+  await pressAt("Plums", "{Delete}");
+  await expect.element(composer).toHaveValue("half a sen");
+  await expect.poll(onDisk, eventually).toBe("half a sen");
+});
+
+it("a message that has disappeared is not shown as what is edited", async () => {
+  await space.setStays(general, 7);
+  await expect.element(page.getByText(/Disappears after 7 days/), eventually).toBeVisible();
+  await say("Plums");
+  await pressAt("Plums", "e");
+  await userEvent.keyboard("!");
+  await show(undefined);
+  await expect.poll(onDisk, eventually).toContain("Plums!");
+  // What nobody else has had stays.
+  space.core.sentUpTo({ sentTo: space.core.head.get(), storedTo: 0 });
+  aheadMs = 8 * dayMs;
+  await show(general);
+  await expect.element(composer).toHaveValue("");
+  await expect.poll(onDisk, eventually).toBe("");
+});
+
+it("a message that waits for its file leaves an edit alone that was begun meanwhile", async () => {
+  await say("Plums");
+  const seal = await chooseSlowFile();
+  await composer.fill("The letter");
+  await userEvent.keyboard("{Enter}");
+  await pressAt("Plums", "e");
+  await userEvent.keyboard("!");
+  seal();
+  await expect.element(message("The letter").getByText(/^Waiting/), eventually).toBeInTheDocument();
+  await expect.element(edited).toHaveValue("Plums!");
+  await userEvent.keyboard("{Escape}");
+  await expect.element(composer).toHaveValue("");
+});
+
+it("a message that waits for its file is sent once, though its channel was left meanwhile", async () => {
+  const seal = await chooseSlowFile();
+  await composer.fill("The letter");
+  await userEvent.keyboard("{Enter}");
+  await show(undefined);
+  await show(general);
+  await composer.click();
+  await userEvent.keyboard("{Enter}");
+  seal();
+  await expect.element(composer, eventually).toHaveValue("");
+  await expect.poll(onDisk, eventually).toBe("");
+  await say("Plums");
+  expect(message("The letter").elements()).toHaveLength(1);
+});
