@@ -77,14 +77,15 @@ it("each tick comes when it is true, over two relays, also while its author is a
   ]);
   expect(members.every(({ byMs }) => byMs !== undefined && byMs >= (sentByMs ?? 0))).toBe(true);
 
-  // What she makes of it since is on her device alone, until somebody has it.
+  // What she makes of it since is on her device alone, until somebody has it; the message stays read.
   relay.stop();
   other.stop();
   await again.channel.edit(message?.key ?? "", "One!");
-  const changed = { level: "waiting", waitsFor: "change", delivered: 0, read: 0 };
+  const changed = { ...byAll, waitsFor: "change" };
   await vi.waitFor(() => expect(receipt.get()).toMatchObject(changed), eventually);
   relay.start();
-  await vi.waitFor(() => expect(receipt.get()).toMatchObject({ level: "read" }), eventually);
+  await vi.waitFor(() => expect(receipt.get().waitsFor).toBeUndefined(), eventually);
+  expect(receipt.get()).toMatchObject(byAll);
 });
 
 it("who does not tell what they read is not waited for, and is told nothing either", async () => {

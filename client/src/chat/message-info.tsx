@@ -172,7 +172,8 @@ function Level({
   const receipt = useObservable(useMemo(() => channel.receipt(message), [channel, message]));
   const { glyph, sentence } = tickOf(receipt);
   const storage = useObservable(useApp().storage);
-  const caution = glyph === "clock" ? storageCaution(storage) : undefined;
+  const isOnlyHere = glyph === "clock" || receipt.waitsFor !== undefined;
+  const caution = isOnlyHere ? storageCaution(storage) : undefined;
   const mine = info.myOtherDevices.filter(({ level }) => level !== "waiting").length;
   return (
     <p className="sync-line">

@@ -113,7 +113,10 @@ export const MessageRow = memo(function MessageRow({
         )}
         {message.answers && <MessageQuote quote={message.answers} isStop={isStop} />}
         {message.isDeleted ? (
-          <p className="message-gone">Message deleted</p>
+          <p className="message-gone">
+            Message deleted
+            {isMine && <ChangeWaiting channel={channel} message={key} />}
+          </p>
         ) : (
           message.text !== "" && <MessageWords text={message.text} />
         )}
@@ -135,6 +138,9 @@ export const MessageRow = memo(function MessageRow({
               >
                 edited<span className="visually-hidden">. Earlier versions</span>
               </BareButton>
+            )}
+            {message.earlier.length > 0 && isMine && (
+              <ChangeWaiting channel={channel} message={key} />
             )}
             {message.answered > 0 && (
               <BareButton
@@ -168,6 +174,18 @@ interface TickButtonProps {
   readonly channel: OpenChannel;
   readonly message: string;
   readonly isStop: boolean;
+}
+
+/** The tick is the message's, and never goes back: that nobody has its edit or deletion yet stands beside that. */
+function ChangeWaiting({ channel, message }: Omit<TickButtonProps, "isStop">) {
+  const { waitsFor } = useObservable(useMemo(() => channel.receipt(message), [channel, message]));
+  if (waitsFor !== "change") return null;
+  return (
+    <span className="message-waiting">
+      <Shape of="clock" />
+      only on this device
+    </span>
+  );
 }
 
 function TickButton({ channel, message, isStop }: TickButtonProps) {

@@ -43,10 +43,19 @@ describe("the tick of a message", () => {
 
   it("says what of a message is only here", () => {
     const waiting = receipt("waiting");
-    expect(tickOf({ ...waiting, waitsFor: "change" }).sentence).toMatch(
-      /^Waiting: that you changed/,
-    );
     expect(tickOf({ ...waiting, waitsFor: "file" }).sentence).toMatch(/^Waiting: its file/);
+  });
+
+  it("stays as it is for a change that is only here, and does not call that safe", () => {
+    const read = receipt("read", 5, 5);
+    expect(tickOf({ ...read, waitsFor: "change" })).toEqual({
+      ...tickOf(read),
+      sentence: "Read by everyone who shares receipts. Your change is only on this device yet",
+    });
+    expect(tickOf({ ...receipt("sent"), waitsFor: "change" })).toMatchObject({
+      glyph: "tick",
+      sentence: "Sent. Your change is only on this device yet",
+    });
   });
 
   it("counts readers among those who tell it", () => {

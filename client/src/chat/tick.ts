@@ -15,13 +15,13 @@ export interface Tick {
   readonly sentence: string;
 }
 
-const waitingWords = {
-  message: "Waiting, only on this device",
-  file: "Waiting: its file is on its way, and only on this device yet",
-  change: "Waiting: that you changed it is only on this device yet",
-} as const;
+export function tickOf(receipt: Receipt): Tick {
+  const tick = tickOfMessage(receipt);
+  if (receipt.waitsFor !== "change") return tick;
+  return { ...tick, sentence: `${tick.sentence}. Your change is only on this device yet` };
+}
 
-export function tickOf({ level, delivered, read, of, sharing, reason, waitsFor }: Receipt): Tick {
+function tickOfMessage({ level, delivered, read, of, sharing, reason, waitsFor }: Receipt): Tick {
   if (level === "failed") {
     return {
       glyph: "alert",
@@ -33,7 +33,11 @@ export function tickOf({ level, delivered, read, of, sharing, reason, waitsFor }
     return { glyph: "saving", label: undefined, sentence: "Saving on this device" };
   }
   if (level === "waiting") {
-    return { glyph: "clock", label: undefined, sentence: waitingWords[waitsFor ?? "message"] };
+    const sentence =
+      waitsFor === "file"
+        ? "Waiting: its file is on its way, and only on this device yet"
+        : "Waiting, only on this device";
+    return { glyph: "clock", label: undefined, sentence };
   }
   if (level === "read") {
     return { glyph: "read", label: "Read", sentence: "Read by everyone who shares receipts" };
@@ -55,5 +59,5 @@ export function tickOf({ level, delivered, read, of, sharing, reason, waitsFor }
       sentence: `Delivered to ${delivered} of ${of}${readPart}`,
     };
   }
-  return { glyph: "tick", label: undefined, sentence: "Sent: safe to close" };
+  return { glyph: "tick", label: undefined, sentence: waitsFor ? "Sent" : "Sent: safe to close" };
 }

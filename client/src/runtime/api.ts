@@ -1082,7 +1082,10 @@ export interface Receipt {
   readonly sharing: number;
   /** Why it cannot be sent, if it cannot for good. */
   readonly reason: SendingFault | undefined;
-  /** Others may have the message itself: of its file, or how it was changed, only this device has all. */
+  /**
+   * What only this device has all of, though others may have the message itself. Its file keeps it waiting; an
+   * edit or a deletion leaves the level as it is, which never goes back.
+   */
   readonly waitsFor?: "file" | "change";
 }
 

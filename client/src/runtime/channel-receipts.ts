@@ -111,13 +111,13 @@ export class ChannelReceipts {
       const reason = stored.id.seq >= damagedFrom ? ({ kind: "damaged" } as const) : refused;
       if (reason !== undefined) return { level: "failed", ...counts, reason };
     }
-    const waitsFor = this.#isOutgoing(stored) ? "file" : this.#isChanged(stored) && "change";
-    if (waitsFor) {
+    if (this.#isOutgoing(stored)) {
       const nobody = { delivered: 0, read: 0 };
-      return { level: "waiting", ...counts, ...nobody, reason: undefined, waitsFor };
+      return { level: "waiting", ...counts, ...nobody, reason: undefined, waitsFor: "file" };
     }
     const shown = level === "read" && !this.#seesReads ? "delivered" : level;
-    return { level: shown, ...counts, reason: undefined };
+    const isBehind = level !== "waiting" && this.#isChanged(stored);
+    return { level: shown, ...counts, reason: undefined, ...(isBehind && { waitsFor: "change" }) };
   }
 
   #info(key: string): MessageInfo {
