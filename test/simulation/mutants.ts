@@ -540,6 +540,23 @@ export const mutants: readonly Mutant[] = [
     },
   },
   {
+    name: "one earlier version",
+    breaks: "all that a message said before can be looked at",
+    mix: { amendments: 1 },
+    plant: () =>
+      replacedGetter(AmendedMessage.prototype, "versions", (versions) => versions.slice(-2)),
+  },
+  {
+    name: "earlier edits by wall clock",
+    breaks: "earlier versions stand in the order in which they replaced each other",
+    mix: { amendments: 1 },
+    plant: () =>
+      replacedGetter(AmendedMessage.prototype, "versions", (versions) => {
+        const between = versions.slice(1, -1).toSorted((a, b) => a.timeMs - b.timeMs);
+        return versions.toSpliced(1, between.length, ...between);
+      }),
+  },
+  {
     name: "edited back to life",
     breaks: "who deletes a message wins over who edits it",
     mix: { amendments: 1 },
@@ -620,6 +637,17 @@ export const mutants: readonly Mutant[] = [
     plant: () => replaced(AmendedMessage.prototype, "mayChange", () => () => true),
   },
   {
+    name: "edits that nobody asks whose they are",
+    breaks: "only who wrote a message edits it, as only they delete it",
+    mix: { amendments: 1 },
+    plant: () =>
+      replacedGetter(AmendedMessage.prototype, "versions", (_versions, { message, amendments }) =>
+        [message, ...amendments.flatMap(({ op }) => (op.kind === "edit" ? op : []))].map(
+          ({ text, timeMs }) => ({ text, timeMs }),
+        ),
+      ),
+  },
+  {
     name: "pinned for ever",
     breaks: "the newest pin or unpin counts",
     mix: { amendments: 1 },
@@ -627,6 +655,22 @@ export const mutants: readonly Mutant[] = [
       keepingAmendments(kv, (_tx, _key, { op }, keep) => {
         if (op.kind !== "unpin") keep();
       }),
+  },
+  {
+    name: "pinned by what comes last",
+    breaks: "the newest pin or unpin counts, in whatever order they come",
+    mix: { amendments: 1 },
+    kv: (kv) => {
+      const heldByMessage = new Map<string, Key>();
+      return keepingAmendments(kv, (tx, key, { op }, keep) => {
+        if (op.kind === "pin" || op.kind === "unpin") {
+          const held = heldByMessage.get(keyOfId(op.message.id));
+          if (held !== undefined) tx.delete(stores.pins, held);
+          heldByMessage.set(keyOfId(op.message.id), key);
+        }
+        keep();
+      });
+    },
   },
   {
     name: "gone from the list alone",

@@ -115,10 +115,18 @@ export class SimChat {
     const about = this.#done.filter((each) => isAbout(each, message));
     const isAllowed = ({ id }: Stamp) => this.#isSamePerson(id.replica, message.id.replica);
     const edits = about.filter((each) => each.op.kind === "edit" && isAllowed(each));
-    const texts = lastOf(edits).map(({ op }) => (op.kind === "edit" ? op.text : ""));
+    const texts = lastOf(edits).map(textOf);
     if (!(texts.length === 0 ? [message.text] : texts).includes(view.versions.at(-1)?.text ?? "")) {
       yield "an edit that somebody had replaced";
     }
+    const [first, ...later] = view.versions.map(({ text }) => text);
+    const placeOf = (edit: Done) => later.indexOf(textOf(edit));
+    const isWhole =
+      first === message.text &&
+      later.length === edits.length &&
+      edits.every((edit) => placeOf(edit) >= 0) &&
+      edits.every((a) => edits.every((b) => !isBefore(a, b) || placeOf(a) < placeOf(b)));
+    if (!isWhole) yield "other earlier versions than there were";
     const isGone = about.some((each) => each.op.kind === "delete" && isAllowed(each));
     if (view.isDeleted !== isGone) yield "a deletion that was none, or none that was";
     const removals = about.filter(({ op }) => op.kind === "unreact");
@@ -162,15 +170,15 @@ const isIn = ({ id }: Stamp, past: VersionVector): boolean => seqOf(past, id.rep
 const isAbout = ({ op }: Done, message: Stamp): boolean =>
   op.kind !== "answer" && op.kind !== "expire" && keyOfId(op.message.id) === keyOfId(message.id);
 
+const textOf = ({ op }: Done): string => (op.kind === "edit" ? op.text : "");
+
+/** Who did the later one had seen it, or did both in this order. */
+const isBefore = (done: Done, later: Done): boolean =>
+  isIn(done, later.past) ||
+  (later.id.replica === done.id.replica &&
+    (later.id.seq > done.id.seq ||
+      (later.id.seq === done.id.seq && later.id.index > done.id.index)));
+
 /** Those that nobody had seen who did the same later; of one entry the last. */
 const lastOf = (done: readonly Done[]): readonly Done[] =>
-  done.filter(
-    (each) =>
-      !done.some(
-        (later) =>
-          isIn(each, later.past) ||
-          (later.id.replica === each.id.replica &&
-            (later.id.seq > each.id.seq ||
-              (later.id.seq === each.id.seq && later.id.index > each.id.index))),
-      ),
-  );
+  done.filter((each) => !done.some((later) => isBefore(each, later)));
