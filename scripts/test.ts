@@ -118,7 +118,7 @@ const suites: readonly Suite[] = [
     name: "browser",
     files: ["test/browser/**/*.spec.ts", "test/browser/**/*.test.ts"],
     needs: ["chromium"],
-    prefers: ["headlessShell"],
+    prefers: ["headlessShell", "postgres", "redis"],
     limitMs: 900_000,
     run: playwright,
   },

@@ -3,9 +3,9 @@ import { expect } from "@playwright/test";
 import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 import type { DeviceTab } from "./harness/device.ts";
 import { clickNotification, notificationsOf } from "./harness/notifications.ts";
-import { arrive, keepsApp, pairUp } from "./harness/people.ts";
-import { RelayProcess } from "./harness/relay-process.ts";
+import { alsoOn, arrive, keepsApp, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
+import { atSecondRelay, hasFleetPrograms, startTwoRelays } from "./harness/two-relays.ts";
 
 // Without a window around them no page ever lies behind another, nor may it notify.
 test.use({ launchOptions: chromiumLaunchOptions() });
@@ -13,14 +13,9 @@ test.use({ launchOptions: chromiumLaunchOptions() });
 /** Half as long again as it takes until something in view counts as read. */
 const unreadForMs = 1_500;
 
-let relay: RelayProcess;
-test.beforeAll(async () => {
-  relay = await RelayProcess.start();
-});
-test.afterAll(() => relay.remove());
-
 test("ticks and message info tell each step when it is true, and not before", async ({
   browser,
+  relay,
 }) => {
   test.slow();
   const { ana, ben, link } = await pairUp(browser, relay, keepsApp);
@@ -98,6 +93,109 @@ test("ticks and message info tell each step when it is true, and not before", as
   await expect(waiting).toContainText("Cleo");
   await expect(read).toBeHidden();
 });
+
+test("three members, one on two devices, at two relays: ticks are true for who was away, and for who tells nothing", async ({
+  browser,
+}) => {
+  test.skip(!hasFleetPrograms(), "relays of a fleet need PostgreSQL and Redis");
+  test.slow();
+  await using relays = await startTwoRelays();
+  const pair = await pairUp(browser, relays, { ofBen: atSecondRelay });
+  const [{ tab: ana }, { tab: ben }] = [pair.ana, pair.ben];
+  const { tab: bensOther } = await alsoOn(browser, pair.ben);
+  const { tab: cleo } = await arrive(browser, relays, "Cleo", atSecondRelay);
+  await cleo.join(pair.link);
+  for (const tab of [ben, bensOther, cleo]) await tab.openNote("Welcome");
+  await expect(ana.members).toContainText("Cleo");
+  await ana.openChannel();
+  await ana.say("zero");
+  await expect(ana.tick("zero")).toHaveText(/^Delivered to everyone\./);
+  const info = ana.page.getByRole("complementary", { name: "Message info" });
+  const listed = (level: string) => info.getByRole("region", { name: level }).getByRole("listitem");
+  await ana.tick("zero").click();
+  await expect(listed("Delivered")).toHaveText([/Ben.*1: there.*2: there/, /Cleo/]);
+
+  // Nobody is in reach. What was delivered stays so, though its edit is only here.
+  const [otherIsBack, cleoIsBack] = [await leave(bensOther), await leave(cleo)];
+  await Promise.all([relays.first.down(), relays.second.down()]);
+  await ana.composer.press("ArrowUp");
+  await ana.page.keyboard.type("!\n");
+  await expect(ana.message("zero!")).toContainText(
+    /edited.*only on this device.*Delivered to everyone/,
+  );
+  await ana.say("one");
+  await expect(ana.tick("one")).toHaveText(/^Waiting, only on this device/);
+
+  // Her relay is back, and Ben's is not: his app is open and has nothing.
+  await relays.first.up();
+  await tryAgain(ana);
+  await expect(ana.tick("one")).toHaveText(/^Sent: safe to close/);
+  await expect(ana.message("zero!")).not.toContainText("only on this device");
+  await ana.tick("one").click();
+  await expect(listed("Waiting")).toHaveText([/Ben/, /Cleo/]);
+
+  // The better of his devices counts.
+  await relays.second.up();
+  await tryAgain(ben);
+  await expect(ana.tick("one")).toHaveText(/Delivered to 1 of 2\./);
+  await expect(listed("Delivered")).toHaveText([
+    /^(?=.*Device \d: there by)(?=.*not there yet).*Ben/,
+  ]);
+  await expect(listed("Waiting")).toHaveText([/Cleo/]);
+  await ben.openChannel();
+  await expect(ana.tick("one")).toHaveText(/Delivered to 1 of 2, read by 1 of 2/);
+  await expect(listed("Read")).toHaveText([/^(?=.*Device \d: read by)(?=.*not there yet).*Ben/]);
+
+  // Cleo comes, reads and goes while the author is away, who hears of it from her own relay.
+  const anaIsBack = await leave(ana);
+  await ben.say("two");
+  await cleoIsBack();
+  await cleo.openChannel();
+  await expect(ben.tick("two")).toHaveText(/Delivered to 1 of 2, read by 1 of 2/);
+  await cleo.openNote("Welcome");
+  await leave(cleo);
+  await anaIsBack();
+  await expect(ana.tick("one")).toHaveText(/Read by everyone/);
+  await ana.tick("one").click();
+  await expect(listed("Read")).toHaveText([/Benby /, /Cleoby /]);
+  await expect(ben.tick("two")).toHaveText(/Read by everyone/);
+
+  // Ben tells nothing from now on, and is told nothing: also on the device that was away when he said so.
+  await ben.openNote("Welcome");
+  await ben.page.getByRole("button", { name: /, settings$/ }).click();
+  await ben.page
+    .getByRole("group", { name: "Tell others what I have read" })
+    .getByText("Garden")
+    .click();
+  await ben.page.keyboard.press("Escape");
+  await Promise.all([otherIsBack(), cleoIsBack()]);
+  await ana.say("three");
+  await ana.tick("three").click();
+  await expect(listed("Delivered")).toHaveText([/Ben.*does not tell what they read/, /Cleo/]);
+  const general = ben.page.getByRole("region", { name: "Channels" }).getByRole("link");
+  await expect(general).toContainText("unread");
+  await bensOther.openChannel();
+  await expect(bensOther.tick("two")).toHaveText(/^Delivered to everyone\./);
+  // He has read it there, as his own devices know and nobody else.
+  await expect(general).not.toContainText("unread");
+  await expect(ana.tick("three")).toHaveText(/^Delivered to everyone\./);
+  await cleo.openChannel();
+  await expect(ana.tick("three")).toHaveText(/Read by everyone who shares receipts/);
+  await expect(listed("Read")).toHaveText([/Cleo/]);
+  await expect(listed("Delivered")).toHaveText([/Ben.*does not tell.*1: there.*2: there/]);
+  await ben.openChannel();
+  await expect(ben.tick("two")).toHaveText(/^Delivered to everyone\./);
+});
+
+/** Not only when its pause is over. */
+const tryAgain = ({ page }: DeviceTab) => page.evaluate(() => dispatchEvent(new Event("online")));
+
+/** The app is closed on that device. Answers with the way back to where it was. */
+async function leave({ page }: DeviceTab): Promise<() => Promise<unknown>> {
+  const address = page.url();
+  await page.goto("about:blank");
+  return () => page.goto(address);
+}
 
 /**
  * The browser tells every page that it is the one in use, which suits all other tests. Here another tab

@@ -16,7 +16,7 @@ export interface Person {
 /** A new device whose person has said their name, and nothing else. */
 export async function arrive(
   browser: Browser,
-  relay: RelayProcess,
+  relay: Pick<RelayProcess, "origin">,
   name: string,
   options: BrowserContextOptions = {},
 ): Promise<Person> {
@@ -24,6 +24,25 @@ export async function arrive(
   await keepToRelays(context);
   const tab = await openTab(context, relay.origin);
   await tab.introduce(name);
+  return { context, tab };
+}
+
+/** A further device of the same person, linked by a code. */
+export async function alsoOn(
+  browser: Browser,
+  { tab: { page } }: Person,
+  options: BrowserContextOptions = {},
+): Promise<Person> {
+  await page.getByRole("button", { name: /, settings$/ }).click();
+  await page.getByRole("button", { name: "Link a device" }).click();
+  const context = await browser.newContext(options);
+  await keepToRelays(context);
+  const tab = await openTab(context, await page.getByLabel("Link", { exact: true }).inputValue());
+  await tab.page.getByRole("button", { name: "Link this device" }).click();
+  for (const each of [tab.page, page]) {
+    await each.getByRole("button", { name: "Yes, the same" }).click();
+  }
+  await page.getByRole("button", { name: "Done" }).click();
   return { context, tab };
 }
 
@@ -42,7 +61,7 @@ const widthOfPhonesMax = 640;
 /** Ana founded a space, and Ben joined it with her link. */
 export async function pairUp(
   browser: Browser,
-  relay: RelayProcess,
+  relay: Pick<RelayProcess, "origin">,
   {
     space = "Garden",
     ofAna,

@@ -1,0 +1,68 @@
+/**
+ * Two relays of one fleet under one address, as behind a load balancer; but the test says which device comes to
+ * which, by a cookie, and nobody is led to the other one when theirs is down.
+ */
+import { once } from "node:events";
+import { connect, createServer, type Socket } from "node:net";
+import type { BrowserContextOptions } from "@playwright/test";
+import { freePort } from "../../support/free-port.ts";
+import { findProgram } from "../../support/local-server.ts";
+import { PostgresServer } from "../../support/postgres.ts";
+import { RedisServer } from "../../support/redis.ts";
+import { RelayProcess } from "./relay-process.ts";
+
+export interface TwoRelays extends AsyncDisposable {
+  readonly origin: string;
+  readonly first: RelayProcess;
+  readonly second: RelayProcess;
+}
+
+export const hasFleetPrograms = (): boolean =>
+  ["postgres", "redis-server"].every((name) => findProgram(name) !== undefined);
+
+/** Of a device that comes to the second one. */
+export const atSecondRelay: BrowserContextOptions = {
+  storageState: {
+    origins: [],
+    cookies: [
+      {
+        ...{ name: "relay", value: "second", domain: "localhost", path: "/", expires: -1 },
+        ...{ httpOnly: true, secure: false, sameSite: "Lax" },
+      },
+    ],
+  },
+};
+
+export async function startTwoRelays(): Promise<TwoRelays> {
+  await using started = new AsyncDisposableStack();
+  const postgres = started.adopt(await PostgresServer.start(), (server) => server.dispose());
+  const redis = started.adopt(await RedisServer.start(), (server) => server.dispose());
+  const port = await freePort();
+  const origin = `http://localhost:${port}`;
+  const settings = {
+    SKEIN_ORIGIN: origin,
+    SKEIN_DATABASE_URL: postgres.url,
+    SKEIN_REDIS_URL: redis.url,
+  };
+  const start = async () =>
+    started.adopt(await RelayProcess.start(settings), (relay) => relay.remove());
+  const [first, second] = [await start(), await start()];
+
+  const door = createServer((device) => {
+    device.on("error", () => {});
+    device.once("data", (request) => {
+      device.pause().unshift(request);
+      join(device, connect((request.includes("relay=second") ? second : first).port, "127.0.0.1"));
+    });
+  });
+  await once(door.listen(port, "127.0.0.1"), "listening");
+  started.defer(() => void door.close());
+  const all = started.move();
+  return { origin, first, second, [Symbol.asyncDispose]: () => all.disposeAsync() };
+}
+
+function join(device: Socket, relay: Socket): void {
+  device.setNoDelay().pipe(relay.setNoDelay()).pipe(device);
+  relay.on("error", () => device.destroy());
+  device.on("close", () => relay.destroy());
+}
