@@ -72,6 +72,13 @@ describe("what is unread", () => {
     const cleos = await openGeneral(spaceOf(tab, tag));
     expect(textsOf(cleos)).toHaveLength(13);
     expect(cleos.firstUnread.get()).toBe(keyOf(cleos, "Welcome, @Cleo"));
+
+    // Unless they want it to be.
+    await cleos.markUnread(keyOf(cleos, "old 11"));
+    await untilNews(spaceOf(tab, tag), { count: 3 });
+    cleos.close();
+    const again = await openGeneral(spaceOf(tab, tag));
+    expect(again.firstUnread.get()).toBe(keyOf(again, "old 11"));
   });
 
   it("is found by the entry that brought it, where it came late from long ago", async () => {

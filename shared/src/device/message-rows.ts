@@ -66,7 +66,7 @@ export interface Unread {
 export interface UnreadBounds {
   /** What was said before this is nobody's business here: the person came later. */
   readonly since?: OrderKey | undefined;
-  /** From this message on all count, whatever the mark says: somebody wants them to. */
+  /** From this message on all count, whatever the mark and `since` say: somebody wants them to. */
   readonly from?: OrderKey | undefined;
 }
 
@@ -269,13 +269,14 @@ export async function unreadMessages(
   if (isAllRead || countMax === 0) return found();
   const hole = await pendingBelow(tx, space, channel, undefined);
   const floor = hole === undefined ? firstKey : hole.before;
+  const begin = from !== undefined && from < since ? from : since;
   let segments = 0;
   for await (const segment of segmentsBefore(tx, space, channel, undefined)) {
     for (const message of segment.toReversed()) {
       const key = orderKey(message);
       // Further back nobody can look before it has come.
       if (floor === undefined || key < floor) return found({ coming: sumOf(left.values()) });
-      if (key < since) return found({ before: lastBefore(counts, left.keys(), newestFirst) });
+      if (key < begin) return found({ before: lastBefore(counts, left.keys(), newestFirst) });
       const { replica, seq } = message.id;
       // An author's messages stand in the order of their seqs: below a read one all are read.
       const isRead = seq <= seqOf(mark, replica);
