@@ -3,14 +3,14 @@
  * said, so the place is found by halving the channel, asking a few messages at a time: one clock that is years
  * off leads nobody astray.
  */
-import { type OrderKey, stampOfKey, timeKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, orderKey, stampOfKey, timeKey } from "@skein/shared/chat/order-key.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { shownMs } from "./shown-ms.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 const asked = 9;
-/** As many as two entries hold, whose messages share a Lamport time. */
+/** At a time: as many as two entries hold. Those of one share a Lamport time, and so may any number of entries. */
 const lookedThrough = 512;
 
 /**
@@ -40,11 +40,21 @@ export async function messageSince(
     if (first === undefined || first.lamport >= high || areSince(some)) high = middle;
     else low = first.lamport + 1;
   }
-  const near = await from(Math.max(0, low - 1), lookedThrough);
-  const { messages } = near;
-  const found =
-    messages.find((each, at) => isSince(each) && areSince(messages.slice(at, at + asked))) ??
-    messages.find(({ lamport }) => lamport >= low);
-  if (found !== undefined || near.pending !== undefined) return found;
-  return models.message(core.tag, channel, counts.newest);
+  for (let key = timeKey(Math.max(0, low - 1)) as OrderKey; ;) {
+    const page = await models.messagesFrom(core.tag, channel, key, lookedThrough + asked);
+    const { messages } = page;
+    // The last ones only say what comes after the others; the next page begins with them.
+    const next = messages[lookedThrough];
+    const near = messages.slice(0, lookedThrough);
+    const found =
+      near.find((each, at) => isSince(each) && areSince(messages.slice(at, at + asked))) ??
+      near.find(({ lamport }) => lamport >= low);
+    if (found !== undefined) return found;
+    if (next === undefined) {
+      return page.pending === undefined
+        ? models.message(core.tag, channel, counts.newest)
+        : undefined;
+    }
+    key = orderKey(next);
+  }
 }

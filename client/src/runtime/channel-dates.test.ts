@@ -1,0 +1,29 @@
+import { expect, it } from "vitest";
+import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
+import { insertMessages } from "@skein/shared/device/message-rows.ts";
+import { ReadModels } from "@skein/shared/device/read-models.ts";
+import { deviceStores, stores } from "@skein/shared/device/stores.ts";
+import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import { messageSince } from "./channel-dates.ts";
+import type { SpaceCore } from "./space-core.ts";
+
+it("a moment is found among a thousand messages that share a Lamport time", async () => {
+  const [tag, channel] = ["00" as SpaceTag, "01" as DocumentId];
+  const beginMs = Date.UTC(2024, 0, 1);
+  // Four people, apart from each other, with three entries of 250 each.
+  const messages = Array.from({ length: 3_000 }, (_, at) => {
+    const lamport = Math.floor(at / 1_000) + 1;
+    const replica = String(Math.floor(at / 250) % 4).repeat(32) as ReplicaId;
+    const id = { replica, seq: lamport, index: at % 250 };
+    return { id, lamport, timeMs: beginMs + at, text: String(at), appliedAtMs: beginMs };
+  });
+  const kv = new MemoryDisk(deviceStores).open();
+  await kv.write([stores.channels, stores.messages], "relaxed", (tx) =>
+    insertMessages(tx, tag, channel, messages),
+  );
+  const core = { tag, device: { models: new ReadModels(kv) } } as SpaceCore;
+  for (const at of [0, 511, 512, 900, 1_000, 1_900, 2_990]) {
+    expect((await messageSince(core, channel, beginMs + at))?.text).toBe(String(at));
+  }
+  expect((await messageSince(core, channel, beginMs + 5_000))?.text).toBe("2999");
+});
