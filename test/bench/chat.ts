@@ -1,9 +1,10 @@
 /**
- * A channel of a million messages in the built client: how fast it opens, scrolls, sends and receives, and
+ * A channel of a million messages in the built client: how fast it opens, scrolls, leads, sends and receives, and
  * what memory it takes. Beside it the same in a channel of two thousand, in the same space and in turns.
  */
 import type { Page } from "@playwright/test";
-import { Stage } from "./chat/history.ts";
+import { everyMs, Stage } from "./chat/history.ts";
+import { dayMs, firstUnreadMs } from "./chat/leading.ts";
 import { bareKeyMs, openingMs, reads, said, textMs, Thread, watchPaints } from "./chat/watching.ts";
 import type { Bench, Figure } from "./figure.ts";
 import { DeviceTab } from "../browser/harness/device.ts";
@@ -12,16 +13,20 @@ type Kind = "long" | "short";
 const kinds: readonly Kind[] = ["long", "short"];
 type Times = Record<Kind, number[]>;
 
+/** And up to a day's more; the first unread one is looked for among some 8,000. */
+const unreadMessages = 6_000;
+
 const newTimes = (): Times => ({ long: [], short: [] });
 
 export const chatBench: Bench = {
   name: "chat",
   about: "a channel of a million messages in a browser, beside one of two thousand",
   async run(say, isShort) {
-    const stage = await Stage.open(isShort ? 20_000 : 1_000_000, say);
+    const messages = isShort ? 20_000 : 1_000_000;
+    const stage = await Stage.open(messages, say);
     const counts = isShort
-      ? { cold: 2, warm: 3, pages: 40, messages: 5 }
-      : { cold: 5, warm: 11, pages: 100, messages: 30 };
+      ? { cold: 2, warm: 3, pages: 40, messages: 5, days: 2 }
+      : { cold: 5, warm: 11, pages: 100, messages: 30, days: 5 };
     try {
       say("opening it in a browser that was just started");
       const cold = newTimes();
@@ -34,7 +39,7 @@ export const chatBench: Bench = {
         coldText.push(await coldMs(stage, (page) => textMs(page, stage.origin)));
       }
 
-      const browser = await stage.browser();
+      await using browser = await stage.browser();
       await browser.addInitScript(watchPaints);
       const page = await browser.newPage();
       const thread = await Thread.of(page);
@@ -82,7 +87,21 @@ export const chatBench: Bench = {
         reading[kind].push(...(await reads(page)));
       }
       const far = await thread.heap();
-      await browser.close();
+
+      say("going to days, and to the first unread message");
+      const days = newTimes();
+      const unread = newTimes();
+      for (const kind of kinds) {
+        const address = stage.address(stage.history[kind]);
+        const length = kind === "long" ? messages : stage.history.shortMessages;
+        const { writtenMs: firstMs } = await dayMs(page, address, 0);
+        const unreadFromMs = firstMs + Math.max(0, length - unreadMessages) * everyMs;
+        for (let round = 0; round < counts.days; round++) {
+          const atMs = firstMs + (round / counts.days) * length * everyMs;
+          days[kind].push((await dayMs(page, address, atMs)).ms);
+          unread[kind].push(await firstUnreadMs(page, address, unreadFromMs));
+        }
+      }
 
       const pair = (name: string, times: Times, share: number, goal: string): Figure =>
         figure(name, at(times.long, share), "ms", at(times.short, share), goal);
@@ -105,6 +124,8 @@ export const chatBench: Bench = {
         pair("key to own message painted, p50", own, 0.5, "<= 16"),
         figure("key to a plain paragraph painted there, p50", at(bareKey, 0.5), "ms", null),
         pair("key to message painted on another device, p95", others, 0.95, "<= 50"),
+        pair("key to the messages of a day, p50", days, 0.5, "<= 1000"),
+        pair(`navigation to the first of ${unreadMessages} unread, p50`, unread, 0.5, "<= 1000"),
         figure("heap after opening", heap.long, "MB", heap.short),
         figure(`heap ${counts.pages} pages further back, beside that`, far, "MB", heap.long),
       ];

@@ -30,7 +30,7 @@ const people = ["Ana", "Ben", "Cora", "Deniz"];
 const entryMessages = 255;
 const newestEach = 500;
 /** One a minute, up to now. */
-const everyMs = 60_000;
+export const everyMs = 60_000;
 
 /** Of ordinary length, as chat has them. */
 const lorem =

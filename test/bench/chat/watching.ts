@@ -46,6 +46,13 @@ export function watchPaints(): void {
   let keyAt = 0;
   addEventListener("keydown", ({ timeStamp }) => (keyAt = timeStamp), { capture: true });
   const opened = painted(isNewest);
+  /** It may have been painted on the way, out of sight: so frames are counted, and this is up to two too late. */
+  const led = async (): Promise<number> => {
+    while (document.activeElement?.matches(".message-sought") !== true) await frame();
+    await frame();
+    await frame();
+    return performance.now();
+  };
   Object.assign(globalThis, {
     bench: {
       opened: () => opened,
@@ -53,6 +60,16 @@ export function watchPaints(): void {
       said: async (text: string) => {
         const at = await painted((part) => part.textContent.includes(text));
         return { keyAt: performance.timeOrigin + keyAt, at: performance.timeOrigin + at };
+      },
+      led: async () => (await led()) - keyAt,
+      ledToUnread: async () => {
+        const button = () =>
+          [...document.querySelectorAll("button")].find(
+            (each) => each.textContent === "First unread",
+          );
+        while (button() === undefined) await frame();
+        button()?.click();
+        return led();
       },
       /** How long pages of older messages took to be read since this was asked last. */
       reads: () => readMs.splice(0),
@@ -81,6 +98,8 @@ interface ElementTiming extends PerformanceEntry {
 interface Bench {
   opened(): Promise<number>;
   said(text: string): Promise<{ readonly keyAt: number; readonly at: number }>;
+  led(): Promise<number>;
+  ledToUnread(): Promise<number>;
   reads(): readonly number[];
   scrollBack(pages: number): Promise<void>;
 }
@@ -160,6 +179,12 @@ const barePages = (page: Page, times: number): Promise<void> =>
 
 /** Of pages of 100 messages that were read since the last time. */
 export const reads = (page: Page) => page.evaluate(() => bench.reads());
+
+/** Ms from the last key until the message that somebody is led to is on the screen. */
+export const led = (page: Page) => page.evaluate(() => bench.led());
+
+/** The same from the navigation, by the button *First unread*. */
+export const ledToUnread = (page: Page) => page.evaluate(() => bench.ledToUnread());
 
 export const said = (page: Page, text: string) => page.evaluate((words) => bench.said(words), text);
 

@@ -1,0 +1,41 @@
+/** How long somebody waits who is led far into a channel: to a day, or to the first unread message. */
+import type { Page } from "@playwright/test";
+import { isoDay } from "@skein/client/ui/time-words.ts";
+import { led, ledToUnread, openingMs } from "./watching.ts";
+
+/** From the key that says "go there". Answers also with when the message there was written; 0 leads to the first. */
+export async function dayMs(page: Page, address: string, atMs: number) {
+  await openingMs(page, address);
+  await page
+    .getByRole("main")
+    .getByRole("button", { name: /^More about/ })
+    .click();
+  await page.getByRole("menuitem", { name: "Go to a day" }).click();
+  await page.getByLabel("Day", { exact: true }).fill(isoDay(atMs));
+  const go = page.getByRole("button", { name: "Go there" });
+  const [ms] = await Promise.all([led(page), go.press("Enter")]);
+  const written = await page.locator(".message-sought time").getAttribute("datetime");
+  const writtenMs = Date.parse(written ?? "");
+  if (atMs > 0 && isoDay(writtenMs) !== isoDay(atMs)) throw new Error(`led to ${written}`);
+  return { ms, writtenMs };
+}
+
+/**
+ * From the navigation, for who presses *First unread* as soon as it is there. All from the day of `atMs` on is
+ * marked unread for that, and read again afterwards.
+ */
+export async function firstUnreadMs(page: Page, address: string, atMs: number): Promise<number> {
+  const { writtenMs } = await dayMs(page, address, atMs);
+  const link = page.getByRole("region", { name: "Channels" }).locator("a[aria-current]");
+  await page.keyboard.press("u");
+  await link.filter({ hasText: /unread/ }).waitFor();
+  await page.goto("about:blank");
+  await page.goto(address, { waitUntil: "commit" });
+  const ms = await ledToUnread(page);
+  const shown = await page.locator(".message-sought time").getAttribute("datetime");
+  if (Date.parse(shown ?? "") !== writtenMs) throw new Error(`led to a message of ${shown}`);
+  // Then it has been read.
+  await page.waitForTimeout(2_000);
+  await link.filter({ hasNotText: /unread/ }).waitFor();
+  return ms;
+}
