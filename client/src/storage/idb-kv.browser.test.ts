@@ -2,7 +2,7 @@ import { deleteDB, type IDBPDatabase, openDB } from "idb";
 import { contractStores, kvContract } from "@skein/shared/device/kv.contract.ts";
 import { type Kv, KvFailure, type Writing } from "@skein/shared/device/kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
-import { afterEach, describe, expect, test, vi } from "vitest";
+import { afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 import { databaseName, type DatabaseEnd, openIdbKv, type OpeningOptions } from "./idb-kv.ts";
 import { type Migration, migrations } from "./schema.ts";
 
@@ -25,7 +25,7 @@ async function opened(options: Partial<OpeningOptions> & { name: string }): Prom
   return opening.kv;
 }
 
-kvContract("IndexedDB", async () => {
+async function forContract() {
   const name = freshName();
   const connections: Kv[] = [];
   const connect = async () => {
@@ -41,6 +41,17 @@ kvContract("IndexedDB", async () => {
       await deleteDB(name);
     },
   };
+}
+
+kvContract("IndexedDB", forContract);
+
+describe("in a browser without getAllRecords", () => {
+  beforeAll(() => {
+    const newer = Object.getOwnPropertyDescriptor(IDBObjectStore.prototype, "getAllRecords");
+    Reflect.deleteProperty(IDBObjectStore.prototype, "getAllRecords");
+    return () => newer && Object.defineProperty(IDBObjectStore.prototype, "getAllRecords", newer);
+  });
+  kvContract("IndexedDB", forContract);
 });
 
 /** A database as an older or newer version of the app, or another program, left it. */

@@ -112,6 +112,15 @@ function refused(error: unknown): Opening {
 type Transaction = IDBPTransaction<unknown, string[], "readonly" | "readwrite">;
 type Objects = ReturnType<Transaction["objectStore"]>;
 
+/** Of IndexedDB 3, which not all browsers have: keys and values by one request, also backwards. */
+interface NewerObjects {
+  getAllRecords?(options: {
+    readonly query: IDBKeyRange;
+    readonly count: number | undefined;
+    readonly direction: IDBCursorDirection;
+  }): Promise<readonly { readonly key: Key; readonly value: unknown }[]>;
+}
+
 class IdbKv implements Kv {
   readonly #database: IDBPDatabase;
 
@@ -196,7 +205,14 @@ class Access implements Writing {
     const bounds = boundsOf(range.from, range.before);
     // As a count, 0 would mean all of them.
     if (bounds === undefined || range.limit === 0) return [];
-    const objects = this.#transaction.objectStore(store);
+    const objects: Objects & NewerObjects = this.#transaction.objectStore(store);
+    if (objects.getAllRecords !== undefined) {
+      const direction = range.reverse === true ? "prev" : "next";
+      const records = await this.#noting(
+        objects.getAllRecords({ query: bounds, count: range.limit, direction }),
+      );
+      return records.map(({ key, value }) => ({ key, value }));
+    }
     if (range.reverse === true && range.limit !== undefined) {
       const rows: { key: Key; value: unknown }[] = [];
       let cursor = await this.#noting(objects.openCursor(bounds, "prev"));

@@ -11,7 +11,7 @@ import type { Message } from "../crdt/op/channel.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import { type MessageColumns, packMessages, unpackMessages } from "./columns.ts";
 import { beginningWith, partOf } from "./key.ts";
-import type { Reading, Writing } from "./kv.ts";
+import type { Key, Reading, Writing } from "./kv.ts";
 import { pendingBelow, pendingFrom, type PendingSegment } from "./snapshot/pending-rows.ts";
 import { stores } from "./stores.ts";
 
@@ -178,9 +178,12 @@ export async function messagesBefore(
     hasMore,
     pending,
   });
-  const hole = await pendingBelow(tx, space, channel, before);
+  const [hole, segments] = await Promise.all([
+    pendingBelow(tx, space, channel, before),
+    segmentsBefore(tx, space, channel, before),
+  ]);
   if (hole !== undefined && isBelow(hole, before)) return page(true, hole.first);
-  for await (const segment of segmentsBefore(tx, space, channel, before)) {
+  for await (const segment of segments) {
     for (const message of segment.toReversed()) {
       const key = orderKey(message);
       if (before !== undefined && key >= before) continue;
@@ -267,11 +270,14 @@ export async function unreadMessages(
     newestFirst.length === countMax || (left.size === 0 && (from === undefined || key <= from));
   const isAllRead = left.size === 0 && (from === undefined || (counts?.newest ?? firstKey) < from);
   if (isAllRead || countMax === 0) return found();
-  const hole = await pendingBelow(tx, space, channel, undefined);
+  const [hole, newest] = await Promise.all([
+    pendingBelow(tx, space, channel, undefined),
+    segmentsBefore(tx, space, channel, undefined),
+  ]);
   const floor = hole === undefined ? firstKey : hole.before;
   const begin = from !== undefined && from < since ? from : since;
   let segments = 0;
-  for await (const segment of segmentsBefore(tx, space, channel, undefined)) {
+  for await (const segment of newest) {
     for (const message of segment.toReversed()) {
       const key = orderKey(message);
       // Further back nobody can look before it has come.
@@ -378,24 +384,29 @@ const keyAfter = async (
   key: OrderKey,
 ): Promise<OrderKey | undefined> => (await segmentAfter(tx, space, channel, key))?.key;
 
-/** From the one that holds what comes before `before` (or from the newest) back to the oldest. */
-async function* segmentsBefore(
+/** A page mostly lies in two, and each answer of the database waits for whatever the page is drawing. */
+const segmentsAtOnce = 2;
+
+/**
+ * From the one that holds what comes before `before` (or from the newest) back to the oldest. The first of them
+ * are asked for at once, beside whatever else the caller asks.
+ */
+async function segmentsBefore(
   tx: Reading,
   space: SpaceTag,
   channel: DocumentId,
   before: OrderKey | undefined,
-): AsyncGenerator<MessageSegment> {
+): Promise<AsyncIterable<MessageSegment>> {
   const whole = beginningWith(space, channel);
-  let end = before === undefined ? whole.before : [space, channel, before];
-  for (;;) {
-    const [row] = await tx.range(stores.messages, {
-      from: whole.from,
-      before: end,
-      reverse: true,
-      limit: 1,
-    });
-    if (row === undefined) return;
-    yield unpackMessages(row.value as MessageColumns);
-    end = row.key;
-  }
+  const rowsBefore = (end: Key) =>
+    tx.range(stores.messages, { ...whole, before: end, reverse: true, limit: segmentsAtOnce });
+  let rows = await rowsBefore(before === undefined ? whole.before : [space, channel, before]);
+  return (async function* () {
+    for (;;) {
+      for (const { value } of rows) yield unpackMessages(value as MessageColumns);
+      const last = rows[segmentsAtOnce - 1];
+      if (last === undefined) return;
+      rows = await rowsBefore(last.key);
+    }
+  })();
 }
