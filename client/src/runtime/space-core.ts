@@ -22,11 +22,7 @@ import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
 import { outgoingFiles } from "@skein/shared/device/file-shelf.ts";
 import type { Gate } from "@skein/shared/device/gate.ts";
-import {
-  RegisterBoard,
-  type RegisterTopic,
-  topicName,
-} from "@skein/shared/device/register-board.ts";
+import { namesOf, RegisterBoard, type RegisterTopic } from "@skein/shared/device/register-board.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
 import {
   type Appending,
@@ -430,8 +426,7 @@ export class SpaceCore {
 
   async #know(topics: readonly RegisterTopic[]): Promise<void> {
     let news = false;
-    for (const topic of topics) {
-      const name = await this.keyring.registerName(topicName(topic));
+    for (const [name, topic] of await namesOf(this.keyring, topics)) {
       if (this.#topics.has(name)) continue;
       this.#topics.set(name, topic);
       news = true;

@@ -57,8 +57,10 @@ export async function webSuite(
   newBulk?: (suite: Suite) => Bulk,
 ): Promise<WebSuite> {
   const subtle = platform.subtle;
-  const signsNatively = await isNative(subtle, "Ed25519");
-  const agreesNatively = await isNative(subtle, "X25519");
+  const [signsNatively, agreesNatively] = await Promise.all([
+    isNative(subtle, "Ed25519"),
+    isNative(subtle, "X25519"),
+  ]);
   const javascript =
     signsNatively && agreesNatively
       ? undefined

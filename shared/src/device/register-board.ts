@@ -43,6 +43,12 @@ export type RegisterTopic =
 export const topicName = (topic: RegisterTopic): string =>
   topic.kind === "read" ? `read/${topic.document}` : topic.kind;
 
+/** Each of them with its name on the wire. */
+export const namesOf = (keyring: Keyring, topics: readonly RegisterTopic[]) =>
+  Promise.all(
+    topics.map(async (topic) => [await keyring.registerName(topicName(topic)), topic] as const),
+  );
+
 export interface HeldHandovers {
   /** The register's. */
   readonly number: number;
@@ -89,14 +95,20 @@ export class RegisterBoard {
 
   /** Names are opaque: a document's marks can be read once the document is known. */
   async know(topics: readonly RegisterTopic[]): Promise<void> {
-    for (const topic of topics) {
-      const name = await this.#keyring.registerName(topicName(topic));
+    const opening = [];
+    for (const [name, topic] of await namesOf(this.#keyring, topics)) {
       if (this.#topics.has(name)) continue;
       this.#topics.set(name, topic);
       if (topic.kind === "read") this.#marks.set(topic.document, new Map());
-      const waiting = this.#unnamed.get(name);
+      for (const register of this.#unnamed.get(name)?.values() ?? []) {
+        const opened = openRegister(this.#keyring, register.bytes);
+        opening.push(opened.then((plain) => ({ register, topic, plain })));
+      }
       this.#unnamed.delete(name);
-      for (const register of waiting?.values() ?? []) await this.take(register);
+    }
+    // All at once: a page that opens waits for those of every member.
+    for (const { register, topic, plain } of await Promise.all(opening)) {
+      if (plain instanceof Uint8Array) this.#read(register, topic, plain);
     }
   }
 

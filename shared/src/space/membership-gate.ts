@@ -11,6 +11,7 @@ import {
   type MembershipClaim,
   type MembershipContext,
   type MembershipEntry,
+  type MembershipVerdict,
   type MembershipFact,
   type Unfounded,
   verifyMembershipEntry,
@@ -142,10 +143,10 @@ export class MembershipGate {
   /** Takes in what the device has kept of the membership document, as after a start. */
   async restore(kept: readonly KeptMembershipOperation[]): Promise<void> {
     const byEntry = Map.groupBy(kept, ({ id }) => `${id.replica}:${id.seq}`);
-    for (const operations of byEntry.values()) {
+    const checking = [...byEntry.values()].flatMap((operations) => {
       const [first] = operations;
-      if (first === undefined) continue;
-      await this.#take({
+      if (first === undefined) return [];
+      return this.#verify({
         replica: first.id.replica,
         seq: first.id.seq,
         lamport: first.lamport,
@@ -154,12 +155,21 @@ export class MembershipGate {
           .map(({ id, kind, payload }) => ({ index: id.index, kind, payload }))
           .sort((a, b) => a.index - b.index),
       });
-    }
+    });
+    // All at once: a page that opens waits for it, and each signature is a way to another thread and back.
+    for (const verdict of await Promise.all(checking)) this.#apply(verdict);
   }
 
   async #take(entry: MembershipEntry): Promise<void> {
+    this.#apply(await this.#verify(entry));
+  }
+
+  #verify(entry: MembershipEntry): Promise<MembershipVerdict> {
     const signer = this.#record.signerOf(entry.replica);
-    const { facts, unfounded } = await verifyMembershipEntry(this.#context, { ...entry, signer });
+    return verifyMembershipEntry(this.#context, { ...entry, signer });
+  }
+
+  #apply({ facts, unfounded }: MembershipVerdict): void {
     for (const fact of facts) this.#record.apply(fact);
     this.#note(unfounded);
   }
