@@ -4,7 +4,7 @@
  */
 import { compareStamps, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { FileOperation } from "@skein/shared/chat/file.ts";
-import type { ReplicaId } from "@skein/shared/id/id.ts";
+import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import { expiresAtMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
@@ -15,6 +15,12 @@ import { sameValue } from "./observable.ts";
 import { shownMs } from "./shown-ms.ts";
 import type { SpaceCore } from "./space-core.ts";
 
+interface View {
+  readonly message: Message;
+  /** All that it follows from beside its author's name; undefined where others' names, or the time, count too. */
+  readonly sources: readonly unknown[] | undefined;
+}
+
 export class MessageViews {
   /** What own messages answer that are not committed yet, by their keys. */
   readonly answering = new Map<string, Stamp>();
@@ -24,7 +30,7 @@ export class MessageViews {
   readonly #amendments: ChannelAmendments;
   /** Names (`nameOf`) of messages that are about to be deleted. */
   readonly #hidden: Observable<ReadonlySet<string>>;
-  readonly #views = new Map<string, Message>();
+  readonly #views = new Map<string, View>();
 
   constructor(
     core: SpaceCore,
@@ -73,7 +79,7 @@ export class MessageViews {
       return { message, state: "not here", authorName: "", text: "" };
     }
     const author = core.memberOf(stored.id.replica);
-    const authorName = author === undefined ? "" : core.nameOf(author);
+    const authorName = this.#nameOfAuthor(author);
     if (amended.isDeleted || this.#hidden.get().has(message))
       return { message, state: "deleted", authorName, text: "" };
     return { message, state: "here", authorName, text: amended.versions.at(-1)?.text ?? "" };
@@ -119,8 +125,22 @@ export class MessageViews {
     };
   }
 
+  /** Every row of a window is asked for whenever a message or a receipt comes: most are not looked at anew. */
   of({ key, stored, text, timeMs }: WindowRow): Message {
     const core = this.#core;
+    const sources = [
+      stored,
+      this.#amendments.version.get(),
+      core.membership.get(),
+      this.#hidden.get(),
+    ];
+    const known = this.#views.get(key);
+    if (
+      known?.sources?.every((source, at) => source === sources[at]) === true &&
+      known.message.authorName === this.#nameOfAuthor(known.message.author)
+    ) {
+      return known.message;
+    }
     const author = stored === undefined ? core.me : core.memberOf(stored.id.replica);
     const amended = stored && this.#amendments.of(stored);
     const more = this.#amended(key, amended);
@@ -129,7 +149,7 @@ export class MessageViews {
     const message: Message = {
       key,
       author,
-      authorName: author === undefined ? "" : core.nameOf(author),
+      authorName: this.#nameOfAuthor(author),
       isMine: author === core.me,
       text: more.isDeleted || !isSaid ? "" : (amended?.versions.at(-1)?.text ?? text),
       atMs: shownMs(timeMs),
@@ -137,10 +157,15 @@ export class MessageViews {
       ...more,
       expiresMs: amended && expiresMs(core, amended),
     };
-    const known = this.#views.get(key);
-    if (known !== undefined && sameValue(known, message)) return known;
-    this.#views.set(key, message);
-    return message;
+    const shown =
+      known !== undefined && sameValue(known.message, message) ? known.message : message;
+    const isPlain = amended?.amendments.length === 0;
+    this.#views.set(key, { message: shown, sources: isPlain ? sources : undefined });
+    return shown;
+  }
+
+  #nameOfAuthor(author: MemberId | undefined): string {
+    return author === undefined ? "" : this.#core.nameOf(author);
   }
 }
 

@@ -19,7 +19,13 @@ const dayMs = 24 * hourMs;
 
 /** Whether two moments lie on one day where this device is. */
 export function sameDay(aMs: number, bMs: number): boolean {
-  return isoDay(aMs) === isoDay(bMs);
+  return dayOf(aMs) === dayOf(bMs);
+}
+
+/** A number for each day; a list asks this of all its messages whenever one comes. */
+function dayOf(atMs: number): number {
+  const at = new Date(atMs);
+  return (at.getFullYear() * 12 + at.getMonth()) * 31 + at.getDate();
 }
 
 /** "2026-12-23": the day where this device is, as date fields have it. */
