@@ -323,8 +323,9 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   );
 }
 
+/** Where the browser does not do it: to measure lays the page out twice more for every key. */
 function grow(field: HTMLTextAreaElement | null): void {
-  if (field === null) return;
+  if (field === null || CSS.supports("field-sizing", "content")) return;
   field.style.height = "auto";
   field.style.height = `${field.scrollHeight}px`;
 }

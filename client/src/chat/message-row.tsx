@@ -84,85 +84,76 @@ export const MessageRow = memo(function MessageRow({
         }
       }}
     >
-      <div className="message-gutter">
-        {opensRun ? (
-          <Avatar id={author} name={authorName} size={36} />
-        ) : (
+      {opensRun && <Avatar id={author} name={authorName} size={36} />}
+      {!opensRun && isNear && (
+        <time className="message-time message-time-aside" dateTime={new Date(atMs).toISOString()}>
+          {time}
+        </time>
+      )}
+      {opensRun && (
+        <p className={`message-head${unknown ? "" : ` ${hueClass(author)}`}`}>
+          <bdi className="message-author">{authorName}</bdi>
+          {namesake !== undefined && (
+            <BareButton
+              className="message-keys"
+              excludeFromTabOrder={!isStop}
+              onPress={() => show({ kind: "compare", member: author })}
+            >
+              {namesake === "here" ? `another ${authorName}` : "other keys than before"}
+            </BareButton>
+          )}
           <time className="message-time" dateTime={new Date(atMs).toISOString()}>
             {time}
           </time>
-        )}
-      </div>
-      <div className="message-body">
-        {opensRun && (
-          <p className={`message-head${unknown ? "" : ` ${hueClass(author)}`}`}>
-            <bdi className="message-author">{authorName}</bdi>
-            {namesake !== undefined && (
-              <BareButton
-                className="message-keys"
-                excludeFromTabOrder={!isStop}
-                onPress={() => show({ kind: "compare", member: author })}
-              >
-                {namesake === "here" ? `another ${authorName}` : "other keys than before"}
-              </BareButton>
-            )}
-            <time className="message-time" dateTime={new Date(atMs).toISOString()}>
-              {time}
-            </time>
-          </p>
-        )}
-        {message.answers && <MessageQuote quote={message.answers} isStop={isStop} />}
-        {message.isDeleted ? (
-          <p className="message-gone">
-            Message deleted
-            {isMine && <ChangeWaiting channel={channel} message={key} />}
-          </p>
-        ) : (
-          message.text !== "" && <MessageWords text={message.text} />
-        )}
-        {message.files.length > 0 && (
-          <Failure what="What came with this message">
-            <Suspense fallback={<div className="message-files-coming" />}>
-              <MessageFiles attached={message.files} isStop={isStop} />
-            </Suspense>
-          </Failure>
-        )}
-        {(message.earlier.length > 0 || message.isPinned || message.answered > 0) && (
-          <p className="message-marks">
-            {message.isPinned && "Pinned"}
-            {message.earlier.length > 0 && (
-              <BareButton
-                className="message-edited"
-                excludeFromTabOrder={!isStop}
-                onPress={() => setSide({ kind: "message", message: key })}
-              >
-                edited<span className="visually-hidden">. Earlier versions</span>
-              </BareButton>
-            )}
-            {message.earlier.length > 0 && isMine && (
-              <ChangeWaiting channel={channel} message={key} />
-            )}
-            {message.answered > 0 && (
-              <BareButton
-                className="message-edited"
-                excludeFromTabOrder={!isStop}
-                onPress={() => showThread(channel, key, setSide)}
-              >
-                {message.answered === 1 ? "1 answer" : `${message.answered} answers`}
-                <span className="visually-hidden">. Show the thread</span>
-              </BareButton>
-            )}
-          </p>
-        )}
-        {message.reactions.length > 0 && (
-          <MessageReactions channel={channel} message={message} isStop={isStop} />
-        )}
-      </div>
-      {isMine && (
-        <div className="message-tick">
-          <TickButton channel={channel} message={key} isStop={isStop} />
-        </div>
+        </p>
       )}
+      {message.answers && <MessageQuote quote={message.answers} isStop={isStop} />}
+      {message.isDeleted ? (
+        <p className="message-gone">
+          Message deleted
+          {isMine && <ChangeWaiting channel={channel} message={key} />}
+        </p>
+      ) : (
+        message.text !== "" && <MessageWords text={message.text} />
+      )}
+      {message.files.length > 0 && (
+        <Failure what="What came with this message">
+          <Suspense fallback={<div className="message-files-coming" />}>
+            <MessageFiles attached={message.files} isStop={isStop} />
+          </Suspense>
+        </Failure>
+      )}
+      {(message.earlier.length > 0 || message.isPinned || message.answered > 0) && (
+        <p className="message-marks">
+          {message.isPinned && "Pinned"}
+          {message.earlier.length > 0 && (
+            <BareButton
+              className="message-edited"
+              excludeFromTabOrder={!isStop}
+              onPress={() => setSide({ kind: "message", message: key })}
+            >
+              edited<span className="visually-hidden">. Earlier versions</span>
+            </BareButton>
+          )}
+          {message.earlier.length > 0 && isMine && (
+            <ChangeWaiting channel={channel} message={key} />
+          )}
+          {message.answered > 0 && (
+            <BareButton
+              className="message-edited"
+              excludeFromTabOrder={!isStop}
+              onPress={() => showThread(channel, key, setSide)}
+            >
+              {message.answered === 1 ? "1 answer" : `${message.answered} answers`}
+              <span className="visually-hidden">. Show the thread</span>
+            </BareButton>
+          )}
+        </p>
+      )}
+      {message.reactions.length > 0 && (
+        <MessageReactions channel={channel} message={message} isStop={isStop} />
+      )}
+      {isMine && <TickButton channel={channel} message={key} isStop={isStop} />}
       {(isNear || isOpen) && !message.isDeleted && !message.pending && (
         <MessageActions channel={channel} message={message} onOpenChange={setOpen} />
       )}

@@ -16,10 +16,11 @@ export interface AvatarProps {
 /** Decoration: the name always stands beside it. */
 export function Avatar({ id, name, size = 32, presence }: AvatarProps) {
   return (
-    <span className={`avatar avatar-${size} ${id === undefined ? "avatar-unknown" : hueClass(id)}`}>
-      <span className="avatar-letters" aria-hidden="true">
-        {id === undefined ? "?" : initials(name)}
-      </span>
+    <span
+      className={`avatar avatar-${size} ${id === undefined ? "avatar-unknown" : hueClass(id)}`}
+      aria-hidden="true"
+    >
+      {id === undefined ? "?" : initials(name)}
       {presence !== undefined && (
         <span className="avatar-presence">
           <Shape of={presence} />
