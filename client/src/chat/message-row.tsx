@@ -7,7 +7,7 @@ import { BareButton } from "../ui/bare-button.tsx";
 import { hueClass } from "../ui/hue.ts";
 import { Failure } from "../ui/failure.tsx";
 import { later } from "../ui/later.tsx";
-import { useObservable } from "../ui/observable.ts";
+import { useLate, useObservable } from "../ui/observable.ts";
 import { Shape } from "../ui/shape.tsx";
 import { clockTime } from "../ui/time-words.ts";
 import { MessageActions } from "./message-actions.tsx";
@@ -170,7 +170,12 @@ interface TickButtonProps {
 /** The tick is the message's, and never goes back: that nobody has its edit or deletion yet stands beside that. */
 function ChangeWaiting({ channel, message }: Omit<TickButtonProps, "isStop">) {
   const { waitsFor } = useObservable(useMemo(() => channel.receipt(message), [channel, message]));
-  if (waitsFor !== "change") return null;
+  return waitsFor === "change" ? <OnlyHere /> : null;
+}
+
+/** With a relay at hand it would only flash. */
+function OnlyHere() {
+  if (!useLate()) return null;
   return (
     <span className="message-waiting">
       <Shape of="clock" />
