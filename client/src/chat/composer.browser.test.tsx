@@ -15,6 +15,9 @@ import "../ui/base.css";
 import { ChannelView } from "./channel-view.tsx";
 import { choose } from "./choosing.ts";
 
+// The first of them loads most of the app, file by file.
+vi.setConfig({ testTimeout: 60_000 });
+
 const eventually = { timeout: 15_000 };
 const composer = page.getByRole("textbox", { name: /^Message to/ });
 const edited = page.getByRole("textbox", { name: "Edited message" });
