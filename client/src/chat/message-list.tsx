@@ -175,8 +175,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     setFar(below > element.clientHeight);
     if (atBottom.current) setUnseen(0);
     lookForLine();
-    // After this frame, which has rows to draw: there is most of a screen to go yet.
-    setTimeout(loadMore);
+    loadMore();
   };
   // Those who are near the top already, or whose window is taller than the list, never scroll.
   useEffect(() => {
