@@ -13,7 +13,7 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainWords } from "../chat/markdown.ts";
 import { openIndex } from "../search/index-thread.ts";
-import type { IndexedText } from "../search/text-index.ts";
+import type { IndexedText } from "../search/indexed-text.ts";
 import type { TextQuery } from "../search/text-query.ts";
 import { excerptAround, excerptAt, naming } from "../search/words.ts";
 import { amendedMessages, textOf } from "./amended-messages.ts";

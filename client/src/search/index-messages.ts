@@ -1,5 +1,5 @@
 /** What the page and its search worker say to each other. They are always of one version. */
-import type { IndexedText } from "./text-index.ts";
+import type { IndexedText } from "./indexed-text.ts";
 import type { TextQuery } from "./text-query.ts";
 
 export type ToIndex =

@@ -3,7 +3,8 @@ import { scriptUrl } from "../trusted-types.ts";
 // oxlint-disable-next-line import/default -- Vite makes it of the query.
 import workerAddress from "../worker/search-worker.ts?worker&url";
 import type { FromIndex, ToIndex } from "./index-messages.ts";
-import { type IndexedText, TextIndex } from "./text-index.ts";
+import type { IndexedText } from "./indexed-text.ts";
+import { TextIndex } from "./text-index.ts";
 import type { TextQuery } from "./text-query.ts";
 
 /** A `TextIndex`, wherever it is. */

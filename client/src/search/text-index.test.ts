@@ -69,3 +69,24 @@ it("nothing of what was removed", () => {
   index.remove("never there");
   expect(index.find(query("saturday"))).toEqual([]);
 });
+
+it("of many messages the fifty newest, in whatever order they came", () => {
+  const many = new TextIndex();
+  const orders = Array.from({ length: 1_000 }, (_, index) => (index * 377) % 1_000);
+  many.put(orders.map((order) => ({ id: `${order}`, order, document, text: "plums" })));
+  const newest = Array.from({ length: 50 }, (_, index) => `${999 - index}`);
+  expect(many.find(query("pl"))).toEqual(newest);
+  expect(many.find(query("lums"))).toEqual([]);
+});
+
+it("messages by their files, links and tags", () => {
+  const some = new TextIndex();
+  some.put([
+    { id: "file", order: 1, document, text: "see", files: "Größe.pdf" },
+    { id: "link", order: 2, document, text: "see HTTPS://plums.test" },
+    { id: "tag", order: 3, document, text: "see #plums" },
+  ]);
+  expect(some.find(query("see gro", { hasFile: true }))).toEqual(["file"]);
+  expect(some.find(query("see", { hasLink: true }))).toEqual(["link"]);
+  expect(some.find(query("", { tags: [{ tag: "plums", notes: [] }] }))).toEqual(["tag"]);
+});

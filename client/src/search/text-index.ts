@@ -3,28 +3,17 @@
  * with those that somebody types. Runs in a worker (worker/search-worker.ts).
  */
 import MiniSearch from "minisearch";
-import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
-import { saysTag, type TextQuery } from "./text-query.ts";
+import { type IndexedText, isMeant } from "./indexed-text.ts";
+import { MessageScan } from "./message-scan.ts";
+import type { TextQuery } from "./text-query.ts";
 import { naming, termsOf } from "./words.ts";
 
-export interface IndexedText {
-  readonly id: string;
-  /** The newest first is by this, any number that grows. Undefined: by how well it matches, before others. */
-  readonly order: number | undefined;
-  readonly document: DocumentId;
-  /** Of a message, if that is known. */
-  readonly author?: MemberId | undefined;
-  readonly atMs?: number;
-  readonly text: string;
-  /** Names of the files that a message has. */
-  readonly files?: string | undefined;
-}
-
 export class TextIndex {
-  /** MiniSearch removes a text only by its words. */
-  readonly #texts = new Map<string, IndexedText>();
+  readonly #messages = new MessageScan();
+  /** MiniSearch removes a note only by its words. */
+  readonly #notes = new Map<string, IndexedText>();
   readonly #index = new MiniSearch<IndexedText>({
-    fields: ["text", "files"],
+    fields: ["text"],
     tokenize: termsOf,
     // They come folded.
     processTerm: (term) => term,
@@ -34,30 +23,37 @@ export class TextIndex {
   /** In place of what stood under the same ids. */
   put(texts: readonly IndexedText[]): void {
     for (const text of texts) {
-      if (this.#texts.get(text.id)?.text === text.text) continue;
+      if (text.order !== undefined) {
+        this.#messages.put(text, text.order);
+        continue;
+      }
+      if (this.#notes.get(text.id)?.text === text.text) continue;
       this.remove(text.id);
       this.#index.add(text);
-      this.#texts.set(text.id, text);
+      this.#notes.set(text.id, text);
     }
   }
 
   /** At once, with all of its words. */
   remove(id: string): void {
-    const text = this.#texts.get(id);
+    this.#messages.remove(id);
+    const text = this.#notes.get(id);
     if (text === undefined) return;
     this.#index.remove(text);
-    this.#texts.delete(id);
+    this.#notes.delete(id);
   }
 
-  /** Ids of the texts that are meant, in order (`IndexedText`). None if there is nothing to go by. */
+  /** Ids of the texts that are meant: notes, then messages. None if there is nothing to go by. */
   find(query: TextQuery): string[] {
-    const found = this.#having(query).filter((text) => isMeant(text, query));
-    const ranked = found.filter(({ order }) => order === undefined).slice(0, rankedMax);
-    const newest = found
-      .filter(({ order }) => order !== undefined)
-      .sort((a, b) => (b.order ?? 0) - (a.order ?? 0))
-      .slice(0, newestMax);
-    return [...ranked, ...newest].map(({ id }) => id);
+    const { words, ...filters } = query;
+    const hasWords = termsOf(words).length > 0;
+    const isFiltered = Object.values(filters).some((each) => each !== undefined && each !== false);
+    if (!hasWords && !isFiltered) return [];
+    const notes = hasWords
+      ? this.#index.search(words).flatMap(({ id }) => this.#notes.get(id as string) ?? [])
+      : [...this.#notes.values()];
+    const ranked = notes.filter((note) => isMeant(note, query)).slice(0, rankedMax);
+    return [...ranked.map(({ id }) => id), ...this.#messages.find(query)];
   }
 
   /** Ids of notes that say a title, the best match first. */
@@ -65,39 +61,16 @@ export class TextIndex {
     const said = naming(title);
     const found: string[] = [];
     for (const { id } of said === undefined ? [] : this.#index.search(title, { prefix: false })) {
-      const text = this.#texts.get(id as string);
-      const isNote = text !== undefined && text.order === undefined;
-      if (isNote && said !== undefined && text.text.search(said) >= 0) found.push(text.id);
+      const text = this.#notes.get(id as string);
+      if (text !== undefined && said !== undefined && text.text.search(said) >= 0)
+        found.push(text.id);
       if (found.length === namingMax) break;
     }
     return found;
   }
-
-  #having({ words, ...filters }: TextQuery): IndexedText[] {
-    if (termsOf(words).length > 0) {
-      return this.#index.search(words).flatMap(({ id }) => this.#texts.get(id as string) ?? []);
-    }
-    const isFiltered = Object.values(filters).some((each) => each !== undefined && each !== false);
-    return isFiltered ? [...this.#texts.values()] : [];
-  }
-}
-
-function isMeant({ document, author, atMs, text, files }: IndexedText, query: TextQuery): boolean {
-  if (query.in?.includes(document) === false) return false;
-  if (query.from !== undefined && (author === undefined || !query.from.includes(author))) {
-    return false;
-  }
-  if (query.beforeMs !== undefined && !(atMs !== undefined && atMs < query.beforeMs)) return false;
-  const isTagged = query.tags?.every(
-    ({ tag, notes }) => notes.includes(document) || saysTag(text, tag),
-  );
-  if (isTagged === false) return false;
-  if (query.hasFile && files === undefined) return false;
-  return !query.hasLink || /https?:\/\/\S/i.test(text);
 }
 
 /** More than these nobody reads; one more word helps better. */
 const rankedMax = 10;
-const newestMax = 50;
 /** Whoever asks reads all of these. */
 const namingMax = 500;
