@@ -274,6 +274,11 @@ export class Relay implements ConnectionHost {
       (newest) => {
         if (equalBytes(newest.hash, certificate.hash)) {
           this.#rooms.get(hello.tag)?.rekeyed(newest);
+          // A room on its way may have read the one before, and the bus tells other relays alone.
+          void this.#opening.get(hello.tag)?.then(
+            (room) => room.rekeyed(newest),
+            () => {},
+          );
           this.#options.bus.publish(hello.tag, encodePublication({ kind: "rekeyed" }));
           this.#enter(connection, hello, checked);
         } else {

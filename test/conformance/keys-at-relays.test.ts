@@ -118,6 +118,27 @@ it("keys that were the newest when a hello came open nothing if they have change
   for (const each of [owner, late]) await each.close();
 });
 
+it("nor do they if newer ones are shown at the same relay while it opens the room", async () => {
+  const space = await TestSpace.found();
+  const [founder, owner, late] = [await client(beside), await client(relay), await client(relay)];
+  await founder.enter(space);
+  const [opening, changed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const heads = store.heads.bind(store);
+  vi.spyOn(store, "heads").mockImplementationOnce(async (tag) => {
+    opening.resolve();
+    await changed.promise;
+    return heads(tag);
+  });
+  late.send(await late.hello(space));
+  await opening.promise;
+  owner.send(await owner.hello(await under(space, (await change(space)).keys)));
+  expect(await founder.next("leave")).toMatchObject({ code: codes.unproven });
+  changed.resolve();
+  expect(await owner.next("welcome")).toMatchObject({ certificate: 1 });
+  expect(await late.next("leave")).toMatchObject({ code: codes.unproven });
+  for (const each of [founder, owner, late]) await each.close();
+});
+
 it("whoever was an owner once leads a relay nowhere with the old keys", async () => {
   const space = await TestSpace.found();
   const [owner, former] = [await client(relay), await client(relay)];
