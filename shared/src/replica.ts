@@ -18,6 +18,8 @@
  *  5. While parts of a snapshot are still to come the delivery clock stays where it was.
  *  6. What the host shows while it is on its way to the disk (`onArriving`) is signed, of a member, and builds on
  *     what is in front of people already. Nothing else follows from it, and nobody is told.
+ *  7. At rest the gate has examined every log as far as there are keys for it, whatever may wait in memory: who
+ *     holds the same entries and keys sees the same members.
  */
 import { entriesWithin } from "./clock/version-vector.ts";
 import { parentOf } from "./device/branch-parent.ts";
@@ -182,9 +184,11 @@ export class Replica implements ExchangeHost {
   readonly #arriving = new Map<ReplicaId, number>();
   /** Logs whose next entries are being read and opened. */
   readonly #loading = new Set<ReplicaId>();
-  /** Up to where logs that are held back were read for what they say of members. */
+  /** Up to where logs that are held back, or stand still, were read for what they say of members. */
   readonly #scouted = new Map<ReplicaId, number>();
-  /** Logs whose next entry is sealed under a key we were not given yet. */
+  /** Logs of which more is held than may wait in memory: mostly their past comes in a moment. */
+  readonly #full = new Set<ReplicaId>();
+  /** Logs that go on, after all that was read of them, under a key we were not given yet. */
   readonly #unknownEpochs = new Map<ReplicaId, EpochId>();
   /** Counts installations; what was read or opened before one is dropped. */
   #generation = 0;
@@ -283,6 +287,13 @@ export class Replica implements ExchangeHost {
     return most;
   }
 
+  /** Whether nothing is being read, opened or applied. */
+  get isAtRest(): boolean {
+    return (
+      this.#loading.size === 0 && this.#applying === undefined && this.#installing === undefined
+    );
+  }
+
   /** Whether the rest of that log is kept and not applied, because of who wrote it. */
   isHeldBack(replica: ReplicaId): boolean {
     return this.#delivery.isHeldBack(replica);
@@ -319,7 +330,7 @@ export class Replica implements ExchangeHost {
     this.#options.host.onChanged();
   }
 
-  /** Logs whose next entry is sealed under a key that this device was not given. */
+  /** Logs whose next entry to be read is sealed under a key that this device was not given. */
   get unknownEpochs(): ReadonlyMap<ReplicaId, EpochId> {
     return this.#unknownEpochs;
   }
@@ -446,6 +457,7 @@ export class Replica implements ExchangeHost {
     this.#know(run);
     if (first >= this.#delivery.nextSeq(replica)) this.#unopened.add(run);
     this.#loadKin(replica);
+    this.#scoutAtRest();
     this.#options.host.onChanged();
   }
 
@@ -460,6 +472,7 @@ export class Replica implements ExchangeHost {
 
   onStored(session: Session, replica: ReplicaId): void {
     if (replica === this.#ownLog) this.#ownStored(session);
+    this.#scoutAtRest();
     this.#options.host.onChanged();
   }
 
@@ -479,6 +492,7 @@ export class Replica implements ExchangeHost {
 
   onCompared(session: Session): void {
     this.#ownStored(session);
+    this.#scoutAtRest();
     this.#options.host.onChanged();
   }
 
@@ -527,6 +541,7 @@ export class Replica implements ExchangeHost {
   }
 
   onSessionClosed(): void {
+    this.#scoutAtRest();
     this.#options.host.onChanged();
   }
 
@@ -552,11 +567,17 @@ export class Replica implements ExchangeHost {
   // Opening
 
   #load(replica: ReplicaId): void {
-    if (this.#deposed || this.#loading.has(replica) || this.#unknownEpochs.has(replica)) return;
+    if (this.#deposed || this.#loading.has(replica)) return;
     const first = this.#delivery.nextSeq(replica);
+    if (this.#unknownEpochs.has(replica) && first > (this.#scouted.get(replica) ?? 0)) return;
     const head = this.exchange.holdings.head(replica);
     if (head === undefined || head.to < first) return;
-    if (this.#isFullOf(replica)) return this.#scout(head, first);
+    if (this.#isFullOf(replica)) {
+      if (this.#delivery.isHeldBack(replica)) this.#scout(replica);
+      else this.#full.add(replica);
+      return;
+    }
+    this.#full.delete(replica);
     if (head.branch !== undefined && !this.#isRooted(head, head.branch)) return;
     const atHand = this.#unopened.take(replica, first);
     if (atHand !== undefined) return this.#open(atHand);
@@ -586,27 +607,45 @@ export class Replica implements ExchangeHost {
    * Somebody who was removed may have removed others at the same time, long after what waits here of their log.
    * Who stays is judged by all that is said, so the rest is read for that, and opened again if it ever counts.
    */
-  #scout({ replica, to }: LogHead, next: number): void {
-    const first = Math.max(next, (this.#scouted.get(replica) ?? 0) + 1);
-    if (first > to || !this.#delivery.isHeldBack(replica)) return;
+  #scout(replica: ReplicaId): void {
+    const to = this.exchange.holdings.to(replica);
+    const first = Math.max(this.#delivery.nextSeq(replica), (this.#scouted.get(replica) ?? 0) + 1);
+    if (first > to || this.#unknownEpochs.has(replica)) return;
     this.#loading.add(replica);
     const generation = this.#generation;
-    const over = (scoutedTo: number): void => {
+    const over = (run: OpenedRun | undefined): void => {
       if (generation !== this.#generation) return;
       this.#loading.delete(replica);
-      this.#scouted.set(replica, scoutedTo);
-      this.#deliver();
+      this.#scouted.set(replica, run === undefined ? to : first - 1 + run.opened.length);
+      this.#lacks(replica, run?.unknownEpoch);
       this.#load(replica);
+      this.#deliver();
+      this.#options.host.onChanged();
     };
-    const scouted = this.#read(replica, first).then(async (run) => {
-      if (run === undefined) return to;
-      const { opened } = await this.#examine(run);
-      return opened.at(-1)?.seq ?? to;
-    });
+    const scouted = this.#read(replica, first).then((run) => run && this.#examine(run));
     this.#effects.start(scouted, over, (error) => {
       if (generation === this.#generation) this.#loading.delete(replica);
       if (!(error instanceof DamagedEntries)) this.#failed(error);
     });
+  }
+
+  /**
+   * The same of logs that wait for a past which is not coming (invariant 7). While one that is may be on its way,
+   * whoever catches up would open all twice.
+   */
+  #scoutAtRest(): void {
+    if (this.#full.size === 0 || this.#deposed || !this.isAtRest) return;
+    const sessions = [...this.exchange.sessions];
+    if (sessions.length > 0 && !sessions.some(({ equal }) => equal)) return;
+    const logs = [...this.#full];
+    this.#full.clear();
+    for (const replica of logs) this.#scout(replica);
+  }
+
+  /** Unless the key has come while the run was examined: nobody would say so again. */
+  #lacks(replica: ReplicaId, epoch: EpochId | undefined): void {
+    if (epoch === undefined || this.#options.keyring.has(epoch)) return;
+    this.#unknownEpochs.set(replica, epoch);
   }
 
   /** What waits for its past may wait for ever, and there may be many logs of it (invariant 4). */
@@ -723,11 +762,13 @@ export class Replica implements ExchangeHost {
     for (const entry of opened) {
       if (entry.seq === this.#delivery.nextSeq(replica)) this.#delivery.add(entry);
     }
-    if (unknownEpoch !== undefined) this.#unknownEpochs.set(replica, unknownEpoch);
+    if (unknownEpoch !== undefined) this.#scouted.delete(replica);
+    this.#lacks(replica, unknownEpoch);
     this.#deliver();
     // It was on its way until now, and is not any more.
     if (this.#delivery.isHeldBack(replica)) this.#options.host.onChanged();
     this.#load(replica);
+    this.#scoutAtRest();
   }
 
   // Applying
@@ -736,7 +777,7 @@ export class Replica implements ExchangeHost {
     if (this.#deposed || this.#applying !== undefined || this.#installing !== undefined) return;
     this.#options.gate.cameOut(entriesWithin(this.#applied.vector));
     const delivered = this.#delivery.take(applyMax);
-    if (delivered.length === 0) return;
+    if (delivered.length === 0) return this.#scoutAtRest();
     const now = this.#options.env.clock.now();
     const application: Application = {
       before: this.#applied,
@@ -888,6 +929,7 @@ export class Replica implements ExchangeHost {
     this.#loading.clear();
     this.#unknownEpochs.clear();
     this.#scouted.clear();
+    this.#full.clear();
     for (const head of base.heads) this.exchange.began(head);
     this.#goOnIn(base.ownLog);
     // Those among them that came in since the base was read.

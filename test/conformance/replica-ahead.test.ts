@@ -1,9 +1,10 @@
 import { describe, expect, it, vi } from "vitest";
+import type { Gate } from "@skein/shared/device/gate.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { Lock } from "@skein/shared/device/writer.ts";
 import type { Env } from "@skein/shared/env.ts";
-import { documentId, type ReplicaId } from "@skein/shared/id/id.ts";
+import { documentId, replicaId, type ReplicaId } from "@skein/shared/id/id.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
 import type { VerifiedRun } from "@skein/shared/log/store.ts";
@@ -22,13 +23,18 @@ const suite = toySuite(env.random);
 const document = documentId(new Uint8Array(8).fill(1));
 const alone: Lock = (body) => body();
 
-/** A log of `count` entries, as the runs they were appended in. */
-async function logOf(tab: Tab, count: number): Promise<VerifiedRun[]> {
+/** A log of `count` entries, as the runs they were appended in. @param bytesAt is asked before each is written. */
+async function logOf(
+  tab: Tab,
+  count: number,
+  bytesAt = (_seq: number) => 8,
+): Promise<VerifiedRun[]> {
   const { space, publicKey } = tab.sealer;
   const runs: VerifiedRun[] = [];
   let previous: Uint8Array = zeroHash;
   for (let seq = 1; seq <= count; seq++) {
-    await tab.writer.append(document, () => [{ kind: 0x70, payload: new Uint8Array(8) }]);
+    const payload = new Uint8Array(bytesAt(seq));
+    await tab.writer.append(document, () => [{ kind: 0x70, payload }]);
     const run = await tab.store.read(space, tab.replicaId, seq, 1);
     if (run === undefined || lastSeq(run) !== seq) throw new Error("one entry each");
     const hashes = await tab.store.hashes(space, tab.replicaId, seq, seq);
@@ -38,48 +44,135 @@ async function logOf(tab: Tab, count: number): Promise<VerifiedRun[]> {
   return runs;
 }
 
-describe("a replica with entries that cannot be delivered", () => {
-  it("keeps a bounded part of them in memory, and delivers all once it may", async () => {
-    const space = await newSpace(suite, env.random);
-    const admitted = new Set<ReplicaId>();
-    const newTab = async (): Promise<Tab> =>
-      new Tab({
-        env,
-        suite,
-        kv: new MemoryDisk(deviceStores).open(),
-        space,
-        pair: await suite.newSigningPair(),
-        lock: alone,
-        gate: {
-          know: () => {},
-          admitted: (replica) => admitted.has(replica),
-          cameOut: () => {},
-          passes: ({ replica }) => (admitted.has(replica) ? "through" : "held back"),
-          examine: async () => {},
-          restore: async () => {},
-        },
-        onBug: (error) => {
-          throw error;
-        },
-      });
-    const author = await newTab();
-    const reader = await newTab();
-    const replica = await reader.lead();
-
-    const count = 1_500;
-    for (const run of await logOf(author, count)) {
+/** Somebody who writes, and a replica that is handed their log. */
+async function two(gate: Partial<Gate>) {
+  const space = await newSpace(suite, env.random);
+  const newTab = async (): Promise<Tab> =>
+    new Tab({
+      env,
+      suite,
+      kv: new MemoryDisk(deviceStores).open(),
+      space,
+      pair: await suite.newSigningPair(),
+      lock: alone,
+      gate: {
+        know: () => {},
+        admitted: () => true,
+        cameOut: () => {},
+        passes: () => "through",
+        examine: async () => {},
+        restore: async () => {},
+        ...gate,
+      },
+      onBug: (error) => {
+        throw error;
+      },
+    });
+  const author = await newTab();
+  const reader = await newTab();
+  const replica = await reader.lead();
+  const hand = async (runs: readonly VerifiedRun[]): Promise<void> => {
+    for (const run of runs) {
       const [outcome] = await reader.store.append(space.tag, [run]);
       if (outcome?.kind !== "held") throw new Error("it continues the log");
       replica.exchange.holdings.setHead(outcome.head);
       replica.onHeld(run);
       await Promise.resolve();
     }
-    await vi.waitFor(() => expect(replica.ahead).toBe(1_024), { timeout: 10_000 });
+  };
+  return { author, reader, replica, hand };
+}
+
+const eventually = { timeout: 10_000, interval: 5 };
+/** Seventy such entries are more than may wait in memory. */
+const longBytes = 32_000;
+
+describe("a replica with entries that cannot be delivered", () => {
+  it("keeps a bounded part of them in memory, and delivers all once it may", async () => {
+    const admitted = new Set<ReplicaId>();
+    const { author, replica, hand } = await two({
+      admitted: (log) => admitted.has(log),
+      passes: ({ replica: log }) => (admitted.has(log) ? "through" : "held back"),
+    });
+    const count = 1_500;
+    await hand(await logOf(author, count));
+    await vi.waitFor(() => expect(replica.ahead).toBe(1_024), eventually);
     expect(replica.unapplied).toBe(count);
 
     admitted.add(author.replicaId);
     replica.reconsider();
-    await vi.waitFor(() => expect(replica.unapplied).toBe(0), { timeout: 10_000 });
+    await vi.waitFor(() => expect(replica.unapplied).toBe(0), eventually);
     expect(replica.applied.vector.get(author.replicaId)).toBe(count);
+  });
+
+  it("reads to its end what a log says of members that builds on an entry which nobody has", async () => {
+    const examined = new Set<number>();
+    const { author, replica, hand } = await two({
+      examine: async (entries) => entries.forEach(({ seq }) => examined.add(seq)),
+    });
+    const writerBase = author.store.writerBase.bind(author.store);
+    vi.spyOn(author.store, "writerBase").mockImplementation(async (...asked) => {
+      const base = await writerBase(...asked);
+      const frontier = [{ replica: replicaId(new Uint8Array(16)), seq: 1 }];
+      return { ...base, applied: { ...base.applied, frontier } };
+    });
+    await hand(await logOf(author, 120, () => longBytes));
+    await vi.waitFor(() => expect(examined.size).toBe(120), eventually);
+    expect(replica.ahead).toBeLessThan(120);
+    expect(replica.unapplied).toBe(120);
+  });
+
+  /** Of a log that is held back 110 entries can be opened, and ten more are under another key. */
+  async function lockedFarAhead() {
+    const examined = new Set<number>();
+    const gate = { isIn: false };
+    const { author, reader, replica, hand } = await two({
+      passes: () => (gate.isIn ? "through" : "held back"),
+      examine: async (entries) => entries.forEach(({ seq }) => examined.add(seq)),
+    });
+    const key = env.random.bytes(32);
+    const epoch = author.keyring.add(key);
+    await hand(
+      await logOf(author, 120, (seq) => {
+        if (seq === 111) author.keyring.use(epoch);
+        return longBytes;
+      }),
+    );
+    const lacking = () => replica.unknownEpochs.get(author.replicaId);
+    await vi.waitFor(() => expect(lacking()).toBe(epoch), eventually);
+    return { author, reader, replica, gate, examined, key, epoch, lacking };
+  }
+
+  it("says which key it lacks far ahead in a log that is held back, and reads on when it comes", async () => {
+    const { reader, replica, examined, key, lacking } = await lockedFarAhead();
+    expect(examined.size).toBe(110);
+    reader.keyring.add(key);
+    replica.reconsider();
+    await vi.waitFor(() => expect(examined.size).toBe(120), eventually);
+    expect(lacking()).toBeUndefined();
+  });
+
+  it("applies all before such an entry once it may", async () => {
+    const { author, reader, replica, gate, epoch, lacking } = await lockedFarAhead();
+    gate.isIn = true;
+    // As when another log's entry has let them in: nobody says that there are new keys.
+    await reader.writer.append(document, () => [{ kind: 0x70, payload: new Uint8Array(8) }]);
+    const appliedTo = () => replica.applied.vector.get(author.replicaId);
+    await vi.waitFor(() => expect(appliedTo()).toBe(110), eventually);
+    expect(lacking()).toBe(epoch);
+  });
+
+  it("opens an entry whose key has come just while it was found to lack", async () => {
+    const key = env.random.bytes(32);
+    const { author, reader, replica, hand } = await two({
+      examine: async () => {
+        if (reader.keyring.keys.length > 1) return;
+        reader.keyring.add(key);
+        replica.reconsider();
+      },
+    });
+    author.keyring.use(author.keyring.add(key));
+    await hand(await logOf(author, 1));
+    await vi.waitFor(() => expect(replica.unapplied).toBe(0), eventually);
   });
 });
