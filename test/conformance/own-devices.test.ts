@@ -147,6 +147,18 @@ it("who has lost all devices comes back by their words", async () => {
   expect(ben.space.members.get()).toHaveLength(2);
 });
 
+it("a device that is linked takes none for a further one that was there before it", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const devicesIn = (space: Space) => space.members.get().flatMap(({ devices }) => devices);
+  await linked(ben.tab, world.browser("Ben’s telephone"));
+  await vi.waitFor(() => expect(devicesIn(ana.space)).toHaveLength(3), eventually);
+  const second = await linked(ana.tab, world.browser("Ana’s telephone"));
+  const space = await vi.waitFor(() => spaceOf(second, ana.space.tag), eventually);
+  await vi.waitFor(() => expect(devicesIn(space)).toHaveLength(4), eventually);
+  await vi.waitFor(() => expect(space.core.record.get().knownDevices).toBeDefined(), eventually);
+  expect(space.furtherDevices.get()).toEqual([]);
+});
+
 it("who has taken somebody's words is seen to come, and is shut out when that person begins with new keys", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const further = ({ space }: { readonly space: Space }) =>

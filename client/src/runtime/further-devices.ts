@@ -49,20 +49,32 @@ export function knowDevices(core: SpaceCore, coming: readonly DeviceId[] = []): 
 }
 
 /** A device begins with those that there are when it has come in. In conversations they come one by one. */
-export function followFirstDevices(
-  core: SpaceCore,
-  personal: () => SpaceCore | undefined,
-): () => void {
-  const meIn = (space: SpaceCore | undefined) => space?.membership.get().members.get(core.me);
-  const look = (): void => {
-    const { kind, knownDevices } = core.record.get();
-    if (kind !== "shared" || knownDevices?.by === core.replica) return;
+export class FirstDevices {
+  readonly #core: SpaceCore;
+  readonly #personal: () => SpaceCore | undefined;
+  readonly #hasReadAll: () => boolean;
+  #isWriting = false;
+
+  constructor(core: SpaceCore, personal: () => SpaceCore | undefined, hasReadAll: () => boolean) {
+    this.#core = core;
+    this.#personal = personal;
+    this.#hasReadAll = hasReadAll;
+  }
+
+  look(): void {
+    const core = this.#core;
+    const { kind, knownDevices, admission } = core.record.get();
+    if (kind !== "shared" || knownDevices?.by === core.replica || this.#isWriting) return;
+    const meIn = (space: SpaceCore | undefined) => space?.membership.get().members.get(core.me);
     if (meIn(core)?.replicas.some(({ replica }) => replica === core.replica) !== true) return;
-    // The next word about members tries again.
-    knowDevices(core, devicesOf(meIn(personal()))).catch(() => {});
-  };
-  look();
-  return core.membership.subscribe(look);
+    // One that is linked or restored says who it is before it has read anything.
+    if (admission.kind === "named" && !this.#hasReadAll()) return;
+    this.#isWriting = true;
+    knowDevices(core, devicesOf(meIn(this.#personal())))
+      // The next look tries again.
+      .catch(() => {})
+      .finally(() => (this.#isWriting = false));
+  }
 }
 
 /** One that has put the space away and opened it again has two replicas. */

@@ -49,7 +49,7 @@ import { type AwarenessNews, LeaderPresence } from "./leader-presence.ts";
 import { LeaderExpiry } from "./leader-expiry.ts";
 import { ForkWatch } from "./leader-forks.ts";
 import { LeaderFiles } from "./leader-files.ts";
-import { followFirstDevices } from "./further-devices.ts";
+import { FirstDevices } from "./further-devices.ts";
 import { Handing } from "./handing.ts";
 import { shownKeys } from "./key-record.ts";
 import { LeaderKeys } from "./leader-keys.ts";
@@ -149,6 +149,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   readonly #desk: RegisterDesk;
   readonly #receipts: LeaderReceipts;
   readonly #sight: LeaderSight;
+  readonly #firstDevices: FirstDevices;
   /** Own registers by their opaque name, as far as they were written or read back. */
   readonly #topics: Map<RegisterName, RegisterTopic>;
   readonly #forks = new ForkWatch();
@@ -207,6 +208,11 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#topics = topics;
     this.#effects = new Effects(onBug);
     this.#passingOn = new PassingOn(env, core.replica);
+    this.#firstDevices = new FirstDevices(
+      core,
+      () => host.personal(),
+      () => this.replica.isAtRest && this.#isLevel,
+    );
     this.#keepReceipts = new Soon(
       () => this.#putReceipts(),
       (run) => setTimeout(() => void device.typing.shortPause().then(run), keepReceiptsEveryMs),
@@ -328,6 +334,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       },
       keep: (document, vector) => host.keepMark(document, vector),
     });
+    this.#firstDevices.look();
     const keep = () => this.#keepReceipts.ask();
     this.#undo.push(
       core.onWritten.on(({ head, run }) => this.replica.ownAppended(head, run)),
@@ -335,7 +342,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
         this.#putReceipts();
         this.replica.beforeLeaving();
       }),
-      followFirstDevices(core, () => host.personal()),
+      core.membership.subscribe(() => this.#firstDevices.look()),
       core.sent.subscribe(keep),
       core.registersVersion.subscribe(keep),
     );
@@ -611,6 +618,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
 
   onChanged(): void {
     this.#comeIn();
+    this.#firstDevices.look();
     this.#host.onChanged();
   }
 
