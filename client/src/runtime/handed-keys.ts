@@ -5,25 +5,41 @@
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
-import type { DeviceId, DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { DeviceId, DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { Plain } from "@skein/shared/log/plain.ts";
 import {
   decodeEpoch,
   type EpochOperation,
   roleOfGrant,
 } from "@skein/shared/space/epoch-operation.ts";
 import type { ExaminedEntry } from "@skein/shared/space/membership-gate.ts";
-import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
+import { membershipKinds, understandMembership } from "@skein/shared/space/membership-operation.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access.ts";
 import { openGrants, type OwnKeys } from "@skein/shared/space/rotation.ts";
 
 /** Of each log, a few hundred bytes each: more than an owner changes keys while this tab leads. */
 const handedMax = 1_024;
 
+/** An entry tells of keys, whether it counts or not. */
+export interface SaidKeys {
+  readonly log: ReplicaId;
+  readonly certificate: Uint8Array;
+  /** In the same entry. */
+  readonly removes: MemberId | undefined;
+}
+
 export class HandedKeys {
   /** By operation, those that were not looked into yet. */
   readonly #handed = new Map<string, EpochOperation>();
   readonly #opened: Uint8Array[] = [];
   readonly #counts = new Map<ReplicaId, number>();
+  /** By log and seq; the newest of each log, for those before are applied by then. */
+  readonly #said = new Map<ReplicaId, Map<number, SaidKeys>>();
+
+  /** Also of keys that this device was not handed: others may give it these. */
+  get said(): readonly SaidKeys[] {
+    return [...this.#said.values()].flatMap((bySeq) => [...bySeq.values()]);
+  }
 
   /** @param membership the document that tells of keys. */
   hear(entries: readonly ExaminedEntry[], membership: DocumentId, device: DeviceId): void {
@@ -32,17 +48,26 @@ export class HandedKeys {
       for (const [index, { kind, payload }] of plain.operations.entries()) {
         const epoch = kind === membershipKinds.epoch ? decodeEpoch(payload) : undefined;
         if (epoch === undefined || isMalformed(epoch)) continue;
+        if (isMalformed(parseAccessCertificate(epoch.certificate))) continue;
+        const certificate = epoch.certificate.slice();
+        this.#note(seq, { log: replica, certificate, removes: removedIn(plain) });
         const grants = epoch.grants
           .filter((grant) => grant.recipient === device && roleOfGrant(grant) !== undefined)
           .slice(0, 1);
-        const isOne = !isMalformed(parseAccessCertificate(epoch.certificate));
         const count = this.#counts.get(replica) ?? 0;
         // Whoever fills up their own log's share leaves that of others alone.
-        if (!isOne || grants.length === 0 || count === handedMax) continue;
+        if (grants.length === 0 || count === handedMax) continue;
         this.#counts.set(replica, count + 1);
         this.#handed.set(`${replica}:${seq}:${index}`, { ...epoch, grants });
       }
     }
+  }
+
+  #note(seq: number, said: SaidKeys): void {
+    const bySeq = this.#said.get(said.log) ?? new Map<number, SaidKeys>();
+    this.#said.set(said.log, bySeq.set(seq, said));
+    const [oldest = seq] = bySeq.keys();
+    if (bySeq.size > handedMax) bySeq.delete(oldest);
   }
 
   /** Those that are what their certificate says. */
@@ -54,4 +79,10 @@ export class HandedKeys {
     }
     return this.#opened;
   }
+}
+
+/** A word about somebody stands first in its entry (key-change.ts). */
+function removedIn({ operations: [first] }: Plain): MemberId | undefined {
+  const word = first?.kind === membershipKinds.remove ? understandMembership(first) : undefined;
+  return word?.kind === "known" && word.op.kind === "remove" ? word.op.member : undefined;
 }

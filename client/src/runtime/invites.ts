@@ -155,6 +155,8 @@ export interface SealedAnew {
   readonly inviteSeed?: Uint8Array | undefined;
   /** Whoever uses it asks, and is given no key. */
   readonly asks?: boolean;
+  /** Content keys that are left out. */
+  readonly without?: readonly Uint8Array[];
 }
 
 /** An invite's keys, and all that opens the space, sealed under its secret. */
@@ -166,7 +168,11 @@ export async function sealInvite(
 ) {
   const { suite, env } = core.device;
   const record = core.record.get();
-  const { seeds, relays } = record;
+  const { seeds, relays, certificates } = record;
+  const { without = [] } = made;
+  const contentKeys = record.contentKeys.filter(
+    (key) => !without.some((each) => equalBytes(each, key)),
+  );
   const token = made.token ?? newInviteToken(env.random);
   const inviteSeed = made.inviteSeed ?? env.random.bytes(seedBytes);
   const desk = made.asks === true ? newDesk(env.random) : undefined;
@@ -183,7 +189,7 @@ export async function sealInvite(
     desk === undefined
       ? await sealKeys(suite, env.random, token, {
           seeds: seedsForRole(seeds, role),
-          ...keysToHand(record),
+          ...keysToHand({ certificates, contentKeys }),
           inviteSeed,
           addresses: addressesToHand(relays),
         })

@@ -4,12 +4,21 @@ import { concatBytes } from "@skein/shared/bytes/bytes.ts";
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
 import { openWithKey, sealToKey } from "@skein/shared/crypto/sealing-to-key.ts";
 import type { KeyContent } from "@skein/shared/gossip/whisper-content.ts";
-import { bytesOfId, type DeviceId, type DocumentId, type ReplicaId } from "@skein/shared/id/id.ts";
+import {
+  bytesOfId,
+  type DeviceId,
+  type DocumentId,
+  type MemberId,
+  type ReplicaId,
+} from "@skein/shared/id/id.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { toySuite } from "@skein/shared/simulated/toy-suite.ts";
 import { encodeEpoch } from "@skein/shared/space/epoch-operation.ts";
 import { Epochs } from "@skein/shared/space/epochs.ts";
-import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
+import {
+  encodeMembershipOperation,
+  membershipKinds,
+} from "@skein/shared/space/membership-operation.ts";
 import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
 import { newKeys, sealGrants } from "@skein/shared/space/rotation.ts";
 import { HandedKeys } from "./handed-keys.ts";
@@ -20,6 +29,12 @@ import type { SpaceRecord } from "./space-records.ts";
 const dice = new Prng(1);
 const suite = toySuite(dice);
 const [ana, dan] = ["a".repeat(32), "d".repeat(32)] as [ReplicaId, ReplicaId];
+const ben = "b".repeat(32) as ReplicaId;
+const [bens, cleos, dans] = ["1", "2", "3"].map((each) => each.repeat(32)) as [
+  MemberId,
+  MemberId,
+  MemberId,
+];
 const device = "e".repeat(32) as DeviceId;
 const document = "f".repeat(32) as DocumentId;
 
@@ -33,8 +48,18 @@ const changed = () =>
 const newest = ({ certificates }: Awaited<ReturnType<typeof changed>>) =>
   certificates.at(-1) ?? new Uint8Array();
 
-/** Somebody lacks keys that ana was handed in an entry which she sets aside, and what follows them. */
-async function givenOfAside(hadByRelays: boolean, isLevel: boolean) {
+/** Who has written the entry that is set aside, and whom it removes. */
+interface Removal {
+  readonly by: "owner" | "editor";
+  readonly of: MemberId;
+}
+
+/** Dan lacks keys that ana has, which were made in an entry that she sets aside, and what follows them. */
+async function givenOfAside(
+  hadByRelays: boolean,
+  isLevel: boolean,
+  removal: Removal = { by: "owner", of: dans },
+) {
   const [before, now, aside] = [await changed(), await changed(), await changed()];
   const epochs = new Epochs(suite);
   for (const [at, keys] of [before, now].entries()) {
@@ -43,17 +68,25 @@ async function givenOfAside(hadByRelays: boolean, isLevel: boolean) {
   }
   const asking = await suite.newAgreementPair();
   const replicas = [{ replica: dan, deviceKeys: { agreement: asking.publicKey } }];
-  const members = new Map([["dan", { id: "dan", role: "editor", hasLeft: false, replicas }]]);
+  const members = new Map([[dans, { id: dans, role: "editor", hasLeft: false, replicas }]]);
+  const owners = removal.by === "owner" ? [bens] : [];
+  const operations = [
+    encodeMembershipOperation({ kind: "remove", member: removal.of, cut: [] }),
+    { kind: membershipKinds.epoch, payload: encodeEpoch(newest(aside), []) },
+  ];
+  const handed = new HandedKeys();
+  const plain = { deps: [], lamport: 1, document, operations };
+  handed.hear([{ replica: ben, seq: 1, plain }], document, device);
   const contentKeys = [space, before, aside, now].map(({ contentKey }) => contentKey);
   const had = hadByRelays ? [newest(aside), newest(now)] : [];
   const record = { certificates: [space.certificate, ...had], contentKeys };
   const core = {
-    ...{ tag: space.tag, replica: ana, me: "ana", memberOf: () => "dan" },
+    ...{ tag: space.tag, replica: ana, me: "ana", memberOf: () => dans },
     device: { suite, env: { clock: { now: () => 0 }, random: { fraction: () => 0 } } },
     identity: () => ({ device: {}, deviceId: device }),
-    handed: { open: () => Promise.resolve([before.contentKey, aside.contentKey]) },
+    handed,
     record: { get: () => record },
-    membership: { get: () => ({ members, memberByReplica: new Map() }) },
+    membership: { get: () => ({ members, owners, memberByReplica: new Map([[ben, bens]]) }) },
   } as unknown as SpaceCore;
   const said: KeyContent[] = [];
   const whisper = (_to: ReplicaId | undefined, content: KeyContent) => said.push(content);
@@ -72,13 +105,25 @@ async function givenOfAside(hadByRelays: boolean, isLevel: boolean) {
   return { keys, before: before.contentKey, aside: aside.contentKey };
 }
 
-it("gives nobody keys from entries that it sets aside: they may be against who asks", async () => {
+it("gives no keys from entries that it sets aside to whom an owner removes there", async () => {
   for (const [hadByRelays, isLevel] of [
     [false, true],
     [true, false],
   ] as const) {
     const { keys, before } = await givenOfAside(hadByRelays, isLevel);
     expect(keys).toEqual(before);
+  }
+});
+
+it("gives them to all others once it has read all there is: they open what is said of members", async () => {
+  for (const removal of [
+    { by: "owner", of: cleos },
+    { by: "editor", of: dans },
+  ] as const) {
+    const early = await givenOfAside(false, false, removal);
+    expect(early.keys).toEqual(early.before);
+    const { keys, before, aside } = await givenOfAside(false, true, removal);
+    expect(keys).toEqual(concatBytes(before, aside));
   }
 });
 
@@ -128,6 +173,30 @@ it("waits for each log, also where another one has been locked for long", async 
     await lacking.tick(undefined);
   }
   expect(lacking.isOver).toBe(true);
+});
+
+it("asks for each log in turn, however many there are that nobody opens", async () => {
+  let nowMs = 0;
+  const record = { get: () => ({ certificates: [], contentKeys: [] }) };
+  const core = {
+    ...{ record, identity: () => ({ device: {} }), handed: new HandedKeys() },
+    device: { suite, env: { clock: { now: () => nowMs }, random: dice } },
+  } as unknown as SpaceCore;
+  const logs = Array.from({ length: 150 }, (_, at) => String(at).padStart(32, "0") as ReplicaId);
+  const locked = new Map(logs.map((log, at) => [log, epochIdOf(suite, Uint8Array.of(at))]));
+  const asked = new Set<ReplicaId>();
+  const whisper = (_to: ReplicaId | undefined, content: KeyContent) => {
+    if (content.kind !== "lack") throw new Error("no question");
+    expect(content.logs.length).toBeLessThanOrEqual(64);
+    // The first time only authors answer.
+    if (content.attempt > 1) for (const { replica } of content.logs) asked.add(replica);
+  };
+  const lacking = new LackingKeys({
+    ...{ core, locked: () => locked, whisper },
+    ...{ isLevel: () => true, othersHere: () => 1 },
+  });
+  for (; nowMs < 60_000; nowMs += 1_000) await lacking.tick(undefined);
+  expect(asked.size).toBe(150);
 });
 
 it("goes on under the first key when it is given one that opens somebody's entry", async () => {

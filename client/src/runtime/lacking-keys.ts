@@ -11,11 +11,12 @@ import { concatBytes, equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { contentKeyBytes, epochIdOf } from "@skein/shared/crypto/keyring.ts";
 import { openWithKey, sealToKey } from "@skein/shared/crypto/sealing-to-key.ts";
 import type { KeyContent, LackOfKeys } from "@skein/shared/gossip/whisper-content.ts";
-import { bytesOfId, type EpochId, type ReplicaId } from "@skein/shared/id/id.ts";
+import { bytesOfId, type EpochId, type MemberId, type ReplicaId } from "@skein/shared/id/id.ts";
 import type { Epoch, Epochs } from "@skein/shared/space/epochs.ts";
 import { contentKeyOf } from "@skein/shared/space/rotation.ts";
 import { isVouchedFor, joinedKeys } from "@skein/shared/space/writing-key.ts";
 import { hashOf, withKeysToRead } from "./key-record.ts";
+import { keysAside } from "./keys-aside.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 export interface LackingKeysOptions {
@@ -99,7 +100,11 @@ export class LackingKeys {
     if (epochs !== undefined && (await this.#keep(this.#all(epochs)))) return;
     if (await this.#keep(await this.#handed())) return;
     this.#askAtMs = this.#now + Math.min(firstAskMs * 2 ** this.#attempts, askMsMax);
-    const logs = [...locked].slice(0, logsMax).map(([replica, epoch]) => ({ replica, epoch }));
+    // In turn: anybody may bring so many that nobody opens.
+    const from = ((this.#attempts - 1) % Math.ceil(locked.size / logsMax)) * logsMax;
+    const logs = [...locked]
+      .slice(from, from + logsMax)
+      .map(([replica, epoch]) => ({ replica, epoch }));
     this.#options.whisper(undefined, { kind: "lack", attempt: this.#attempts, logs });
   }
 
@@ -126,7 +131,7 @@ export class LackingKeys {
     const isOurs = logs.some(({ replica }) => replica === core.replica);
     if (!isOurs && (attempt < 2 || env.random.fraction() * othersHere() > answersMin)) return;
     const asked = new Set(logs.map(({ epoch }) => epoch));
-    const known = this.#isStuck ? this.#all(epochs) : await this.#past(epochs, signed);
+    const known = this.#isStuck ? this.#all(epochs) : this.#past(epochs, signed, member.id);
     const given = known.filter((key) => asked.has(epochIdOf(suite, key)));
     if (given.length === 0) return;
     const { agreement } = asking.deviceKeys;
@@ -170,10 +175,10 @@ export class LackingKeys {
    * Those under which nobody writes any more who knows of the newest. Who holds the newest ones must stand in the
    * log, or nobody would change them when that member goes: only owners hand them out.
    */
-  async #past(epochs: Epochs, signed: readonly Epoch[]): Promise<readonly Uint8Array[]> {
+  #past(epochs: Epochs, signed: readonly Epoch[], asking: MemberId): readonly Uint8Array[] {
     const { core } = this.#options;
     const { suite } = core.device;
-    const { certificates, contentKeys } = core.record.get();
+    const { contentKeys } = core.record.get();
     const said = signed.filter((epoch) => isVouchedFor(core.membership.get(), epoch));
     const newest = said.flatMap((epoch) =>
       epoch.n < (said.at(-1)?.n ?? 0)
@@ -181,12 +186,10 @@ export class LackingKeys {
         : (contentKeyOf(suite, epoch.certificate, contentKeys) ?? []),
     );
     const inUse = [...newest, ...contentKeys.slice(-1)];
-    // Of keys from entries that are set aside this device does not know whom they are against. But those that relays
-    // have had all have written under, and who belongs to the space by all that there is has to read it.
-    const told = epochs.all.flatMap(({ n, certificate }) => (n > 0 ? [certificate] : []));
-    const known = this.#options.isLevel() ? [...told, ...certificates.slice(1)] : told;
-    const isKnown = (key: Uint8Array) => known.some((each) => contentKeyOf(suite, each, [key]));
-    const setAside = (await this.#handed()).filter((key) => !isKnown(key));
+    const isLevel = this.#options.isLevel();
+    const { keys, against } = keysAside(core, epochs, isLevel);
+    // Whom they are against may stand in what is still to be read.
+    const setAside = isLevel && this.isOver && !against.has(asking) ? [] : keys;
     const kept = [...inUse, ...setAside];
     return this.#all(epochs).filter((key) => !kept.some((each) => equalBytes(each, key)));
   }

@@ -47,6 +47,7 @@ import {
   withKeysOfRelay,
   withKeysToRead,
 } from "./key-record.ts";
+import { keysAside } from "./keys-aside.ts";
 import { LackingKeys, type LackingKeysOptions } from "./lacking-keys.ts";
 import { Soon } from "./observable.ts";
 import { answerPlea, sealPlea, unheardWords } from "./pleas.ts";
@@ -629,7 +630,8 @@ export class LeaderKeys {
     }
     if (!core.mayWrite) return;
     if (!(await withdrawOwnInvites(core, request))) this.#tryAgainAtMs = this.#now + tryAgainMs;
-    const isRenewed = await renewInvites(core, request, () => this.#knowsWhy(epochs));
+    const aside = () => keysAside(core, epochs, true);
+    const isRenewed = await renewInvites(core, request, () => this.#knowsWhy(epochs), aside);
     // Nothing says when the last entry has come; that the log tells of the keys does.
     if (!isRenewed && this.#isTold(epochs)) this.#tryAgainAtMs = this.#now + soonMs;
   }

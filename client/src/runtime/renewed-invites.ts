@@ -9,6 +9,7 @@ import { parseInviteLink } from "@skein/shared/space/invite-link.ts";
 import { type Invite, mayInvite } from "@skein/shared/space/membership.ts";
 import { relayOrigin } from "../transport/address.ts";
 import { bringAnteroom, expiryAtRelay, sealInvite, tellOfDesk } from "./invites.ts";
+import type { KeysAside } from "./keys-aside.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { OwnLink } from "./space-records.ts";
 
@@ -17,11 +18,13 @@ type Ask = (request: RelayRequest) => Promise<Answer>;
 /**
  * False if some have to wait.
  * @param knowsWhy whether this device has read why the newest keys were made: perhaps against who has the link.
+ * @param aside the same of keys from entries that it sets aside. Who comes by the link and may have them asks.
  */
 export async function renewInvites(
   core: SpaceCore,
   request: Ask,
   knowsWhy: () => boolean,
+  aside: () => KeysAside,
 ): Promise<boolean> {
   for (const link of core.record.get().links) {
     const { invite, url, seed: inviteSeed, asks = false, underKeys: before = 1 } = link;
@@ -39,7 +42,7 @@ export async function renewInvites(
     if ((expiresMs ?? Number.POSITIVE_INFINITY) <= env.clock.now()) continue;
     if (!knowsWhy()) return false;
     // Who has gone is not to read who asks from now on: they ask elsewhere.
-    const made = { token, inviteSeed, asks };
+    const made = { token, inviteSeed, asks, without: keptFromLinks(aside()) };
     const { codeHash, preview, keys, desk } = await sealInvite(core, role, expiresMs, made);
     const relay = token.origin === undefined ? undefined : relayOrigin(token.origin);
     if (desk !== undefined && relay !== undefined) {
@@ -79,6 +82,8 @@ export async function withdrawOwnInvites(core: SpaceCore, request: Ask): Promise
   }
   return true;
 }
+
+const keptFromLinks = ({ keys, against }: KeysAside) => (against.size > 0 ? keys : []);
 
 const offerOf = ({ membership }: SpaceCore, { invite }: OwnLink): Invite | undefined =>
   membership.get().invites.find((each) => each.invite === invite);
