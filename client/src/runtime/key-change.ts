@@ -21,6 +21,7 @@ import {
   sealGrants,
   sealRotation,
 } from "@skein/shared/space/rotation.ts";
+import { asksForSight } from "@skein/shared/space/writing-key.ts";
 import { hashOf, withKeysAhead } from "./key-record.ts";
 import type { SpaceCore } from "./space-core.ts";
 
@@ -31,7 +32,7 @@ export type MemberChange = Extract<MembershipOperation, { kind: "remove" | "role
 export async function readEpochs({ device, tag, documents }: SpaceCore): Promise<Epochs> {
   const epochs = new Epochs(device.suite);
   for (const operation of await device.models.operations(tag, documents.membership)) {
-    if (operation.kind === membershipKinds.epoch) epochs.take(operation, operation.payload);
+    epochs.hear(operation);
   }
   return epochs;
 }
@@ -73,7 +74,8 @@ export const changeMember = (
     const epochs = await epochsFor(core, keys.certificates, keys, staying(after));
     // Nobody else could bring keys of their own, and all others read in the log who has removed them.
     if (isOwners) core.announceKeys();
-    await say(core, change, [...revocationsFor(core.membership.get(), change), ...epochs]);
+    const sight = asksForSight(after) ? ({ kind: "seen", logs: [] } as const) : undefined;
+    await say(core, change ?? sight, [...revocationsFor(core.membership.get(), change), ...epochs]);
     const coming = { ...keys, contentKeys: [keys.contentKey] };
     await core.changeRecord((record) => withKeysAhead(record, coming, true));
     return true;
@@ -165,7 +167,7 @@ async function epochsFor(
 /** In one entry, or as few as it takes: what is short goes with the first that is not. */
 async function say(
   core: SpaceCore,
-  change: MemberChange | undefined,
+  change: MembershipOperation | undefined,
   epochs: readonly RawOperation[],
 ): Promise<void> {
   const longAt = epochs.findIndex(({ payload }) => payload.length > shortBytesMax);

@@ -415,17 +415,13 @@ export class LeaderKeys {
     const said = entries.flatMap(({ replica, seq, lamport, document, operations }) =>
       document !== membership
         ? []
-        : operations.flatMap(({ kind, payload }, index) =>
-            kind === membershipKinds.epoch
-              ? [{ id: { replica, seq, index }, lamport, payload }]
-              : [],
-          ),
+        : operations.map((raw, index) => ({ ...raw, id: { replica, seq, index }, lamport })),
     );
-    if (said.length === 0) return;
+    if (!said.some(({ kind }) => kind === membershipKinds.epoch)) return;
     this.#signed.forgetRootless();
     this.#deliverAtMs = 0;
     this.#epochs = this.#epochs?.then((epochs) => {
-      for (const { payload, ...stamp } of said) epochs.take(stamp, payload);
+      for (const operation of said) epochs.hear(operation);
       return epochs;
     });
     this.#look.ask();

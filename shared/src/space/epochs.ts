@@ -5,12 +5,13 @@
  */
 import { toHex } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
-import { compareStamps, type Stamp } from "../crdt/crdt.ts";
+import { compareStamps, type RawOperation, type Stamp } from "../crdt/crdt.ts";
 import { numberOfRole, type Role } from "../crypto/access-keys.ts";
 import type { DeviceId, MemberId, ReplicaId } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { certificateHash, parseAccessCertificate } from "../protocol/access.ts";
 import { decodeEpoch, type Grant, roleOfGrant } from "./epoch-operation.ts";
+import { membershipKinds, type SeenLog, understandMembership } from "./membership-operation.ts";
 import type { Membership } from "./membership.ts";
 import type { Recipient } from "./rotation.ts";
 
@@ -25,6 +26,8 @@ export interface Epoch {
   readonly salt: string;
   /** When it was said first. */
   readonly since: Stamp;
+  /** What its maker says in that entry to have seen, if anything. */
+  readonly seen?: readonly SeenLog[] | undefined;
   readonly grants: readonly Grant[];
   /** Whoever says it has its keys, and mostly has made them. */
   readonly authors: ReadonlySet<ReplicaId>;
@@ -36,6 +39,8 @@ export class Epochs {
   readonly #byHash = new Map<string, Epoch>();
   readonly #suite: VerifyingSuite;
   readonly #taken = new Set<string>();
+  /** The last `seen` of each log: keys follow it in their entry. */
+  readonly #sights = new Map<ReplicaId, { readonly seq: number; readonly raw: RawOperation }>();
 
   constructor(suite: VerifyingSuite) {
     this.#suite = suite;
@@ -50,7 +55,15 @@ export class Epochs {
     return this.#byHash.get(hash);
   }
 
-  /** An operation of the log, any number of times. False if it says nothing, or nothing new. */
+  /** Any operation of the membership document; those of one entry in their order. */
+  hear(operation: Stamp & RawOperation): void {
+    const { id, kind, payload } = operation;
+    if (kind === membershipKinds.epoch) this.take(operation, payload);
+    else if (kind === membershipKinds.seen)
+      this.#sights.set(id.replica, { seq: id.seq, raw: { kind, payload } });
+  }
+
+  /** An `epoch` of the log, any number of times. False if it says nothing, or nothing new. */
   take({ id, lamport }: Stamp, payload: Uint8Array): boolean {
     const name = `${id.replica}:${id.seq}:${id.index}`;
     const epoch = decodeEpoch(payload);
@@ -59,7 +72,7 @@ export class Epochs {
     this.#taken.add(name);
     const hash = toHex(certificateHash(this.#suite, parsed));
     const before = this.#byHash.get(hash);
-    const since = { id, lamport };
+    const isFirst = before === undefined || compareStamps(before.since, { id, lamport }) >= 0;
     const held = new Map(before?.held);
     for (const grant of epoch.grants) {
       const [role, known] = [roleOfGrant(grant), held.get(grant.recipient)];
@@ -68,12 +81,19 @@ export class Epochs {
     this.#byHash.set(hash, {
       ...{ certificate: epoch.certificate, hash, previous: toHex(parsed.previous), n: parsed.n },
       salt: toHex(parsed.salt),
-      since: before !== undefined && compareStamps(before.since, since) < 0 ? before.since : since,
+      since: isFirst ? { id, lamport } : before.since,
+      seen: isFirst ? this.#seenIn(id) : before.seen,
       grants: [...(before?.grants ?? []), ...epoch.grants],
       authors: new Set([...(before?.authors ?? []), id.replica]),
       held,
     });
     return true;
+  }
+
+  #seenIn({ replica, seq }: Stamp["id"]): readonly SeenLog[] | undefined {
+    const sight = this.#sights.get(replica);
+    const said = sight?.seq === seq ? understandMembership(sight.raw) : undefined;
+    return said?.kind === "known" && said.op.kind === "seen" ? said.op.logs : undefined;
   }
 }
 

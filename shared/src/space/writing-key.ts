@@ -7,9 +7,10 @@
 import { compareBytes, equalBytes, toHex } from "../bytes/bytes.ts";
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
-import type { ReplicaId } from "../id/id.ts";
+import type { MemberId, ReplicaId } from "../id/id.ts";
 import { lamportMax } from "../log/plain.ts";
 import { type Epoch, holdingOf } from "./epochs.ts";
+import type { MembershipEvent } from "./membership-events.ts";
 import type { Membership } from "./membership.ts";
 import { saltOf } from "./rotation.ts";
 
@@ -62,7 +63,7 @@ function isAgainstWhoKnows(membership: Membership, others: readonly Held[]) {
       event.kind === "removed" &&
       membership.members.get(event.member)?.hasLeft === true &&
       gone.every(
-        ({ epoch, ids }) => ids.includes(event.member) || compareStamps(epoch.since, event) < 0,
+        ({ epoch, ids }) => ids.includes(event.member) || !isAfter(membership, epoch, event),
       ),
   );
   const entries = new Set(removals.map(entryOf));
@@ -92,15 +93,42 @@ function endsOf(known: readonly Held[], epochs: readonly Epoch[]): readonly Held
  * Whether its maker may have heard of every removal. Who has not may still be handing these keys to who has gone; and
  * with a removal there always come newer ones.
  */
-const isAfterRemovals = ({ events, members }: Membership, { since }: Epoch): boolean =>
+const isAfterRemovals = (membership: Membership, epoch: Epoch): boolean =>
   // An owner may have named the last time that there is: then nobody writes a later one, however often.
-  since.lamport === lamportMax ||
-  events.every((event) => {
-    if (event.kind !== "removed" || members.get(event.member)?.hasLeft !== true) return true;
-    const { replica, seq } = event.id;
-    const isSameEntry = replica === since.id.replica && seq === since.id.seq;
-    return isSameEntry || compareStamps(event, since) < 0;
-  });
+  epoch.since.lamport === lamportMax ||
+  membership.events.every(
+    (event) =>
+      event.kind !== "removed" ||
+      membership.members.get(event.member)?.hasLeft !== true ||
+      isAfter(membership, epoch, event),
+  );
+
+/**
+ * Mostly a later time will do: who had not heard of the removal has handed the keys to that member, for all to read.
+ * But not to one who had left, and who may fetch them from the link by which they came.
+ */
+function isAfter(
+  membership: Membership,
+  { since, seen = [] }: Epoch,
+  removal: MembershipEvent,
+): boolean {
+  if (entryOf(removal) === entryOf(since)) return true;
+  if (compareStamps(removal, since) >= 0) return false;
+  const { replica, seq } = removal.id;
+  return (
+    !hasEverLeft(membership, removal.member) ||
+    seen.some((log) => log.replica === replica && log.seq >= seq)
+  );
+}
+
+const hasEverLeft = ({ events }: Membership, id: MemberId): boolean =>
+  events.some(({ kind, member }) => kind === "left" && member === id);
+
+/** Whether whoever makes keys has to say what they have seen. */
+export const asksForSight = (membership: Membership): boolean =>
+  membership.events.some(
+    ({ kind, member }) => kind === "removed" && hasEverLeft(membership, member),
+  );
 
 /**
  * Whether others changed keys apart from those of `newest`, and came as far, or whoever made these may not have heard
