@@ -37,6 +37,18 @@ it("writes under no key that an editor makes up, and gives new ones to no link o
   }
 }, 60_000);
 
+it.each([
+  [25, "all see the same members where an owner's log stands still with an editor's"],
+  [548, "no link is given keys that were made, in a log that is held back, against who came by it"],
+  [817, "nobody writes under keys from the link of somebody who had left and was removed"],
+])(
+  "seed %i: %s",
+  async (seed) => {
+    expect(await runMembership(seed, { tricks: true })).toBeUndefined();
+  },
+  60_000,
+);
+
 it("lets in whom the log keeps where they hear of each other at the relay alone", async () => {
   for (const seed of [
     3, 12, 37, 40, 99, 103, 118, 210, 228, 278, 291, 310, 336, 512, 698, 1052, 1546, 10019, 10030,

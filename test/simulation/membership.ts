@@ -529,7 +529,14 @@ class World {
   /** Somebody is to come in, or to read on. */
   get #isWaiting(): boolean {
     const readers = this.honest.filter(({ keys, isHere }) => keys.isInside && isHere);
-    return this.#lockedOut.length > 0 || readers.some(({ locked }) => locked.size > 0);
+    const inside = this.devices.filter(({ keys }) => keys.isInside);
+    // What was made up and has gone with whoever had it would be waited for as long as anything may, again and again.
+    const mayCome = (key: string) =>
+      !this.madeUp.has(key) || inside.some(({ keys }) => keys.opens(key));
+    return (
+      this.#lockedOut.length > 0 ||
+      readers.some(({ lacking }) => [...lacking.values()].some(mayCome))
+    );
   }
 
   /** Whoever has written it knew whom it is not for. */
@@ -599,8 +606,6 @@ class World {
     // Of them it takes an owner to let in who was forgotten.
     const isHelpless = this.#restsWithCheater;
     if (this.#lockedOut.length > 0 && !isHelpless) throw new Broken("a member is locked out");
-    // How far a log is read that stands still may differ, and so what it says (docs/security.md).
-    if (this.fault.tricks === true) return;
     const inside = this.honest.filter(({ keys, isHere, locked }) => {
       return keys.isInside && isHere && (!isHelpless || locked.size === 0);
     });
@@ -700,13 +705,19 @@ class Device {
   knownInPeace: Membership;
 
   get locked(): ReadonlyMap<ReplicaId, EpochId> {
-    const locked = [...this.#held].flatMap(([log, held]) => {
+    const { suite } = this.#world;
+    return new Map([...this.lacking].map(([log, key]) => [log, epochIdOf(suite, fromHex(key))]));
+  }
+
+  /** By log, the content key of the first entry that this device holds and cannot open, in hexadecimal. */
+  get lacking(): ReadonlyMap<ReplicaId, string> {
+    const lacking = [...this.#held].flatMap(([log, held]) => {
       const next = this.#opened(log, held) + 1;
       const key = this.#world.sealedUnder.get(nameOf({ replica: log, seq: next }));
       if (next > held || key === undefined) return [];
-      return [[log, epochIdOf(this.#world.suite, fromHex(key))] as const];
+      return [[log, key] as const];
     });
-    return new Map(locked);
+    return new Map(lacking);
   }
 
   get #isLevel(): boolean {
@@ -1080,12 +1091,19 @@ class Device {
           isNew = true;
         }
       }
-      for (const [log, held] of this.#held) await this.#scout(log, this.#opened(log, held));
+      for (const [log, held] of this.#held) {
+        if (this.#delivery.isHeldBack(log)) await this.#scout(log, this.#opened(log, held));
+      }
       this.gate.cameOut(entriesWithin(this.#applied));
       const taken = this.#delivery.take(1_000);
       delivered.push(...taken);
       this.#noteReturns(taken);
       if (taken.length > 0) isNew = true;
+      // Without keys no log stands still for good, and the rules have to do without this.
+      if (isNew || !this.#world.stage.hasKeys || (this.keys.isInside && !this.#isLevel)) continue;
+      for (const [log, held] of this.#held) {
+        if (await this.#scout(log, this.#opened(log, held))) isNew = true;
+      }
     }
     this.keys.know(this.gate.membership, delivered);
   }
@@ -1098,12 +1116,16 @@ class Device {
     }
   }
 
-  /** As `Replica` does it: of who is held back all is read for what it says of members. */
-  async #scout(log: ReplicaId, to: number): Promise<void> {
+  /**
+   * As `Replica` does it: a log that is held back, or stands still when nothing more is coming, is read to its end for
+   * what it says of members. Answers whether there was more of it.
+   */
+  async #scout(log: ReplicaId, to: number): Promise<boolean> {
     const first = Math.max(this.#delivery.nextSeq(log), (this.#scouted.get(log) ?? 0) + 1);
-    if (first > to || !this.#delivery.isHeldBack(log)) return;
+    if (first > to) return false;
     this.#scouted.set(log, to);
     await this.#examine((this.#world.logs.get(log) ?? []).slice(first - 1, to));
+    return true;
   }
 
   #examine(entries: readonly OpenedEntry[]): Promise<void> {
