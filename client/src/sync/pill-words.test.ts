@@ -152,6 +152,14 @@ it.each<[string, Partial<SyncState>, Partial<SyncState>, string]>([
   expect(pillWords(shown.shown, now)).toBe(expected);
 });
 
+it("a moment with nothing to sync does not show, however the number has wandered before", () => {
+  const syncing = (left: number): PillState => ({ kind: "syncing", left, devices: 1 });
+  let state = steady(undefined, syncing(5), now, pillRules);
+  state = steady(state, syncing(3), now + 1, pillRules);
+  state = steady(state, { kind: "equal", devices: 1 }, now + 2_001, pillRules);
+  expect(state.shown.kind).toBe("syncing");
+});
+
 it("a few more or less to sync show after two seconds, and many at once", () => {
   const syncing = (left: number): PillState => ({ kind: "syncing", left, devices: 5 });
   const few = steady(steady(undefined, syncing(5), now, pillRules), syncing(6), now, pillRules);

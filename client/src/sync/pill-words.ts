@@ -78,11 +78,12 @@ function kept(count: number): string {
 
 /**
  * Two seconds before another kind of state shows; trouble and one's own switch show at once. So does whether
- * anybody else is there: the list of members beside it does not wait. A few more or less to sync wait like another kind: where
- * several people type that changes with every entry.
+ * anybody else is there: the list of members beside it does not wait. A few more or less to sync wait as
+ * long: where several people type that changes with every entry.
  */
 export const pillRules: SteadyRules<PillState> = {
-  same: (a, b) => a.kind === b.kind && !differByFew(a, b),
+  same: (a, b) => a.kind === b.kind,
+  near: differByFew,
   urgent: (state, shown) =>
     state.kind === "trouble" ||
     (state.kind === "offline" && state.byChoice) ||

@@ -9,11 +9,15 @@ export interface Steady<T> {
   readonly shown: T;
   /** Since when `shown` has been untrue without a break; undefined while it is true. */
   readonly untrueSinceMs: number | undefined;
+  /** Since when its kind is true and its figures are a little off. */
+  readonly offSinceMs?: number;
 }
 
 export interface SteadyRules<T> {
   /** One kind of state, perhaps with other figures. */
   readonly same: (a: T, b: T) => boolean;
+  /** Figures of one kind that differ too little to be shown before `holdMs` is over. */
+  readonly near?: (a: T, b: T) => boolean;
   /** Must show at once in place of `shown`: trouble, and what the person did themselves. */
   readonly urgent: (state: T, shown: T) => boolean;
   readonly holdMs: number;
@@ -28,13 +32,19 @@ export function steady<T>(
   const settled = { shown: actual, untrueSinceMs: undefined };
   if (before === undefined) return settled;
   const { shown } = before;
-  if (rules.same(shown, actual) || rules.urgent(actual, shown)) return settled;
+  if (rules.urgent(actual, shown)) return settled;
+  if (rules.same(shown, actual)) {
+    const offSinceMs = before.offSinceMs ?? nowMs;
+    const waits = rules.near?.(shown, actual) === true && nowMs - offSinceMs < rules.holdMs;
+    return waits ? { shown, untrueSinceMs: undefined, offSinceMs } : settled;
+  }
   const untrueSinceMs = before.untrueSinceMs ?? nowMs;
   if (nowMs - untrueSinceMs >= rules.holdMs) return settled;
-  return { shown, untrueSinceMs };
+  return { ...before, untrueSinceMs };
 }
 
 /** When to look again though nothing happens; undefined when all is settled. */
 export function settlesAtMs<T>(state: Steady<T>, rules: SteadyRules<T>): number | undefined {
-  return state.untrueSinceMs === undefined ? undefined : state.untrueSinceMs + rules.holdMs;
+  const sinceMs = state.untrueSinceMs ?? state.offSinceMs;
+  return sinceMs === undefined ? undefined : sinceMs + rules.holdMs;
 }
