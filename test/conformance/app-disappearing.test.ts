@@ -162,6 +162,33 @@ it.each(["open", "closed"])(
   },
 );
 
+it("an edit that ends in one tab leaves what another has written since", async () => {
+  const [ana] = await talking(world, "Ana");
+  await ana.channel.post("Plums");
+  await shows(ana, ["Plums"]);
+  const key = keyOf(ana, "Plums");
+  await vi.waitFor(() => expect(ana.channel.nameOf(key)).toBeDefined(), eventually);
+  ana.channel.changeDraft({ edit: { message: ana.channel.nameOf(key) ?? "", text: "Plums!" } });
+  const { device, tag } = ana.space.core;
+  const kept = () => device.models.draft(tag, ana.channel.id);
+  await vi.waitFor(async () => expect(await kept()).toContain("Plums!"), eventually);
+  await device.models.putDraft(tag, ana.channel.id, "a long letter");
+  ana.channel.remove(key);
+  await vi.waitFor(() => expect(ana.channel.draft.get().edit).toBeUndefined(), eventually);
+  expect(await kept()).toBe("a long letter");
+});
+
+it("an edit is kept while its message is not applied yet", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { device, tag } = ana.space.core;
+  const edit = { message: `99@${"ab".repeat(16)}:7:0`, text: "Plums!" };
+  ana.channel.changeDraft({ edit });
+  ana.channel.close();
+  const kept = () => device.models.draft(tag, ana.channel.id);
+  await vi.waitFor(async () => expect(await kept()).toContain("Plums!"), eventually);
+  expect((await openGeneral(ana.space)).draft.get().edit).toEqual(edit);
+});
+
 it("files go with their message, unless one that stays has them as well", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await setStays(ana, 1, [ben]);

@@ -146,6 +146,21 @@ it("a message that waits for its file leaves an edit alone that was begun meanwh
   await expect.element(composer).toHaveValue("");
 });
 
+it("words that are added to a file say that they are only here", async () => {
+  (await chooseSlowFile())();
+  await composer.click();
+  await userEvent.keyboard("{Enter}");
+  await expect.element(message("letter.txt").getByText(/^Waiting/), eventually).toBeInTheDocument();
+  const head = space.core.head.get();
+  space.core.sentUpTo({ sentTo: head, storedTo: head });
+  space.core.outgoing.set(new Set());
+  await pressAt("letter.txt", "e");
+  await userEvent.keyboard("For Ben{Enter}");
+  await expect
+    .element(message("For Ben").getByText("only on this device", { exact: true }), eventually)
+    .toBeVisible();
+});
+
 it("a message that waits for its file is sent once, though its channel was left meanwhile", async () => {
   const seal = await chooseSlowFile();
   await composer.fill("The letter");

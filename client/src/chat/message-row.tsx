@@ -123,6 +123,10 @@ export const MessageRow = memo(function MessageRow({
           </Suspense>
         </Failure>
       )}
+      {/* Words that were added to files have no earlier version. */}
+      {isMine && message.files.length > 0 && message.earlier.length === 0 && (
+        <ChangeWaiting channel={channel} message={key} />
+      )}
       {(message.earlier.length > 0 || message.isPinned || message.answered > 0) && (
         <p className="message-marks">
           {message.isPinned && "Pinned"}

@@ -21,6 +21,8 @@ export interface ChannelReceiptsOptions {
   readonly files: (message: StoredMessage) => readonly AttachedFile[];
   /** What its author has made of it since. */
   readonly changes: (message: StoredMessage) => readonly OpId[];
+  /** Tells when `changes` may be others. */
+  readonly changed: Observable<unknown>;
 }
 
 export class ChannelReceipts {
@@ -31,10 +33,10 @@ export class ChannelReceipts {
 
   constructor(options: ChannelReceiptsOptions) {
     this.#options = options;
-    const { core, rows, faults } = options;
+    const { core, rows, changed, faults } = options;
     const sharing = core.device.privacy.sharing(core.tag);
     const known = [core.membership, core.registersVersion, core.sent, core.outgoing];
-    this.#sources = [rows, ...known, faults, sharing];
+    this.#sources = [rows, changed, ...known, faults, sharing];
   }
 
   /** Forgets all but these. Who still looks at one has it. */

@@ -114,6 +114,7 @@ export class LiveChannel implements OpenChannel {
     this.#views = new MessageViews(core, this.#amendments, this.#removals.hidden);
     this.#receipts = new ChannelReceipts({
       ...{ core, channel, faults: options.faults, rows: this.#rows },
+      changed: this.#amendments.version,
       message: (key) => this.#window.message(key),
       files: (message) => this.#amendments.filesOf(message),
       changes: (message) => this.#amendments.of(message).changes,
@@ -153,12 +154,12 @@ export class LiveChannel implements OpenChannel {
     });
     this.#undo.push(
       this.draftAbout.subscribe(() => {
-        if (this.draftAbout.get()?.isDeleted === true) this.#endEdit();
+        if (this.draftAbout.get()?.isDeleted === true) this.#draft.endEdit();
       }),
       core.onArriving.on((entry) => this.#applied([entry])),
       core.onApplied.on((entries) => this.#applied(entries)),
       core.onHollow.on(({ replica, seq }) => {
-        if (isEditOf(core, this.draft.get(), { replica, seq })) this.#endEdit();
+        if (isEditOf(core, this.draft.get(), { replica, seq })) this.#draft.endEdit();
         this.#amendments.remove(replica, seq);
         if (this.#window.remove(replica, seq)) this.#changed();
       }),
@@ -391,8 +392,19 @@ export class LiveChannel implements OpenChannel {
     await this.#draft.read();
     const { edit, answers } = this.draft.get();
     const stamps = [edit?.message, answers].flatMap((name) => stampOfName(name ?? "") ?? []);
+    const edited = stampOfName(edit?.message ?? "");
+    // Asked first: a message that is applied and not found is gone, any other may still come.
+    const mayCome =
+      edited !== undefined && edit?.text !== undefined && !(await this.#isApplied(edited));
     await this.#amendments.readNamed(stamps);
-    if (this.draftAbout.get()?.isDeleted !== false) this.#endEdit();
+    if (mayCome && this.#amendments.named(edited) === undefined) return;
+    if (this.draftAbout.get()?.isDeleted !== false) this.#draft.endEdit();
+  }
+
+  async #isApplied({ id }: Stamp): Promise<boolean> {
+    const { device, tag } = this.#options.core;
+    const { vector } = await device.store.applied(tag);
+    return id.seq <= (vector.get(id.replica) ?? 0);
   }
 
   /** One that stands in the window is known at once. */
@@ -402,12 +414,6 @@ export class LiveChannel implements OpenChannel {
     const here = this.#window.message(this.#keyHere(nameOfStamp(stamp)) ?? "");
     if (here !== undefined) this.#amendments.know(here);
     else await this.#amendments.readNamed([stamp]);
-  }
-
-  #endEdit(): void {
-    if (this.draft.get().edit === undefined) return;
-    this.#draft.change({ edit: undefined });
-    this.#draft.keep();
   }
 
   /** What is shown at first is read at once; what is older, when somebody looks for it. */

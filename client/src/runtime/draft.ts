@@ -100,6 +100,26 @@ export class KeptDraft {
     this.#text.set(encodeDraft({ ...this.now.get(), ...change }));
   }
 
+  /** Its message is gone. Nobody has written here for that, so what another tab has kept since stays. */
+  endEdit(): void {
+    const { edit } = this.now.get();
+    if (edit === undefined) return;
+    const without = (kept: string): string => {
+      const draft = decodeDraft(kept);
+      return draft.edit?.message === edit.message
+        ? encodeDraft({ ...draft, edit: undefined })
+        : kept;
+    };
+    const isKept = this.#text.get() === this.#kept;
+    if (isKept) this.#kept = without(this.#text.get());
+    this.#text.set(without(this.#text.get()));
+    if (!isKept) return this.keep();
+    const { device, tag } = this.#core;
+    device.models
+      .changeDraft(tag, this.#channel, without)
+      .catch((error: unknown) => device.troubles.writing("drafts", error));
+  }
+
   /** What was sent stays a draft until it is committed: a crash in between loses nothing. */
   keep(): void {
     clearTimeout(this.#timer);
