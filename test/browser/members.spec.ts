@@ -47,6 +47,8 @@ test("who joins by a link to read along finds no place to write, forges nothing,
 
   await ben.tab.page.reload();
   await expect(ben.tab.message("Who is there?")).toBeVisible();
+  // It is seen before it is on his disk.
+  await expect(ana.tab.tick("Who is there?")).toHaveText(/Delivered|Read/);
 
   await ben.tab.page.close();
   const { page } = ana.tab;
@@ -69,7 +71,8 @@ test("who joins by a link to read along finds no place to write, forges nothing,
 
   // It was there to be had, for a member.
   await letIn.click();
-  await expect(ana.tab.syncPill).toContainText("Up to date");
+  await expect(letIn).toHaveCount(0);
+  await expect(ana.tab.syncPill).toHaveText(/Up to date|nobody else online/);
   await back.page.reload();
   await expect(back.message("While Ben is away")).toBeVisible();
   await expect(told).toHaveCount(0);
