@@ -55,11 +55,11 @@ async function begin(kind?: string): Promise<readonly [Person, Person]> {
   await share();
   for (const { editor: made } of people) {
     caretIn(made.editor, "bees", 0);
-    // What follows is done later.
+    // Nobody undoes what it began with.
     const { undoManager } = yUndoPluginKey.getState(made.editor.state) as {
       readonly undoManager: Y.UndoManager;
     };
-    undoManager.stopCapturing();
+    undoManager.clear();
   }
   return [ana, ben];
 }
@@ -194,6 +194,42 @@ it("words in the half of a line that somebody else cuts off go with it also if t
   ben.comeBack();
   await share();
   expect(linesOf(ben.editor)).toEqual(["first line", "bees do", " sleep well", "last line"]);
+});
+
+it("who undoes has their words gone also from the half of a line that somebody else has cut off", async () => {
+  const [ana, ben] = await begin();
+  caretIn(ben.editor.editor, "bees", 10);
+  type(ben.editor.editor.view, " well");
+  await share();
+  caretIn(ana.editor.editor, "bees", 12);
+  press(ana.editor.editor.view, "Enter");
+  await share();
+  ben.editor.editor.commands.undo();
+  await share();
+  expect(linesOf(ana.editor)).toEqual(["first line", "bees sleep", "", "last line"]);
+  ben.editor.editor.commands.redo();
+  await share();
+  expect(linesOf(ana.editor)).toEqual(["first line", "bees sleep w", "ell", "last line"]);
+});
+
+it.each([
+  ["Ana", 0, 1],
+  ["Ben", 1, 0],
+])("%s undoes words that somebody moved who took their author for gone", async (_, who, other) => {
+  await begin();
+  const [writer, cutter] = [people[who], people[other]];
+  if (!writer || !cutter) throw new Error("nobody");
+  // Their entries arrive before anybody sees that they are back.
+  for (const person of people) person.meet([]);
+  caretIn(cutter.editor.editor, "bees", 4);
+  press(cutter.editor.editor.view, "Enter");
+  caretIn(writer.editor.editor, "bees", 10);
+  type(writer.editor.editor.view, " well");
+  await share();
+  expect(linesOf(cutter.editor)).toEqual(["first line", "bees", " sleep well", "last line"]);
+  while (writer.editor.editor.commands.undo());
+  await share();
+  expect(linesOf(cutter.editor)).toEqual(["first line", "bees", " sleep", "last line"]);
 });
 
 it("who opens a note finds a line once that two have cut who are both gone", async () => {

@@ -8,6 +8,7 @@
  *    matter how many do.
  * 2. Words go where the letter went behind which they were written (left-words.ts): by who wrote them, or where they have
  *    left by one of those who are there. Two who do it at once say so as if they had cut a line, and 1 follows.
+ * 3. Who undoes their words has gone what stands for them, whoever put it there (undo-copies.ts).
  */
 import type { Editor } from "@tiptap/core";
 import type { Awareness } from "y-protocols/awareness";
@@ -28,9 +29,11 @@ import {
   nameOf,
   type Piece,
   piecesIn,
+  setOfLetters,
 } from "./cuts.ts";
 import { keepCaret } from "./kept-caret.ts";
 import { followLetters, isAnyLeft } from "./left-words.ts";
+import { takeAlongCopies } from "./undo-copies.ts";
 
 const mending = Symbol("what two did to a line at once");
 
@@ -74,6 +77,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     learn(pieces);
     say(pieces);
   };
+  const undoing = (transaction: Y.Transaction): void => takeAlongCopies(transaction, copies);
   /**
    * What comes back gives way to what others have made of it; unless it comes in place of letters that were there until
    * now, for which others may just have taken theirs away.
@@ -172,12 +176,14 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
   own.add(doc.clientID);
   awareness.setLocalStateField("mends", true);
   doc.on(wroteEvent, wrote as never);
+  doc.on("beforeTransaction", undoing);
   doc.on("afterTransaction", undone);
   doc.on("afterTransaction", heard);
   return () => {
     isOver = true;
     awareness.setLocalStateField("mends", false);
     doc.off(wroteEvent, wrote as never);
+    doc.off("beforeTransaction", undoing);
     doc.off("afterTransaction", undone);
     doc.off("afterTransaction", heard);
   };
@@ -192,12 +198,7 @@ function joinUndo(editor: Editor): void {
 }
 
 function take(transaction: Y.Transaction, letters: readonly Letter[]): void {
-  const gone = Y.createDeleteSet();
-  for (const [client, all] of Map.groupBy(letters, (letter) => letter.client)) {
-    const ranges = all.map(({ clock }) => ({ clock, len: 1 }));
-    gone.clients.set(client, ranges);
-  }
-  Y.iterateDeletedStructs(transaction, gone, (item) => {
+  Y.iterateDeletedStructs(transaction, setOfLetters(letters), (item) => {
     if (item instanceof Y.Item) item.delete(transaction);
   });
 }

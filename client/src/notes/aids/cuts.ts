@@ -69,6 +69,23 @@ export function itemOf({ store }: Y.Doc, { client, clock }: Letter): Y.Item | un
 export const isThere = (doc: Y.Doc, letter: Letter): boolean =>
   itemOf(doc, letter)?.deleted === false;
 
+/** In which it is to be seen. Others may say of anything in the document that it stands for a letter. */
+export function textWith(doc: Y.Doc, letter: Letter): Y.XmlText | undefined {
+  const item = itemOf(doc, letter);
+  const isLetter = item?.deleted === false && isText(item);
+  return isLetter && item.parent instanceof Y.XmlText ? item.parent : undefined;
+}
+
+/** In the form that Yjs calls a delete set. */
+export function setOfLetters(letters: readonly Letter[]): ReturnType<typeof Y.createDeleteSet> {
+  const set = Y.createDeleteSet();
+  for (const [client, all] of Map.groupBy(letters, (letter) => letter.client)) {
+    const ranges = all.map(({ clock }) => ({ clock, len: 1 }));
+    set.clients.set(client, ranges);
+  }
+  return set;
+}
+
 /** Pieces by where they begin, found by any of their letters. */
 class Stretches {
   readonly #beginOf: (piece: Piece) => Letter;

@@ -13,6 +13,7 @@ import {
   lettersIn,
   nameOf,
   type Piece,
+  textWith,
 } from "./cuts.ts";
 
 export interface Left {
@@ -109,13 +110,6 @@ function behindWhich(
       copies.has(before) && clock > before.id.clock ? { client, clock: clock - 1 } : before.origin;
   }
   return undefined;
-}
-
-/** In which it is to be seen. Others may say of anything in the document that it stands for a letter. */
-function textWith(doc: Y.Doc, letter: Letter): Y.XmlText | undefined {
-  const item = itemOf(doc, letter);
-  const isLetter = item?.deleted === false && isText(item);
-  return isLetter && item.parent instanceof Y.XmlText ? item.parent : undefined;
 }
 
 /** One of both goes. */
