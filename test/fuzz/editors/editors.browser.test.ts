@@ -15,7 +15,7 @@ declare module "vitest" {
 
 /** Each of these has ended badly once; docs/fuzzing.md tells how. */
 const pinned = [20, 74, 84, 141, 240, 247, 248, 269, 456, 15057];
-const pinnedOfWords = [5, 11, 19, 53, 265];
+const pinnedOfWords = [5, 11, 19, 53, 106, 265];
 const pinnedOfLeaving = [1010, 1045];
 
 const wanted = inject("editorStories");

@@ -212,6 +212,20 @@ it("who undoes has their words gone also from the half of a line that somebody e
   expect(linesOf(ana.editor)).toEqual(["first line", "bees sleep w", "ell", "last line"]);
 });
 
+it("who undoes a cut brings back no words that somebody else has deleted from its second half", async () => {
+  const [ana, ben] = await begin();
+  caretIn(ana.editor.editor, "bees", 2);
+  press(ana.editor.editor.view, "Enter");
+  await share();
+  caretIn(ben.editor.editor, " sleep", 0);
+  const { from } = ben.editor.editor.state.selection;
+  ben.editor.editor.commands.deleteRange({ from, to: from + " sleep".length });
+  await share();
+  ana.editor.editor.commands.undo();
+  await share();
+  expect(linesOf(ben.editor)).toEqual(["first line", "bees", "last line"]);
+});
+
 it.each([
   ["Ana", 0, 1],
   ["Ben", 1, 0],

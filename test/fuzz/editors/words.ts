@@ -43,9 +43,11 @@ export async function tellOfWords(
   const dice = new Prng(seed);
   const troubles: string[] = [];
   const all = people.map((_, number) => new Person(number, (what) => void troubles.push(what)));
+  // In some stories entries arrive, and nothing of who is there.
+  const seen = seed % 2 === 0 && !areRestless ? [] : all;
   const meet = () => {
     // Nobody sees at once who has come or gone.
-    for (const person of all) if (!areRestless || dice.chance(0.5)) person.meet(all);
+    for (const person of all) if (!areRestless || dice.chance(0.5)) person.meet(seen);
   };
   meet();
   const written = new Set<string>();
@@ -105,6 +107,8 @@ export async function tellOfWords(
     const texts = all.map(({ editor: { editor } }) => editor.getText());
     if (new Set(texts).size > 1) troubles.push("they read different notes");
     const read: readonly string[] = texts[0]?.match(wordPattern) ?? [];
+    // Nobody undoes what they did before they closed the note.
+    if (!areRestless) troubles.push(...(await undoAll(all, taken, onStep)));
     return {
       lost: [...written].filter((word) => !taken.has(word) && !read.includes(word)),
       twice: read.filter((word, at) => read.indexOf(word) !== at),
@@ -114,6 +118,39 @@ export async function tellOfWords(
   } finally {
     for (const person of all) person.end();
   }
+}
+
+/**
+ * One after the other undoes all that they ever did. Returns what is wrong then.
+ * @param taken These may stay: in the half of a line that somebody cut off who had not heard of that.
+ */
+async function undoAll(
+  all: readonly Person[],
+  taken: ReadonlySet<string>,
+  say: Say,
+): Promise<string[]> {
+  const wordsOf = (person: Person | undefined): readonly string[] =>
+    (person?.editor.editor.getText().match(wordPattern) ?? []).filter((word) => !taken.has(word));
+  let staying = wordsOf(all[0]);
+  for (const [who, letter] of letters.entries()) {
+    const editor = all[who]?.editor.editor;
+    if (editor === undefined) continue;
+    while (editor.commands.undo());
+    await settle();
+    while (shareAll(all)) await settle();
+    say(`${people[who]} undoes everything, and reads “${editor.getText()}”`);
+    staying = staying.filter((word) => !word.startsWith(letter));
+    const left = wordsOf(all[who]);
+    const wrong = [
+      ...left.flatMap((word, at) =>
+        staying.includes(word) && left.indexOf(word) === at ? [] : [`${word} is too much`],
+      ),
+      ...staying.flatMap((word) => (left.includes(word) ? [] : [`${word} is gone`])),
+    ];
+    if (wrong.length > 0)
+      return wrong.map((what) => `${what} when ${letter} has undone everything`);
+  }
+  return [];
 }
 
 function linesOf(editor: Editor): Line[] {

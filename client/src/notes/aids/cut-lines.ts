@@ -21,10 +21,12 @@ import {
   Copies,
   cutBy,
   entryOf,
+  isAmong,
   isText,
   isThere,
   itemOf,
   type Letter,
+  type Letters,
   lettersIn,
   nameOf,
   type Piece,
@@ -39,8 +41,6 @@ const mending = Symbol("what two did to a line at once");
 
 /** Nobody else cuts so much at the moment at which it comes back, and to say it takes as many bytes as some notes. */
 const backMax = 20;
-
-type Deleted = Parameters<typeof Y.isDeleted>[0];
 
 interface Written {
   readonly doc: Y.Doc;
@@ -79,12 +79,14 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
   };
   const undoing = (transaction: Y.Transaction): void => takeAlongCopies(transaction, copies);
   /**
-   * What comes back gives way to what others have made of it; unless it comes in place of letters that were there until
-   * now, for which others may just have taken theirs away.
+   * What comes back gives way to what others have made of it, and what the step had only moved stays away if somebody
+   * has deleted it since; unless it comes in place of letters that were there until now, for which others may just have
+   * taken theirs away.
    */
   const undone = ({ origin, deleteSet }: Y.Transaction): void => {
-    const deletions = origin instanceof Y.UndoManager ? origin.currStackItem?.deletions : undefined;
-    if (deletions === undefined) return;
+    const step = origin instanceof Y.UndoManager ? origin.currStackItem : null;
+    if (step === null) return;
+    const { deletions, insertions } = step;
     copies.begin();
     doc.transact((transaction) => {
       const back: Piece[] = [];
@@ -98,11 +100,11 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
       });
       learn(back);
       const isOthers = (each: Letter) => !own.has(each.client) && isThere(doc, each);
-      const wasThere = ({ client, clock }: Letter) =>
-        Y.isDeleted(deleteSet, Y.createID(client, clock));
+      const wasThere = (each: Letter) => isAmong(deleteSet, each);
+      const wasMade = (each: Letter) => isAmong(insertions, each) && !isAmong(deletions, each);
       const twice = cut.flatMap(lettersIn).flatMap(([letter, copy]) => {
         const all = copies.of(letter);
-        return all.some(isOthers) && !all.some(wasThere) ? [copy] : [];
+        return (all.some(isOthers) || all.some(wasMade)) && !all.some(wasThere) ? [copy] : [];
       });
       take(transaction, twice);
       // Of what nobody has cut somebody may tell later that they have, and this session be over.
@@ -123,7 +125,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
   const mend = (
     pieces: readonly Piece[],
     texts: ReadonlySet<unknown>,
-    { gone, isFirst }: { readonly gone: Deleted; readonly isFirst: boolean },
+    { gone, isFirst }: { readonly gone: Letters; readonly isFirst: boolean },
   ): void => {
     // Not by whether the editor takes keys: it does not in a long paste, and only a moment after this begins.
     if (isOver || editor.isDestroyed || readOnly.get()) return;

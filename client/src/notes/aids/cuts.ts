@@ -76,8 +76,13 @@ export function textWith(doc: Y.Doc, letter: Letter): Y.XmlText | undefined {
   return isLetter && item.parent instanceof Y.XmlText ? item.parent : undefined;
 }
 
-/** In the form that Yjs calls a delete set. */
-export function setOfLetters(letters: readonly Letter[]): ReturnType<typeof Y.createDeleteSet> {
+/** Yjs calls it a delete set, whatever it is a set of. */
+export type Letters = ReturnType<typeof Y.createDeleteSet>;
+
+export const isAmong = (set: Letters, { client, clock }: Letter): boolean =>
+  Y.isDeleted(set, Y.createID(client, clock));
+
+export function setOfLetters(letters: readonly Letter[]): Letters {
   const set = Y.createDeleteSet();
   for (const [client, all] of Map.groupBy(letters, (letter) => letter.client)) {
     const ranges = all.map(({ clock }) => ({ clock, len: 1 }));

@@ -6,10 +6,12 @@
 import * as Y from "yjs";
 import {
   type Copies,
+  isAmong,
   isText,
   isThere,
   itemOf,
   type Letter,
+  type Letters,
   lettersIn,
   nameOf,
   type Piece,
@@ -21,7 +23,7 @@ export interface Left {
   readonly texts: ReadonlySet<unknown>;
   readonly copies: Copies;
   /** What was there until now: whoever wrote behind it had not heard of that. */
-  readonly gone: Parameters<typeof Y.isDeleted>[0];
+  readonly gone: Letters;
   /** By the id under which they were written. */
   readonly isWanted: (client: number) => boolean;
 }
@@ -102,7 +104,7 @@ function behindWhich(
       : undefined;
     if (stands !== undefined) {
       const isElsewhere = textWith(doc, stands) !== item.parent;
-      const isUnheard = !isBehindMark || Y.isDeleted(gone, Y.createID(at.client, at.clock));
+      const isUnheard = !isBehindMark || isAmong(gone, at);
       return isElsewhere && isUnheard && !isTwice(doc, item, copies) ? stands : undefined;
     }
     const { client, clock } = at;

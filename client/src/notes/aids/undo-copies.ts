@@ -3,7 +3,7 @@
  * behind its other half, other letters stand for them (cuts.ts): these are to go as well.
  */
 import * as Y from "yjs";
-import { type Copies, isText, type Letter, setOfLetters, textWith } from "./cuts.ts";
+import { type Copies, isAmong, isText, type Letter, setOfLetters, textWith } from "./cuts.ts";
 
 type Step = Y.UndoManager["undoStack"][number];
 
@@ -31,10 +31,8 @@ export function takeAlongCopies(transaction: Y.Transaction, copies: Copies): voi
 }
 
 function* standingFor({ id, length }: Y.Item, step: Step, copies: Copies): Generator<Letter> {
-  const wasThere = ({ client, clock }: Letter): boolean => {
-    const letter = Y.createID(client, clock);
-    return Y.isDeleted(step.deletions, letter) && !Y.isDeleted(step.insertions, letter);
-  };
+  const wasThere = (each: Letter) =>
+    isAmong(step.deletions, each) && !isAmong(step.insertions, each);
   for (let at = 0; at < length && copies.step(); at++) {
     const all = copies.of({ client: id.client, clock: id.clock + at });
     // What the step has only moved stays where others have put it since.
