@@ -12,7 +12,6 @@
  */
 import type { Editor } from "@tiptap/core";
 import type { Awareness } from "y-protocols/awareness";
-import { ySyncPluginKey, yUndoPluginKey } from "@tiptap/y-tiptap";
 import * as Y from "yjs";
 import { noteCopies } from "@skein/shared/note/note-schema.ts";
 import type { Observable } from "../../runtime/api.ts";
@@ -115,7 +114,6 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
   // Readers, and who just reads, put nothing right.
   const isMending = (client: number): boolean =>
     (awareness.getStates().get(client) as { mends?: unknown } | null | undefined)?.mends === true;
-  const isAway = (client: number) => !own.has(client) && !isMending(client);
   /** If somebody thinks that others are who are not, words are there twice until they hear of each other. */
   const isFirstHere = () =>
     [...awareness.getStates().keys()].every(
@@ -145,20 +143,16 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
         }
       }
     }
-    const follow = (isWanted: (client: number) => boolean, origin: unknown): void => {
-      const left = { texts: places, copies, gone, isWanted };
-      if (!isAnyLeft(doc, left)) return;
-      if (origin === ySyncPluginKey) joinUndo(editor);
-      const putCaret = keepCaret(editor, doc);
-      const moved = doc.transact((transaction) => {
-        const pieces = followLetters(transaction, left, learn);
-        say(pieces);
-        return pieces;
-      }, origin);
-      putCaret(moved);
-    };
-    follow((client) => own.has(client), ySyncPluginKey);
-    if (isFirst) follow(isAway, mending);
+    const isWanted = (client: number) => own.has(client) || (isFirst && !isMending(client));
+    const left = { texts: places, copies, gone, isWanted };
+    if (!isAnyLeft(doc, left)) return;
+    const putCaret = keepCaret(editor, doc);
+    const moved = doc.transact((transaction) => {
+      const pieces = followLetters(transaction, left, learn);
+      say(pieces);
+      return pieces;
+    }, mending);
+    putCaret(moved);
   };
   const heard = (transaction: Y.Transaction): void => {
     if (transaction.local) return;
@@ -189,14 +183,6 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     doc.off("afterTransaction", undone);
     doc.off("afterTransaction", heard);
   };
-}
-
-/** What comes now is part of what somebody did last: who undoes that has the words gone, and not where they were. */
-function joinUndo(editor: Editor): void {
-  const { undoManager } = yUndoPluginKey.getState(editor.state) as {
-    readonly undoManager: Y.UndoManager;
-  };
-  if (undoManager.undoStack.length > 0) undoManager.lastChange = Date.now();
 }
 
 function take(transaction: Y.Transaction, letters: readonly Letter[]): void {
