@@ -59,7 +59,7 @@ test("what three wrote apart for an hour, in blocks of every kind, is there once
     await expect(async () => {
       const [shown, ...others] = await Promise.all(tabs.map(({ editor }) => editor.evaluate(note)));
       for (const other of others) expect(other).toEqual(shown);
-    }).toPass({ timeout: 25_000 });
+    }).toPass({ timeout: 10_000 });
   };
   await agreeOn(said.flat());
   for (const [at, { editor }] of tabs.entries()) {
