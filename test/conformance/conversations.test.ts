@@ -292,9 +292,14 @@ it("leaving goes on where a crash has ended it", async () => {
   await vi.waitFor(() => expect(names(ben)).toEqual(["party"]), eventually);
   const { core } = spaceOf(ben.tab, tag);
   await core.introduce();
-  core.onWritten.on(() => ben.tab.die());
-  void ben.tab.app.leave(tag).catch(() => {});
-  await vi.waitFor(() => expect(core.head.get()).toBe(2), eventually);
+  // Not by counting entries: one that only names what he has applied may come first.
+  await new Promise<void>((done) => {
+    core.onWritten.on(() => {
+      ben.tab.die();
+      done();
+    });
+    void ben.tab.app.leave(tag).catch(() => {});
+  });
 
   relay.stop();
   const second = await ben.browser.tab();
