@@ -409,20 +409,36 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     if (!peer) throw new Error("document was edited without a peer");
     if (this.doc.clientID !== peer.client) throw new Error("client id is not the peer's");
 
-    const omitted = this.#omit(peer, bytesMax);
-    const parts = new Parts(peer.client, this.#takenTo, bytesMax);
-    for (const [struct, offset] of this.#untaken(peer)) {
-      for (const piece of cut(struct, offset, bytesMax)) parts.struct(piece);
+    let updates = this.#encoded(peer, bytesMax);
+    let omitted: string[] = [];
+    // Asking each struct whether it can be sent costs twice as much as sending all.
+    if (updates instanceof Malformed) {
+      omitted = this.#omit(peer, bytesMax);
+      updates = this.#encoded(peer, bytesMax);
     }
-    parts.deletions(Y.mergeDeleteSets(this.#deletions));
-    const updates = parts.finish().map((part) => {
-      const update = internUpdate(part, peer.client);
-      if (update instanceof Malformed) throw new Error(`own update refused: ${update.message}`);
-      return { peer, update };
-    });
+    if (updates instanceof Malformed) throw new Error(`own update refused: ${updates.message}`);
     this.#takenTo = this.#ownState();
     this.#deletions = [];
-    return { updates, omitted };
+    return { updates: updates.map((update) => ({ peer, update })), omitted };
+  }
+
+  /** What was not taken, interned; or why some of it cannot be sent. */
+  #encoded(peer: Peer, bytesMax: number): Uint8Array<ArrayBuffer>[] | Malformed {
+    const parts = new Parts(peer.client, this.#takenTo, bytesMax);
+    for (const [struct, offset] of this.#untaken(peer)) {
+      for (const piece of cut(struct, offset, bytesMax)) {
+        if (piece.bytes.length > bytesMax && mayBeUnsendable(struct)) return tooLarge(piece);
+        parts.struct(piece);
+      }
+    }
+    parts.deletions(Y.mergeDeleteSets(this.#deletions));
+    const updates: Uint8Array<ArrayBuffer>[] = [];
+    for (const part of parts.finish()) {
+      const update = internUpdate(part, peer.client);
+      if (update instanceof Malformed) return update;
+      updates.push(update);
+    }
+    return updates;
   }
 
   /** Own structs that were not taken, the first with the offset at which they begin. */
@@ -440,9 +456,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     const reasons: string[] = [];
     const unsendable: Y.Item[] = [];
     for (const [struct, offset] of this.#untaken(peer)) {
-      if (!(struct instanceof Y.Item) || struct.deleted) continue;
-      // Text can always be cut to fit.
-      if (struct.content instanceof Y.ContentString) continue;
+      if (!mayBeUnsendable(struct)) continue;
       for (const piece of cut(struct, offset, bytesMax)) {
         const reason = refusalOf(struct, piece, bytesMax);
         if (reason === undefined) continue;
@@ -624,9 +638,15 @@ function makeWellFormed(content: Y.ContentString, offset: number): void {
   content.str = sent.toWellFormed() + rest.toWellFormed();
 }
 
+/** Text can always be cut to fit, and of what is deleted only the length is sent. */
+const mayBeUnsendable = (struct: Struct): struct is Y.Item =>
+  struct instanceof Y.Item && !struct.deleted && !(struct.content instanceof Y.ContentString);
+
+const tooLarge = ({ bytes }: Piece) => new Malformed(`${bytes.length} bytes in one piece`);
+
 /** Why nobody would accept this piece of `item`; undefined if everybody does. */
 function refusalOf(item: Y.Item, piece: Piece, bytesMax: number): string | undefined {
-  if (piece.bytes.length > bytesMax) return `${piece.bytes.length} bytes in one piece`;
+  if (piece.bytes.length > bytesMax) return tooLarge(piece).message;
   const parts = new Parts(item.id.client, piece.clock, Number.MAX_SAFE_INTEGER);
   parts.struct(piece);
   const refused = parts.finish().map((update) => internUpdate(update, item.id.client))[0];
