@@ -28,12 +28,22 @@ export async function previewOf(file: Blob): Promise<DrawnPreview | undefined> {
   const scale = Math.min(1, sideMax / Math.max(width, height));
   const side = (length: number) => Math.max(1, Math.round(length * scale));
   const canvas = new OffscreenCanvas(side(width), side(height));
-  canvas.getContext("2d")?.drawImage(picture, 0, 0, canvas.width, canvas.height);
+  const context = canvas.getContext("2d", { willReadFrequently: true });
+  context?.drawImage(picture, 0, 0, canvas.width, canvas.height);
   picture.close();
-  // A browser that cannot write one kind writes PNG instead, which is large.
-  for (const type of ["image/webp", "image/jpeg"]) {
+  if (context === null) return undefined;
+  // JPEG is written several times as fast as WebP, but turns what is transparent black.
+  const types = isOpaque(context) ? ["image/jpeg", "image/webp"] : ["image/webp", "image/jpeg"];
+  for (const type of types) {
+    // A browser that cannot write a kind writes PNG instead, which is large.
     const bytes = await canvas.convertToBlob({ type, quality });
-    if (bytes.type === type && bytes.size <= pieceBytes) return { bytes, width, height };
+    if (bytes.size <= pieceBytes && bytes.type === type) return { bytes, width, height };
   }
   return undefined;
+}
+
+function isOpaque(context: OffscreenCanvasRenderingContext2D): boolean {
+  const { data } = context.getImageData(0, 0, context.canvas.width, context.canvas.height);
+  for (let alpha = 3; alpha < data.length; alpha += 4) if (data[alpha] !== 255) return false;
+  return true;
 }

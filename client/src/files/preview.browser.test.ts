@@ -1,0 +1,42 @@
+import { expect, it } from "vitest";
+import { previewOf } from "./preview.ts";
+
+/** A red PNG, but for its last rows. */
+function picture(width: number, height: number, clearRows: number): Promise<Blob> {
+  const canvas = new OffscreenCanvas(width, height);
+  const context = canvas.getContext("2d");
+  if (context === null) throw new Error("no canvas");
+  context.fillStyle = "red";
+  context.fillRect(0, 0, width, height - clearRows);
+  return canvas.convertToBlob();
+}
+
+async function seen(file: Blob) {
+  const preview = await previewOf(file);
+  if (preview === undefined) throw new Error("no preview");
+  const drawn = await createImageBitmap(preview.bytes);
+  const context = new OffscreenCanvas(drawn.width, drawn.height).getContext("2d");
+  context?.drawImage(drawn, 0, 0);
+  return {
+    of: [preview.width, preview.height],
+    size: [drawn.width, drawn.height],
+    type: preview.bytes.type,
+    lastAlpha: context?.getImageData(0, drawn.height - 1, 1, 1).data[3],
+  };
+}
+
+it("a large picture becomes a small JPEG, and says how large it was", async () => {
+  expect(await seen(await picture(1_280, 961, 0))).toEqual({
+    ...{ of: [1_280, 961], size: [640, 481], type: "image/jpeg", lastAlpha: 255 },
+  });
+});
+
+it("what shines through a picture shines through its preview", async () => {
+  expect(await seen(await picture(100, 50, 10))).toMatchObject({ size: [100, 50], lastAlpha: 0 });
+});
+
+it("what only begins like a picture has none", async () => {
+  const whole = await picture(100, 50, 0);
+  expect(await previewOf(whole.slice(0, 40))).toBeUndefined();
+  expect(await previewOf(new Blob(["words"]))).toBeUndefined();
+});
