@@ -178,6 +178,20 @@ it("an edit that ends in one tab leaves what another has written since", async (
   expect(await kept()).toBe("a long letter");
 });
 
+it("an edit comes back with its message when deleting that is undone", async () => {
+  const [ana] = await talking(world, "Ana");
+  await ana.channel.post("Plums");
+  await shows(ana, ["Plums"]);
+  const key = keyOf(ana, "Plums");
+  await vi.waitFor(() => expect(ana.channel.nameOf(key)).toBeDefined(), eventually);
+  const edit = { message: ana.channel.nameOf(key) ?? "", text: "Plums!" };
+  ana.channel.changeDraft({ edit });
+  const undo = ana.channel.remove(key);
+  expect(ana.channel.draft.get().edit).toBeUndefined();
+  expect(undo()).toBe(true);
+  expect(ana.channel.draft.get().edit).toEqual(edit);
+});
+
 it("an edit is kept while its message is not applied yet", async () => {
   const [ana] = await talking(world, "Ana");
   const { device, tag } = ana.space.core;

@@ -302,7 +302,15 @@ export class LiveChannel implements OpenChannel {
       if (!isSent && !isLeaving && (await this.#options.takeBack(stored.id))) return;
       await this.#amend(message, "delete");
     };
-    return this.#removals.begin(this.#views.nameOf(stored), remove);
+    const { edit } = this.draft.get();
+    const name = this.#views.nameOf(stored);
+    const undo = this.#removals.begin(name, remove);
+    return () => {
+      if (!undo()) return false;
+      // An edit ends with its message, and comes back with it.
+      if (edit?.message === name && this.draft.get().edit === undefined) this.changeDraft({ edit });
+      return true;
+    };
   }
 
   async react(message: string, emoji: string, given: boolean): Promise<void> {
