@@ -22,6 +22,8 @@ type Child = Y.XmlElement | Y.XmlText;
 
 export const goneAttribute = "gone";
 export const lineElement = "line";
+/** Of transactions that put right what two did to a line at once: nobody writes in them. */
+export const mendingOrigin = Symbol("mending");
 /** The id of the block, `<client>:<clock>`. */
 const ofAttribute = "of";
 
@@ -369,7 +371,7 @@ export function keepWords(doc: Y.Doc): void {
     if (item instanceof Y.Item && !item.deleted) lines.changed(item);
   }
   doc.on("afterTransaction", (transaction) => {
-    if (!transaction.local) return;
+    if (!transaction.local || transaction.origin === mendingOrigin) return;
     const used = usedShells(transaction, lines);
     if (used.size === 0) return;
     doc.transact(() => {
@@ -483,6 +485,8 @@ Y.Item.prototype.delete = function deleteOrLayAside(transaction) {
   const isInNothing = (this.parent as Child)._item?.deleted;
   if (isHolder && isOwn && !isInNothing) return lines.layAside(type as Child, transaction);
   deleteItem.call(this, transaction);
+  // Yjs remembers which index some letters have, and corrects that only where it deletes by index itself.
+  if (transaction.local) (this.parent as Child)._searchMarker?.splice(0);
   lines.changed(this);
 };
 

@@ -4,22 +4,24 @@
  * two cut a line at once the half would be there twice. So the note says which letters stand for which (cuts.ts), and
  * who has it open to write puts right what they hear or find:
  *
- * 1. Of letters that stand for the same one only the last in the document stays. All take away the same, so it does not
+ * 1. Of letters that stand for the same one only one stays (there-twice.ts). All take away the same, so it does not
  *    matter how many do.
  * 2. Words go where the letter went behind which they were written (left-words.ts): by who wrote them, or where they have
  *    left by one of those who are there. Two who do it at once say so as if they had cut a line, and 1 follows.
- * 3. Who undoes their words has gone what stands for them, whoever put it there (undo-copies.ts).
+ * 3. Who undoes their words has gone what stands for them, whoever put it there and whenever they hear of it
+ *    (undo-copies.ts).
  */
 import type { Editor } from "@tiptap/core";
 import type { Awareness } from "y-protocols/awareness";
 import * as Y from "yjs";
+import { mendingOrigin } from "@skein/shared/note/lines.ts";
 import { noteCopies } from "@skein/shared/note/note-schema.ts";
 import type { Observable } from "../../runtime/api.ts";
 import { wroteEvent } from "../editor/quiet-binding.ts";
 import {
   Copies,
   cutBy,
-  entryOf,
+  entriesOf,
   isAmong,
   isText,
   isThere,
@@ -27,16 +29,14 @@ import {
   type Letter,
   type Letters,
   lettersIn,
-  nameOf,
   type Piece,
   piecesIn,
   setOfLetters,
 } from "./cuts.ts";
 import { keepCaret } from "./kept-caret.ts";
 import { followLetters, isAnyLeft } from "./left-words.ts";
-import { takeAlongCopies } from "./undo-copies.ts";
-
-const mending = Symbol("what two did to a line at once");
+import { thereTwice } from "./there-twice.ts";
+import { TakenBack, takeAlongCopies } from "./undo-copies.ts";
 
 /** Nobody else cuts so much at the moment at which it comes back, and to say it takes as many bytes as some notes. */
 const backMax = 20;
@@ -57,6 +57,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
   const lines = new Set<unknown>();
   /** Under which this session has written. */
   const own = new Set<number>();
+  const takenBack = new TakenBack(doc, copies);
   let isOver = false;
 
   const learn = (pieces: readonly Piece[]): void => {
@@ -66,7 +67,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     }
   };
   const say = (pieces: readonly Piece[]): void => {
-    if (pieces.length > 0) cuts.set(...entryOf(pieces));
+    for (const [key, value] of entriesOf(pieces)) cuts.set(key, value);
   };
   /** In the transaction in which the editor writes what somebody did. */
   const wrote = (transaction: Y.Transaction): void => {
@@ -106,9 +107,10 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
         return (all.some(isOthers) || all.some(wasMade)) && !all.some(wasThere) ? [copy] : [];
       });
       take(transaction, twice);
+      takenBack.add(transaction, deleteSet);
       // Of what nobody has cut somebody may tell later that they have, and this session be over.
       say(back.length > backMax ? cut : back);
-    }, mending);
+    }, mendingOrigin);
   };
 
   // Readers, and who just reads, put nothing right.
@@ -128,10 +130,12 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     // Not by whether the editor takes keys: it does not in a long paste, and only a moment after this begins.
     if (isOver || editor.isDestroyed || readOnly.get()) return;
     copies.begin();
+    const late = takenBack.lateCopies(pieces);
+    if (late.length > 0) doc.transact((transaction) => take(transaction, late), mendingOrigin);
     const twice = thereTwice(doc, pieces, copies);
     if (twice.length > 0) {
       const putCaret = keepCaret(editor, doc);
-      doc.transact((transaction) => take(transaction, twice), mending);
+      doc.transact((transaction) => take(transaction, twice), mendingOrigin);
       putCaret(twice);
     }
     // Behind whichever of these there are words.
@@ -151,7 +155,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
       const pieces = followLetters(transaction, left, learn);
       say(pieces);
       return pieces;
-    }, mending);
+    }, mendingOrigin);
     putCaret(moved);
   };
   const heard = (transaction: Y.Transaction): void => {
@@ -189,73 +193,4 @@ function take(transaction: Y.Transaction, letters: readonly Letter[]): void {
   Y.iterateDeletedStructs(transaction, setOfLetters(letters), (item) => {
     if (item instanceof Y.Item) item.delete(transaction);
   });
-}
-
-// What is there twice
-
-/** Of all that stand for the same letter all but the last, in the order of the document, each with that one. */
-function thereTwice(doc: Y.Doc, pieces: readonly Piece[], copies: Copies): readonly Piece[] {
-  const isBefore = orderOfLetters();
-  const seen = new Set<string>();
-  const twice: Piece[] = [];
-  for (const letter of copies.lettersOf(pieces)) {
-    if (seen.has(nameOf(letter))) continue;
-    const all = copies.of(letter);
-    for (const each of all) seen.add(nameOf(each));
-    const there = all.flatMap((each) => {
-      const item = itemOf(doc, each);
-      return item === undefined || item.deleted ? [] : [{ ...each, item }];
-    });
-    const [first, ...others] = there;
-    if (first === undefined || others.length === 0) continue;
-    const last = others.reduce((one, other) => (isBefore(one, other) ? other : one), first);
-    for (const each of there) {
-      if (each === last || charOf(each) !== charOf(last)) continue;
-      twice.push({ client: each.client, clock: each.clock, length: 1, copy: last });
-    }
-  }
-  return twice;
-}
-
-interface Standing extends Letter {
-  readonly item: Y.Item;
-}
-
-const charOf = ({ clock, item }: Standing): unknown =>
-  isText(item) ? (item.content as Y.ContentString).str[clock - item.id.clock] : item;
-
-/**
- * It is everybody's: nothing in Yjs moves. Of two that were put behind the same letter Yjs has the one with the smaller
- * client first; it is the later one here, as what was written on behind either stands behind it.
- */
-function orderOfLetters(): (one: Standing, other: Standing) => boolean {
-  const known = new Map<unknown, Map<unknown, boolean>>();
-  return (one, other) => {
-    const [line, another] = [one.item.parent, other.item.parent];
-    if (line === another) return (other.client - one.client || one.clock - other.clock) < 0;
-    const of = known.get(line) ?? new Map<unknown, boolean>();
-    known.set(line, of);
-    const isBefore = of.get(another) ?? standsBefore(one.item, other.item);
-    of.set(another, isBefore);
-    return isBefore;
-  };
-}
-
-function standsBefore(one: Y.Item, other: Y.Item): boolean {
-  const [above, beside] = [lineage(one), lineage(other)];
-  let at = 0;
-  while (above[at] !== undefined && above[at] === beside[at]) at++;
-  for (let item = above[at] ?? null; item !== null; item = item.right) {
-    if (item === beside[at]) return true;
-  }
-  return false;
-}
-
-function lineage(item: Y.Item): readonly Y.Item[] {
-  const items: Y.Item[] = [];
-  for (let at: Y.Item | null = item; at !== null;) {
-    items.unshift(at);
-    at = at.parent instanceof Y.AbstractType ? at.parent._item : null;
-  }
-  return items;
 }

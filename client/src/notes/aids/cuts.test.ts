@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { Copies, entryOf, lettersIn, type Piece, piecesIn } from "./cuts.ts";
+import { Copies, entriesOf, lettersIn, type Piece, piecesIn } from "./cuts.ts";
 
 const piece = (from: number, clock: number, to: number, copy: number, length = 3): Piece => ({
   ...{ client: from, clock, length },
@@ -8,7 +8,13 @@ const piece = (from: number, clock: number, to: number, copy: number, length = 3
 
 it("is read as it was said, and nonsense says nothing", () => {
   const cut = [piece(1, 10, 7, 0), piece(2, 5, 7, 3, 1)];
-  expect(piecesIn(...entryOf(cut))).toEqual(cut);
+  const many = Array.from({ length: 2_500 }, (_, at) =>
+    piece(1, 20 * at, 7, 30 * at, 1 + (at % 29)),
+  );
+  const long = [piece(1, 0, 7, 0, 15_000), piece(2, 0, 7, 15_000, 15_000)];
+  for (const pieces of [[], cut, many, long]) {
+    expect([...entriesOf(pieces)].flatMap((entry) => piecesIn(...entry))).toEqual(pieces);
+  }
   for (const [key, value] of [
     ["7:0", "words"],
     ["7:0", [1, 10, "3", 0]],

@@ -10,6 +10,11 @@ export interface Letter {
   readonly clock: number;
 }
 
+export interface Copy extends Letter {
+  /** Of which it was made; undefined for the letter that somebody typed. */
+  readonly source?: Copy;
+}
+
 /** Letters side by side, and the first of those that now stand for them. */
 export interface Piece extends Letter {
   readonly length: number;
@@ -22,11 +27,20 @@ const lettersMax = 20_000;
 /** Nobody cuts the same letters so often. */
 const chainMax = 1_000;
 
-/** Under which key of the map, and how, a cut is said. */
-export function entryOf(pieces: readonly Piece[]): readonly [key: string, value: number[]] {
-  const [first] = pieces;
-  const value = pieces.flatMap((each) => [each.client, each.clock, each.length, each.copy.clock]);
-  return [first === undefined ? "" : nameOf(first.copy), value];
+/** Under which keys of the map, and how, pieces are said: in as many parts as others take them. */
+export function entriesOf(pieces: readonly Piece[]): ReadonlyMap<string, number[]> {
+  const entries = new Map<string, number[]>();
+  let value: number[] = [];
+  let letters = Number.POSITIVE_INFINITY;
+  for (const { client, clock, length, copy } of pieces) {
+    letters += length;
+    if (letters > lettersMax || value.length === 4 * piecesMax) {
+      [value, letters] = [[], length];
+      entries.set(nameOf(copy), value);
+    }
+    value.push(client, clock, length, copy.clock);
+  }
+  return entries;
 }
 
 /** What somebody has said; nothing where that makes no sense. */
@@ -184,7 +198,7 @@ export class Copies {
   readonly step = (): boolean => this.#left-- > 0;
 
   /** The letters of these pieces, for as long as there are steps: a few bytes name thousands. */
-  *lettersOf(pieces: readonly Piece[]): Generator<Letter> {
+  *lettersOf(pieces: readonly Omit<Piece, "copy">[]): Generator<Letter> {
     for (const piece of pieces) {
       for (let at = 0; at < piece.length; at++) {
         if (!this.step()) return;
@@ -203,8 +217,8 @@ export class Copies {
     return [this.#from, this.#to].some((each) => each.with(id, length, this.step).length > 0);
   }
 
-  /** All that ever stood for what this letter was in the beginning, itself among them. */
-  of(letter: Letter): readonly Letter[] {
+  /** All that ever stood for what this letter was in the beginning, itself among them; sources before their copies. */
+  of(letter: Letter): readonly Copy[] {
     let root = letter;
     // Others may say that it goes round.
     let steps = 0;
@@ -213,11 +227,11 @@ export class Copies {
       const [piece] = this.#to.with(root, 1, this.step);
       at = piece && letterOf(piece, root.clock - piece.copy.clock);
     }
-    const found = new Map([[nameOf(root), root]]);
+    const found = new Map<string, Copy>([[nameOf(root), letterOf(root, 0)]]);
     for (const each of found.values()) {
       for (const piece of this.#from.with(each, 1, this.step)) {
         const copy = letterOf(piece.copy, each.clock - piece.clock);
-        found.set(nameOf(copy), copy);
+        if (!found.has(nameOf(copy))) found.set(nameOf(copy), { ...copy, source: each });
       }
     }
     return [...found.values()];

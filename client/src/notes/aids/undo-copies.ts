@@ -3,7 +3,18 @@
  * behind its other half, other letters stand for them (cuts.ts): these are to go as well.
  */
 import * as Y from "yjs";
-import { type Copies, isAmong, isText, type Letter, setOfLetters, textWith } from "./cuts.ts";
+import {
+  type Copies,
+  isAmong,
+  isText,
+  isThere,
+  itemOf,
+  type Letter,
+  type Letters,
+  type Piece,
+  setOfLetters,
+  textWith,
+} from "./cuts.ts";
 
 type Step = Y.UndoManager["undoStack"][number];
 
@@ -15,6 +26,8 @@ export function takeAlongCopies(transaction: Y.Transaction, copies: Copies): voi
   // Yjs passes over steps of which nothing is left.
   for (const step of (manager.undoing ? manager.undoStack : manager.redoStack).toReversed()) {
     const standing: Letter[] = [];
+    /** Came and went within the step: Yjs brings back what a step has deleted, unless it knows that it wrote it. */
+    const passed: Letter[] = [];
     let isAnyThere = false;
     Y.iterateDeletedStructs(transaction, step.insertions, (item) => {
       if (!(item instanceof Y.Item)) return;
@@ -22,10 +35,11 @@ export function takeAlongCopies(transaction: Y.Transaction, copies: Copies): voi
       else if (copies.has(item)) {
         for (const letter of standingFor(item, step, copies)) {
           if (textWith(transaction.doc, letter) !== undefined) standing.push(letter);
+          else if (isAmong(step.deletions, letter)) passed.push(letter);
         }
       }
     });
-    step.insertions = Y.mergeDeleteSets([step.insertions, setOfLetters(standing)]);
+    step.insertions = Y.mergeDeleteSets([step.insertions, setOfLetters([...standing, ...passed])]);
     if (isAnyThere || standing.length > 0) return;
   }
 }
@@ -35,7 +49,51 @@ function* standingFor({ id, length }: Y.Item, step: Step, copies: Copies): Gener
     isAmong(step.deletions, each) && !isAmong(step.insertions, each);
   for (let at = 0; at < length && copies.step(); at++) {
     const all = copies.of({ client: id.client, clock: id.clock + at });
+    const isWrittenInIt = all[0] !== undefined && isAmong(step.insertions, all[0]);
     // What the step has only moved stays where others have put it since.
-    if (!all.some(wasThere)) yield* all;
+    if (isWrittenInIt || !all.some(wasThere)) yield* all;
+  }
+}
+
+/** Letters that this session has undone, and for which nothing stood any more: somebody may have been copying them. */
+export class TakenBack {
+  readonly #doc: Y.Doc;
+  readonly #copies: Copies;
+  #letters = Y.createDeleteSet();
+
+  constructor(doc: Y.Doc, copies: Copies) {
+    this.#doc = doc;
+    this.#copies = copies;
+  }
+
+  /** @param deleted by undoing a step, or doing it again; what that has brought back is among the copies. */
+  add(transaction: Y.Transaction, deleted: Letters): void {
+    const whole = Y.createDeleteSet();
+    const single: Letter[] = [];
+    Y.iterateDeletedStructs(transaction, deleted, (item) => {
+      if (!(item instanceof Y.Item) || !isText(item)) return;
+      const { client, clock } = item.id;
+      if (!this.#copies.has(item)) {
+        const ranges = whole.clients.get(client) ?? [];
+        ranges.push({ clock, len: item.length });
+        whole.clients.set(client, ranges);
+        return;
+      }
+      for (const letter of this.#copies.lettersOf([{ client, clock, length: item.length }])) {
+        if (!this.#copies.of(letter).some((each) => isThere(this.#doc, each))) single.push(letter);
+      }
+    });
+    this.#letters = Y.mergeDeleteSets([this.#letters, whole, setOfLetters(single)]);
+  }
+
+  /** What stands for them now that these pieces have come. */
+  lateCopies(pieces: readonly Piece[]): readonly Letter[] {
+    if (this.#letters.clients.size === 0) return [];
+    const isTakenBack = (letter: Letter) =>
+      isAmong(this.#letters, letter) && itemOf(this.#doc, letter)?.redone === null;
+    return [...this.#copies.lettersOf(pieces)].flatMap((letter) => {
+      const all = this.#copies.of(letter);
+      return all.some(isTakenBack) ? all.filter((each) => textWith(this.#doc, each)) : [];
+    });
   }
 }

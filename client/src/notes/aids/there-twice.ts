@@ -1,0 +1,102 @@
+/**
+ * Which of several letters that stand for the same one stays. All who know them must choose alike, whatever else they
+ * know, and a copy must win against all that its source wins against: else one person takes away the first for the
+ * source's sake, another the copy for the first one's, and the source has gone when it was copied.
+ */
+import * as Y from "yjs";
+import {
+  type Copies,
+  type Copy,
+  isText,
+  isThere,
+  itemOf,
+  type Letter,
+  nameOf,
+  type Piece,
+} from "./cuts.ts";
+
+/** Of all that stand for the same letter those that are to go, each with the one that stays. */
+export function thereTwice(doc: Y.Doc, pieces: readonly Piece[], copies: Copies): readonly Piece[] {
+  const isBefore = orderOfLetters();
+  const seen = new Set<string>();
+  const twice: Piece[] = [];
+  for (const letter of copies.lettersOf(pieces)) {
+    if (seen.has(nameOf(letter))) continue;
+    const all = copies.of(letter);
+    for (const each of all) seen.add(nameOf(each));
+    if (all.filter((each) => isThere(doc, each)).length < 2) continue;
+    const there = ranked(doc, all, isBefore).filter(({ item }) => !item.deleted);
+    const stays = there.reduce((one, other) =>
+      (one.backs === other.backs ? isBefore(one, other) : one.backs < other.backs) ? other : one,
+    );
+    for (const each of there) {
+      if (each === stays || charOf(each) !== charOf(stays)) continue;
+      twice.push({ client: each.client, clock: each.clock, length: 1, copy: stays });
+    }
+  }
+  return twice;
+}
+
+/** @param all sources before their copies. */
+function ranked(doc: Y.Doc, all: readonly Copy[], isBefore: Order): readonly Ranked[] {
+  const found = new Map<Copy | undefined, Ranked>();
+  for (const copy of all) {
+    const item = itemOf(doc, copy);
+    if (item === undefined) continue;
+    const here = { client: copy.client, clock: copy.clock, item };
+    const source = found.get(copy.source);
+    const backs = source === undefined ? 0 : source.backs + Number(isBefore(here, source));
+    found.set(copy, { ...here, backs });
+  }
+  return [...found.values()];
+}
+
+interface Ranked extends Standing {
+  /** How often it was put before its source on its way here, as when a cut is undone. */
+  readonly backs: number;
+}
+
+type Order = (one: Standing, other: Standing) => boolean;
+
+interface Standing extends Letter {
+  readonly item: Y.Item;
+}
+
+const charOf = ({ clock, item }: Standing): unknown =>
+  isText(item) ? (item.content as Y.ContentString).str[clock - item.id.clock] : item;
+
+/**
+ * It is everybody's: nothing in Yjs moves. Of two that were put behind the same letter Yjs has the one with the smaller
+ * client first; it is the later one here, as what was written on behind either stands behind it.
+ */
+function orderOfLetters(): Order {
+  const known = new Map<unknown, Map<unknown, boolean>>();
+  return (one, other) => {
+    const [line, another] = [one.item.parent, other.item.parent];
+    if (line === another) return (other.client - one.client || one.clock - other.clock) < 0;
+    const of = known.get(line) ?? new Map<unknown, boolean>();
+    known.set(line, of);
+    const isBefore = of.get(another) ?? standsBefore(one.item, other.item);
+    of.set(another, isBefore);
+    return isBefore;
+  };
+}
+
+function standsBefore(one: Y.Item, other: Y.Item): boolean {
+  const [above, beside] = [lineage(one), lineage(other)];
+  let at = 0;
+  while (above[at] !== undefined && above[at] === beside[at]) at++;
+  for (let item = above[at] ?? null; item !== null; item = item.right) {
+    if (item === beside[at]) return true;
+  }
+  return false;
+}
+
+function lineage(item: Y.Item): readonly Y.Item[] {
+  const items: Y.Item[] = [];
+  for (let at: Y.Item | null = item; at !== null;) {
+    items.unshift(at);
+    at = at.parent instanceof Y.AbstractType ? at.parent._item : null;
+  }
+  return items;
+}
