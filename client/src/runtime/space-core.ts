@@ -258,8 +258,7 @@ export class SpaceCore {
       store: device.store,
       lock: logLock(device.platform.locks, `${device.name}/log/${tag}`),
       mayBeTakenBack: () => this.isAlone(),
-      untilSeen: () =>
-        device.platform.page.visible.get() ? this.#arrivals.untilSeen() : undefined,
+      untilSeen: () => (device.platform.page.visible.get() ? this.untilSeen() : undefined),
       lamportSeen: () => this.#arrivals.lamport,
       onAppended: (written) => this.#written(written),
       onTrouble: (error) => this.#trouble(error),
@@ -554,6 +553,11 @@ export class SpaceCore {
       // The next application tells.
       () => {},
     );
+  }
+
+  /** Resolves once all that is shown now is on the disk, or after a second; undefined if it is. */
+  untilSeen(): Promise<void> | undefined {
+    return this.#arrivals.untilSeen();
   }
 
   /** Resolves once a message that is shown is on the disk; undefined if it is. */

@@ -41,6 +41,8 @@ export class LiveThread implements OpenThread {
     message: string,
   ): Promise<LiveThread | undefined> {
     await core.ready;
+    // It is read from the disk, and may be opened by a message that is still on its way there.
+    await core.untilSeen();
     const thread = new LiveThread(core, channel);
     if (await thread.#begin(message)) return thread;
     thread.close();
