@@ -309,7 +309,8 @@ it("says who wrote what stands in an open note, while several write in it", asyn
 it("named versions reach everybody, and open after compactions and on new devices", async () => {
   world.relay();
   const soon = { worthEntries: 5, idleAfterMs: 50, publishEntries: 5, spreadMs: 0 };
-  world.snapshots = { ...snapshotPolicy, ...soon, decideWithinMs: 5_000 };
+  // Connections end when the clocks jump, and with them whatever was being published.
+  world.snapshots = { ...snapshotPolicy, ...soon, againAfterMs: 200 };
   const [ana, ben] = await together(world, "Ana", "Ben");
   const note = await ana.space.openNote(await ana.space.createNote("Plans"));
   const long = "carrots ".repeat(20_000);

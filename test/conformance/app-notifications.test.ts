@@ -88,6 +88,8 @@ it("what came in a long absence is one notification for each channel, which goes
   await vi.waitFor(() => expect(ben.space.sync.get().waiting).toBe(0), eventually);
 
   ana.browser.online.set(true);
+  // As in a browser: catching up counts as over when nothing has come for so long.
+  world.notifyAfterMs = 1_000;
   const tab = await ana.browser.tab({ isUnattended: true });
   const all = ["12 messages in #general: Ben: No. 11", "Ben in #plans: Saturday?"];
   await vi.waitFor(() => expect(tray.lines.toSorted()).toEqual(all), eventually);

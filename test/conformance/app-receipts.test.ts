@@ -1,7 +1,14 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { covers } from "@skein/shared/clock/version-vector.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
-import { another, eventually, talking, type Talker, textsIn } from "../support/app-people.ts";
+import {
+  another,
+  eventually,
+  talking,
+  type Talker,
+  textsIn,
+  untilKept,
+} from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 import { alsoOn } from "../support/second-device.ts";
 
@@ -71,9 +78,10 @@ it("each tick comes when it is true, over two relays, also while its author is a
   const onSecond = [{ replica: anasSecond.space.core.replica, level: "delivered" }];
   await vi.waitFor(() => expect(info.get().myOtherDevices).toMatchObject(onSecond), eventually);
   const { members, sentByMs } = info.get();
-  expect(members.map(({ name, level }) => [name, level])).toEqual([
-    ["Ben", "read"],
-    ["Cleo", "read"],
+  // Either may have come in first.
+  expect(members.map(({ name, level }) => `${name} ${level}`).toSorted()).toEqual([
+    "Ben read",
+    "Cleo read",
   ]);
   expect(members.every(({ byMs }) => byMs !== undefined && byMs >= (sentByMs ?? 0))).toBe(true);
 
@@ -176,6 +184,7 @@ it("a message is seen before it is on the disk, and nobody hears so nor answers 
   expect(await wasKeptWhenTold).toBe(true);
   await vi.waitFor(() => expect(one.get()).toMatchObject({ level: "read" }), eventually);
   await vi.waitFor(() => expect(textsIn(ana.channel)).toEqual(["one", "two"]), eventually);
+  await untilKept(ana.space, ben.space);
   const deps = heard.filter(({ replica }) => replica === ben.space.core.log).flatMap((e) => e.deps);
   expect(deps).toContainEqual(place);
   expect(textsIn(ben.channel)).toEqual(["one", "two"]);

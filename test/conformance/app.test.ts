@@ -11,6 +11,7 @@ import {
   openGeneral,
   spaceOf,
   talking,
+  untilKept,
   untilMembers,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost, type Tab } from "../support/app-world.ts";
@@ -785,6 +786,7 @@ describe("a leader", () => {
     await anas.post("three");
     await vi.waitFor(() => expect(anas.messages.get()).toHaveLength(3), eventually);
     await vi.waitFor(() => expect(bens.messages.get()).toHaveLength(3), eventually);
+    await untilKept(here, spaceOf(ben.tab, tag));
     expect(relay.connectionCount).toBe(2);
     ana.tab.close();
     const again = await openGeneral(spaceOf(await ana.browser.tab(), tag));

@@ -3,7 +3,7 @@ import { orderKey } from "@skein/shared/chat/order-key.ts";
 import type { ChannelNews, OpenChannel, Space } from "@skein/client/runtime/api.ts";
 import { farMessages } from "@skein/client/runtime/far-messages.ts";
 import { newsIn } from "@skein/client/runtime/new-messages.ts";
-import { eventually, openGeneral, spaceOf, together } from "../support/app-people.ts";
+import { eventually, openGeneral, spaceOf, together, untilKept } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 
 let world: AppWorld;
@@ -86,7 +86,7 @@ describe("what is unread", () => {
     const there = await openGeneral(ben.space);
     for (const text of ["early", "late"]) await there.post(text);
     const here = await openGeneral(ana.space);
-    await untilThere(here, "late");
+    await untilKept(ana.space, ben.space);
     const { core } = ana.space;
     const { messages } = await newsIn(core, here.id, new Map(), { countMax: 9 });
     const [early, late] = messages;

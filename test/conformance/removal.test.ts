@@ -25,6 +25,7 @@ import {
   talking,
   textsIn,
   together,
+  untilKept,
   untilMembers,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
@@ -167,7 +168,7 @@ it("a device that dies while it changes keys goes on with them when it is opened
 it("who was removed while away is told so when they come back, and keeps what they have", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("Hello");
-  await vi.waitFor(() => expect(textsIn(ben.channel)).toEqual(["Hello"]), eventually);
+  await untilKept(ben.space, ana.space);
   ben.tab.close();
   await ana.space.removeMember(idOf(ben));
   await untilKeys(ana, 2);
@@ -423,7 +424,8 @@ it("a link leads into the space also after keys have changed, but not one of who
   }
   await untilMembers(ana.space, 4);
   const { tab } = await arrive(world, "Finn");
-  expect(await tab.app.readInvite(cleos ?? "")).toMatchObject({ reason: "unknown or revoked" });
+  const read = () => tab.app.readInvite(cleos ?? "");
+  await expect.poll(read, eventually).toMatchObject({ reason: "unknown or revoked" });
 });
 
 it("nobody comes back by the link by which they came, after they were removed", async () => {

@@ -117,6 +117,14 @@ export function openGeneral(space: Space): Promise<OpenChannel> {
   return space.openChannel(first.id);
 }
 
+/** Messages of others are shown before they are on the disk, and gone again for who closes the tab in between. */
+export const untilKept = ({ core }: LiveSpace, author: LiveSpace) =>
+  vi.waitFor(() => {
+    const { log, head, pending } = author.core;
+    expect(pending).toBe(0);
+    expect(core.vector.get().get(log)).toBeGreaterThanOrEqual(head.get());
+  }, eventually);
+
 export const textsIn = (channel: OpenChannel): readonly string[] =>
   channel.messages.get().map(({ text }) => text);
 

@@ -3,6 +3,7 @@
  * and relays behind sockets that are only objects. Everything above the platform is what ships.
  */
 import { webcrypto } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
 import { initializeBase64Wasm } from "@automerge/automerge/slim";
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
@@ -35,6 +36,16 @@ function loadAutomerge(): Promise<void> {
   return automerge;
 }
 
+/**
+ * With `SKEIN_TEST_STALLS=80`, three writes in ten wait for up to so many milliseconds, and all behind them. It shows
+ * within minutes which tests, or which parts of the app, count on a quick disk; else a busy machine does, now and then.
+ */
+const stallsMsMax = Number(process.env["SKEIN_TEST_STALLS"] ?? 0);
+
+async function stall(): Promise<void> {
+  if (Math.random() < 0.3) await sleep(Math.random() * stallsMsMax);
+}
+
 export class AppWorld {
   /** Of browsers that are made from now on. */
   snapshots: SnapshotPolicy | undefined;
@@ -46,6 +57,8 @@ export class AppWorld {
   keepsFiles = false;
   /** Browsers that are made from now on reach each other directly over it. */
   peers: PeerHub | undefined;
+  /** Tabs that are opened from now on gather news for so long. */
+  notifyAfterMs = 100;
   /** How far all clocks are ahead of the real time. */
   aheadMs = 0;
   readonly env: Env = {
@@ -111,6 +124,8 @@ export class Browser {
   full = false;
   /** Every write takes so much longer. */
   slowMs = 0;
+  /** Transactions begin in the order in which they were asked for, as in a browser. */
+  #stall = Promise.resolve();
 
   constructor(world: AppWorld, name: string, origin: string) {
     this.#world = world;
@@ -188,7 +203,7 @@ export class Browser {
       },
       marks: marksIn(this.marks),
       loadNotifications: async () => this.tray,
-      notifyAfterMs: 100,
+      notifyAfterMs: this.#world.notifyAfterMs,
       ...(this.#world.snapshots && { snapshots: this.#world.snapshots }),
       ...(this.#world.registers && { registers: this.#world.registers }),
       describe: () => "a test",
@@ -247,13 +262,15 @@ export class Browser {
     this.disks.set(name, disk);
     const kv = disk.open();
     return {
-      read: (stores, body) => kv.read(stores, body),
+      read: (stores, body) =>
+        stallsMsMax === 0 ? kv.read(stores, body) : this.#stall.then(() => kv.read(stores, body)),
       write: async (stores, durability, body) => {
+        if (stallsMsMax > 0) await (this.#stall = this.#stall.then(stall));
         if (this.slowMs > 0) await new Promise((done) => setTimeout(done, this.slowMs));
         if (this.full) throw new KvFailure("quota", "the disk is full");
         return kv.write(stores, durability, body);
       },
-      close: () => kv.close(),
+      close: () => (stallsMsMax === 0 ? kv.close() : void this.#stall.then(() => kv.close())),
     };
   }
 }
