@@ -8,6 +8,7 @@ import type { Awareness } from "y-protocols/awareness";
 import * as Y from "yjs";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { keepWords } from "@skein/shared/note/lines.ts";
+import { noteCopies } from "@skein/shared/note/note-schema.ts";
 import { Cell } from "../../runtime/observable.ts";
 import { wroteEvent } from "../editor/quiet-binding.ts";
 import { followCuts } from "./cut-lines.ts";
@@ -34,8 +35,14 @@ class Writer {
     if (begun) Y.applyUpdate(doc, begun);
     const trackedOrigins = new Set([this]);
     this.undoing = new Y.UndoManager(this.#content, { trackedOrigins, captureTimeout: 0 });
+    const edited: Uint8Array[] = [];
     doc.on("update", (bytes, _origin, _doc, { local }) => {
-      if (local) this.updates.push({ bytes, after: new Map(this.heard) });
+      if (local) edited.push(bytes);
+    });
+    // As `YjsDocument.take` has it: nothing leaves before the document is at rest.
+    doc.on("afterAllTransactions", () => {
+      if (edited.length === 0) return;
+      this.updates.push({ bytes: Y.mergeUpdates(edited.splice(0)), after: new Map(this.heard) });
     });
     // With words selected there is no caret to keep.
     const editor = { isDestroyed: false, state: { selection: { empty: false } } };
@@ -177,6 +184,27 @@ it("a line whose cut is undone does not stay behind empty when words are moved o
   expect(await atRest(all)).toEqual(["aa bb p1 cc "]);
 });
 
+it("a half that two have cut off stays when one undoes it, for whose sake the other took theirs away", async () => {
+  const all = three("aa bb cc ", [2, 1, 3]);
+  const [p, q] = all;
+  p.cut(0, 3);
+  q.cut(0, 3);
+  await q.hear(p);
+  p.undoAll();
+  await p.hear(q, 1);
+  expect((await atRest(all)).join("")).toBe("aa bb cc ");
+});
+
+it("nobody can say of another's letters that they stand for some, and have them taken away so", async () => {
+  const all = three("aa bb cc ");
+  const [p, q] = all;
+  p.type(0, 0, "aa bb cc ");
+  p.undoAll();
+  await atRest(all);
+  noteCopies(q.doc).set("99:2", [1, 0, 9, 2]);
+  expect(await atRest(all)).toEqual(["aa bb cc "]);
+});
+
 const begun = "aa bb cc dd ";
 const written = /[pqr]\d+ /gu;
 const clients = [
@@ -185,6 +213,8 @@ const clients = [
   [2, 3, 1],
   [2, 1, 3],
 ];
+/** Beyond these seeds people also undo before they have heard of each other, and their ids may be above the first one's. */
+const plainSeeds = 2_000;
 
 /** Returns the words that were typed, each of which begins with the letter of its author. */
 async function story(all: Three, seed: number): Promise<readonly string[]> {
@@ -193,9 +223,9 @@ async function story(all: Three, seed: number): Promise<readonly string[]> {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
     return Math.floor((state / 2 ** 32) * sides);
   };
-  // Bold, cut, type, hear.
-  const acts = seed % 2 === 1 ? "bbcctttttth" : "bbcctttthhhh";
-  const said: string[] = [];
+  // Bold, cut, type, hear, undo.
+  const acts = (seed % 2 === 1 ? "bbcctttttth" : "bbcctttthhhh") + (seed > plainSeeds ? "chu" : "");
+  let said: string[] = [];
   for (let step = 0; step < 15 + (seed % 50); step++) {
     const [act, who, a, b, c] = [acts[dice(acts.length)], dice(3), dice(999), dice(999), dice(999)];
     const writer = all[who] ?? all[0];
@@ -214,6 +244,10 @@ async function story(all: Three, seed: number): Promise<readonly string[]> {
       said.push(word);
       writer.type(line, at, word);
     }
+    if (act === "u") {
+      writer.undoAll();
+      said = said.filter((word) => word[0] !== "pqr"[who]);
+    }
     if (act === "h") {
       const some = (writer.heard.get(other) ?? 0) + 1 + (b % 4);
       await writer.hear(other, c % 2 === 1 ? undefined : some);
@@ -224,12 +258,24 @@ async function story(all: Three, seed: number): Promise<readonly string[]> {
 
 /**
  * 1059: all copies of some letters were taken away. 1064: typed, moved and cut within one step to undo. 1591: Enter
- * deleted other letters than those behind the caret.
+ * deleted other letters than those behind the caret. 2104: an undone cut lost its half. 2379: two words changed
+ * places for ever.
  */
-const seeds = [1_059, 1_064, 1_591, ...Array.from({ length: 100 }, (_, at) => at + 1)];
+const seeds = [
+  1_059,
+  1_064,
+  1_591,
+  2_104,
+  2_379,
+  ...Array.from({ length: 60 }, (_, at) => [at + 1, plainSeeds + at + 1]).flat(),
+];
 
 it.each(seeds)("each word is there once until its author undoes it (seed %i)", async (seed) => {
-  const all = three(begun, clients[seed % clients.length]);
+  const above = seed > plainSeeds && seed % 7 < 3 ? 100 : 0;
+  const all = three(
+    begun,
+    clients[seed % clients.length]?.map((client) => client + above),
+  );
   let said = await story(all, seed);
   const check = async () => {
     const text = (await atRest(all)).join("");

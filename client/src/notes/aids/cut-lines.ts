@@ -36,7 +36,7 @@ import {
 import { keepCaret } from "./kept-caret.ts";
 import { followLetters, isAnyLeft } from "./left-words.ts";
 import { thereTwice } from "./there-twice.ts";
-import { TakenBack, takeAlongCopies } from "./undo-copies.ts";
+import { inPlaceOf, TakenBack, takeAlongCopies } from "./undo-copies.ts";
 
 /** Nobody else cuts so much at the moment at which it comes back, and to say it takes as many bytes as some notes. */
 const backMax = 20;
@@ -65,6 +65,11 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     for (const piece of pieces) {
       for (const letter of [piece, piece.copy]) lines.add(itemOf(doc, letter)?.parent);
     }
+  };
+  /** Everybody speaks for their own letters alone: else they could have others take away whatever they like. */
+  const saidUnder = (key: string): readonly Piece[] => {
+    const author = cuts._map.get(key)?.id.client;
+    return piecesIn(key, cuts.get(key)).filter(({ copy }) => copy.client === author);
   };
   const say = (pieces: readonly Piece[]): void => {
     for (const [key, value] of entriesOf(pieces)) cuts.set(key, value);
@@ -95,8 +100,11 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
         if (!(item instanceof Y.Item) || item.redone === null || !isText(item)) return;
         const { client, clock } = item.id;
         const piece = { client, clock, length: item.length, copy: item.redone };
-        back.push(piece);
-        if (copies.has(item)) cut.push(piece);
+        if (!copies.has(item)) return void back.push(piece);
+        for (const each of inPlaceOf(deleteSet, piece, copies)) {
+          back.push(each);
+          cut.push(each);
+        }
       });
       learn(back);
       const isOthers = (each: Letter) => !own.has(each.client) && isThere(doc, each);
@@ -161,7 +169,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
   const heard = (transaction: Y.Transaction): void => {
     if (transaction.local) return;
     const keys = [...(transaction.changed.get(cuts as never) ?? [])] as readonly string[];
-    const pieces = keys.flatMap((key) => piecesIn(key, cuts.get(key)));
+    const pieces = keys.flatMap(saidUnder);
     learn(pieces);
     const texts = new Set([...transaction.changed.keys()].filter((type) => lines.has(type)));
     if (texts.size === 0 && pieces.length === 0) return;
@@ -170,7 +178,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     queueMicrotask(() => mend(pieces, texts, { gone, isFirst: isFirstHere() }));
   };
 
-  learn([...cuts].flatMap(([key, value]) => piecesIn(key, value)));
+  learn([...cuts.keys()].flatMap(saidUnder));
   // What nobody was there to put right.
   mend(copies.forks(), lines, { gone: Y.createDeleteSet(), isFirst: true });
   own.add(doc.clientID);

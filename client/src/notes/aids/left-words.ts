@@ -7,6 +7,7 @@ import * as Y from "yjs";
 import {
   type Copies,
   isAmong,
+  isIn,
   isText,
   isThere,
   itemOf,
@@ -103,15 +104,28 @@ function behindWhich(
       ? copies.of(at).find((each) => textWith(doc, each) !== undefined)
       : undefined;
     if (stands !== undefined) {
-      const isElsewhere = textWith(doc, stands) !== item.parent;
+      const there = textWith(doc, stands);
       const isUnheard = !isBehindMark || isAmong(gone, at);
-      return isElsewhere && isUnheard && !isTwice(doc, item, copies) ? stands : undefined;
+      if (there === item.parent || !isUnheard || isTwice(doc, item, copies)) return undefined;
+      return timesIn(there, doc, item, copies) < timesMax ? stands : undefined;
     }
     const { client, clock } = at;
     at =
       copies.has(before) && clock > before.id.clock ? { client, clock: clock - 1 } : before.origin;
   }
   return undefined;
+}
+
+/** Two words, each of which was put behind the other just when that left, would change places for ever. */
+const timesMax = 3;
+
+/** How often these words have stood in that text on their way here. */
+function timesIn(text: unknown, doc: Y.Doc, { id }: Y.Item, copies: Copies): number {
+  let times = 0;
+  for (let at = copies.of(id).find((each) => isIn(id, 1, each)); at; at = at.source) {
+    if (itemOf(doc, at)?.parent === text) times++;
+  }
+  return times;
 }
 
 /** One of both goes. */

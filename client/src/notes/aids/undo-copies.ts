@@ -11,6 +11,7 @@ import {
   itemOf,
   type Letter,
   type Letters,
+  lettersIn,
   type Piece,
   setOfLetters,
   textWith,
@@ -53,6 +54,22 @@ function* standingFor({ id, length }: Y.Item, step: Step, copies: Copies): Gener
     // What the step has only moved stays where others have put it since.
     if (isWrittenInIt || !all.some(wasThere)) yield* all;
   }
+}
+
+/**
+ * Letters that undoing has brought back, as made of those that stood for them until then. Others may have taken theirs
+ * away for the sake of these, so they must win wherever these have won (there-twice.ts).
+ */
+export function inPlaceOf(deleted: Letters, back: Piece, copies: Copies): readonly Piece[] {
+  const pieces: Piece[] = [];
+  for (const [letter, copy] of lettersIn(back)) {
+    const { client, clock } = copies.of(letter).find((each) => isAmong(deleted, each)) ?? letter;
+    const last = pieces.at(-1);
+    if (last?.client === client && last.clock + last.length === clock) {
+      pieces[pieces.length - 1] = { ...last, length: last.length + 1 };
+    } else pieces.push({ client, clock, length: 1, copy });
+  }
+  return pieces;
 }
 
 /** Letters that this session has undone, and for which nothing stood any more: somebody may have been copying them. */
