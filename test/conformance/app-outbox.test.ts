@@ -243,3 +243,18 @@ it("what a snapshot is made of counts as gone: it has the words in it", async ()
   await vi.waitFor(() => expect(published()).toHaveLength(1), eventually);
   expect(await readUnhanded(core.device.kv, core.tag)).toBeUndefined();
 });
+
+it("is not looked into any more once its space is closed", async () => {
+  const [ana] = await talking(world, "Ana");
+  relay.stop();
+  await ana.channel.post("Plums");
+  await vi.waitFor(() => expect(ana.space.outbox.get()).not.toEqual([]), eventually);
+  await ana.space.setStays(ana.channel.id, 1);
+  ana.tab.close();
+  const read = vi.spyOn(ana.space.core.device.kv, "read");
+  // What was under way comes to its end; then more than the time between two looks.
+  await new Promise((done) => setTimeout(done, 500));
+  read.mockClear();
+  await new Promise((done) => setTimeout(done, 600));
+  expect(read).not.toHaveBeenCalled();
+});

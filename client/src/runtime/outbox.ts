@@ -40,6 +40,7 @@ export class Outbox {
   readonly #undo: (() => void)[];
   readonly #look: Soon;
   #looking = false;
+  #closed = false;
   #clockMs: number | undefined;
 
   constructor(core: SpaceCore, waiting: Cell<Waiting>) {
@@ -66,6 +67,7 @@ export class Outbox {
   }
 
   close(): void {
+    this.#closed = true;
     for (const undo of this.#undo) undo();
   }
 
@@ -83,7 +85,7 @@ export class Outbox {
   }
 
   #read(): void {
-    if (this.#looking) return;
+    if (this.#looking || this.#closed) return;
     this.#looking = true;
     this.#readMissing()
       .catch((error: unknown) => this.#core.device.troubles.storage("outbox", error))
