@@ -366,6 +366,11 @@ async function wayBack(ana: DeviceTab, ben: DeviceTab, screen: Screens): Promise
   const { page } = ana;
   await ana.openNote("Welcome");
   await expect(page.getByText("While you were away, Ben changed this note.")).toBeVisible();
+  // Neither of them has it from memory: she has opened the note anew, and he never had it.
+  for (const { editor } of [ana, ben]) {
+    const picture = editor.getByRole("button", { name: "Picture: A black box" }).locator("img");
+    await expect(picture).toHaveJSProperty("naturalWidth", 80);
+  }
   await page.getByRole("button", { name: "Show changes" }).click();
   const away = page.getByRole("article", { name: "While you were away" });
   await expect(away.locator("ins")).toContainText(["Gloves"]);

@@ -205,11 +205,13 @@ class Access implements Writing {
     const bounds = boundsOf(range.from, range.before);
     // As a count, 0 would mean all of them.
     if (bounds === undefined || range.limit === 0) return [];
+    // A count that is no 32-bit number throws.
+    const count = range.limit === undefined ? undefined : Math.min(range.limit, 2 ** 32 - 1);
     const objects: Objects & NewerObjects = this.#transaction.objectStore(store);
     if (objects.getAllRecords !== undefined) {
       const direction = range.reverse === true ? "prev" : "next";
       const records = await this.#noting(
-        objects.getAllRecords({ query: bounds, count: range.limit, direction }),
+        objects.getAllRecords({ query: bounds, count, direction }),
       );
       return records.map(({ key, value }) => ({ key, value }));
     }
@@ -224,8 +226,8 @@ class Access implements Writing {
       return rows;
     }
     const [keys, values] = await Promise.all([
-      this.#noting(objects.getAllKeys(bounds, range.limit)),
-      this.#noting(objects.getAll(bounds, range.limit)),
+      this.#noting(objects.getAllKeys(bounds, count)),
+      this.#noting(objects.getAll(bounds, count)),
     ]);
     const rows = values.map((value: unknown, index) => ({ key: keys[index] as Key, value }));
     return range.reverse === true ? rows.reverse() : rows;

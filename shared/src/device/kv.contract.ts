@@ -235,6 +235,10 @@ export function kvContract(name: string, open: () => Promise<KvUnderTest>): void
         expect(await values(kv, "a", { ...range, limit: 2 })).toEqual([1, 2]);
         expect(await values(kv, "a", { ...range, limit: 9 })).toEqual([1, 2, 3, 4]);
         expect(await values(kv, "a", { ...range, limit: 0 })).toEqual([]);
+        for (const limit of [2 ** 32, Number.MAX_SAFE_INTEGER, Number.POSITIVE_INFINITY]) {
+          expect(await values(kv, "a", { ...range, limit })).toEqual([1, 2, 3, 4]);
+          expect(await values(kv, "a", { ...range, reverse: true, limit })).toEqual([4, 3, 2, 1]);
+        }
         expect(await values(kv, "a", { ...range, reverse: true })).toEqual([4, 3, 2, 1]);
         expect(await values(kv, "a", { ...range, reverse: true, limit: 1 })).toEqual([4]);
         expect(await values(kv, "a", { ...range, reverse: true, limit: 3 })).toEqual([4, 3, 2]);

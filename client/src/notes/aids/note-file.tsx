@@ -37,6 +37,11 @@ const PictureDialog = later(
 /** Larger ones are fetched when somebody opens them; until then the small one is shown. */
 const unaskedBytesMax = 5_000_000;
 
+const lacks = {
+  missing: "is not in this space, or was never put there.",
+  unread: "could not be read on this device. Open the note again to try once more.",
+};
+
 export interface NoteFileProps {
   readonly editor: Editor;
   readonly island: Island;
@@ -47,7 +52,8 @@ export interface NoteFileProps {
 export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) {
   const attributes = useObservable(island.node).attrs as FileAttributes;
   const files = use(useSpace().files());
-  const file = useAttached(attached, attributes.file);
+  const found = useAttached(attached, attributes.file);
+  const file = typeof found === "string" ? undefined : found;
   const [isDescribing, setDescribing] = useState(false);
   /** While somebody draws at its edge; the note hears of it once they let go. */
   const [drawnWidth, setDrawnWidth] = useState<number>();
@@ -80,8 +86,10 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
       className="note-file"
       style={{ width: isPicture ? `${drawnWidth ?? widthOf(attributes.width)}%` : undefined }}
     >
-      {file === null && (
-        <p className="note-file-missing">{name} is not in this space, or was never put there.</p>
+      {typeof found === "string" && (
+        <p className="note-file-missing">
+          {name} {lacks[found]}
+        </p>
       )}
       {file?.preview !== undefined && (
         <Picture {...{ files, file, preview: file.preview }} alt={attributes.alt} />
@@ -207,18 +215,17 @@ function PictureEdge({ name, preview, width, onDraw, onWidth }: PictureEdgeProps
   );
 }
 
-/** Undefined while it is looked for, null if there is none. */
-function useAttached(attached: NoteFiles, name: string): AttachedFile | null | undefined {
-  const [found, setFound] = useState<{
-    readonly name: string;
-    readonly file: AttachedFile | null;
-  }>();
+type Found = AttachedFile | keyof typeof lacks;
+
+/** Undefined while it is looked for. */
+function useAttached(attached: NoteFiles, name: string): Found | undefined {
+  const [found, setFound] = useState<{ readonly name: string; readonly file: Found }>();
   useEffect(() => {
     let isLeft = false;
-    const done = (file: AttachedFile | undefined) => {
-      if (!isLeft) setFound({ name, file: file ?? null });
+    const done = (file: Found = "missing") => {
+      if (!isLeft) setFound({ name, file });
     };
-    attached.find(name).then(done, () => done(undefined));
+    attached.find(name).then(done, () => done("unread"));
     return () => {
       isLeft = true;
     };
