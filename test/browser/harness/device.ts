@@ -192,6 +192,8 @@ export class DeviceTab {
   async type(text: string): Promise<void> {
     await this.editor.click();
     await this.page.keyboard.press("Control+End");
+    // The click may have selected a picture, which a key would replace before the editor has heard of the caret.
+    await expect(this.editor.locator(".ProseMirror-selectednode")).toHaveCount(0);
     await this.page.keyboard.type(text);
   }
 
