@@ -208,8 +208,9 @@ class Table {
 
   range({ from, before, limit, reverse }: Range): { key: Key; value: unknown }[] {
     const statement = reverse === true ? this.#down : this.#up;
-    // To SQLite a negative limit is none.
-    const rows = statement.all(bytesOfKey(from), bytesOfKey(before), limit ?? -1);
+    // SQLite takes integers only.
+    const count = Math.min(limit ?? Number.POSITIVE_INFINITY, Number.MAX_SAFE_INTEGER);
+    const rows = statement.all(bytesOfKey(from), bytesOfKey(before), count);
     return rows.map(({ key, value }) => ({
       key: keyOfBytes(key as Uint8Array),
       value: valueOfBytes(value as Uint8Array),
