@@ -214,6 +214,17 @@ describe("tabs of one device", () => {
     );
   });
 
+  it("show their person's new name before any register says it", async () => {
+    const [ana] = await talking(world, "Ana");
+    const name = () => ana.space.members.get()[0]?.name;
+    // As a view does: the list is made anew whenever it may have changed.
+    ana.space.members.subscribe(() => void name());
+    const shown: unknown[] = [];
+    ana.tab.app.me.subscribe(() => queueMicrotask(() => shown.push(name())));
+    await ana.tab.app.rename("Anna");
+    await vi.waitFor(() => expect(shown[0]).toBe("Anna"), eventually);
+  });
+
   it("read in one is read in all", async () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");

@@ -851,6 +851,11 @@ export class SpaceCore {
     }
   }
 
+  /** Its person is called otherwise. The register that says so may have come before, or come much later. */
+  renamed(): void {
+    this.#registersChanged();
+  }
+
   #registersChanged(): void {
     this.registersVersion.set(this.registersVersion.get() + 1);
   }
