@@ -3,11 +3,15 @@ import { covers } from "@skein/shared/clock/version-vector.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import {
   another,
+  arrive,
   eventually,
+  inviteFrom,
+  joined,
   talking,
   type Talker,
   textsIn,
   untilKept,
+  untilMembers,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 import { alsoOn } from "../support/second-device.ts";
@@ -35,7 +39,11 @@ async function read({ channel }: Talker, text: string): Promise<void> {
 const unread = ({ space }: Talker) => space.channels.get()[0]?.unread;
 
 it("each tick comes when it is true, over two relays, also while its author is away", async () => {
-  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  // One after the other: members are listed as they came in.
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const last = await arrive(world, "Cleo");
+  const cleo = { ...last, space: await joined(last.tab, await inviteFrom(ana.space)) };
+  for (const { space } of [ana, ben, cleo]) await untilMembers(space, 3);
   const anasSecond = await alsoOn(world, ana);
   const other = world.relayBeside(relay);
   ben.browser.ledTo = other;
@@ -78,10 +86,9 @@ it("each tick comes when it is true, over two relays, also while its author is a
   const onSecond = [{ replica: anasSecond.space.core.replica, level: "delivered" }];
   await vi.waitFor(() => expect(info.get().myOtherDevices).toMatchObject(onSecond), eventually);
   const { members, sentByMs } = info.get();
-  // Either may have come in first.
-  expect(members.map(({ name, level }) => `${name} ${level}`).toSorted()).toEqual([
-    "Ben read",
-    "Cleo read",
+  expect(members.map(({ name, level }) => [name, level])).toEqual([
+    ["Ben", "read"],
+    ["Cleo", "read"],
   ]);
   expect(members.every(({ byMs }) => byMs !== undefined && byMs >= (sentByMs ?? 0))).toBe(true);
 

@@ -86,6 +86,7 @@ describe("what is unread", () => {
     const there = await openGeneral(ben.space);
     for (const text of ["early", "late"]) await there.post(text);
     const here = await openGeneral(ana.space);
+    await untilThere(here, "late");
     await untilKept(ana.space, ben.space);
     const { core } = ana.space;
     const { messages } = await newsIn(core, here.id, new Map(), { countMax: 9 });

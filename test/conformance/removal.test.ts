@@ -168,6 +168,7 @@ it("a device that dies while it changes keys goes on with them when it is opened
 it("who was removed while away is told so when they come back, and keeps what they have", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("Hello");
+  await vi.waitFor(() => expect(textsIn(ben.channel)).toEqual(["Hello"]), eventually);
   await untilKept(ben.space, ana.space);
   ben.tab.close();
   await ana.space.removeMember(idOf(ben));
@@ -409,6 +410,8 @@ it("a link leads into the space also after keys have changed, but not one of who
   const [anas, bens, cleos] = await Promise.all(
     [ana, ben, cleo].map(({ space }) => inviteFrom(space)),
   );
+  // She can withdraw only a link that she has heard of.
+  await untilKept(ana.space, cleo.space);
   await ana.space.removeMember(idOf(cleo));
   const underKeys = ({ space }: Person) => space.core.record.get().links.at(-1)?.underKeys;
   for (const each of [ana, ben]) {
@@ -424,8 +427,7 @@ it("a link leads into the space also after keys have changed, but not one of who
   }
   await untilMembers(ana.space, 4);
   const { tab } = await arrive(world, "Finn");
-  const read = () => tab.app.readInvite(cleos ?? "");
-  await expect.poll(read, eventually).toMatchObject({ reason: "unknown or revoked" });
+  expect(await tab.app.readInvite(cleos ?? "")).toMatchObject({ reason: "unknown or revoked" });
 });
 
 it("nobody comes back by the link by which they came, after they were removed", async () => {
