@@ -8,8 +8,8 @@
  *    matter how many do.
  * 2. Words go where the letter went behind which they were written (left-words.ts): by who wrote them, or where they have
  *    left by one of those who are there. Two who do it at once say so as if they had cut a line, and 1 follows.
- * 3. Who undoes their words has gone what stands for them, whoever put it there and whenever they hear of it
- *    (undo-copies.ts).
+ * 3. Who undoes their words has gone what stands for them, whoever put it there, also what they hear of later
+ *    while the note stays open (undo-copies.ts).
  */
 import type { Editor } from "@tiptap/core";
 import type { Awareness } from "y-protocols/awareness";
