@@ -195,6 +195,37 @@ it("a half that two have cut off stays when one undoes it, for whose sake the ot
   expect((await atRest(all)).join("")).toBe("aa bb cc ");
 });
 
+it("a cut that is undone and done again leaves what another has cut off since", async () => {
+  const all = three("aa bb cc ");
+  const [p, q] = all;
+  p.cut(0, 3);
+  await atRest(all);
+  q.cut(1, 3);
+  await atRest(all);
+  p.undoAll();
+  expect(await atRest(all)).toEqual(["aa bb ", "cc "]);
+  p.undoing.redo();
+  expect(await atRest(all)).toEqual(["aa ", "bb ", "cc "]);
+});
+
+it("something without a key among the cuts keeps nobody from hearing of the others", async () => {
+  const all = three("aa bb cc ");
+  const [p, q, r] = all;
+  p.cut(0, 3);
+  q.cut(0, 3);
+  r.doc.transact((transaction) => {
+    const id = Y.createID(r.doc.clientID, Y.getState(r.doc.store, r.doc.clientID));
+    const content = new Y.ContentAny([1]);
+    new Y.Item(id, null, null, null, null, noteCopies(r.doc), null, content).integrate(
+      transaction,
+      0,
+    );
+  });
+  await r.hear(q);
+  await p.hear(r);
+  expect((await atRest(all)).join("")).toBe("aa bb cc ");
+});
+
 it("nobody can say of another's letters that they stand for some, and have them taken away so", async () => {
   const all = three("aa bb cc ");
   const [p, q] = all;
@@ -215,6 +246,8 @@ const clients = [
 ];
 /** Beyond these seeds people also undo before they have heard of each other, and their ids may be above the first one's. */
 const plainSeeds = 2_000;
+/** Beyond these they also undo some steps and do them again. */
+const seedsWithoutRedo = 10_000;
 
 /** Returns the words that were typed, each of which begins with the letter of its author. */
 async function story(all: Three, seed: number): Promise<readonly string[]> {
@@ -223,8 +256,12 @@ async function story(all: Three, seed: number): Promise<readonly string[]> {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
     return Math.floor((state / 2 ** 32) * sides);
   };
-  // Bold, cut, type, hear, undo.
-  const acts = (seed % 2 === 1 ? "bbcctttttth" : "bbcctttthhhh") + (seed > plainSeeds ? "chu" : "");
+  // Bold, cut, type, hear, undo, redo.
+  const acts = [
+    seed % 2 === 1 ? "bbcctttttth" : "bbcctttthhhh",
+    seed > plainSeeds ? "chu" : "",
+    seed > seedsWithoutRedo ? "hr" : "",
+  ].join("");
   let said: string[] = [];
   for (let step = 0; step < 15 + (seed % 50); step++) {
     const [act, who, a, b, c] = [acts[dice(acts.length)], dice(3), dice(999), dice(999), dice(999)];
@@ -248,6 +285,14 @@ async function story(all: Three, seed: number): Promise<readonly string[]> {
       writer.undoAll();
       said = said.filter((word) => word[0] !== "pqr"[who]);
     }
+    if (act === "r") {
+      writer.undoing.clear(false, true);
+      for (let steps = b % 6; steps >= 0; steps--) writer.undoing.undo();
+      if (c % 4 === 1) await atRest(all);
+      if (c % 4 === 2) await writer.hear(other);
+      if (c % 4 === 3) await other.hear(writer);
+      while (writer.undoing.redo());
+    }
     if (act === "h") {
       const some = (writer.heard.get(other) ?? 0) + 1 + (b % 4);
       await writer.hear(other, c % 2 === 1 ? undefined : some);
@@ -259,7 +304,7 @@ async function story(all: Three, seed: number): Promise<readonly string[]> {
 /**
  * 1059: all copies of some letters were taken away. 1064: typed, moved and cut within one step to undo. 1591: Enter
  * deleted other letters than those behind the caret. 2104: an undone cut lost its half. 2379: two words changed
- * places for ever.
+ * places for ever. 10672: a word that was done again gave way to a copy that others had taken away.
  */
 const seeds = [
   1_059,
@@ -267,7 +312,10 @@ const seeds = [
   1_591,
   2_104,
   2_379,
-  ...Array.from({ length: 60 }, (_, at) => [at + 1, plainSeeds + at + 1]).flat(),
+  10_672,
+  ...Array.from({ length: 60 }, (_, at) =>
+    [0, plainSeeds, seedsWithoutRedo].map((first) => first + at + 1),
+  ).flat(),
 ];
 
 it.each(seeds)("each word is there once until its author undoes it (seed %i)", async (seed) => {

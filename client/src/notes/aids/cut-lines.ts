@@ -58,6 +58,8 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
   /** Under which this session has written. */
   const own = new Set<number>();
   const takenBack = new TakenBack(doc, copies);
+  let gaveWay = Y.createDeleteSet();
+  let takenLate = Y.createDeleteSet();
   let isOver = false;
 
   const learn = (pieces: readonly Piece[]): void => {
@@ -66,7 +68,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
       for (const letter of [piece, piece.copy]) lines.add(itemOf(doc, letter)?.parent);
     }
   };
-  /** Everybody speaks for their own letters alone: else they could have others take away whatever they like. */
+  /** Everybody says of their own letters alone that they stand for others: else another's undo would take any. */
   const saidUnder = (key: string): readonly Piece[] => {
     const author = cuts._map.get(key)?.id.client;
     return piecesIn(key, cuts.get(key)).filter(({ copy }) => copy.client === author);
@@ -82,7 +84,8 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     learn(pieces);
     say(pieces);
   };
-  const undoing = (transaction: Y.Transaction): void => takeAlongCopies(transaction, copies);
+  const undoing = (transaction: Y.Transaction): void =>
+    takeAlongCopies(transaction, copies, gaveWay);
   /**
    * What comes back gives way to what others have made of it, and what the step had only moved stays away if somebody
    * has deleted it since; unless it comes in place of letters that were there until now, for which others may just have
@@ -94,18 +97,16 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     const { deletions, insertions } = step;
     copies.begin();
     doc.transact((transaction) => {
-      const back: Piece[] = [];
-      const cut: Piece[] = [];
+      const plain: Piece[] = [];
+      const copied: Piece[] = [];
       Y.iterateDeletedStructs(transaction, deletions, (item) => {
         if (!(item instanceof Y.Item) || item.redone === null || !isText(item)) return;
         const { client, clock } = item.id;
         const piece = { client, clock, length: item.length, copy: item.redone };
-        if (!copies.has(item)) return void back.push(piece);
-        for (const each of inPlaceOf(deleteSet, piece, copies)) {
-          back.push(each);
-          cut.push(each);
-        }
+        (copies.has(item) ? copied : plain).push(piece);
       });
+      const cut = inPlaceOf(doc, Y.mergeDeleteSets([deleteSet, takenLate]), copied, copies);
+      const back = [...plain, ...cut];
       learn(back);
       const isOthers = (each: Letter) => !own.has(each.client) && isThere(doc, each);
       const wasThere = (each: Letter) => isAmong(deleteSet, each);
@@ -115,6 +116,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
         return (all.some(isOthers) || all.some(wasMade)) && !all.some(wasThere) ? [copy] : [];
       });
       take(transaction, twice);
+      gaveWay = Y.mergeDeleteSets([gaveWay, setOfLetters(twice)]);
       takenBack.add(transaction, deleteSet);
       // Of what nobody has cut somebody may tell later that they have, and this session be over.
       say(back.length > backMax ? cut : back);
@@ -139,7 +141,10 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     if (isOver || editor.isDestroyed || readOnly.get()) return;
     copies.begin();
     const late = takenBack.lateCopies(pieces);
-    if (late.length > 0) doc.transact((transaction) => take(transaction, late), mendingOrigin);
+    if (late.length > 0) {
+      doc.transact((transaction) => take(transaction, late), mendingOrigin);
+      takenLate = Y.mergeDeleteSets([takenLate, setOfLetters(late)]);
+    }
     const twice = thereTwice(doc, pieces, copies);
     if (twice.length > 0) {
       const putCaret = keepCaret(editor, doc);
@@ -168,7 +173,8 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
   };
   const heard = (transaction: Y.Transaction): void => {
     if (transaction.local) return;
-    const keys = [...(transaction.changed.get(cuts as never) ?? [])] as readonly string[];
+    // Yjs lets others put something without a key into a map.
+    const keys = [...(transaction.changed.get(cuts as never) ?? [])].filter((key) => key !== null);
     const pieces = keys.flatMap(saidUnder);
     learn(pieces);
     const texts = new Set([...transaction.changed.keys()].filter((type) => lines.has(type)));

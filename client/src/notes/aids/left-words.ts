@@ -37,6 +37,9 @@ export function isAnyLeft(doc: Y.Doc, left: Left): boolean {
   );
 }
 
+/** At a time: each goes through a whole text, and others decide how many there are. The rest follows with their next word. */
+const movesMax = 1_000;
+
 /** Puts them there. Returns what now stands for them. @param learn Tells `left.copies` of each. */
 export function followLetters(
   transaction: Y.Transaction,
@@ -60,6 +63,7 @@ export function followLetters(
       const before = ends.get(nameOf(behind)) ?? behind;
       const into = textWith(doc, before);
       if (into === undefined) continue;
+      if (moved.length === movesMax) return moved;
       const { str: words } = item.content as Y.ContentString;
       const index = indexBehind(into, before);
       const set = Object.entries(marks).filter(([, value]) => value !== null);

@@ -26,9 +26,7 @@ export function thereTwice(doc: Y.Doc, pieces: readonly Piece[], copies: Copies)
     for (const each of all) seen.add(nameOf(each));
     if (all.filter((each) => isThere(doc, each)).length < 2) continue;
     const there = ranked(doc, all, isBefore).filter(({ item }) => !item.deleted);
-    const stays = there.reduce((one, other) =>
-      (one.backs === other.backs ? isBefore(one, other) : one.backs < other.backs) ? other : one,
-    );
+    const stays = there.reduce(winner(isBefore));
     for (const each of there) {
       if (each === stays || charOf(each) !== charOf(stays)) continue;
       twice.push({ client: each.client, clock: each.clock, length: 1, copy: stays });
@@ -36,6 +34,20 @@ export function thereTwice(doc: Y.Doc, pieces: readonly Piece[], copies: Copies)
   }
   return twice;
 }
+
+/** Finds which of some of those that stand for one letter would stay, were they there. */
+export function winnersIn(doc: Y.Doc) {
+  const isBefore = orderOfLetters();
+  return (all: readonly Copy[], isOfThem: (letter: Letter) => boolean): Letter | undefined => {
+    const some = ranked(doc, all, isBefore).filter(isOfThem);
+    return some.length === 0 ? undefined : some.reduce(winner(isBefore));
+  };
+}
+
+const winner =
+  (isBefore: Order) =>
+  (one: Ranked, other: Ranked): Ranked =>
+    (one.backs === other.backs ? isBefore(one, other) : one.backs < other.backs) ? other : one;
 
 /** @param all sources before their copies. */
 function ranked(doc: Y.Doc, all: readonly Copy[], isBefore: Order): readonly Ranked[] {
@@ -70,33 +82,34 @@ const charOf = ({ clock, item }: Standing): unknown =>
  * client first; it is the later one here, as what was written on behind either stands behind it.
  */
 function orderOfLetters(): Order {
-  const known = new Map<unknown, Map<unknown, boolean>>();
-  return (one, other) => {
-    const [line, another] = [one.item.parent, other.item.parent];
-    if (line === another) return (other.client - one.client || one.clock - other.clock) < 0;
-    const of = known.get(line) ?? new Map<unknown, boolean>();
-    known.set(line, of);
-    const isBefore = of.get(another) ?? standsBefore(one.item, other.item);
-    of.set(another, isBefore);
-    return isBefore;
+  /** Counted once for all that are side by side: others decide how many blocks there are, and how many are compared. */
+  const places = new Map<Y.Item, number>();
+  const placeOf = (block: Y.Item): number => {
+    if (!places.has(block) && block.parent instanceof Y.AbstractType) {
+      let place = 0;
+      for (let item = block.parent._start; item !== null; item = item.right)
+        places.set(item, place++);
+      // It has a key, and stands beside nothing.
+      if (!places.has(block)) places.set(block, -1);
+    }
+    return places.get(block) ?? -1;
   };
-}
-
-function standsBefore(one: Y.Item, other: Y.Item): boolean {
-  const [above, beside] = [lineage(one), lineage(other)];
-  let at = 0;
-  while (above[at] !== undefined && above[at] === beside[at]) at++;
-  for (let item = above[at] ?? null; item !== null; item = item.right) {
-    if (item === beside[at]) return true;
-  }
-  return false;
+  return (one, other) => {
+    if (one.item.parent === other.item.parent) {
+      return (other.client - one.client || one.clock - other.clock) < 0;
+    }
+    const [above, beside] = [lineage(one.item), lineage(other.item)];
+    const at = above.findIndex((item, depth) => item !== beside[depth]);
+    const [mine, theirs] = [above[at], beside[at]];
+    return mine !== undefined && mine.parent === theirs?.parent && placeOf(mine) < placeOf(theirs);
+  };
 }
 
 function lineage(item: Y.Item): readonly Y.Item[] {
   const items: Y.Item[] = [];
   for (let at: Y.Item | null = item; at !== null;) {
-    items.unshift(at);
+    items.push(at);
     at = at.parent instanceof Y.AbstractType ? at.parent._item : null;
   }
-  return items;
+  return items.reverse();
 }

@@ -6,6 +6,7 @@ import * as Y from "yjs";
 import {
   type Copies,
   isAmong,
+  isIn,
   isText,
   isThere,
   itemOf,
@@ -16,11 +17,19 @@ import {
   setOfLetters,
   textWith,
 } from "./cuts.ts";
+import { winnersIn } from "./there-twice.ts";
 
 type Step = Y.UndoManager["undoStack"][number];
 
-/** Adds them to the step that is about to be undone or done again, in the transaction that does it. */
-export function takeAlongCopies(transaction: Y.Transaction, copies: Copies): void {
+/**
+ * Adds them to the step that is about to be undone or done again, in the transaction that does it.
+ * @param gaveWay Letters that a step has brought back while others stood for them: those are none of its doing.
+ */
+export function takeAlongCopies(
+  transaction: Y.Transaction,
+  copies: Copies,
+  gaveWay: Letters,
+): void {
   const { origin: manager } = transaction as { readonly origin: unknown };
   if (!(manager instanceof Y.UndoManager)) return;
   copies.begin();
@@ -34,7 +43,7 @@ export function takeAlongCopies(transaction: Y.Transaction, copies: Copies): voi
       if (!(item instanceof Y.Item)) return;
       if (!item.deleted) isAnyThere ||= isText(item);
       else if (copies.has(item)) {
-        for (const letter of standingFor(item, step, copies)) {
+        for (const letter of standingFor(item, step, copies, gaveWay)) {
           if (textWith(transaction.doc, letter) !== undefined) standing.push(letter);
           else if (isAmong(step.deletions, letter)) passed.push(letter);
         }
@@ -45,11 +54,18 @@ export function takeAlongCopies(transaction: Y.Transaction, copies: Copies): voi
   }
 }
 
-function* standingFor({ id, length }: Y.Item, step: Step, copies: Copies): Generator<Letter> {
+function* standingFor(
+  { id, length }: Y.Item,
+  step: Step,
+  copies: Copies,
+  gaveWay: Letters,
+): Generator<Letter> {
   const wasThere = (each: Letter) =>
     isAmong(step.deletions, each) && !isAmong(step.insertions, each);
   for (let at = 0; at < length && copies.step(); at++) {
-    const all = copies.of({ client: id.client, clock: id.clock + at });
+    const letter = { client: id.client, clock: id.clock + at };
+    if (isAmong(gaveWay, letter)) continue;
+    const all = copies.of(letter);
     const isWrittenInIt = all[0] !== undefined && isAmong(step.insertions, all[0]);
     // What the step has only moved stays where others have put it since.
     if (isWrittenInIt || !all.some(wasThere)) yield* all;
@@ -57,15 +73,24 @@ function* standingFor({ id, length }: Y.Item, step: Step, copies: Copies): Gener
 }
 
 /**
- * Letters that undoing has brought back, as made of those that stood for them until then. Others may have taken theirs
+ * Letters that undoing has brought back, as made of those that stood for them and that this session has taken. Others may have taken theirs
  * away for the sake of these, so they must win wherever these have won (there-twice.ts).
  */
-export function inPlaceOf(deleted: Letters, back: Piece, copies: Copies): readonly Piece[] {
+export function inPlaceOf(
+  doc: Y.Doc,
+  taken: Letters,
+  back: readonly Piece[],
+  copies: Copies,
+): readonly Piece[] {
   const pieces: Piece[] = [];
-  for (const [letter, copy] of lettersIn(back)) {
-    const { client, clock } = copies.of(letter).find((each) => isAmong(deleted, each)) ?? letter;
+  const winnerOf = winnersIn(doc);
+  for (const [letter, copy] of back.flatMap(lettersIn)) {
+    const isTaken = (each: Letter) => isAmong(taken, each) || isIn(letter, 1, each);
+    const { client, clock } = winnerOf(copies.of(letter), isTaken) ?? letter;
     const last = pieces.at(-1);
-    if (last?.client === client && last.clock + last.length === clock) {
+    const goesOn = (from: Letter, next: Letter) =>
+      next.client === from.client && next.clock === from.clock + (last?.length ?? 0);
+    if (last !== undefined && goesOn(last, { client, clock }) && goesOn(last.copy, copy)) {
       pieces[pieces.length - 1] = { ...last, length: last.length + 1 };
     } else pieces.push({ client, clock, length: 1, copy });
   }
@@ -100,6 +125,8 @@ export class TakenBack {
         if (!this.#copies.of(letter).some((each) => isThere(this.#doc, each))) single.push(letter);
       }
     });
+    // Without steps it was not found what stands for them.
+    if (!this.#copies.step()) return;
     this.#letters = Y.mergeDeleteSets([this.#letters, whole, setOfLetters(single)]);
   }
 
