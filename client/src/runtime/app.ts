@@ -181,7 +181,7 @@ export class LiveApp implements App {
           isFurther: identity.isFurther,
         },
     );
-    this.#identity.subscribe(() => this.#spaces.get().forEach(({ core }) => core.renamed()));
+    this.#identity.subscribe(() => this.#spaces.get().forEach(({ core }) => core.namesChanged()));
     this.spaces = this.#summaries;
     this.asked = askedRows(this.#personal);
     this.network = derived([this.#link.status, this.#offline], ({ network }, offline) =>

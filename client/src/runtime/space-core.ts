@@ -460,7 +460,10 @@ export class SpaceCore {
     return known === undefined ? "" : displayName(known, (replica) => this.board.profile(replica));
   }
 
-  /** Somebody is called by another name in the space that this conversation belongs to. */
+  /**
+   * Somebody is called otherwise, by no register of this space: its own person, whose register may come much
+   * later, or anybody in the space that this conversation belongs to.
+   */
   namesChanged(): void {
     this.#registersChanged();
   }
@@ -849,11 +852,6 @@ export class SpaceCore {
       for (const replica of this.membership.get().memberByReplica.keys())
         this.#note(topic, replica);
     }
-  }
-
-  /** Its person is called otherwise. The register that says so may have come before, or come much later. */
-  renamed(): void {
-    this.#registersChanged();
   }
 
   #registersChanged(): void {
