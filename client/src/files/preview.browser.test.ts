@@ -1,4 +1,4 @@
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { previewOf } from "./preview.ts";
 
 /** A red PNG, but for its last rows. */
@@ -21,18 +21,37 @@ async function seen(file: Blob) {
     of: [preview.width, preview.height],
     size: [drawn.width, drawn.height],
     type: preview.bytes.type,
-    lastAlpha: context?.getImageData(0, drawn.height - 1, 1, 1).data[3],
+    last: [...(context?.getImageData(0, drawn.height - 1, 1, 1).data ?? [])],
   };
 }
 
 it("a large picture becomes a small JPEG, and says how large it was", async () => {
   expect(await seen(await picture(1_280, 961, 0))).toEqual({
-    ...{ of: [1_280, 961], size: [640, 481], type: "image/jpeg", lastAlpha: 255 },
+    ...{ of: [1_280, 961], size: [640, 481], type: "image/jpeg" },
+    last: [expect.any(Number), expect.any(Number), expect.any(Number), 255],
   });
 });
 
 it("what shines through a picture shines through its preview", async () => {
-  expect(await seen(await picture(100, 50, 10))).toMatchObject({ size: [100, 50], lastAlpha: 0 });
+  expect(await seen(await picture(100, 50, 10))).toMatchObject({
+    size: [100, 50],
+    last: [0, 0, 0, 0],
+  });
+});
+
+it("is white there where the browser writes no WebP, as Safari", async () => {
+  const file = await picture(100, 64, 32);
+  const { prototype } = OffscreenCanvas;
+  // oxlint-disable-next-line typescript/unbound-method -- called with its canvas below
+  const { convertToBlob } = prototype;
+  const spy = vi.spyOn(prototype, "convertToBlob").mockImplementation(function (
+    this: OffscreenCanvas,
+    options,
+  ) {
+    return convertToBlob.call(this, options?.type === "image/webp" ? {} : options);
+  });
+  onTestFinished(() => spy.mockRestore());
+  expect(await seen(file)).toMatchObject({ type: "image/jpeg", last: [255, 255, 255, 255] });
 });
 
 it("what only begins like a picture has none", async () => {

@@ -32,14 +32,22 @@ export async function previewOf(file: Blob): Promise<DrawnPreview | undefined> {
   context?.drawImage(picture, 0, 0, canvas.width, canvas.height);
   picture.close();
   if (context === null) return undefined;
-  // JPEG is written several times as fast as WebP, but turns what is transparent black.
+  // JPEG is written several times as fast as WebP, but nothing shines through it.
   const types = isOpaque(context) ? ["image/jpeg", "image/webp"] : ["image/webp", "image/jpeg"];
   for (const type of types) {
+    if (type === "image/jpeg") layOnPaper(context);
     // A browser that cannot write a kind writes PNG instead, which is large.
     const bytes = await canvas.convertToBlob({ type, quality });
     if (bytes.size <= pieceBytes && bytes.type === type) return { bytes, width, height };
   }
   return undefined;
+}
+
+/** What is transparent would turn black, and dark lines on it could not be seen. */
+function layOnPaper(context: OffscreenCanvasRenderingContext2D): void {
+  context.globalCompositeOperation = "destination-over";
+  context.fillStyle = "white";
+  context.fillRect(0, 0, context.canvas.width, context.canvas.height);
 }
 
 function isOpaque(context: OffscreenCanvasRenderingContext2D): boolean {
