@@ -2,15 +2,7 @@
  * The whole app on the screen: which place is shown, what lies over it, and the keys that work
  * everywhere. Dialogs are parts of their own and load when they are first asked for.
  */
-import {
-  Suspense,
-  useCallback,
-  useEffect,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-} from "react";
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useHashLocation } from "wouter/use-hash-location";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "./runtime/api.ts";
@@ -27,12 +19,13 @@ import {
 } from "./spaces/place.ts";
 import { useLetIn } from "./spaces/use-let-in.ts";
 import { SpaceView } from "./spaces/space-view.tsx";
+import { TypedAhead } from "./spaces/typed-ahead.tsx";
 import { SpaceContext, WaysContext, type Overlay, type Side, type Ways } from "./ui/app-context.ts";
 import { Announcer } from "./ui/announce.tsx";
 import { Failure } from "./ui/failure.tsx";
 import { afterFrames } from "./ui/frames.ts";
 import { hasMod, isTyping } from "./ui/keys.ts";
-import { later } from "./ui/later.tsx";
+import { later, Meanwhile } from "./ui/later.tsx";
 import { Notices } from "./ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "./ui/observable.ts";
 import { showTheme, themeOf, themeSetting } from "./ui/theme.ts";
@@ -119,13 +112,13 @@ export function AppView({ app, invite }: AppViewProps) {
     <WaysContext value={ways}>
       <Failure what="This page">
         {isLab ? (
-          <Suspense fallback={null}>
+          <Meanwhile>
             <Lab path={path} go={navigate} />
-          </Suspense>
+          </Meanwhile>
         ) : beginning || home === undefined ? (
-          <Suspense fallback={null}>
+          <Meanwhile>
             <FirstMinute link={link} onLinkDone={() => setLink(undefined)} />
-          </Suspense>
+          </Meanwhile>
         ) : (
           space !== undefined &&
           open !== undefined &&
@@ -137,9 +130,19 @@ export function AppView({ app, invite }: AppViewProps) {
       {overlay !== undefined && !beginning && (
         <SpaceContext value={isOfChannel(overlay) ? app.space(overlay.space) : space}>
           <Failure key={overlay.kind} what="This dialog" onClose={() => setOverlay(undefined)}>
-            <Suspense fallback={null}>
+            <Meanwhile
+              fallback={
+                overlay.kind === "find" && (
+                  <TypedAhead
+                    typed={overlay.typed ?? ""}
+                    onTyped={(typed) => setOverlay({ kind: "find", typed })}
+                    onClose={() => setOverlay(undefined)}
+                  />
+                )
+              }
+            >
               <Dialogs overlay={overlay} onClose={() => setOverlay(undefined)} />
-            </Suspense>
+            </Meanwhile>
           </Failure>
         </SpaceContext>
       )}
@@ -147,9 +150,9 @@ export function AppView({ app, invite }: AppViewProps) {
       <Announcer />
       {isShown && (
         <Failure what="A tooltip">
-          <Suspense>
+          <Meanwhile>
             <Tips />
-          </Suspense>
+          </Meanwhile>
         </Failure>
       )}
     </WaysContext>

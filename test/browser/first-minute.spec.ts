@@ -187,6 +187,34 @@ test("who is faster than the app's parts waits for them, and can try again what 
   await expect(ana.page.getByRole("dialog", { name: "New channel" })).toBeVisible();
 });
 
+test("what is typed while Find is still on its way is looked for, and sent to nobody", async ({
+  browser,
+  relay,
+}) => {
+  const context = await browser.newContext();
+  const loaded = Promise.withResolvers<void>();
+  await context.route(/\/dialogs-[^/]*\.js$/, async (route) => {
+    await loaded.promise;
+    await route.continue();
+  });
+  const ana = await openTab(context, relay.origin);
+  await ana.introduce("Ana");
+  await ana.createSpace("Garden");
+  await ana.openChannel();
+  await ana.composer.fill("Dear all");
+  const { keyboard } = ana.page;
+  await keyboard.press("Control+k");
+  await keyboard.type("sett\n");
+  loaded.resolve();
+  const field = ana.page.getByRole("combobox", { name: /^Find/ });
+  await expect(field).toBeFocused();
+  await keyboard.type("ings");
+  await expect(field).toHaveValue("settings");
+  await keyboard.press("Escape");
+  await expect(ana.composer).toBeFocused();
+  await expect(ana.composer).toHaveValue("Dear all");
+});
+
 test("a whole session asks nobody but its own relay for anything", async ({ browser, relay }) => {
   test.slow();
   const context = await browser.newContext({ serviceWorkers: "allow" });

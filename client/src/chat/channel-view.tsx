@@ -1,5 +1,5 @@
 /** A channel: its messages, who is typing, and the composer. */
-import { Suspense, useCallback, useEffect, useMemo, useState } from "react";
+import { useCallback, useEffect, useMemo, useState } from "react";
 import { ChevronLeft, Hash, Paperclip, Users } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelRow, Message, OpenChannel } from "../runtime/api.ts";
@@ -15,7 +15,7 @@ import { attempt } from "../ui/attempt.ts";
 import { Button, IconButton } from "../ui/button.tsx";
 import { tell } from "../ui/notices.tsx";
 import { useApp, useSpace, useWays } from "../ui/app-context.ts";
-import { later } from "../ui/later.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
 import { useLate, useObservable, useShown } from "../ui/observable.ts";
 import { useOpen } from "../ui/use-open.ts";
 import { bringsFiles, choose } from "./choosing.ts";
@@ -156,9 +156,9 @@ function Pinned({ channel, seek }: PinnedProps) {
   const pinned = useObservable(channel.pinned);
   if (pinned.length === 0) return null;
   return (
-    <Suspense>
+    <Meanwhile>
       <PinnedMessages channel={channel} seek={seek} />
-    </Suspense>
+    </Meanwhile>
   );
 }
 

@@ -2,7 +2,7 @@
  * Where a message is written, answered or edited. Enter sends, Shift+Enter breaks the line, the field grows with the text, and
  * nothing typed is ever lost: the draft is kept with every keystroke and stays when sending is refused.
  */
-import { Suspense, useContext, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
+import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
 import { ArrowUp, Check, Paperclip } from "lucide-react";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -14,7 +14,7 @@ import { BareButton } from "../ui/bare-button.tsx";
 import { IconButton } from "../ui/button.tsx";
 import { bytesInWords } from "../ui/list-words.ts";
 import { Failure } from "../ui/failure.tsx";
-import { later } from "../ui/later.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
 import { useMaybeObservable, useObservable } from "../ui/observable.ts";
 import { troubleWords } from "../spaces/trouble-words.ts";
 import { bringBackChosen, choose as chooseFiles, chosenIn, pastedFiles } from "./choosing.ts";
@@ -239,9 +239,9 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
       {isAbout && <WritingAbout isEdit={edited !== undefined} message={about} onLeave={leave} />}
       {attached && (
         <Failure what="What you chose">
-          <Suspense>
+          <Meanwhile>
             <ChosenList chosen={attached} />
-          </Suspense>
+          </Meanwhile>
         </Failure>
       )}
       {completion !== undefined && (

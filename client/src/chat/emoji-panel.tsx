@@ -1,10 +1,10 @@
 /** A button that opens all emoji to choose from. */
-import { lazy, Suspense } from "react";
 import { SmilePlus } from "lucide-react";
 import { IconButton } from "../ui/button.tsx";
 import { Panel } from "../ui/menu.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
 
-const Picker = lazy(async () => ({ default: (await import("./emoji-picker.tsx")).Picker }));
+const Picker = later(async () => (await import("./emoji-picker.tsx")).Picker);
 
 export interface EmojiPanelProps {
   readonly label: string;
@@ -18,14 +18,14 @@ export function EmojiPanel({ label, onPick, onOpenChange }: EmojiPanelProps) {
       label="Emoji"
       {...(onOpenChange && { onOpenChange })}
       content={(close) => (
-        <Suspense fallback={<div className="emoji-picker" />}>
+        <Meanwhile fallback={<div className="emoji-picker" />}>
           <Picker
             onPick={(emoji) => {
               onPick(emoji);
               close();
             }}
           />
-        </Suspense>
+        </Meanwhile>
       )}
     >
       <IconButton label={label}>

@@ -1,12 +1,12 @@
 /** One message: what it answers, what it says, who reacted; on my own also how far it has come. */
-import { memo, Suspense, useContext, useEffect, useMemo, useRef, useState } from "react";
+import { memo, useContext, useEffect, useMemo, useRef, useState } from "react";
 import type { Message, OpenChannel } from "../runtime/api.ts";
 import { useWays } from "../ui/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { BareButton } from "../ui/bare-button.tsx";
 import { hueClass } from "../ui/hue.ts";
 import { Failure } from "../ui/failure.tsx";
-import { later } from "../ui/later.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
 import { useLate, useObservable } from "../ui/observable.ts";
 import { Shape } from "../ui/shape.tsx";
 import { clockTime } from "../ui/time-words.ts";
@@ -118,9 +118,9 @@ export const MessageRow = memo(function MessageRow({
       )}
       {message.files.length > 0 && (
         <Failure what="What came with this message">
-          <Suspense fallback={<div className="message-files-coming" />}>
+          <Meanwhile fallback={<div className="message-files-coming" />}>
             <MessageFiles attached={message.files} isStop={isStop} />
-          </Suspense>
+          </Meanwhile>
         </Failure>
       )}
       {/* Words that were added to files have no earlier version. */}

@@ -1,5 +1,5 @@
 /** A message with all that answers it, beside the channel; each line leads to where it stands there. */
-import { Suspense, useCallback } from "react";
+import { useCallback } from "react";
 import { CornerDownLeft, Reply, X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { MessageFiles } from "../files/message-files.tsx";
@@ -12,6 +12,7 @@ import { useNarrow } from "../ui/media.ts";
 import { useNow, useObservable } from "../ui/observable.ts";
 import { momentWords } from "../ui/time-words.ts";
 import { useOpen } from "../ui/use-open.ts";
+import { Meanwhile } from "../ui/later.tsx";
 import { MessageWords } from "./message-words.tsx";
 import { soughtMessage } from "./sought-message.ts";
 import { answerWanted } from "./writing.ts";
@@ -133,9 +134,9 @@ function ThreadMessage({
           text !== "" && <MessageWords text={text} />
         )}
         {files.length > 0 && (
-          <Suspense>
+          <Meanwhile>
             <MessageFiles attached={files} isStop />
-          </Suspense>
+          </Meanwhile>
         )}
         {reactions.length > 0 && (
           <p className="thread-head">

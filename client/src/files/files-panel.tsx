@@ -1,5 +1,5 @@
 /** All files of a channel, the newest first: pictures side by side, the others by name. */
-import { use, useCallback, useEffect, useState } from "react";
+import { useCallback, useEffect, useState } from "react";
 import { X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { soughtMessage } from "../chat/sought-message.ts";
@@ -13,13 +13,14 @@ import { useMayWrite } from "../ui/may-write.ts";
 import { useNarrow } from "../ui/media.ts";
 import { useNow, useObservable } from "../ui/observable.ts";
 import { dayWords } from "../ui/time-words.ts";
+import { useLater } from "../ui/later.tsx";
 import { FileCard, Picture } from "./message-files.tsx";
 import "./files-panel.css";
 
 export function FilesPanel({ channel }: { readonly channel: DocumentId }) {
   const space = useSpace();
   const { setSide } = useWays();
-  const files = use(space.files());
+  const files = useLater(space.files());
   const mayWrite = useMayWrite();
   const lead = useLead();
   const { listed, hasMore, more } = useFiles(files, channel);

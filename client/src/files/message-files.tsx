@@ -1,5 +1,5 @@
 /** The files of a message: pictures as small ones, everything else by its name. */
-import { Suspense, use, useCallback, useEffect, useMemo, useRef, useState } from "react";
+import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { Download, FileText, X } from "lucide-react";
 import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
 import type { SpaceFiles } from "../runtime/files.ts";
@@ -9,7 +9,7 @@ import { BareButton } from "../ui/bare-button.tsx";
 import { IconButton } from "../ui/button.tsx";
 import { bytesInWords } from "../ui/list-words.ts";
 import { Failure } from "../ui/failure.tsx";
-import { later } from "../ui/later.tsx";
+import { later, Meanwhile, useLater } from "../ui/later.tsx";
 import { tell } from "../ui/notices.tsx";
 import { useObservable } from "../ui/observable.ts";
 import { plainName, transferWords } from "./file-words.ts";
@@ -27,7 +27,7 @@ export interface MessageFilesProps {
 }
 
 export function MessageFiles({ attached, isStop }: MessageFilesProps) {
-  const files = use(useSpace().files());
+  const files = useLater(useSpace().files());
   return (
     <ul className="files" aria-label="Files">
       {attached.map((file) => (
@@ -88,12 +88,12 @@ export function Picture(props: PictureProps) {
       {sending && !isTile && <p className="file-state">{transferWords(sending)}</p>}
       {isOpen && (
         <Failure what="This picture" onClose={() => setOpen(false)}>
-          <Suspense>
+          <Meanwhile>
             <PictureDialog
               {...{ files, file, ...(onMessage && { onMessage }) }}
               onClose={() => setOpen(false)}
             />
-          </Suspense>
+          </Meanwhile>
         </Failure>
       )}
     </>

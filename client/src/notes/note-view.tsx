@@ -1,13 +1,5 @@
 /** A note: how far my newest change has come, who else is in it, its title and its text. */
-import {
-  Suspense,
-  useCallback,
-  useEffect,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-} from "react";
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import {
   BookOpen,
   ChevronLeft,
@@ -41,7 +33,7 @@ import { namesInWords } from "../ui/list-words.ts";
 import { tell } from "../ui/notices.tsx";
 import { useLate, useObservable } from "../ui/observable.ts";
 import { Menu } from "../ui/menu.tsx";
-import { later } from "../ui/later.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
 import { Shape } from "../ui/shape.tsx";
 import { useOpen } from "../ui/use-open.ts";
 import { levelRules, levelWords } from "./level-words.ts";
@@ -389,7 +381,7 @@ function Opened({ note, row, me }: OpenedProps) {
           wantsText.current = false;
         }}
       />
-      <Suspense fallback={<Skeleton />}>
+      <Meanwhile fallback={<Skeleton />}>
         <NoteTags note={note.id} readOnly={readOnly} />
         <EditorView
           key={note.id}
@@ -400,7 +392,7 @@ function Opened({ note, row, me }: OpenedProps) {
           onReady={onReady}
           onUp={() => focusTitle.current?.()}
         />
-      </Suspense>
+      </Meanwhile>
     </>
   );
 }

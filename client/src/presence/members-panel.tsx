@@ -1,5 +1,4 @@
 /** Who is in the space, who is there now, and on which devices. */
-import { Suspense } from "react";
 import { MessageSquare, ShieldCheck, X } from "lucide-react";
 import type { ConversationRow, MemberRow } from "../runtime/api.ts";
 import { InviteButton } from "../spaces/invite-button.tsx";
@@ -8,7 +7,7 @@ import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { Button, IconButton } from "../ui/button.tsx";
-import { later } from "../ui/later.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
 import { useNow, useObservable } from "../ui/observable.ts";
 import { namesakeWords } from "../safety/safety-words.ts";
 import { RemovedMembers } from "./managing.tsx";
@@ -47,9 +46,9 @@ export function MembersPanel() {
       <div className="panel-body">
         {conversation === undefined ? <InviteButton /> : <OnlyThese row={conversation} />}
         {askers.length > 0 && (
-          <Suspense>
+          <Meanwhile>
             <Askers />
-          </Suspense>
+          </Meanwhile>
         )}
         <ul className="members">
           {members.map((member) => {

@@ -1,7 +1,6 @@
 /** Where somebody joins a space: the ones that they have asked to be let into, if there are any. */
-import { Suspense } from "react";
 import { useApp } from "../ui/app-context.ts";
-import { later } from "../ui/later.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
 import { useObservable } from "../ui/observable.ts";
 
 const AskedList = later(async () => (await import("./asked-list.tsx")).AskedList);
@@ -10,8 +9,8 @@ export function Asked() {
   const asked = useObservable(useApp().asked);
   if (asked.length === 0) return null;
   return (
-    <Suspense>
+    <Meanwhile>
       <AskedList />
-    </Suspense>
+    </Meanwhile>
   );
 }

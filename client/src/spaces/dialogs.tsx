@@ -1,5 +1,4 @@
 /** What may lie over the app, as one part of it that the first paint does without. */
-import { Suspense } from "react";
 import { BackupDialog } from "../devices/backup-dialog.tsx";
 import { RecoveryWords } from "../devices/recovery-words.tsx";
 import { SignOutDialog } from "../devices/sign-out-dialog.tsx";
@@ -7,7 +6,7 @@ import { PublishDialog } from "../notes/publish-dialog.tsx";
 import { RemoveMemberDialog } from "../presence/managing.tsx";
 import { HandDialog } from "../sync/hand-dialog.tsx";
 import { useWays, type Overlay } from "../ui/app-context.ts";
-import { later } from "../ui/later.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
 import { DescribeChannelDialog, NewChannelDialog } from "./channel-dialogs.tsx";
 import { DayDialog } from "./day-dialog.tsx";
 import { ConverseDialog, LeaveDialog } from "./conversation-dialogs.tsx";
@@ -60,47 +59,47 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
       return <InviteDialog onClose={onClose} />;
     case "member history":
       return (
-        <Suspense>
+        <Meanwhile>
           <MemberHistoryDialog onClose={onClose} />
-        </Suspense>
+        </Meanwhile>
       );
     case "settings":
       return <SettingsDialog onClose={onClose} onShortcuts={() => show({ kind: "shortcuts" })} />;
     case "storage":
       return (
-        <Suspense>
+        <Meanwhile>
           <StorageDialog onClose={onClose} />
-        </Suspense>
+        </Meanwhile>
       );
     case "export":
       return (
-        <Suspense>
+        <Meanwhile>
           <ExportDialog onClose={onClose} />
-        </Suspense>
+        </Meanwhile>
       );
     case "part":
       return (
-        <Suspense>
+        <Meanwhile>
           <LeaveSpaceDialog onClose={onClose} />
-        </Suspense>
+        </Meanwhile>
       );
     case "import":
       return (
-        <Suspense>
+        <Meanwhile>
           <ImportDialog onClose={onClose} />
-        </Suspense>
+        </Meanwhile>
       );
     case "activity":
       return (
-        <Suspense>
+        <Meanwhile>
           <ActivityDialog onClose={onClose} />
-        </Suspense>
+        </Meanwhile>
       );
     case "save note":
       return (
-        <Suspense>
+        <Meanwhile>
           <SaveNoteDialog note={overlay.note} isShown={overlay.isShown} onClose={onClose} />
-        </Suspense>
+        </Meanwhile>
       );
     case "find":
       return <FindDialog typed={overlay.typed} onClose={onClose} />;
@@ -116,17 +115,17 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
       return <SignOutDialog device={overlay.device} name={overlay.name} onClose={onClose} />;
     case "new keys":
       return (
-        <Suspense>
+        <Meanwhile>
           <NewKeysDialog onClose={onClose} />
-        </Suspense>
+        </Meanwhile>
       );
     case "backup":
       return <BackupDialog onClose={onClose} />;
     case "passphrase":
       return (
-        <Suspense>
+        <Meanwhile>
           <PassphraseDialog onClose={onClose} />
-        </Suspense>
+        </Meanwhile>
       );
     case "recovery words":
       return <RecoveryWords onClose={onClose} />;
@@ -156,15 +155,15 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
       return <HandDialog tag={overlay.space} given={overlay.code} onClose={onClose} />;
     case "compare":
       return (
-        <Suspense>
+        <Meanwhile>
           <CompareDialog member={overlay.member} onClose={onClose} />
-        </Suspense>
+        </Meanwhile>
       );
     case "compared":
       return (
-        <Suspense>
+        <Meanwhile>
           <ComparedDialog link={overlay.link} onClose={onClose} />
-        </Suspense>
+        </Meanwhile>
       );
     case "publish":
       return <PublishDialog note={overlay.note} onClose={onClose} />;

@@ -1,5 +1,5 @@
 /** The first minute: a name, then a space of one's own or somebody else's. No account, nothing else asked. */
-import { Suspense, useState } from "react";
+import { useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { useApp, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
@@ -7,7 +7,7 @@ import { Avatar } from "../ui/avatar.tsx";
 import { Button } from "../ui/button.tsx";
 import { TextField } from "../ui/field.tsx";
 import { Mark } from "../ui/mark.tsx";
-import { later } from "../ui/later.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
 import { useObservable } from "../ui/observable.ts";
 import { Asked } from "./asked.tsx";
 import { JoinForm } from "./join-form.tsx";
@@ -63,7 +63,7 @@ export function FirstMinute({ link, onLinkDone }: FirstMinuteProps) {
       <Troubles hasDetails={false} />
       <div className="first-inner">
         <Mark size={44} />
-        <Suspense fallback={null}>{step()}</Suspense>
+        <Meanwhile>{step()}</Meanwhile>
       </div>
     </main>
   );

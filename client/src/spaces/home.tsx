@@ -1,11 +1,10 @@
 /** A space with nothing open: what is new in it, and what to do next. */
-import { Suspense } from "react";
 import { FileText, Hash } from "lucide-react";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { mod } from "../ui/keys.ts";
-import { later } from "../ui/later.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
 import { useMayWrite } from "../ui/may-write.ts";
 import { useObservable } from "../ui/observable.ts";
 import { isAway } from "./away.ts";
@@ -31,9 +30,9 @@ export function Home() {
       </h1>
       {news.length > 0 && (
         <Failure what="What is new">
-          <Suspense>
+          <Meanwhile>
             <WhileAway />
-          </Suspense>
+          </Meanwhile>
         </Failure>
       )}
       <p className="home-lead">

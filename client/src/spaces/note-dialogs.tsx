@@ -1,5 +1,5 @@
 /** A new folder, and where else a note may go. */
-import { Suspense, useState } from "react";
+import { useState } from "react";
 import { CornerLeftUp, Folder } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteTree } from "@skein/shared/space/note-tree.ts";
@@ -12,7 +12,7 @@ import { TextField } from "../ui/field.tsx";
 import { tell } from "../ui/notices.tsx";
 import { useObservable } from "../ui/observable.ts";
 import { placeOfNote } from "./note-places.ts";
-import { later } from "../ui/later.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
 import { setOpen } from "./open-folders.ts";
 import { findIn } from "./palette-search.ts";
 import "./note-dialogs.css";
@@ -72,9 +72,9 @@ export function NoteIconDialog({ note, onClose }: Closes & { readonly note: Docu
   return (
     <Dialog title={`Icon of “${title?.trim() || "Untitled"}”`} onClose={onClose}>
       <div className="dialog-content">
-        <Suspense fallback={<div className="emoji-picker" />}>
+        <Meanwhile fallback={<div className="emoji-picker" />}>
           <Picker onPick={choose} />
-        </Suspense>
+        </Meanwhile>
         {icon !== undefined && (
           <div className="dialog-actions">
             <Button onPress={() => choose(undefined)}>No icon</Button>

@@ -1,12 +1,11 @@
 /** The right side, a sheet where there is no room beside: none of it is needed before somebody opens it. */
-import { Suspense } from "react";
 import { MessageInfoPanel } from "../chat/message-info.tsx";
 import { ThreadPanel } from "../chat/thread-panel.tsx";
 import { MembersPanel } from "../presence/members-panel.tsx";
 import { SyncPanel } from "../sync/sync-panel.tsx";
 import { type Side, useWays } from "../ui/app-context.ts";
 import { Dialog } from "../ui/dialog.tsx";
-import { later } from "../ui/later.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
 import { sideTitle } from "./side-title.ts";
 
 const FilesPanel = later(async () => (await import("../files/files-panel.tsx")).FilesPanel);
@@ -35,27 +34,27 @@ export function SideContent({ side }: { readonly side: Side }) {
       return <SyncPanel />;
     case "files":
       return (
-        <Suspense>
+        <Meanwhile>
           <FilesPanel channel={side.channel} />
-        </Suspense>
+        </Meanwhile>
       );
     case "history":
       return (
-        <Suspense>
+        <Meanwhile>
           <HistoryPanel key={side.note} note={side.note} startsAway={side.isAway} />
-        </Suspense>
+        </Meanwhile>
       );
     case "comments":
       return (
-        <Suspense>
+        <Meanwhile>
           <CommentsPanel key={side.note} note={side.note} />
-        </Suspense>
+        </Meanwhile>
       );
     case "mentions":
       return (
-        <Suspense>
+        <Meanwhile>
           <MentionsPanel key={side.note} note={side.note} />
-        </Suspense>
+        </Meanwhile>
       );
     case "thread":
       return <ThreadPanel key={side.message} channel={side.channel} message={side.message} />;

@@ -1,5 +1,5 @@
 /** One space on the screen: the sidebar, what is open, and the right side; on phones one pane and tabs. */
-import { Suspense, useEffect, type ReactNode } from "react";
+import { useEffect, type ReactNode } from "react";
 import { FileText, MessageSquare, Settings, Users } from "lucide-react";
 import type { Space } from "../runtime/api.ts";
 import { ChannelView } from "../chat/channel-view.tsx";
@@ -11,7 +11,7 @@ import { attention } from "../ui/attention.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { BareButton } from "../ui/bare-button.tsx";
 import { Failure } from "../ui/failure.tsx";
-import { later } from "../ui/later.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
 import { useNarrow, usePhone } from "../ui/media.ts";
 import { useObservable } from "../ui/observable.ts";
 import { loadPopovers } from "../ui/menu.tsx";
@@ -112,11 +112,11 @@ function Content({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
       if (!isPage(place.list)) return <Home />;
       return (
         <Failure key={place.list} what="This page">
-          <Suspense>
+          <Meanwhile>
             {place.list === "trash" && <TrashView />}
             {place.list === "archive" && <ArchiveView />}
             {place.list === "unread" && <UnreadView />}
-          </Suspense>
+          </Meanwhile>
         </Failure>
       );
   }
@@ -142,7 +142,7 @@ function SidePart({
     <Failure key={side.kind} what="This panel" {...(onClose && { onClose })}>
       {/* How far everything has come is told of the whole space. */}
       <SpaceContext value={side.kind === "sync" ? space : open}>
-        <Suspense>{children}</Suspense>
+        <Meanwhile>{children}</Meanwhile>
       </SpaceContext>
     </Failure>
   );

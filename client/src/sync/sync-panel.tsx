@@ -2,7 +2,7 @@
  * Everything behind the pill: the connection, who is connected with whom, every device of the space,
  * what exists only here and for how long, and how safe this device's storage is.
  */
-import { Suspense, useEffect, useState } from "react";
+import { useEffect, useState } from "react";
 import { X } from "lucide-react";
 import { install } from "../install.ts";
 import { behindWords, inSentence, pathWords, presenceWords } from "../presence/presence-words.ts";
@@ -12,7 +12,7 @@ import { Avatar } from "../ui/avatar.tsx";
 import { Button, IconButton } from "../ui/button.tsx";
 import { copyText } from "../ui/clipboard.ts";
 import { bytesInWords, counted } from "../ui/list-words.ts";
-import { later } from "../ui/later.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
 import { tell } from "../ui/notices.tsx";
 import { useNow, useObservable } from "../ui/observable.ts";
 import { Connection } from "./connection.tsx";
@@ -40,9 +40,9 @@ export function SyncPanel() {
         <Devices />
         <section className="panel-section" aria-label="Convergence">
           <h3 className="panel-heading">Does everybody see the same?</h3>
-          <Suspense fallback={null}>
+          <Meanwhile>
             <StateComparison />
-          </Suspense>
+          </Meanwhile>
         </section>
         <Storage />
         <Diagnostics />

@@ -2,10 +2,10 @@
  * Buttons that open something beside them. What opens is loaded after the app has been painted
  * (popovers.tsx), or when somebody is faster than that.
  */
-import { Suspense, useRef, useState, type ReactNode, type RefObject } from "react";
+import { useRef, useState, type ReactNode, type RefObject } from "react";
 import { OpenerContext } from "./bare-button.tsx";
 import { Failure } from "./failure.tsx";
-import { later } from "./later.tsx";
+import { later, Meanwhile } from "./later.tsx";
 
 export const loadPopovers = () => import("./popovers.tsx");
 const MenuPopover = later(async () => (await loadPopovers()).MenuPopover);
@@ -115,7 +115,7 @@ function Opener({
             setOpen(undefined);
           }}
         >
-          <Suspense>{opened({ trigger, isOpen, onOpenChange: change })}</Suspense>
+          <Meanwhile>{opened({ trigger, isOpen, onOpenChange: change })}</Meanwhile>
         </Failure>
       )}
     </>

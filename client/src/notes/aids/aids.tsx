@@ -1,5 +1,5 @@
 /** What helps while somebody writes in a note. Loaded when the note stands there: nobody waits for it. */
-import { Suspense, useEffect, useMemo, useRef, useState } from "react";
+import { useEffect, useMemo, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
 import { spaceOfNotes } from "../../chat/note-links.ts";
@@ -8,7 +8,7 @@ import type { OpenNote } from "../../runtime/api.ts";
 import { hasMod, hasModAlt } from "../../ui/keys.ts";
 import { useApp, useSpace, useWays } from "../../ui/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
-import { later } from "../../ui/later.tsx";
+import { later, Meanwhile } from "../../ui/later.tsx";
 import { useMembers } from "../../ui/members.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { authorsShownIn } from "../reading.ts";
@@ -76,9 +76,9 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
       {islands}
       {isFinding && <FindBar {...{ editor, readOnly, asked }} onClose={() => onFinding(false)} />}
       {showsAuthors && (
-        <Suspense>
+        <Meanwhile>
           <AuthorsBar {...{ editor, note }} onClose={() => authorsShownIn.set(undefined)} />
-        </Suspense>
+        </Meanwhile>
       )}
     </>
   );

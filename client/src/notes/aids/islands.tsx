@@ -1,5 +1,5 @@
 /** Draws what the editor leaves to the app: see editor/islands.ts. */
-import { Suspense, useLayoutEffect } from "react";
+import { useLayoutEffect } from "react";
 import { createPortal } from "react-dom";
 import type { Editor } from "@tiptap/core";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -7,6 +7,7 @@ import { NoteLink } from "../../chat/note-link.tsx";
 import type { NoteFiles } from "../../runtime/note-files.ts";
 import { Failure } from "../../ui/failure.tsx";
 import { useObservable } from "../../ui/observable.ts";
+import { Meanwhile } from "../../ui/later.tsx";
 import { type Island, islandsOf } from "../editor/islands.ts";
 import { NoteFile } from "./note-file.tsx";
 import "../../chat/message-words.css";
@@ -35,9 +36,9 @@ function Drawn({ island, ...props }: IslandsProps & { readonly island: Island })
     case "file":
       return (
         <Failure what="This file">
-          <Suspense>
+          <Meanwhile>
             <NoteFile island={island} {...props} />
-          </Suspense>
+          </Meanwhile>
         </Failure>
       );
     default:

@@ -1,14 +1,5 @@
 /** A picture or another file in a note, with what can be said of it and done with it. */
-import {
-  type KeyboardEvent,
-  type PointerEvent,
-  Suspense,
-  use,
-  useEffect,
-  useMemo,
-  useRef,
-  useState,
-} from "react";
+import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import { Captions, Maximize2, Minimize2, MoreHorizontal, Square, Trash2 } from "lucide-react";
 import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
@@ -24,7 +15,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Failure } from "../../ui/failure.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { later } from "../../ui/later.tsx";
+import { later, Meanwhile, useLater } from "../../ui/later.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import type { Island } from "../editor/islands.ts";
@@ -51,7 +42,7 @@ export interface NoteFileProps {
 
 export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) {
   const attributes = useObservable(island.node).attrs as FileAttributes;
-  const files = use(useSpace().files());
+  const files = useLater(useSpace().files());
   const found = useAttached(attached, attributes.file);
   const file = typeof found === "string" ? undefined : found;
   const [isDescribing, setDescribing] = useState(false);
@@ -225,7 +216,10 @@ function useAttached(attached: NoteFiles, name: string): Found | undefined {
     const done = (file: Found = "missing") => {
       if (!isLeft) setFound({ name, file });
     };
-    attached.find(name).then(done, () => done("unread"));
+    attached.find(name).then(done, (error: unknown) => {
+      reportError(error);
+      done("unread");
+    });
     return () => {
       isLeft = true;
     };
@@ -265,9 +259,9 @@ function Picture({ files, file, preview, alt }: PictureProps) {
       {sending && <p className="file-state">{transferWords(sending)}</p>}
       {isOpen && (
         <Failure what="This picture" onClose={() => setOpen(false)}>
-          <Suspense>
+          <Meanwhile>
             <PictureDialog files={files} file={file} onClose={() => setOpen(false)} />
-          </Suspense>
+          </Meanwhile>
         </Failure>
       )}
     </>

@@ -1,12 +1,12 @@
 /** The editor on the screen. A part of the app of its own, loaded with the first note that is opened. */
-import { Suspense, useEffect, useRef, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import { firstEdit } from "../../first-edit.ts";
 import type { Me, OpenNote } from "../../runtime/api.ts";
 import { useApp, useSpace } from "../../ui/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Failure } from "../../ui/failure.tsx";
-import { later } from "../../ui/later.tsx";
+import { later, Meanwhile } from "../../ui/later.tsx";
 import { plainTextOf } from "./bindable.ts";
 import { nameCaret } from "./carets.ts";
 import { noteEditor } from "./note-editor.ts";
@@ -115,13 +115,13 @@ export function EditorView({ note, me, readOnly, onStranger, onReady, onUp }: Ed
       )}
       {fileWords !== undefined && <output className="editor-news">{fileWords}</output>}
       {paste !== undefined && (
-        <Suspense>
+        <Meanwhile>
           <PasteLine news={paste} onClose={() => setPaste(undefined)} />
-        </Suspense>
+        </Meanwhile>
       )}
       {editor !== undefined && (
         <Failure what="What helps while you write">
-          <Suspense>
+          <Meanwhile>
             <Aids
               {...{ editor, readOnly, isFinding }}
               note={note}
@@ -129,7 +129,7 @@ export function EditorView({ note, me, readOnly, onStranger, onReady, onUp }: Ed
               onUp={onUp}
               onFinding={setFinding}
             />
-          </Suspense>
+          </Meanwhile>
         </Failure>
       )}
       {plain === undefined ? (

@@ -1,5 +1,5 @@
 /** The tools above a note. Everything they do can be typed as Markdown or by shortcut as well. */
-import { lazy, Suspense, type ReactNode } from "react";
+import type { ReactNode } from "react";
 import type { Editor } from "@tiptap/core";
 import { yUndoPluginKey } from "@tiptap/y-tiptap";
 import type * as Y from "yjs";
@@ -26,7 +26,7 @@ import {
   Undo2,
 } from "lucide-react";
 import { IconButton } from "../../ui/button.tsx";
-import { later } from "../../ui/later.tsx";
+import { later, Meanwhile } from "../../ui/later.tsx";
 import { Panel } from "../../ui/menu.tsx";
 import { mod } from "../../ui/keys.ts";
 import { Toolbar } from "../../ui/toolbar.tsx";
@@ -134,9 +134,7 @@ function stepsOf({ state }: Editor): { readonly undo: boolean; readonly redo: bo
   return { undo: undoManager.undoStack.length > 0, redo: undoManager.redoStack.length > 0 };
 }
 
-const LinkDialog = lazy(async () => ({
-  default: (await import("./link-dialog.tsx")).LinkDialog,
-}));
+const LinkDialog = later(async () => (await import("./link-dialog.tsx")).LinkDialog);
 
 const ColourPanel = later(async () => (await import("../aids/colour-panel.tsx")).ColourPanel);
 const BlockMenu = later(async () => (await import("../aids/block-handle.tsx")).BlockMenu);
@@ -166,9 +164,9 @@ export function Tools({ editor, readOnly, linking, onLinking, onFind }: ToolsPro
       <Panel
         label="Outline"
         content={(close) => (
-          <Suspense>
+          <Meanwhile>
             <Outline editor={editor} onLeave={close} />
-          </Suspense>
+          </Meanwhile>
         )}
       >
         <IconButton label="Outline and length">
@@ -191,9 +189,9 @@ export function Tools({ editor, readOnly, linking, onLinking, onFind }: ToolsPro
     <Toolbar className="tools" label="Formatting">
       {matchMedia("(any-pointer: coarse)").matches && (
         <div className="tools-group">
-          <Suspense>
+          <Meanwhile>
             <BlockMenu editor={editor} />
-          </Suspense>
+          </Meanwhile>
         </div>
       )}
       {tools.map((group, index) => (
@@ -215,9 +213,9 @@ export function Tools({ editor, readOnly, linking, onLinking, onFind }: ToolsPro
         <Panel
           label="Colours"
           content={(close) => (
-            <Suspense>
+            <Meanwhile>
               <ColourPanel editor={editor} onLeave={close} />
-            </Suspense>
+            </Meanwhile>
           )}
         >
           <IconButton label="Colours">
@@ -256,9 +254,9 @@ export function Tools({ editor, readOnly, linking, onLinking, onFind }: ToolsPro
       </div>
       {reading}
       {linking && (
-        <Suspense fallback={null}>
+        <Meanwhile>
           <LinkDialog editor={editor} onClose={() => onLinking(false)} />
-        </Suspense>
+        </Meanwhile>
       )}
     </Toolbar>
   );

@@ -1,0 +1,28 @@
+/**
+ * Has the keys while *Find* is still being loaded. People type on after Ctrl/⌘+K without looking: those letters
+ * would go into the note, or with Enter to everybody in the channel.
+ */
+
+interface TypedAheadProps {
+  readonly typed: string;
+  readonly onTyped: (typed: string) => void;
+  readonly onClose: () => void;
+}
+
+export function TypedAhead({ typed, onTyped, onClose }: TypedAheadProps) {
+  return (
+    // As one, so that the focus goes back to where it was before; the real one has a look of its own.
+    // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
+    <div role="dialog" aria-label="Opening" className="visually-hidden">
+      <input
+        aria-label="What to find"
+        ref={takeKeys}
+        value={typed}
+        onChange={(event) => onTyped(event.target.value)}
+        onKeyDown={({ key }) => key === "Escape" && onClose()}
+      />
+    </div>
+  );
+}
+
+const takeKeys = (field: HTMLElement | null): void => field?.focus({ preventScroll: true });
