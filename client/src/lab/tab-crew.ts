@@ -48,6 +48,7 @@ export class TabCrew {
   readonly #ports: CrewPorts;
   readonly #channel = new BroadcastChannel(talkName);
   readonly #heard = new Map<number, { readonly word: TabWord; readonly atMs: number }>();
+  readonly #closing = new Set<number>();
   #openedAtMs = 0;
   /** Undefined while they are opening. */
   #beganAtMs: number | undefined;
@@ -57,6 +58,8 @@ export class TabCrew {
     this.#ports = ports;
     this.#channel.addEventListener("message", ({ data }: MessageEvent<TabTalk>) => {
       if (data.kind !== "shows") return;
+      // It was loading when it was told.
+      if (this.#closing.has(data.tab)) return this.#tell(data.tab, "close", "");
       this.#heard.set(data.tab, { word: data, atMs: ports.now() });
       this.#show({});
     });
@@ -71,6 +74,7 @@ export class TabCrew {
     this.#openedAtMs = this.#ports.now();
     this.#beganAtMs = undefined;
     this.#heard.clear();
+    this.#closing.clear();
     clearInterval(this.#timer);
     this.#timer = setInterval(() => this.#turn(), deedEveryMs);
     this.#show({ opened, isWorking: opened > 0, deeds: [], closed: undefined });
@@ -78,12 +82,14 @@ export class TabCrew {
 
   end(): void {
     for (const { tab } of this.state.get().tabs) this.#tell(tab, "close", "");
-    this.close();
+    for (let tab = 1; tab <= crewTabs; tab++) this.#closing.add(tab);
+    clearInterval(this.#timer);
     this.state.set(idle);
   }
 
   close(): void {
     clearInterval(this.#timer);
+    this.#closing.clear();
   }
 
   #turn(): void {
@@ -123,7 +129,10 @@ export class TabCrew {
 
   #do(tab: number, deed: TabDeed, words: string, word = ""): void {
     this.#tell(tab, deed, word);
-    if (deed === "close") this.#heard.delete(tab);
+    if (deed === "close") {
+      this.#heard.delete(tab);
+      this.#closing.add(tab);
+    }
     const deeds = [`Tab ${tab} ${words}`, ...this.state.get().deeds].slice(0, deedsShown);
     this.#show({ deeds });
   }
