@@ -2,7 +2,7 @@
 import { type BrowserContext, expect, type Page } from "@playwright/test";
 import { type DeviceTab, openTab } from "./harness/device.ts";
 import { pairUp } from "./harness/people.ts";
-import { rendererOf } from "./harness/renderer.ts";
+import { rendererOf, stopBetweenTransactions } from "./harness/renderer.ts";
 import { test } from "./harness/test.ts";
 
 /** Which pages hold a socket to the relay now; counted from before they are opened. */
@@ -89,8 +89,8 @@ test("a frozen leader is replaced, and does no harm when it wakes", async ({ bro
   await once(second, ["before the frost"]);
   const pid = await rendererOf(browser, ana.tab.page);
   expect(pid).not.toBe(await rendererOf(browser, second.page));
-  process.kill(pid, "SIGSTOP");
   try {
+    await stopBetweenTransactions(pid, second.page);
     await second.page.bringToFront();
     await ben.tab.say("while it is frozen");
     await expect(second.message("while it is frozen")).toBeVisible({ timeout: 20_000 });
