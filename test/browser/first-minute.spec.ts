@@ -204,7 +204,10 @@ test("what is typed while Find is still on its way is looked for, and sent to no
   await ana.composer.fill("Dear all");
   const { keyboard } = ana.page;
   await keyboard.press("Control+k");
-  await keyboard.type("sett\n");
+  await keyboard.type("se");
+  // As when the channel has opened only now.
+  await ana.composer.focus();
+  await keyboard.type("tt\n");
   loaded.resolve();
   const field = ana.page.getByRole("combobox", { name: /^Find/ });
   await expect(field).toBeFocused();

@@ -13,14 +13,14 @@ import { useMayWrite } from "../ui/may-write.ts";
 import { useNarrow } from "../ui/media.ts";
 import { useNow, useObservable } from "../ui/observable.ts";
 import { dayWords } from "../ui/time-words.ts";
-import { useLater } from "../ui/later.tsx";
 import { FileCard, Picture } from "./message-files.tsx";
+import { useSpaceFiles } from "./use-space-files.ts";
 import "./files-panel.css";
 
 export function FilesPanel({ channel }: { readonly channel: DocumentId }) {
   const space = useSpace();
   const { setSide } = useWays();
-  const files = useLater(space.files());
+  const files = useSpaceFiles(space);
   const mayWrite = useMayWrite();
   const lead = useLead();
   const { listed, hasMore, more } = useFiles(files, channel);

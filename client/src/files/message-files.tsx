@@ -9,13 +9,14 @@ import { BareButton } from "../ui/bare-button.tsx";
 import { IconButton } from "../ui/button.tsx";
 import { bytesInWords } from "../ui/list-words.ts";
 import { Failure } from "../ui/failure.tsx";
-import { later, Meanwhile, useLater } from "../ui/later.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
 import { tell } from "../ui/notices.tsx";
 import { useObservable } from "../ui/observable.ts";
 import { plainName, transferWords } from "./file-words.ts";
 import { previewPixelsMax } from "./picture-kind.ts";
 import { saveFile } from "./save-file.ts";
 import { usePicture } from "./use-picture.ts";
+import { useSpaceFiles } from "./use-space-files.ts";
 import "./message-files.css";
 
 const PictureDialog = later(async () => (await import("./picture-dialog.tsx")).PictureDialog);
@@ -27,7 +28,7 @@ export interface MessageFilesProps {
 }
 
 export function MessageFiles({ attached, isStop }: MessageFilesProps) {
-  const files = useLater(useSpace().files());
+  const files = useSpaceFiles(useSpace());
   return (
     <ul className="files" aria-label="Files">
       {attached.map((file) => (

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { Prng } from "@skein/shared/simulated/prng.ts";
-import { TabCrew } from "./tab-crew.ts";
+import { crewTabs, TabCrew } from "./tab-crew.ts";
 import { type TabTalk, talkName } from "./tab-talk.ts";
 
 it("a tab that was loading when all were closed is closed when it is back", async () => {
@@ -11,9 +11,13 @@ it("a tab that was loading when all were closed is closed when it is back", asyn
     tab.close();
   });
   const heard: TabTalk[] = [];
-  tab.addEventListener("message", ({ data }: MessageEvent<TabTalk>) => heard.push(data));
+  const listen = ({ data }: MessageEvent<TabTalk>) => heard.push(data);
+  tab.addEventListener("message", listen);
   crew.begin();
   crew.end();
+  await vi.waitFor(() => expect(heard).toHaveLength(crewTabs), 5_000);
+  // Of these it has heard nothing.
+  heard.length = 0;
   const shows = { tab: 2, hash: "", text: "", leads: false, isOffline: false };
   tab.postMessage({ kind: "shows", ...shows } satisfies TabTalk);
   await vi.waitFor(() => expect(heard).toMatchObject([{ tab: 2, deed: "close" }]), 5_000);

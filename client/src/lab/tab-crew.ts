@@ -48,7 +48,8 @@ export class TabCrew {
   readonly #ports: CrewPorts;
   readonly #channel = new BroadcastChannel(talkName);
   readonly #heard = new Map<number, { readonly word: TabWord; readonly atMs: number }>();
-  readonly #closing = new Set<number>();
+  /** Not for ever: a lab in another page gives its tabs the same numbers. */
+  readonly #closingUntilMs = new Map<number, number>();
   #openedAtMs = 0;
   /** Undefined while they are opening. */
   #beganAtMs: number | undefined;
@@ -59,7 +60,8 @@ export class TabCrew {
     this.#channel.addEventListener("message", ({ data }: MessageEvent<TabTalk>) => {
       if (data.kind !== "shows") return;
       // It was loading when it was told.
-      if (this.#closing.has(data.tab)) return this.#tell(data.tab, "close", "");
+      if (ports.now() < (this.#closingUntilMs.get(data.tab) ?? 0))
+        return this.#tell(data.tab, "close", "");
       this.#heard.set(data.tab, { word: data, atMs: ports.now() });
       this.#show({});
     });
@@ -74,22 +76,21 @@ export class TabCrew {
     this.#openedAtMs = this.#ports.now();
     this.#beganAtMs = undefined;
     this.#heard.clear();
-    this.#closing.clear();
+    this.#closingUntilMs.clear();
     clearInterval(this.#timer);
     this.#timer = setInterval(() => this.#turn(), deedEveryMs);
     this.#show({ opened, isWorking: opened > 0, deeds: [], closed: undefined });
   }
 
   end(): void {
-    for (const { tab } of this.state.get().tabs) this.#tell(tab, "close", "");
-    for (let tab = 1; tab <= crewTabs; tab++) this.#closing.add(tab);
+    for (let tab = 1; tab <= crewTabs; tab++) this.#closeTab(tab);
     clearInterval(this.#timer);
     this.state.set(idle);
   }
 
   close(): void {
     clearInterval(this.#timer);
-    this.#closing.clear();
+    this.#closingUntilMs.clear();
   }
 
   #turn(): void {
@@ -128,13 +129,16 @@ export class TabCrew {
   }
 
   #do(tab: number, deed: TabDeed, words: string, word = ""): void {
-    this.#tell(tab, deed, word);
-    if (deed === "close") {
-      this.#heard.delete(tab);
-      this.#closing.add(tab);
-    }
+    if (deed === "close") this.#closeTab(tab);
+    else this.#tell(tab, deed, word);
     const deeds = [`Tab ${tab} ${words}`, ...this.state.get().deeds].slice(0, deedsShown);
     this.#show({ deeds });
+  }
+
+  #closeTab(tab: number): void {
+    this.#tell(tab, "close", "");
+    this.#heard.delete(tab);
+    this.#closingUntilMs.set(tab, this.#ports.now() + 2 * goneMs);
   }
 
   #tell(tab: number, deed: TabDeed, word: string): void {

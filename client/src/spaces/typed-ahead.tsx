@@ -2,6 +2,7 @@
  * Has the keys while *Find* is still being loaded. People type on after Ctrl/⌘+K without looking: those letters
  * would go into the note, or with Enter to everybody in the channel.
  */
+import { useEffect } from "react";
 
 interface TypedAheadProps {
   readonly typed: string;
@@ -10,6 +11,11 @@ interface TypedAheadProps {
 }
 
 export function TypedAhead({ typed, onTyped, onClose }: TypedAheadProps) {
+  // As beside a dialog: it may never come.
+  useEffect(() => {
+    addEventListener("pointerdown", onClose, { capture: true });
+    return () => removeEventListener("pointerdown", onClose, { capture: true });
+  }, [onClose]);
   return (
     // As one, so that the focus goes back to where it was before; the real one has a look of its own.
     // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
@@ -19,6 +25,8 @@ export function TypedAhead({ typed, onTyped, onClose }: TypedAheadProps) {
         ref={takeKeys}
         value={typed}
         onChange={(event) => onTyped(event.target.value)}
+        // A channel that opens meanwhile takes the focus for its composer.
+        onBlur={({ target }) => queueMicrotask(() => takeKeys(target))}
         onKeyDown={({ key }) => key === "Escape" && onClose()}
       />
     </div>

@@ -1,14 +1,21 @@
 import type { ComponentType, ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
-import { expect, it, onTestFinished } from "vitest";
-import { later, Meanwhile, useLater } from "./later.tsx";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { Failure } from "./failure.tsx";
+import { later, laterOf, Meanwhile } from "./later.tsx";
 
 function draw(children: ReactNode): HTMLElement {
   const place = document.createElement("div");
-  const root = createRoot(place);
+  const root = createRoot(place, { onCaughtError() {} });
   onTestFinished(() => root.unmount());
-  flushSync(() => root.render(<Meanwhile fallback="coming">{children}</Meanwhile>));
+  flushSync(() =>
+    root.render(
+      <Failure what="This">
+        <Meanwhile fallback="coming">{children}</Meanwhile>
+      </Failure>,
+    ),
+  );
   return place;
 }
 
@@ -29,10 +36,22 @@ it("a part is shown in the task in which it has come", async () => {
 
 it("so is what a view has waited for", async () => {
   const words = Promise.withResolvers<string>();
-  const View = () => useLater(words.promise);
+  const useWords = laterOf(() => words.promise);
+  const View = () => useWords(words);
   const place = draw(<View />);
   expect(place.textContent).toBe("coming");
   words.resolve("here");
   await withinThisTask();
   expect(place.textContent).toBe("here");
+});
+
+it("what cannot be loaded is asked for again when somebody wants it, and not before", async () => {
+  const load = vi.fn<() => Promise<string>>().mockRejectedValueOnce(new Error("no network"));
+  const useWords = laterOf(load.mockResolvedValue("here"));
+  const View = () => useWords(load);
+  const place = draw(<View />);
+  await expect.poll(() => place.textContent, { timeout: 10_000 }).toContain("could not be shown");
+  expect(load).toHaveBeenCalledOnce();
+  place.querySelector("button")?.click();
+  await expect.poll(() => place.textContent, { timeout: 10_000 }).toBe("here");
 });

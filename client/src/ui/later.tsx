@@ -11,7 +11,6 @@ import { Cell } from "../runtime/observable.ts";
 import { useObservable } from "./observable.ts";
 
 const arrivals = new Cell(0);
-const awaited = new WeakSet<Promise<unknown>>();
 
 interface MeanwhileProps {
   readonly fallback?: ReactNode;
@@ -28,39 +27,41 @@ export function Meanwhile({ fallback, children }: MeanwhileProps) {
   return <Suspense fallback={fallback}>{children}</Suspense>;
 }
 
-/** In place of `use`, below a `Meanwhile`. */
-export const useLater = <T,>(coming: Promise<T>): T => use(announced(coming));
+/** React fails with the same error for good: each of these has its part begin anew. */
+let failed: (() => void)[] = [];
 
-function announced<T>(coming: Promise<T>): Promise<T> {
-  if (!awaited.has(coming)) {
-    awaited.add(coming);
-    // React asks after us, and is to have heard first. A failure is for it to show.
-    const arrive = () => queueMicrotask(() => arrivals.set(arrivals.get() + 1));
-    coming.then(arrive, () => {});
-  }
+/** @param forget is called when it has failed and somebody wants to try again. */
+function announced<T>(coming: Promise<T>, forget: () => void): Promise<T> {
+  coming.then(
+    // React asks after us, and is to have heard first.
+    () => queueMicrotask(() => arrivals.set(arrivals.get() + 1)),
+    () => failed.push(forget),
+  );
   return coming;
 }
 
-/** React's `lazy` fails with the same error for good: each of these has its part begin anew. */
-let failed: (() => void)[] = [];
-
+/** A view, to stand below a `Meanwhile`. */
 export function later<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
 ): ComponentType<Props> {
   let part: LazyExoticComponent<ComponentType<Props>> | undefined;
-  const loaded = async () => {
-    try {
-      return { default: await load() };
-    } catch (error) {
-      failed.push(() => {
-        part = undefined;
-      });
-      throw error;
-    }
-  };
+  const loaded = async () => ({ default: await load() });
+  const forget = () => (part = undefined);
   return function Later(props: Props) {
-    const Part = (part ??= lazy(() => announced(loaded())));
+    const Part = (part ??= lazy(() => announced(loaded(), forget)));
     return <Part {...props} />;
+  };
+}
+
+/** A hook for views below a `Meanwhile` that wait for something. It is asked for once of each owner. */
+export function laterOf<Owner extends object, T>(
+  load: (owner: Owner) => Promise<T>,
+): (owner: Owner) => T {
+  const asked = new WeakMap<Owner, Promise<T>>();
+  return function useLater(owner) {
+    const coming = asked.get(owner) ?? announced(load(owner), () => asked.delete(owner));
+    asked.set(owner, coming);
+    return use(coming);
   };
 }
 

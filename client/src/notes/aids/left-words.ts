@@ -37,7 +37,7 @@ export function isAnyLeft(doc: Y.Doc, left: Left): boolean {
   );
 }
 
-/** At a time: each goes through a whole text, and others decide how many there are. The rest follows with their next word. */
+/** Stretches at a time: each goes through a whole text, and others decide how many there are. */
 const movesMax = 1_000;
 
 /** Puts them there. Returns what now stands for them. @param learn Tells `left.copies` of each. */

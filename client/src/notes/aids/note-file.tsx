@@ -7,6 +7,7 @@ import { plainName, transferWords } from "../../files/file-words.ts";
 import { FileCard } from "../../files/message-files.tsx";
 import { previewPixelsMax } from "../../files/picture-kind.ts";
 import { usePicture } from "../../files/use-picture.ts";
+import { useSpaceFiles } from "../../files/use-space-files.ts";
 import type { SpaceFiles } from "../../runtime/files.ts";
 import type { NoteFiles } from "../../runtime/note-files.ts";
 import { useSpace } from "../../ui/app-context.ts";
@@ -15,7 +16,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Failure } from "../../ui/failure.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { later, Meanwhile, useLater } from "../../ui/later.tsx";
+import { later, Meanwhile } from "../../ui/later.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import type { Island } from "../editor/islands.ts";
@@ -42,7 +43,7 @@ export interface NoteFileProps {
 
 export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) {
   const attributes = useObservable(island.node).attrs as FileAttributes;
-  const files = useLater(useSpace().files());
+  const files = useSpaceFiles(useSpace());
   const found = useAttached(attached, attributes.file);
   const file = typeof found === "string" ? undefined : found;
   const [isDescribing, setDescribing] = useState(false);

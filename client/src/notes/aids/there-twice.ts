@@ -82,34 +82,42 @@ const charOf = ({ clock, item }: Standing): unknown =>
  * client first; it is the later one here, as what was written on behind either stands behind it.
  */
 function orderOfLetters(): Order {
-  /** Counted once for all that are side by side: others decide how many blocks there are, and how many are compared. */
+  // Each is found once: others decide how many blocks there are, and how many letters are compared.
   const places = new Map<Y.Item, number>();
+  const paths = new Map<unknown, readonly number[]>();
   const placeOf = (block: Y.Item): number => {
-    if (!places.has(block) && block.parent instanceof Y.AbstractType) {
+    if (block.parentSub === null && !places.has(block) && block.parent instanceof Y.AbstractType) {
       let place = 0;
-      for (let item = block.parent._start; item !== null; item = item.right)
+      for (let item = block.parent._start; item !== null; item = item.right) {
         places.set(item, place++);
-      // It has a key, and stands beside nothing.
-      if (!places.has(block)) places.set(block, -1);
+      }
     }
     return places.get(block) ?? -1;
+  };
+  const pathOf = ({ item }: Standing): readonly number[] => {
+    const path = paths.get(item.parent) ?? blocksAround(item).map(placeOf);
+    paths.set(item.parent, path);
+    return path;
   };
   return (one, other) => {
     if (one.item.parent === other.item.parent) {
       return (other.client - one.client || one.clock - other.clock) < 0;
     }
-    const [above, beside] = [lineage(one.item), lineage(other.item)];
-    const at = above.findIndex((item, depth) => item !== beside[depth]);
-    const [mine, theirs] = [above[at], beside[at]];
-    return mine !== undefined && mine.parent === theirs?.parent && placeOf(mine) < placeOf(theirs);
+    const [mine, theirs] = [pathOf(one), pathOf(other)];
+    const at = mine.findIndex((place, depth) => place !== theirs[depth]);
+    return (mine[at] ?? 0) < (theirs[at] ?? 0);
   };
 }
 
-function lineage(item: Y.Item): readonly Y.Item[] {
-  const items: Y.Item[] = [];
-  for (let at: Y.Item | null = item; at !== null;) {
-    items.push(at);
-    at = at.parent instanceof Y.AbstractType ? at.parent._item : null;
+/** Deeper than anything that is shown. */
+const blocksMax = 256;
+
+/** The outermost first. */
+function blocksAround(item: Y.Item): readonly Y.Item[] {
+  const around = ({ parent }: Y.Item) => (parent instanceof Y.AbstractType ? parent._item : null);
+  const blocks: Y.Item[] = [];
+  for (let at = around(item); at !== null && blocks.length < blocksMax; at = around(at)) {
+    blocks.push(at);
   }
-  return items.reverse();
+  return blocks.reverse();
 }
