@@ -197,6 +197,24 @@ describe("a bus whose Redis fails", () => {
     expect(heard).toEqual({ numbers: [2], losses: 1 });
   });
 
+  test("tells of a loss once, though the count comes along with being subscribed again", async () => {
+    const counting = { busTickMs: 5, busRepeatsMax: 10_000, busSilentTicksMax: 10_000 };
+    const [speaker, { proxy, bus: hearer }] = [await relay(counting), await proxied()];
+    const heard = await listen(hearer);
+    say(speaker, 1);
+    await until(() => heard.numbers.length === 1);
+    // What Redis says arrives in lumps, as at a relay that has much to do.
+    let turn = 0;
+    const lumping = setInterval(() => proxy.set({ stallsReader: ++turn % 40 > 0 }), 1);
+    cleanups.push(async () => clearInterval(lumping));
+    proxy.reset();
+    say(speaker, 2);
+    await until(() => heard.losses > 0);
+    say(speaker, 3);
+    await until(() => heard.numbers.length === 2);
+    expect(heard).toEqual({ numbers: [1, 3], losses: 1 });
+  });
+
   test("goes on without a Redis that is killed, and hears everybody again when it is back", async () => {
     const relays = [await relay(), await relay()] as const;
     const [heardByA, heardByB] = [await listen(relays[0]), await listen(relays[1])];

@@ -209,7 +209,7 @@ export class RedisChannels implements ScriptRunner {
     // A plain view: a `Buffer`'s `slice` is none of the copies that a receiver takes it for.
     const bytes = new Uint8Array(message.buffer, message.byteOffset, message.length);
     try {
-      this.#channels.get(name.toString("latin1"))?.listener.receive(bytes);
+      this.#channels.get(name.toString("latin1"))?.receive(bytes);
     } catch (error) {
       // Thrown on, it would be taken for a fault of the connection, on every relay at once.
       this.#options.log.error({ error }, "a bug, in taking what another relay has published");
@@ -243,23 +243,28 @@ export class RedisChannels implements ScriptRunner {
  *     └──patience is over───┴──────────────connection broken──────────▶ deaf
  */
 class Channel {
-  readonly listener: Listener;
+  readonly #listener: Listener;
   readonly ready: Promise<void>;
   readonly #resolve: () => void;
   #state: "asked" | "heard" | "deaf" = "asked";
 
   constructor(listener: Listener) {
-    this.listener = listener;
+    this.#listener = listener;
     const { promise, resolve } = Promise.withResolvers<void>();
     this.ready = promise;
     this.#resolve = resolve;
+  }
+
+  /** What comes in one read with being subscribed again is here before that: it is among what was missed. */
+  receive(message: Uint8Array): void {
+    if (this.#state !== "deaf") this.#listener.receive(message);
   }
 
   heard(): void {
     const isLate = this.#state === "deaf";
     this.#state = "heard";
     this.#resolve();
-    if (isLate) this.listener.missed();
+    if (isLate) this.#listener.missed();
   }
 
   /** Whoever waits for it goes on, and hears of it when something may have been missed by that. */
