@@ -24,7 +24,7 @@ import { SpaceContext, WaysContext, type Overlay, type Side, type Ways } from ".
 import { Announcer } from "./ui/announce.tsx";
 import { Failure } from "./ui/failure.tsx";
 import { afterFrames } from "./ui/frames.ts";
-import { hasMod, isTyping } from "./ui/keys.ts";
+import { hasMod, isInOverlay, isTyping } from "./ui/keys.ts";
 import { later, Meanwhile } from "./ui/later.tsx";
 import { Notices } from "./ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "./ui/observable.ts";
@@ -238,8 +238,7 @@ function useFocusBack(isFree: boolean): void {
   const before = useRef<HTMLElement>(undefined);
   useEffect(() => {
     const remember = ({ target }: FocusEvent) => {
-      if (!(target instanceof HTMLElement)) return;
-      if (target.closest('[role="dialog"], [role="menu"]') === null) before.current = target;
+      if (target instanceof HTMLElement && !isInOverlay(target)) before.current = target;
     };
     document.addEventListener("focusin", remember);
     return () => document.removeEventListener("focusin", remember);

@@ -3,6 +3,7 @@
  * would go into the note, or with Enter to everybody in the channel.
  */
 import { useEffect } from "react";
+import { isInOverlay } from "../ui/keys.ts";
 
 interface TypedAheadProps {
   readonly typed: string;
@@ -25,8 +26,12 @@ export function TypedAhead({ typed, onTyped, onClose }: TypedAheadProps) {
         ref={takeKeys}
         value={typed}
         onChange={(event) => onTyped(event.target.value)}
-        // A channel that opens meanwhile takes the focus for its composer.
-        onBlur={({ target }) => queueMicrotask(() => takeKeys(target))}
+        // A channel that opens meanwhile takes the focus for its composer. A dialog would take it back for ever.
+        onBlur={({ target }) =>
+          queueMicrotask(() => {
+            if (!isInOverlay(document.activeElement)) takeKeys(target);
+          })
+        }
         onKeyDown={({ key }) => key === "Escape" && onClose()}
       />
     </div>

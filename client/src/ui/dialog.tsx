@@ -4,14 +4,14 @@ import { Dialog as AriaDialog, Heading, Modal, ModalOverlay } from "react-aria-c
 import { X } from "lucide-react";
 import { IconButton } from "./button.tsx";
 import { Covers } from "./covers.tsx";
+import { isInOverlay } from "./keys.ts";
 import "./dialog.css";
 
 /** Escape closes a dialog also when the focus is not in it yet, or was on something that has gone. */
 function useEscape(onClose: () => void): void {
   useEffect(() => {
     const press = ({ key, defaultPrevented }: KeyboardEvent) => {
-      const inside = document.activeElement?.closest('[role="dialog"], [role="menu"]');
-      if (key === "Escape" && !defaultPrevented && !inside) onClose();
+      if (key === "Escape" && !defaultPrevented && !isInOverlay(document.activeElement)) onClose();
     };
     document.addEventListener("keydown", press);
     return () => document.removeEventListener("keydown", press);

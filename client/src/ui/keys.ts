@@ -13,6 +13,10 @@ export function isTyping(target: EventTarget | null): boolean {
   );
 }
 
+/** In a dialog or a menu, which keep the focus for as long as they are open. */
+export const isInOverlay = (target: EventTarget | null): boolean =>
+  target instanceof Element && target.closest('[role="dialog"], [role="menu"]') !== null;
+
 const hasCommand = ({ metaKey, ctrlKey }: KeyboardEvent): boolean =>
   isMac ? metaKey && !ctrlKey : ctrlKey && !metaKey;
 
