@@ -73,8 +73,8 @@ function* standingFor(
 }
 
 /**
- * Letters that undoing has brought back, as made of those that stood for them and that this session has taken. Others may have taken theirs
- * away for the sake of these, so they must win wherever these have won (there-twice.ts).
+ * Letters that undoing has brought back, as made of those that stood for them and that this session has taken. Others
+ * may have taken theirs away for the sake of these, so they must win wherever these have won (there-twice.ts).
  */
 export function inPlaceOf(
   doc: Y.Doc,
