@@ -35,13 +35,13 @@ describe("beats", () => {
 
   it("are given to so many that a busy relay has time for it, and to the others when these are quiet", () => {
     const beats = new Beats();
-    const crowd = Array.from({ length: 2_001 }, newListener);
+    const crowd = Array.from({ length: 1_001 }, newListener);
     const last = crowd.at(-1);
     for (let entry = 0; entry < 2; entry++) {
       for (const { listener } of crowd) beats.stir(listener);
       vi.advanceTimersByTime(limits.beatsForMs / 2);
     }
-    expect(crowd.filter(({ beatsAtMs }) => beatsAtMs.length > 0)).toHaveLength(2_000);
+    expect(crowd.filter(({ beatsAtMs }) => beatsAtMs.length > 0)).toHaveLength(1_000);
     expect(last?.beatsAtMs).toEqual([]);
     vi.advanceTimersByTime(limits.beatsForMs);
     if (last !== undefined) beats.stir(last.listener);

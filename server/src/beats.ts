@@ -11,7 +11,7 @@ const roundMs = limits.beatAfterMs / 2;
 const rounds = Math.ceil(limits.beatsForMs / roundMs);
 
 /** At a time: a tenth of a processor. Who comes beyond is given none, and misses none. */
-const listenersMax = 2_000;
+const listenersMax = 1_000;
 
 /** The same bytes for everybody: framed once. */
 const beat = encodeFrame({ type: "pong", token: 0 });

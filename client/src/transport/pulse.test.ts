@@ -6,16 +6,19 @@ import { Prng } from "@skein/shared/simulated/prng.ts";
 import { Pulse } from "./pulse.ts";
 
 const beat = encodeFrame({ type: "pong", token: 0 });
+const allBeats = limits.beatsForMs / limits.beatAfterMs;
 const entry = (length = 120) => new Uint8Array(length).fill(layouts.entry.number);
 
-/** A relay that gives beats, on a connection that took 20 ms to open. */
+const openingMs = 20;
+
+/** A relay that gives beats. */
 function newPulse(fraction = () => 0.5) {
   const clock = { ms: 1_000, now: () => clock.ms };
   const pulse = new Pulse({
     clock,
     random: { bytes: (length) => new Uint8Array(length), fraction },
   });
-  pulse.opened(20);
+  pulse.opened(openingMs);
   let looks = 0;
   /** As an alarm calls it. */
   const pass = (ms: number): number => {
@@ -49,11 +52,11 @@ describe("the pulse of a relay", () => {
   it("is missed by who writes to a relay that froze before", () => {
     const { pulse, pass, beats } = newPulse();
     pulse.heard(entry());
-    beats(12);
+    beats(allBeats);
     expect(pass(60_000)).toBe(0);
     expect(pulse.said(entry())).toBeDefined();
     expect(pulse.said(entry())).toBeUndefined();
-    expect(pass(2 * limits.beatAfterMs)).toBe(1);
+    expect(pass(openingMs + 2 * limits.beatAfterMs)).toBe(1);
   });
 
   it("is not missed by who writes and has an answer", () => {
@@ -78,7 +81,7 @@ describe("the pulse of a relay", () => {
   it("is not missed when nobody writes any more, nor where it was never given", () => {
     const { pulse, pass, beats } = newPulse();
     pulse.heard(entry());
-    beats(12);
+    beats(allBeats);
     expect(pass(60_000)).toBe(0);
     // It answers a `ping`.
     pulse.heard(beat);
@@ -122,7 +125,7 @@ describe("the pulse of a relay", () => {
     }
     onRead?.();
     pulse.said(entry());
-    expect(pass(2 * limits.beatAfterMs)).toBe(1);
+    expect(pass(openingMs + 2 * limits.beatAfterMs)).toBe(1);
   });
 
   it("is missed however much was written before, if that has arrived", () => {
@@ -174,18 +177,19 @@ describe("the pulse of a relay", () => {
         const looks = pass(300);
         if (looks > 0) {
           count++;
-          pulse.opened(20);
+          pulse.opened(openingMs);
         }
         pulse.heard(beat);
         onRead?.();
-        beats(7);
+        beats(700 / limits.beatAfterMs);
       }
       return count;
     };
-    expect(moves(10)).toBe(2);
+    // At once, and after rests of three and of six seconds.
+    expect(moves(10)).toBe(3);
     expect(moves(600)).toBeLessThan(9);
     expect(pass(900_000)).toBe(0);
-    expect(moves(10)).toBe(2);
+    expect(moves(10)).toBe(3);
   });
 
   it("is missed by its people one after the other", () => {
@@ -195,6 +199,6 @@ describe("the pulse of a relay", () => {
       while (!pulse.tick()) clock.ms = pulse.wakeAtMs();
       return clock.ms;
     };
-    expect(lookAtMs(0.9)).toBeGreaterThan(lookAtMs(0.1) + 20);
+    expect(lookAtMs(0.9)).toBeGreaterThan(lookAtMs(0.1) + 5);
   });
 });

@@ -15,12 +15,12 @@ import { limits } from "@skein/shared/protocol/limits.ts";
 /** Shorter than a relay gives beats: the last entry may have been on its way for a while. */
 const listensMs = limits.beatsForMs - 300;
 /** However regular they are: any process pauses for so long, and nobody notices. */
-const lateMsMin = 50;
+const lateMsMin = 30;
 /** This device was busy or asleep itself: what has come meanwhile is read first. */
 const ownLateMsMax = 15;
 const rereadMs = 5;
 /** A relay that pauses is missed by all its people at once: many are spared a look if it is back by then. */
-const spreadMs = 40;
+const spreadMs = 10;
 /**
  * One after the other: a balancer may lead to the same relay again, or to one that sleeps as well. Browsers
  * hold the next one back until the one before has opened or failed (RFC 6455, 4.1): ours tries others itself.

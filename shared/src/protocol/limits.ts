@@ -70,7 +70,7 @@ export const limits = {
   pingAfterMs: 25_000,
   deadAfterMs: 60_000,
   /** A relay's silence while it gives beats, and for how long it does after an entry. */
-  beatAfterMs: 100,
+  beatAfterMs: 50,
   beatsForMs: 1_200,
   /** Silence in a space after which digests are compared again. */
   antiEntropyMs: 60_000,
