@@ -6,12 +6,14 @@
  * relay has said that it is stored. So a promise that was given too early shows: no other device could
  * mend it.
  */
+import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { Env } from "@skein/shared/env.ts";
 import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
 import { realEnv } from "@skein/client/runtime/platform.ts";
-import { webSuite, type WebSuite } from "@skein/client/runtime/web-suite.ts";
+import { webSuite } from "@skein/client/runtime/web-suite.ts";
 import type { Prng } from "@skein/shared/simulated/prng.ts";
 import { CrowdDevice, type Outage } from "./crowd-device.ts";
+import { crowdSuite } from "./crowd-suite.ts";
 
 export interface CrowdOptions {
   /** Where each finds the fleet, in turn: some behind a proxy, perhaps. */
@@ -48,7 +50,7 @@ export class Crowd {
   readonly late: string[] = [];
   readonly #options: CrowdOptions;
   readonly #env: Env = realEnv(crypto);
-  readonly #suite: Promise<WebSuite> = webSuite();
+  readonly #suite: Promise<Suite> = webSuite().then(crowdSuite);
   #circles: readonly Circle[] = [];
   #bequests: Bequest[] = [];
   readonly #complaints: string[] = [];

@@ -31,8 +31,9 @@ afterAll(async () => {
 });
 
 const programme: readonly TrialName[] = [
-  "a relay is killed",
   "some have a slow line",
+  // Not first: who is cut off right after connecting waits longer, on purpose.
+  "a relay is killed",
   "a relay freezes",
   "some are cut off in the middle of a frame",
   "some connections die without a word",

@@ -31,6 +31,8 @@ const trials = {
     }
     const frozenAtMs = performance.now();
     relay.signal("SIGSTOP");
+    // HAProxy takes longer than this, and asking it takes time from the thread that the devices move on.
+    await pause(700);
     await crowd.until("HAProxy gives it up", async () => {
       const states = await fleet.haproxy.relays();
       return states.some(({ status }) => status.startsWith("DOWN"));
