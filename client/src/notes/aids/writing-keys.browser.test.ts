@@ -20,8 +20,10 @@ function open(content: string) {
   const at = (words: string, offset = words.length) => {
     editor.state.doc.descendants((node, from) => {
       const index = node.isText ? (node.text ?? "").indexOf(words) : -1;
-      if (index >= 0) editor.commands.focus(from + index + offset);
+      if (index >= 0) editor.commands.setTextSelection(from + index + offset);
     });
+    // Tiptap's own `focus` waits for a frame, and a key may be sooner.
+    editor.view.focus();
   };
   const said = () =>
     editor.state.doc.children.map(({ type, textContent }) => `${type.name} ${textContent}`);
