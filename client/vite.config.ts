@@ -7,6 +7,7 @@ import { createRequire } from "node:module";
 import react from "@vitejs/plugin-react";
 import { defineConfig, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
+import { classicFirstLoad } from "./classic-first-load.ts";
 
 const icon = (size: number, purpose: "any" | "maskable" = "any") => ({
   src: `/icon-${purpose === "maskable" ? "maskable-" : ""}${size}.png`,
@@ -124,6 +125,7 @@ export default defineConfig({
     englishOnly(),
     emojiData(),
     react(),
+    classicFirstLoad(),
     VitePWA({
       // Our own service worker, which gets the list of files to keep.
       strategies: "injectManifest",

@@ -33,19 +33,23 @@ const gzipBytes = (files: Iterable<string>): number =>
     0,
   );
 
+/** What the page names, and the modules through which others import that (client/classic-first-load.ts). */
+function firstLoad(): Set<string> {
+  const named = readFileSync(join(dist, page), "utf8").match(/assets\/[^"]+/g) ?? [];
+  return new Set([...named, ...staticGraph(manifest, page)]);
+}
+
 const isReact = (file: string) => /(?:^|\/)react-[^/]*\.js$/.test(file);
 const withoutReact = (files: Iterable<string>) => [...files].filter((file) => !isReact(file));
 
 describe("before the first paint", () => {
   it("at most 180 KB are loaded, without React", () => {
-    const shell = [...withoutReact(staticGraph(manifest, page)), page, "theme.js"];
+    const shell = [...withoutReact(firstLoad()), page, "theme.js"];
     expect(gzipBytes(shell)).toBeLessThanOrEqual(180_000);
   });
 
   it("neither Yjs nor Automerge nor the editor is loaded", () => {
-    const shell = [...staticGraph(manifest, page)].map((file) =>
-      readFileSync(join(dist, file), "utf8"),
-    );
+    const shell = [...firstLoad()].map((file) => readFileSync(join(dist, file), "utf8"));
     // Words that only they contain.
     for (const trace of ["ProseMirror", "Yjs was already imported", "automerge_wasm"]) {
       expect(shell.filter((text) => text.includes(trace))).toEqual([]);
@@ -59,7 +63,7 @@ describe("before the first paint", () => {
   });
 
   it("no data type that the app itself has no use for is loaded", () => {
-    const shell = [...staticGraph(manifest, page)];
+    const shell = [...firstLoad()];
     const traces = [
       ["lattice/causal-context.ts", "a dot that its own context has not seen"],
       ["op/list-codec.ts", "the first element without an id"],
@@ -75,7 +79,7 @@ describe("before the first paint", () => {
   });
 
   it("nothing of the lab is loaded, nor its toy ciphers", () => {
-    const shell = staticGraph(manifest, page);
+    const shell = firstLoad();
     const lab = manifest["src/lab/lab-view.tsx"]?.file;
     expect(lab).toBeDefined();
     expect([...shell]).not.toContain(lab);
@@ -95,9 +99,15 @@ describe("before the first paint", () => {
   it("what only the tab that leads needs is not loaded", () => {
     const trace = "speaks of more logs than a space may have";
     expect(readFileSync(join(root, "shared/src/sync/session.ts"), "utf8")).toContain(trace);
-    const shell = [...staticGraph(manifest, page)];
+    const shell = [...firstLoad()];
     const loading = shell.filter((file) => readFileSync(join(dist, file), "utf8").includes(trace));
     expect(loading).toEqual([]);
+  });
+
+  it("no module is waited for: browsers would compile it anew whenever they are started", () => {
+    const html = readFileSync(join(dist, page), "utf8");
+    expect(html).toMatch(/<script defer src="\/assets\/shell-/);
+    expect(html).not.toContain("module");
   });
 
   it("nothing is inlined: no script, no style, no data address", () => {
@@ -109,7 +119,7 @@ describe("before the first paint", () => {
 
 describe("with the first note", () => {
   it("the editor adds at most 170 KB, its binding to Yjs included", () => {
-    const shell = staticGraph(manifest, page);
+    const shell = firstLoad();
     const added = [...staticGraph(manifest, editor)].filter((file) => !shell.has(file));
     expect(gzipBytes(withoutReact(added))).toBeLessThanOrEqual(170_000);
   });
@@ -129,7 +139,8 @@ describe("everywhere", () => {
     const needed = [
       "index.html",
       "theme.js",
-      ...[page, editor, dialogs].flatMap((name) => [...staticGraph(manifest, name)]),
+      ...firstLoad(),
+      ...[editor, dialogs].flatMap((name) => [...staticGraph(manifest, name)]),
     ];
     expect(needed.filter((file) => !kept.includes(file))).toEqual([]);
   });

@@ -1,0 +1,127 @@
+/**
+ * Makes classic scripts of what the first paint waits for. Chromium compiles those whole when a service worker
+ * keeps them, and has that at hand ever after; modules it compiles anew each time that the browser was started
+ * (https://v8.dev/blog/code-caching-for-devs#use-service-worker-caches).
+ *
+ * All that loads later stays modules. What they import of the first load they find where it was: each of its
+ * chunks leaves a module behind, which hands on what the script has put into one global object.
+ */
+import { readFileSync } from "node:fs";
+import { posix } from "node:path";
+import { analyze } from "eslint-scope";
+import { parseSync, type Plugin, type Rolldown } from "vite";
+
+type Chunk = Rolldown.OutputChunk;
+
+const page = "index.html";
+/** Exports by the chunk's file name, as others import it. */
+const exportsOf = (address: string): string =>
+  `skeinChunks[${JSON.stringify(posix.basename(address))}]`;
+
+export function classicFirstLoad(): Plugin {
+  return {
+    name: "classic-first-load",
+    apply: "build",
+    // Browsers keep a file for ever by its name, and names are given before anything here is done.
+    augmentChunkHash: () => readFileSync(import.meta.filename, "utf8"),
+    generateBundle: {
+      // When Vite has written the page, and what each `import()` loads beside.
+      order: "post",
+      handler(_, bundle) {
+        const html = bundle[page];
+        const chunks = Object.values(bundle).filter((file) => file.type === "chunk");
+        const entry = chunks.find(({ isEntry }) => isEntry);
+        if (html?.type !== "asset" || entry === undefined)
+          throw new Error("a build without a page");
+        if (entry.exports.length > 0) throw new Error("other chunks import the entry");
+        const scripts = inOrder(entry, chunks).map((chunk) => {
+          const { script, module } = splitModule(chunk.fileName, chunk.code, chunk.isEntry);
+          chunk.code = chunk.isEntry ? script : module;
+          if (chunk.isEntry) return chunk.fileName;
+          const name = `${chunk.name}.js`;
+          return this.getFileName(this.emitFile({ type: "asset", name, source: script }));
+        });
+        const tags = scripts.map((file) => `<script defer src="/${file}"></script>`);
+        html.source = String(html.source)
+          .replaceAll(/^ *<link rel="modulepreload".*\n/gm, "")
+          .replace(/<script type="module".*<\/script>/, tags.join("\n    "));
+      },
+    },
+  };
+}
+
+/** As modules run: each once, and after all that it imports. */
+function inOrder(chunk: Chunk, all: readonly Chunk[]): readonly Chunk[] {
+  const imported = chunk.imports.flatMap((name) => all.filter(({ fileName }) => fileName === name));
+  return [...new Set([...imported.flatMap((other) => inOrder(other, all)), chunk])];
+}
+
+export interface Split {
+  /** Does what the module did. Those of its imports have to run before it. */
+  readonly script: string;
+  /** Exports what the module did, once the script has run. */
+  readonly module: string;
+}
+
+/**
+ * Throws for what a script cannot do alike.
+ * @param mayWait whether it may `await` outside of functions: nobody would wait for its exports.
+ */
+export function splitModule(name: string, code: string, mayWait: boolean): Split {
+  const { program, module: syntax } = parseSync(name, code, { sourceType: "module", range: true });
+  const edits = syntax.importMetas.map((span) => ({ ...span, text: "importMeta" }));
+  for (const { start, end, moduleRequest, entries } of syntax.staticImports) {
+    const names = entries.map(({ importName, localName }) => {
+      if (importName.name === null) throw new Error(`${name} imports ${localName.value} unnamed`);
+      return `${importName.name}:${localName.value}`;
+    });
+    edits.push({ start, end, text: `const{${names.join()}}=${exportsOf(moduleRequest.value)};` });
+  }
+  const localsByName = new Map<string, string>();
+  for (const node of program.body) {
+    if (!node.type.startsWith("Export")) continue;
+    if (
+      node.type !== "ExportNamedDeclaration" ||
+      node.declaration !== null ||
+      node.source !== null
+    ) {
+      throw new Error(`${name} exports otherwise than by a list of its names`);
+    }
+    const text = ({ start, end }: { start: number; end: number }) => code.slice(start, end);
+    for (const { exported, local } of node.specifiers)
+      localsByName.set(text(exported), text(local));
+    edits.push({ start: node.start, end: node.end, text: ";" });
+  }
+  const changing = changedLater(program);
+  for (const local of localsByName.values()) {
+    if (changing.has(local)) throw new Error(`${name} exports ${local}, which changes later`);
+  }
+
+  const body = edits
+    .toSorted((a, b) => b.start - a.start)
+    .reduce((text, edit) => text.slice(0, edit.start) + edit.text + text.slice(edit.end), code);
+  const exported = [...localsByName].map(([outer, local]) => `${outer}:${local}`);
+  const script =
+    `"use strict";globalThis.skeinChunks??={};(${mayWait ? "async " : ""}function(importMeta){${body}\n` +
+    `${exportsOf(name)}={${exported.join()}}})({url:document.currentScript.src});`;
+  const [error] = parseSync(name, script, { sourceType: "script" }).errors;
+  if (error !== undefined) throw new Error(`${name} is no script: ${error.message}`);
+
+  // Some of their names are reserved words.
+  const names = [...localsByName.keys()];
+  const module =
+    `const{${names.map((outer) => `${outer}:_${outer}`).join()}}=${exportsOf(name)};` +
+    `export{${names.map((outer) => `_${outer} as ${outer}`).join()}};`;
+  return { script, module };
+}
+
+/** Variables of the module that its functions assign to: importers would see that, and readers of a copy do not. */
+function changedLater(program: object): ReadonlySet<string> {
+  const tree = program as Parameters<typeof analyze>[0];
+  const scope = analyze(tree, { ecmaVersion: 2025, sourceType: "module" }).acquire(tree, true);
+  if (scope === null) throw new Error("a module without a scope");
+  const changing = scope.variables.filter(({ references }) =>
+    references.some((use) => use.isWrite() && use.from.variableScope !== scope),
+  );
+  return new Set(changing.map(({ name }) => name));
+}

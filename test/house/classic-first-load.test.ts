@@ -1,0 +1,57 @@
+/** What the build makes of a chunk of the first load does what the chunk did, or the build fails. */
+import { createContext, runInContext } from "node:vm";
+import { afterEach, describe, expect, it, vi } from "vitest";
+import { splitModule } from "../../client/classic-first-load.ts";
+
+afterEach(() => void vi.unstubAllGlobals());
+
+/** Runs their scripts in one page, and imports the module that the last one leaves behind. */
+async function load(codeByName: Readonly<Record<string, string>>): Promise<object> {
+  const currentScript = { src: "" };
+  const page = createContext({ document: { currentScript } });
+  let last = "";
+  for (const [name, code] of Object.entries(codeByName)) {
+    const { script, module } = splitModule(`assets/${name}`, code, false);
+    currentScript.src = `https://skein.example/assets/${name}`;
+    runInContext(script, page);
+    last = module;
+  }
+  expect(Object.keys(page)).toEqual(["document", "skeinChunks"]);
+  vi.stubGlobal("skeinChunks", page["skeinChunks"]);
+  return { ...((await import(`data:text/javascript,${encodeURIComponent(last)}`)) as object) };
+}
+
+describe("a chunk as a classic script", () => {
+  it("has what it imports, and others what it exports, under whatever names", async () => {
+    const exported = await load({
+      "a.js": `var e="é😀",t=2;export{e as do,t};`,
+      "b.js": `import{do as n,t}from"./a.js";var e=n.repeat(t);export{e as in,t as n};`,
+    });
+    expect(exported).toEqual({ in: "é😀é😀", n: 2 });
+  });
+
+  it("is strict, and knows its address", async () => {
+    const code = `var e=import.meta.url,t="import.meta",n=(function(){return this})();export{e,t,n};`;
+    expect(await load({ "c.js": code })).toEqual({
+      e: "https://skein.example/assets/c.js",
+      t: "import.meta",
+      n: undefined,
+    });
+  });
+
+  it("may assign to its exports while it loads, and to others of their name at any time", async () => {
+    const code = `var e;e=1;function t(e){e++}t(e);export{e};`;
+    expect(await load({ "d.js": code })).toEqual({ e: 1 });
+  });
+
+  it.each([
+    [`var e=0;function t(){e++}export{e,t};`, "exports e, which changes later"],
+    [`var e,t=()=>{[e]=[1]};export{e,t};`, "exports e, which changes later"],
+    [`var e=await 1;export{e};`, "is no script"],
+    [`import*as e from"./a.js";`, "imports e unnamed"],
+    [`export{e}from"./a.js";`, "exports otherwise"],
+    [`export const e=1;`, "exports otherwise"],
+  ])("is not made of %s", (code, words) => {
+    expect(() => splitModule("x.js", code, false)).toThrow(words);
+  });
+});
