@@ -7,9 +7,14 @@ afterEach(() => void vi.useRealTimers());
 
 function newListener() {
   const beatsAtMs: number[] = [];
-  const listener: Listener = {
+  const listener: Listener & { isSpokenTo: boolean } = {
     roundsLeft: 0,
     isSpokenTo: false,
+    wasSpokenTo() {
+      const { isSpokenTo } = listener;
+      listener.isSpokenTo = false;
+      return isSpokenTo;
+    },
     send() {
       beatsAtMs.push(performance.now());
       listener.isSpokenTo = true;

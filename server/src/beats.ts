@@ -16,12 +16,12 @@ const listenersMax = 1_000;
 /** The same bytes for everybody: framed once. */
 const beat = encodeFrame({ type: "pong", token: 0 });
 
-/** One connection: there are thousands, so these are plain fields of it. */
+/** One connection: there are thousands, so this is a plain field of it. */
 export interface Listener {
   /** 0 = it is given no beats. Changed here alone. */
   roundsLeft: number;
-  /** It was sent something since the last round. */
-  isSpokenTo: boolean;
+  /** Whether anything has left for it since this was asked last. */
+  wasSpokenTo(): boolean;
   send(frame: Uint8Array): void;
 }
 
@@ -42,8 +42,7 @@ export class Beats {
   #round(): void {
     for (const listener of this.#listeners) {
       // What is sent here counts in the next round.
-      if (listener.isSpokenTo) listener.isSpokenTo = false;
-      else listener.send(beat);
+      if (!listener.wasSpokenTo()) listener.send(beat);
       if (--listener.roundsLeft === 0) this.#listeners.delete(listener);
     }
     if (this.#listeners.size > 0) return;

@@ -151,6 +151,13 @@ export class Line {
     this.#outlet.send(message, pace);
   }
 
+  /** Whether anything was written since this was asked last. What only waits for its round does not count. */
+  hasSpoken(): boolean {
+    const { hasWritten } = this.#outlet;
+    this.#outlet.hasWritten = false;
+    return hasWritten;
+  }
+
   /** Asks, below what is spoken, whether the other side is there. */
   ping(): void {
     if (this.#ws.readyState === this.#ws.OPEN) this.#ws.ping();

@@ -98,7 +98,7 @@ async function afterSecondOf(messages: number) {
     reader.outlet.send(bytes(length), paces[pace]);
     await turn();
   };
-  return { send, lengths: () => reader.writes.map(({ length }) => length) };
+  return { send, outlet: reader.outlet, lengths: () => reader.writes.map(({ length }) => length) };
 }
 
 test("a relay with little to do keeps nothing back", async () => {
@@ -115,6 +115,16 @@ test("a busy one rests after a round, and what comes meanwhile is one write", as
   expect(lengths()).toEqual([12]);
   vi.advanceTimersByTime(6);
   expect(lengths()).toEqual([12, 36]);
+});
+
+test("what waits for its round has not been written: beats go by that", async () => {
+  const { send, outlet } = await afterSecondOf(10_000);
+  await send(10, "news");
+  outlet.hasWritten = false;
+  await send(10, "news");
+  expect(outlet.hasWritten).toBe(false);
+  vi.advanceTimersByTime(16);
+  expect(outlet.hasWritten).toBe(true);
 });
 
 test("an answer waits for no round, and takes along what does", async () => {

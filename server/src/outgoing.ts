@@ -118,6 +118,8 @@ class Rounds {
 
 /** The way out of one WebSocket. Nothing else may send messages on it. */
 export class Outlet {
+  /** Set by each write. Who wants to know of the next takes it back. */
+  hasWritten = false;
   readonly #outgoing: Outgoing;
   readonly #ws: WebSocket;
   readonly #socket: Duplex;
@@ -174,6 +176,7 @@ export class Outlet {
     this.#batch = undefined;
     // After a close frame nothing may follow.
     if (batch === undefined || this.#ws.readyState !== this.#ws.OPEN) return;
+    this.hasWritten = true;
     const pieces = batch.pieces();
     const waits = this.#socket.writableLength > 0;
     if (pieces.length > 1) this.#socket.cork();

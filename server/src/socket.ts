@@ -317,7 +317,6 @@ const quietTicks = 8;
 class SyncSpeaker implements Speaker, Wire, Listener {
   readonly connection: Connection;
   roundsLeft = 0;
-  isSpokenTo = false;
   readonly #line: Line;
   readonly #meter: Meter;
   readonly #beats: Beats;
@@ -334,7 +333,6 @@ class SyncSpeaker implements Speaker, Wire, Listener {
   send(frame: Uint8Array): void {
     const type = frame[0] ?? 0;
     if (type === layouts.whisper.number) return this.#line.send(frame, paces.lossy);
-    this.isSpokenTo = true;
     if (isOfEntries(type)) this.#stir();
     else if (mayRefuse.has(type)) this.#countRefusal(frame);
     this.#line.send(frame, isNews(type) ? paces.news : paces.answer);
@@ -342,6 +340,12 @@ class SyncSpeaker implements Speaker, Wire, Listener {
 
   close(code: Code): void {
     this.#line.close(code);
+  }
+
+  // Listener
+
+  wasSpokenTo(): boolean {
+    return this.#line.hasSpoken();
   }
 
   // Speaker
