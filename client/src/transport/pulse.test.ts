@@ -153,6 +153,25 @@ describe("the pulse of a relay", () => {
     expect(pass(100)).toBe(1);
   });
 
+  it("is looked for in vain once on a line that hiccups, and missed at once when it has frozen", () => {
+    const { pulse, pass, beats } = newPulse();
+    const talk = (seconds: number): void => {
+      for (let half = 0; half < 2 * seconds; half++) {
+        pulse.heard(entry());
+        beats(500 / limits.beatAfterMs);
+      }
+    };
+    let looks = 0;
+    for (let hiccup = 0; hiccup < 15; hiccup++) {
+      talk(30);
+      looks += pass(limits.beatAfterMs + 70);
+      pulse.heard(beat);
+    }
+    expect(looks).toBe(1);
+    talk(30);
+    expect(pass(200)).toBe(1);
+  });
+
   it("gives few false alarms, whatever a relay with too much to do makes of it", () => {
     const { pulse, pass } = newPulse();
     const prng = new Prng(2);

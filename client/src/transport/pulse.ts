@@ -16,10 +16,15 @@ import { limits } from "@skein/shared/protocol/limits.ts";
 const listensMs = limits.beatsForMs - 300;
 /** However regular they are: any process pauses for so long, and nobody notices. */
 const lateMsMin = 30;
+/**
+ * A line that has hiccuped will again, and each look in vain costs a longer rest, in which a relay may really
+ * freeze. So there is patience for half as much again from then on, up to this.
+ */
+const hiccupMsMax = 250;
 /** This device was busy or asleep itself: what has come meanwhile is read first. */
 const ownLateMsMax = 15;
 const rereadMs = 5;
-/** A relay that pauses is missed by all its people at once: many are spared a look if it is back by then. */
+/** A relay that pauses is missed by all its people at once: they do not all look in the same instant. */
 const spreadMs = 10;
 /**
  * One after the other: a balancer may lead to the same relay again, or to one that sleeps as well. Browsers
@@ -63,6 +68,8 @@ export class Pulse {
   #openingMs = 0;
   #lateMs = 0;
   #deviationMs = lateMsMin / 4;
+  /** What looks in vain have taught, until the last one is forgotten. */
+  #hiccupMs = 0;
   #restMs = restMsMin;
   #lookedAtMs = Number.NEGATIVE_INFINITY;
   #notBeforeMs = Number.NEGATIVE_INFINITY;
@@ -87,7 +94,12 @@ export class Pulse {
     const now = this.#env.clock.now();
     const silenceMs = now - this.#silentSinceMs;
     this.#silentSinceMs = now;
+    if (now - this.#lookedAtMs > forgetsMs) this.#hiccupMs = 0;
     if (this.#state.kind === "doubting") {
+      if (this.#lookedAtMs > now - silenceMs) {
+        const lateMs = Math.min(1.5 * (silenceMs - limits.beatAfterMs), hiccupMsMax);
+        this.#hiccupMs = Math.max(this.#hiccupMs, lateMs);
+      }
       this.#state = { kind: "listening", untilMs: this.#state.untilMs };
       // It lives, and its beats may be over: we count their time from when we heard an entry, perhaps late.
       this.#isGiven &&= isBeat(frame);
@@ -163,7 +175,7 @@ export class Pulse {
   }
 
   get #patienceMs(): number {
-    return Math.max(lateMsMin, this.#lateMs + 4 * this.#deviationMs);
+    return Math.max(lateMsMin, this.#hiccupMs, this.#lateMs + 4 * this.#deviationMs);
   }
 
   #talk(bytes: number, atMs: number): void {
