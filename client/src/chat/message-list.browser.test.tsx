@@ -328,6 +328,39 @@ describe("the list stands", () => {
   });
 });
 
+describe("below the beginning of a channel", () => {
+  /** On a narrow screen its words take several lines. */
+  async function showNarrow(channel: OpenChannel): Promise<void> {
+    show(channel).style.width = "240px";
+    await still();
+  }
+
+  it("there is no hole where messages belong", async () => {
+    await showNarrow(new FakeChannel(40));
+    const beginningPx = document.querySelector(".log-beginning")!.clientHeight;
+    log().scrollTop = 0;
+    await frames(8);
+    for (let step = 1; step <= 8; step++) {
+      log().scrollTop = beginningPx + 70 * step;
+      await frames(4);
+      const firstPx = rows()[0]!.getBoundingClientRect().top - log().getBoundingClientRect().top;
+      expect(firstPx).toBeLessThanOrEqual(0);
+    }
+  });
+
+  it("the keyboard leads to messages that are in view", async () => {
+    await showNarrow(new FakeChannel(40));
+    row("r:39:0")?.focus();
+    await userEvent.keyboard("{Home}");
+    await expect.poll(() => row("r:0:0")?.matches(":focus")).toBe(true);
+    await userEvent.keyboard("{ArrowDown>12/}");
+    await expect.poll(() => row("r:12:0")?.matches(":focus")).toBe(true);
+    const beyondPx = () =>
+      row("r:12:0")!.getBoundingClientRect().bottom - log().getBoundingClientRect().bottom;
+    await expect.poll(beyondPx).toBeLessThanOrEqual(1);
+  });
+});
+
 describe("a message counts as read", () => {
   it("only while somebody looks, only if it is in view, and never one's own", async () => {
     const channel = new FakeChannel(200);

@@ -70,6 +70,8 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   const scroller = useRef<HTMLDivElement>(null);
   const list = useRef<VirtualizerHandle>(null);
   const { part, shift } = useMoves(rows);
+  // Virtua counts from the top of what scrolls: not told, it leaves out rows that are in view.
+  const [abovePx, measureAbove] = useHeight();
   const [watch] = useState(() => new ReadWatch((key) => channel.markRead(key)));
 
   // Where the reader is
@@ -271,10 +273,14 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
         onKeyDown={onKeyDown}
       >
         <div className="log-fill">
-          {!hasOlder && (
-            <Beginning name={name} empty={messages.length === 0} conversation={conversation} />
+          {(!hasOlder || olderComing) && (
+            <div ref={measureAbove}>
+              {!hasOlder && (
+                <Beginning name={name} empty={messages.length === 0} conversation={conversation} />
+              )}
+              {olderComing && <OlderComing empty={messages.length === 0} />}
+            </div>
           )}
-          {olderComing && <OlderComing empty={messages.length === 0} />}
         </div>
         <Virtualizer
           key={part}
@@ -282,6 +288,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
           data={rows}
           shift={shift}
           scrollRef={scroller}
+          startMargin={abovePx}
           keepMounted={activeIndex < 0 ? none : [activeIndex]}
           // Rows were measured, the composer grew, a keyboard opened: stay at the bottom.
           onResize={keepBottom}
@@ -420,6 +427,22 @@ function useMoves(rows: readonly Row[]): { readonly part: number; readonly shift
   const now = { rows, part: isOther ? seen.part + 1 : seen.part, shift };
   setSeen(now);
   return now;
+}
+
+/** How high the element is that is given the ref; 0 while there is none. */
+function useHeight(): readonly [number, React.RefCallback<HTMLElement>] {
+  const [heightPx, setHeightPx] = useState(0);
+  const ref = useCallback((element: HTMLElement) => {
+    const measure = () => setHeightPx(element.offsetHeight);
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    return () => {
+      observer.disconnect();
+      setHeightPx(0);
+    };
+  }, []);
+  return [heightPx, ref];
 }
 
 /** Of the first message and the last. */
