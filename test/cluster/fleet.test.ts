@@ -39,6 +39,7 @@ const programme: readonly TrialName[] = [
   "some connections die without a word",
   "Redis is killed",
   "all relays restart, one after the other",
+  "a relay freezes in a rush",
   "PostgreSQL is killed",
   "some stop reading for a while",
   "PostgreSQL is put back to an older backup",

@@ -19,28 +19,23 @@ const trials = {
     await fleet.allUp();
   },
 
+  // Who neither hears nor says anything just then notices later, and misses nothing.
   "a relay freezes": async (stage) => {
-    const { fleet, crowd, prng } = stage;
+    await pause(1_000);
+    return freeze(await busiest(stage), stage);
+  },
+
+  // Some six times as much is written as usual: of two cores little is left for those who move.
+  "a relay freezes in a rush": async (stage) => {
+    const { crowd, prng } = stage;
     const relay = await busiest(stage);
-    // In the middle of a conversation. Who neither hears nor says anything notices later, and misses nothing.
     // So long, and not so many messages: on a busy machine a hundred, one after the other, take minutes.
     const talksUntilMs = performance.now() + 1_000;
     while (performance.now() < talksUntilMs) {
       await prng.pick(crowd.devices).write();
       await pause(4);
     }
-    const frozenAtMs = performance.now();
-    relay.signal("SIGSTOP");
-    // HAProxy takes longer than this, and asking it takes time from the thread that the devices move on.
-    await pause(700);
-    await crowd.until("HAProxy gives it up", async () => {
-      const states = await fleet.haproxy.relays();
-      return states.some(({ status }) => status.startsWith("DOWN"));
-    });
-    await everybodyBack(stage);
-    relay.signal("SIGCONT");
-    await fleet.allUp();
-    return frozenAtMs;
+    return freeze(relay, stage);
   },
 
   "all relays restart, one after the other": async ({ fleet }) => fleet.restartRelays(),
@@ -142,6 +137,23 @@ export async function hold(name: TrialName, stage: Stage): Promise<Held> {
     .outagesSince(startMs)
     .map((outage) => ({ ...outage, fromMs: sinceMs ?? outage.fromMs }));
   return { complaints, outages };
+}
+
+/** Until everybody has left it. Answers with when it began. */
+async function freeze(relay: Fleet["relays"][number], stage: Stage): Promise<number> {
+  const { fleet, crowd } = stage;
+  const frozenAtMs = performance.now();
+  relay.signal("SIGSTOP");
+  // HAProxy takes longer than this, and asking it takes time from the thread that the devices move on.
+  await pause(700);
+  await crowd.until("HAProxy gives it up", async () => {
+    const states = await fleet.haproxy.relays();
+    return states.some(({ status }) => status.startsWith("DOWN"));
+  });
+  await everybodyBack(stage);
+  relay.signal("SIGCONT");
+  await fleet.allUp();
+  return frozenAtMs;
 }
 
 /** One that was away a moment ago has hardly anybody who could notice. */
