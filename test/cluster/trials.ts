@@ -14,6 +14,8 @@ const trials = {
     const { fleet } = stage;
     const relay = await busiest(stage);
     await relay.stop("SIGKILL");
+    // As long as the unit for systemd waits. Right away everybody would still seem to be connected.
+    await pause(1_000);
     await everybodyBack(stage);
     await relay.start();
     await fleet.allUp();
