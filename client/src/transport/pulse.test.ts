@@ -204,11 +204,10 @@ describe("the pulse of a relay", () => {
       }
       return count;
     };
-    // At once, and after rests of three and of six seconds.
-    expect(moves(10)).toBe(3);
+    expect(moves(10)).toBe(2);
     expect(moves(600)).toBeLessThan(9);
     expect(pass(900_000)).toBe(0);
-    expect(moves(10)).toBe(3);
+    expect(moves(10)).toBe(2);
   });
 
   it("is missed by its people one after the other", () => {
@@ -218,6 +217,6 @@ describe("the pulse of a relay", () => {
       while (!pulse.tick()) clock.ms = pulse.wakeAtMs();
       return clock.ms;
     };
-    expect(lookAtMs(0.9)).toBeGreaterThan(lookAtMs(0.1) + 5);
+    expect(lookAtMs(0.9)).toBeGreaterThan(lookAtMs(0.1) + 20);
   });
 });

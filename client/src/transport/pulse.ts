@@ -24,8 +24,8 @@ const hiccupMsMax = 250;
 /** This device was busy or asleep itself: what has come meanwhile is read first. */
 const ownLateMsMax = 15;
 const rereadMs = 5;
-/** A relay that pauses is missed by all its people at once: they do not all look in the same instant. */
-const spreadMs = 10;
+/** A relay that pauses is missed by all its people at once: many are spared a look if it is back by then. */
+const spreadMs = 26;
 /**
  * One after the other: a balancer may lead to the same relay again, or to one that sleeps as well. Browsers
  * hold the next one back until the one before has opened or failed (RFC 6455, 4.1): ours tries others itself.
@@ -36,7 +36,7 @@ const lookAgainMs = 100;
  * Between such rounds: twice as long after each, whoever answered. Were it short again for who has moved,
  * relays with too much to do could go on handing their people to each other.
  */
-const restMsMin = 3_000;
+const restMsMin = 3_100;
 const restMsMax = 300_000;
 /** After so long without a look the next one counts as the first. */
 const forgetsMs = 2 * restMsMax;
