@@ -533,3 +533,19 @@ it("comes unasked to a device that is there to have everything, also what it had
     expect(names.toSorted()).toEqual(["after.txt", "before.txt"]);
   }, eventually);
 });
+
+it("of a conversation counts as only on this device where people look: in the space", async () => {
+  const { anas, tag } = await pair();
+  const inner = spaceOf(
+    anas,
+    await anas.app.converse(tag, { kind: "private", name: "films", others: [] }),
+  );
+  const letRelayKeep = Promise.withResolvers<void>();
+  const put = relay.store.putBlob.bind(relay.store);
+  relay.store.putBlob = (...blob) => letRelayKeep.promise.then(() => put(...blob));
+  await send(inner, await openGeneral(inner), "", [await chosen(inner, "film.mp4", film(1))]);
+  const { sync } = spaceOf(anas, tag);
+  await vi.waitFor(() => expect(sync.get().sendsFiles).toBe(true), eventually);
+  letRelayKeep.resolve();
+  await vi.waitFor(() => expect(sync.get().sendsFiles).toBe(false), eventually);
+});

@@ -193,3 +193,23 @@ it.each([0, 1])("no message is told of twice, or forgotten, whatever happens", a
   await pause();
   expect(new Set(tray.newest).size).toBe(tray.newest.length);
 });
+
+it("a space that was put away and brought back calls again", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const { app } = ana.tab;
+  await wantNotifications(ana);
+  await app.putAway(ana.space.tag);
+  await vi.waitFor(() => expect(app.away.get()).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(app.space(ana.space.tag)).toBeUndefined(), eventually);
+  await pause();
+  await app.bringBack(ana.space.tag);
+  const back = spaceOf(ana.tab, ana.space.tag);
+  await vi.waitFor(() => expect(back.sync.get().equal).toBe(true), eventually);
+  await pause();
+  await say(ben, "There you are");
+  const { tray } = ana.browser;
+  await vi.waitFor(
+    () => expect(tray.heard).toEqual(["Ben in #general: There you are"]),
+    eventually,
+  );
+});

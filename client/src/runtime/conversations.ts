@@ -12,7 +12,7 @@ import type {
   OutboxItem,
   SyncState,
 } from "./api.ts";
-import { Cell, derived, sameValue } from "./observable.ts";
+import { Cell, derived, each, sameValue } from "./observable.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { LiveSpace } from "./space.ts";
 
@@ -54,7 +54,7 @@ export class Conversations {
       for (const { core } of inner) core.namesChanged();
     };
     const undo = [membership.subscribe(look), registersVersion.subscribe(look)];
-    return () => undo.forEach((each) => each());
+    return () => undo.forEach((stop) => stop());
   }
 
   remove(space: LiveSpace): void {
@@ -84,10 +84,11 @@ export class Conversations {
     return derived(
       [own, each(this.#all, syncOf)],
       (state, all) => {
-        const inner = all.filter((each) => each !== undefined);
-        const waiting = inner.reduce((sum, each) => sum + each.waiting, state.waiting);
-        const missing = inner.reduce((sum, each) => sum + each.missing, state.missing);
-        return { ...state, waiting, missing, equal: state.equal && waiting === 0 };
+        const inner = all.filter((one) => one !== undefined);
+        const waiting = inner.reduce((sum, one) => sum + one.waiting, state.waiting);
+        const missing = inner.reduce((sum, one) => sum + one.missing, state.missing);
+        const sendsFiles = state.sendsFiles || inner.some((one) => one.sendsFiles);
+        return { ...state, waiting, missing, sendsFiles, equal: state.equal && waiting === 0 };
       },
       sameValue,
     );
@@ -109,7 +110,7 @@ export class Conversations {
   /** For as long as somebody looks at what is new. */
   watchNews(own: () => void): () => void {
     const undo = [own, ...this.#all.get().map((space) => space.watchNews())];
-    return () => undo.forEach((each) => each());
+    return () => undo.forEach((stop) => stop());
   }
 
   outbox(own: Observable<readonly OutboxItem[]>): Observable<readonly OutboxItem[]> {
@@ -127,8 +128,8 @@ export class Conversations {
     const inner = this.rows.get().map(({ space }) => find(space));
     const [first, ...found] = await Promise.all([own, ...inner]);
     if (first === undefined || found.length === 0) return first;
-    const all = [first, ...found.filter((each) => each !== undefined)];
-    const texts = all.flatMap((each) => each.texts);
+    const all = [first, ...found.filter((one) => one !== undefined)];
+    const texts = all.flatMap((one) => one.texts);
     const messages = texts.filter((text) => text.kind === "message");
     return {
       texts: [
@@ -202,7 +203,7 @@ function othersIn(core: SpaceCore): Others {
   }
   const others = [...members.values()].filter(({ id }) => id !== core.me);
   const idsOf = (hasLeft: boolean) =>
-    others.flatMap((each) => (each.hasLeft === hasLeft ? [each.id] : []));
+    others.flatMap((other) => (other.hasLeft === hasLeft ? [other.id] : []));
   return { here: idsOf(false), gone: idsOf(true) };
 }
 
@@ -222,35 +223,3 @@ const tagged = (
   conversation: SpaceTag,
 ): Observable<readonly ChannelNews[]> =>
   derived([news], (all) => all.map((one) => ({ ...one, conversation })));
-
-/** The values of observables of which there are more or fewer as time goes by. */
-function each<Item, T>(
-  list: Observable<readonly Item[]>,
-  pick: (item: Item) => Observable<T>,
-): Observable<readonly T[]> {
-  let values: readonly T[] = [];
-  return {
-    get() {
-      const now = list.get().map((item) => pick(item).get());
-      const isSame = now.length === values.length && now.every((value, at) => value === values[at]);
-      if (!isSame) values = now;
-      return values;
-    },
-    subscribe(listener) {
-      let undo: (() => void)[] = [];
-      const follow = () => {
-        for (const one of undo) one();
-        undo = list.get().map((item) => pick(item).subscribe(listener));
-      };
-      follow();
-      const stop = list.subscribe(() => {
-        follow();
-        listener();
-      });
-      return () => {
-        stop();
-        for (const one of undo) one();
-      };
-    },
-  };
-}

@@ -40,7 +40,8 @@ export class LeaderMarks {
     this.#options = options;
     const { core } = options;
     const { privacy, troubles } = core.device;
-    this.#undo = privacy.sharing(core.tag).subscribe(() => {
+    // Not only when the switch is moved: that may be before `begin` is done, or fail.
+    this.#undo = privacy.version.subscribe(() => {
       const told = privacy.sharing(core.tag).get();
       if (this.#honoured === undefined || told === undefined || isSame(told, this.#honoured))
         return;

@@ -65,7 +65,7 @@ interface Asked {
 
 export class Notifier {
   readonly #options: NotifierOptions;
-  readonly #watched = new Map<SpaceTag, readonly (() => void)[]>();
+  readonly #watched = new Map<LiveSpace, readonly (() => void)[]>();
   /** Spaces in which something may have changed. */
   readonly #asked = new Map<LiveSpace, Asked>();
   readonly #undo: (() => void)[];
@@ -102,17 +102,26 @@ export class Notifier {
   }
 
   #watch(): void {
-    for (const space of this.#options.spaces.get()) {
-      const { core, tag } = space;
-      if (this.#watched.has(tag)) continue;
+    const spaces = this.#options.spaces.get();
+    // One that is brought back has the same tag, and is another object.
+    for (const [space, undo] of this.#watched) {
+      if (spaces.includes(space)) continue;
+      for (const each of undo) each();
+      this.#watched.delete(space);
+      this.#asked.delete(space);
+    }
+    for (const space of spaces) {
+      const { core } = space;
+      if (this.#watched.has(space)) continue;
       const ask = () => this.#ask(space);
-      this.#watched.set(tag, [
+      this.#watched.set(space, [
         core.onApplied.on((entries) => {
           if (entries.some(isOfMessages)) ask();
         }),
         core.onMissed.on(ask),
         core.onFilled.on(ask),
         // Also when something was read elsewhere, or a channel muted.
+        space.news.subscribe(ask),
         space.channels.subscribe(ask),
         space.askers.subscribe(ask),
       ]);

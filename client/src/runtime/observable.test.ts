@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
-import { Cell, derived, sameValue, Soon } from "./observable.ts";
+import type { Observable } from "./api.ts";
+import { Cell, derived, each, sameValue, Soon } from "./observable.ts";
 
 describe("a derived value", () => {
   it("is computed when its sources changed, and keeps its reference where nothing differs", () => {
@@ -21,7 +22,7 @@ describe("a derived value", () => {
   it("tells listeners of any source until they leave", () => {
     const [a, b] = [new Cell(1), new Cell(2)];
     const heard = vi.fn<() => void>();
-    const undo = derived([a, b], () => 0).subscribe(heard);
+    const undo = derived([a, b], (x, y) => x + y).subscribe(heard);
     a.set(5);
     b.set(6);
     b.set(6);
@@ -30,6 +31,69 @@ describe("a derived value", () => {
     a.set(7);
     expect(heard).toHaveBeenCalledTimes(2);
   });
+
+  it("tells nobody while it stays the same", () => {
+    const a = new Cell(1);
+    const odd = derived([a], (x) => x % 2 === 1);
+    const heard = vi.fn<() => void>();
+    odd.get();
+    odd.subscribe(heard);
+    a.set(3);
+    expect(heard).not.toHaveBeenCalled();
+    a.set(4);
+    expect(heard).toHaveBeenCalledTimes(1);
+  });
+
+  it("tells of a change once, by however many ways it comes", () => {
+    const a = new Cell(1);
+    let top: Observable<number> = a;
+    for (let level = 0; level < 6; level++) top = derived([top, top, a], (x, y) => x + y);
+    const heard: number[] = [];
+    top.subscribe(() => heard.push(top.get()));
+    a.set(2);
+    expect(heard).toEqual([128]);
+  });
+
+  it("tells of a change that somebody else has read first", () => {
+    const a = new Cell(1);
+    const twice = derived([a], (x) => 2 * x);
+    a.subscribe(() => twice.get());
+    const heard = vi.fn<() => void>();
+    twice.get();
+    twice.subscribe(heard);
+    a.set(2);
+    expect(heard).toHaveBeenCalledTimes(1);
+  });
+
+  it("listens to its sources once, for as long as anybody listens to it", () => {
+    const stop = vi.fn<() => void>();
+    const subscribe = vi.fn<() => () => void>(() => stop);
+    const value = derived([{ get: () => 1, subscribe }], (x) => x);
+    const [first, second] = [value.subscribe(() => {}), value.subscribe(() => {})];
+    first();
+    first();
+    expect([subscribe.mock.calls.length, stop.mock.calls.length]).toEqual([1, 0]);
+    second();
+    expect(stop).toHaveBeenCalledTimes(1);
+    value.subscribe(() => {});
+    expect(subscribe).toHaveBeenCalledTimes(2);
+  });
+});
+
+it("the values of a list follow its items as they come and go, and stay the same in between", () => {
+  const [a, b] = [new Cell(1), new Cell(2)];
+  const list = new Cell([a]);
+  const values = each(list, (item) => derived([item], (x) => ({ x })));
+  const heard: unknown[] = [];
+  const undo = values.subscribe(() => heard.push(values.get().map(({ x }) => x)));
+  expect(values.get()).toBe(values.get());
+  list.set([a, b]);
+  b.set(3);
+  list.set([b]);
+  a.set(9);
+  undo();
+  b.set(4);
+  expect(heard).toEqual([[1, 2], [1, 3], [3]]);
 });
 
 it("values are the same by what is in them", () => {

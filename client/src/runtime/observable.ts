@@ -35,33 +35,75 @@ type Values<Sources extends readonly Observable<unknown>[]> = {
 /**
  * Computed when asked for and only while its sources have changed since; `isSame` keeps the old
  * reference where nothing that counts is different.
+ *
+ * Its listeners are told when it has changed, and once. To pass on whatever a source says would tell them once for
+ * every way from a cell to here, and those multiply: with forty conversations a tab stood still for a minute.
  */
 export function derived<const Sources extends readonly Observable<unknown>[], T>(
   sources: Sources,
   compute: (...values: Values<Sources>) => T,
   isSame: (before: T, after: T) => boolean = Object.is,
 ): Observable<T> {
-  let inputs: readonly unknown[] | undefined;
+  let inputs: readonly unknown[] = [];
   let value: { readonly of: T } | undefined;
+  /** What listeners know of. Anybody may have asked, and had it computed, before a source tells. */
+  let told: typeof value;
+  const changes = new Events<void>();
+  let listeners = 0;
+  let undo: readonly (() => void)[] = [];
+
+  const get = (): T => {
+    const known = value;
+    if (known !== undefined && sources.every((source, at) => Object.is(source.get(), inputs[at]))) {
+      return known.of;
+    }
+    const now = sources.map((source) => source.get());
+    const computed = compute(...(now as unknown as Values<Sources>));
+    inputs = now;
+    if (known !== undefined && isSame(known.of, computed)) return known.of;
+    value = { of: computed };
+    return computed;
+  };
+  const look = (): void => {
+    get();
+    if (value === told) return;
+    told = value;
+    changes.emit();
+  };
   return {
-    get() {
-      const now = sources.map((source) => source.get());
-      const known = value;
-      if (known !== undefined && inputs?.every((input, at) => Object.is(input, now[at])) === true) {
-        return known.of;
-      }
-      inputs = now;
-      const computed = compute(...(now as unknown as Values<Sources>));
-      if (known !== undefined && isSame(known.of, computed)) return known.of;
-      value = { of: computed };
-      return computed;
-    },
+    get,
     subscribe(listener) {
-      const undo = sources.map((source) => source.subscribe(listener));
+      if (listeners++ === 0) {
+        told = value;
+        undo = sources.map((source) => source.subscribe(look));
+      }
+      const stop = changes.on(listener);
+      let isOver = false;
       return () => {
-        for (const each of undo) each();
+        if (isOver) return;
+        isOver = true;
+        stop();
+        if (--listeners === 0) for (const one of undo) one();
       };
     },
+  };
+}
+
+/** The values of observables of which there are more or fewer as time goes by. `pick` is asked once for an item. */
+export function each<Item extends object, T>(
+  list: Observable<readonly Item[]>,
+  pick: (item: Item) => Observable<T>,
+): Observable<readonly T[]> {
+  const picked = new WeakMap<Item, Observable<T>>();
+  const pickOnce = (item: Item): Observable<T> => {
+    const observable = picked.get(item) ?? pick(item);
+    picked.set(item, observable);
+    return observable;
+  };
+  const all = derived([list], (items) => derived(items.map(pickOnce), (...values) => values));
+  return {
+    get: () => all.get().get(),
+    subscribe: (listener) => nested(all, (values) => values).subscribe(listener),
   };
 }
 
@@ -75,8 +117,10 @@ export function nested<Outer, T>(
     subscribe(listener) {
       let inner = pick(outer.get())?.subscribe(listener);
       const undo = outer.subscribe(() => {
-        inner?.();
+        const before = inner;
+        // First the new one: what both listen to is not let go of in between.
         inner = pick(outer.get())?.subscribe(listener);
+        before?.();
         listener();
       });
       return () => {

@@ -34,6 +34,7 @@ export class PersonalSettings {
             this.#take({ id: { replica, seq, index }, lamport }, operation);
           });
         }
+        if (entries.some(({ document }) => document === core.documents.settings)) this.#changed();
       }),
       core.onMissed.on(() => {
         this.load().catch((error: unknown) => core.device.troubles.storage("settings", error));
@@ -73,6 +74,7 @@ export class PersonalSettings {
     const { documents, replica } = this.#core;
     const { head, lamport, index } = await this.#core.append(documents.settings, () => [operation]);
     this.#take({ id: { replica, seq: head.to, index }, lamport }, operation);
+    this.#changed();
   }
 
   close(): void {
@@ -84,6 +86,7 @@ export class PersonalSettings {
     const { device, tag, documents } = this.#core;
     const operations = await device.models.operations(tag, documents.settings);
     for (const operation of operations) this.#take(operation, operation);
+    this.#changed();
   }
 
   /** A register takes the same write any number of times. */
@@ -92,6 +95,10 @@ export class PersonalSettings {
     if (understood.kind !== "known") return;
     const delivered: Delivered<SetSetting> = { id, lamport, op: understood.op };
     this.#settings.apply(delivered);
+  }
+
+  /** Once for all that came together: every space looks at its settings then, and years have thousands. */
+  #changed(): void {
     this.#version.set(this.#version.get() + 1);
   }
 }
