@@ -50,6 +50,7 @@ export interface AppViewProps {
 export function AppView({ app, invite }: AppViewProps) {
   const me = useObservable(app.me);
   const spaces = useObservable(app.spaces);
+  const isWhole = useObservable(app.isWhole);
   useTheme(app);
   const isShown = useShown(app);
   const isAlone = useFirstFrame();
@@ -75,6 +76,7 @@ export function AppView({ app, invite }: AppViewProps) {
   );
   const [path, navigate] = usePathWithoutInvites(onInvite);
   const place = placeOf(path);
+  const isStart = place.kind === "start";
   const isLab = path.startsWith("/lab");
 
   const go = useCallback<Ways["go"]>(
@@ -96,8 +98,10 @@ export function AppView({ app, invite }: AppViewProps) {
   const space = open?.within === undefined ? open : app.space(open.within);
   useEffect(() => {
     if (isLab || beginning || home === undefined || space !== undefined) return;
+    // It may be a conversation that is about to be opened.
+    if (!isStart && !isWhole) return;
     navigate(pathOf({ kind: "space", space: home, list: undefined }), { replace: true });
-  }, [isLab, beginning, home, space, navigate]);
+  }, [isLab, beginning, home, space, isStart, isWhole, navigate]);
   useFocusBack(overlay === undefined);
   const enter = useCallback(
     (tag: SpaceTag) => go({ kind: "space", space: tag, list: undefined }),

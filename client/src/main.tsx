@@ -10,7 +10,7 @@ import { watchInstall } from "./install.ts";
 import type { LockedDoor } from "./lock/device-lock.ts";
 import type { App } from "./runtime/api.ts";
 import { openApp } from "./runtime/app.ts";
-import { takeInvite } from "./spaces/place.ts";
+import { placeOf, takeInvite } from "./spaces/place.ts";
 import { watchAttention } from "./ui/attention.ts";
 import { afterFrames } from "./ui/frames.ts";
 import { watchPointer } from "./ui/pointer.ts";
@@ -36,9 +36,10 @@ async function start(): Promise<void> {
   watchInstall();
   refuseFilesBesideFields();
   const shown = Promise.withResolvers<void>();
+  const place = placeOf(location.hash.slice(1));
   try {
     const app = await openApp({
-      shown: shown.promise,
+      first: { space: place.kind === "start" ? undefined : place.space, shown: shown.promise },
       unlock: askForPassphrase,
       onLocked: () => location.reload(),
     });

@@ -322,3 +322,48 @@ it("leaving goes on where a crash has ended it", async () => {
   const others = () => ana.space.conversations.get()[0]?.others;
   await vi.waitFor(() => expect(others()).toEqual([]), eventually);
 });
+
+it("the conversation that a page was opened for is there at once, and the others when it is shown", async () => {
+  const [ana] = await together(world, "Ana");
+  const begin = (name: string) =>
+    ana.tab.app.converse(ana.space.tag, { kind: "private", name, others: [] });
+  const [plums, pears] = [await begin("plums"), await begin("pears"), await begin("quinces")];
+  const shown = Promise.withResolvers<void>();
+  const tab = await ana.browser.tab({ first: { space: plums, shown: shown.promise } });
+  const space = spaceOf(tab, ana.space.tag);
+  expect([tab.app.space(plums)?.tag, tab.app.space(pears)]).toEqual([plums, undefined]);
+  expect(tab.app.isWhole.get()).toBe(false);
+
+  shown.resolve();
+  await vi.waitFor(() => expect(tab.app.isWhole.get()).toBe(true), eventually);
+  await vi.waitFor(
+    () => expect(names({ space })).toEqual(["pears", "plums", "quinces"]),
+    eventually,
+  );
+});
+
+it("who writes to somebody before all conversations are open comes to the one that they have", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const direct = { kind: "direct", others: [idOf(ben)] } as const;
+  const tag = await ana.tab.app.converse(ana.space.tag, direct);
+  const shown = Promise.withResolvers<void>();
+  const { app } = await ana.browser.tab({ first: { space: undefined, shown: shown.promise } });
+  const again = app.converse(ana.space.tag, direct);
+  shown.resolve();
+  expect(await again).toBe(tag);
+});
+
+it("a setting that says nothing of conversations stirs nobody who looks at them", async () => {
+  const [{ tab, space }] = await together(world, "Ana");
+  for (const name of ["plums", "pears", "quinces"]) {
+    await tab.app.converse(space.tag, { kind: "private", name, others: [] });
+  }
+  await vi.waitFor(() => expect(space.sync.get().waiting).toBe(0), eventually);
+  const heard = vi.fn<() => void>();
+  for (const shown of [space.conversations, space.news, space.summary]) {
+    shown.get();
+    shown.subscribe(heard);
+  }
+  await tab.app.setSetting("theme", "dark");
+  expect(heard).not.toHaveBeenCalled();
+});

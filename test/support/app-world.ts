@@ -140,6 +140,7 @@ export class Browser {
       readonly isUnattended?: boolean;
       readonly unlock?: AppOptions["unlock"];
       readonly onLocked?: AppOptions["onLocked"];
+      readonly first?: AppOptions["first"];
     } = {},
   ): Promise<Tab> {
     const visible = new Cell(true);
@@ -212,6 +213,7 @@ export class Browser {
     const app = await openApp({
       ...{ platform, onBug },
       ...(options.unlock && { unlock: options.unlock }),
+      ...(options.first && { first: options.first }),
       ...(options.onLocked && { onLocked: options.onLocked }),
     });
     this.#tabs.add(app);

@@ -52,6 +52,8 @@ export interface App {
   readonly unsaved: Observable<boolean>;
   /** Resolves once the person sees what the page was opened for: what can wait waits for it. */
   readonly shown: Promise<void>;
+  /** False at the start, while `space` does not have all conversations yet. */
+  readonly isWhole: Observable<boolean>;
 
   introduce(name: string): Promise<void>;
   rename(name: string): Promise<void>;
@@ -992,6 +994,8 @@ export interface OpenChannel {
   readonly firstUnread: Observable<string | undefined>;
   /** From this message on all counts as unread once more, for this person alone, until they come back. */
   markUnread(message: string): Promise<void>;
+  /** All that is here by now counts as read, also to its authors. */
+  markAllRead(): Promise<void>;
   /** Told on every keystroke; becomes "typing" for others, and ends by itself. */
   typing(): void;
   /** The same wherever this tab has the channel open, or had. */

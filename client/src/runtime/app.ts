@@ -38,6 +38,7 @@ import type { Linking, LinkingRefusal } from "./linking.ts";
 import type { Leader } from "./leader.ts";
 import { LeaderLink } from "./leader-link.ts";
 import { Leadership } from "./leadership.ts";
+import { finishLeaving } from "./leaving.ts";
 import { Cell, derived, nested, sameValue } from "./observable.ts";
 import { ReadPrivacy } from "./read-privacy.ts";
 import type { Notifier } from "./notifier.ts";
@@ -58,14 +59,23 @@ import type { Arrival } from "./arrival.ts";
 import type { OwnDevice } from "./own-devices.ts";
 import { Troubles } from "./troubles.ts";
 import { TypingTurns } from "./typing-turns.ts";
+import { untilWritten } from "./until-written.ts";
 import { webSuite } from "./web-suite.ts";
+
+/** What the page was opened for. */
+export interface FirstSight {
+  /** As its address has it. Other conversations are opened afterwards: each takes some 10 ms. */
+  readonly space: SpaceTag | undefined;
+  /** Resolves once the person sees it. */
+  readonly shown: Promise<void>;
+}
 
 export interface AppOptions {
   /** The browser's, unless a test brings its own. */
   readonly platform?: Platform;
   readonly onBug?: (error: unknown) => void;
-  /** Resolves once the person sees what the page was opened for; at once where nobody looks. */
-  readonly shown?: Promise<void>;
+  /** Where somebody waits for the first paint. */
+  readonly first?: FirstSight;
   /** The device has a passphrase, and no other tab is open that knows it. */
   readonly unlock?: (door: LockedDoor) => Promise<void>;
   /** It was locked, or everything on it was erased: the page is to begin anew. */
@@ -114,14 +124,14 @@ export async function openApp(options: AppOptions = {}): Promise<LiveApp> {
     troubles,
     privacy: new ReadPrivacy(),
     relay,
-    shown: options.shown ?? Promise.resolve(),
+    shown: options.first?.shown ?? Promise.resolve(),
     typing: new TypingTurns(platform.env.clock),
     onBug,
   };
   const app = new LiveApp(device, lock);
   untilAllIsWritten = () => app.untilWritten();
   ended = (end) => app.databaseEnded(end);
-  await app.begin();
+  await app.begin(options.first);
   return app;
 }
 
@@ -136,6 +146,7 @@ export class LiveApp implements App {
   readonly storage: Observable<StorageState>;
   readonly troubles: Observable<readonly Trouble[]>;
   readonly unsaved: Observable<boolean>;
+  readonly isWhole = new Cell(false);
   readonly #device: Device;
   readonly #identityRecord: IdentityRecord;
   readonly #records: SpaceRecords;
@@ -153,6 +164,8 @@ export class LiveApp implements App {
   readonly #offline = new Cell(false);
   readonly #opening = new Map<SpaceTag, Promise<SpaceCore>>();
   readonly #undo: (() => void)[] = [];
+  /** Resolves once the conversations are open that the first paint did without. */
+  #others = Promise.resolve();
   #leadership: Leadership | undefined;
   #leader: Leader | undefined;
   #notifier: Notifier | undefined;
@@ -194,7 +207,7 @@ export class LiveApp implements App {
   }
 
   /** Reads what the first paint needs, then takes part. */
-  async begin(): Promise<void> {
+  async begin(first: FirstSight | undefined): Promise<void> {
     const device = this.#device;
     const [identity, records, settings] = await Promise.all([
       this.#identityRecord.read(),
@@ -208,12 +221,32 @@ export class LiveApp implements App {
     else this.#storage.rememberKept();
     const kept = records.filter(({ value }) => !isLetGo(value));
     this.#noteAway(records);
-    await Promise.all(kept.map(({ key, value }) => this.#openSpace(key, value)));
-    await Promise.all(this.#spaces.get().map((space) => space.catalog.painted));
+    const now = kept.filter(
+      ({ key, value }) => first === undefined || value.within === undefined || key === first.space,
+    );
+    await Promise.all(now.map(({ key, value }) => this.#openSpace(key, value)));
+    await this.#untilListed();
     this.#listen();
-    device.shown
+    if (now.length === kept.length) this.isWhole.set(true);
+    else this.#others = device.shown.then(() => this.#openOthers());
+    Promise.all([device.shown, this.#others])
       .then(() => this.#takePart(identity))
       .catch((error: unknown) => device.troubles.storage("start", error));
+  }
+
+  /** By their records as they are now: another tab may have left one since. */
+  async #openOthers(): Promise<void> {
+    try {
+      if (!this.#closed) await this.#readRecords();
+      await this.#untilListed();
+    } catch (error) {
+      this.#device.troubles.storage("records", error);
+    }
+    this.isWhole.set(true);
+  }
+
+  #untilListed(): Promise<unknown> {
+    return Promise.all(this.#spaces.get().map((space) => space.catalog.painted));
   }
 
   async #takePart(identity: OwnIdentity | undefined): Promise<void> {
@@ -341,6 +374,7 @@ export class LiveApp implements App {
     if (kind === "private") assertName(name ?? "");
     const parent = this.space(within);
     if (parent === undefined || parent.within !== undefined) throw new Error(`no space ${within}`);
+    await this.#others;
     const known = kind === "direct" ? parent.inner.directWith(others) : undefined;
     if (known !== undefined) return known;
     const { relays } = parent.core.record.get();
@@ -374,6 +408,7 @@ export class LiveApp implements App {
   async #part(tag: SpaceTag, left: "leaving" | "putting away"): Promise<void> {
     const space = this.space(tag);
     if (space === undefined) throw new Error(`no space ${tag}`);
+    await this.#others;
     const inner = this.#spaces.get().filter(({ within }) => within === tag);
     for (const { core } of [...inner, space]) {
       if (core.record.get().left !== undefined) continue;
@@ -617,64 +652,14 @@ export class LiveApp implements App {
     await this.#enter(tag, await this.#records.add(tag, { ...entrance, replica }));
   }
 
-  /** The others are to know of it before this device forgets what it has to tell them. */
   #finishLeaving(core: SpaceCore): void {
-    core.ready
-      .then(async () => {
-        // Not yet, or not that this device would know.
-        const { left, removed } = core.record.get();
-        if (removed !== undefined) return;
-        if (left === "leaving" && core.mayWrite) {
-          const { leave } = await import("./key-change.ts");
-          await leave(core);
-        } else if (left === "leaving" && !core.hasLeft) {
-          // Who may only read says so in a register, which the leading tab writes.
-          await Promise.race([untilLeft(core), this.#untilShutOut(core)]);
-        }
-        // Who stays a member gets in again, and has everything sent then.
-        const shutOut =
-          left === "leaving"
-            ? this.#untilShutOut(core).then(() => true)
-            : new Promise<boolean>(() => {});
-        // Somebody may go on writing meanwhile, in another tab.
-        for (let isOver = false; !isOver && !this.#closed;) {
-          const head = core.head.get();
-          isOver = await Promise.race([core.untilSent(head).then(() => false), shutOut]);
-          await untilWritten([core], Number.POSITIVE_INFINITY);
-          isOver ||= core.head.get() === head;
-        }
-      })
-      .then(async () => {
-        const { untilFilesAreSent } = await import("./forget-space.ts");
-        await untilFilesAreSent(this.#device.kv, core.tag);
-        if (this.#closed) return;
-        // Nothing but the word that this is over.
-        const seeds = { role: "reader", read: new Uint8Array() } as const;
-        const nothing = { seeds, contentKeys: [], certificates: [], links: [] };
-        await core.changeRecord((record) =>
-          record.left === "putting away"
-            ? { ...record, ...nothing, left: "away" }
-            : { ...record, ...nothing, name: "", left: "gone" },
-        );
+    finishLeaving(core, this.#link.status, () => this.#closed)
+      .then(async (isGone) => {
+        if (!isGone) return;
         this.#noteAway(await this.#records.all());
         await this.#shut(core);
       })
       .catch((error: unknown) => this.#device.troubles.storage("leaving", error));
-  }
-
-  /** Resolves once the space's keys open it at its relay no more: nobody there will hear anything then. */
-  #untilShutOut({ tag }: SpaceCore): Promise<void> {
-    const { status } = this.#link;
-    return new Promise((done) => {
-      const look = () => {
-        const network = status.get().spaces.get(tag)?.network;
-        if (network?.kind !== "refused" || network.code !== codes.unproven) return;
-        stop();
-        done();
-      };
-      const stop = status.subscribe(look);
-      look();
-    });
   }
 
   /** A tab may have been closed before it had deleted what it held of a conversation that was left. */
@@ -739,7 +724,8 @@ export class LiveApp implements App {
     this.#parentOf(core)?.inner.add(space);
     if (core.record.get().left !== undefined) this.#finishLeaving(core);
     this.#leadSpace(space);
-    this.#undo.push(space.summary.subscribe(() => this.#summarise()));
+    const summarise = () => this.#summarise();
+    this.#undo.push(space.summary.subscribe(summarise), core.record.subscribe(summarise));
     this.#summarise();
     this.#attention.say();
   }
@@ -931,19 +917,6 @@ export class LiveApp implements App {
   }
 }
 
-/**
- * Resolves once all that people wrote is on the disk. A note hands on what was typed a moment later
- * (`shared/note/note-session.ts`), so that is waited for first.
- */
-async function untilWritten(cores: readonly SpaceCore[], msMax: number): Promise<void> {
-  const pauseMs = 100;
-  await new Promise((done) => setTimeout(done, handedOnWithinMs));
-  for (let ms = 0; ms < msMax && cores.some(({ pending }) => pending > 0); ms += pauseMs) {
-    await new Promise((done) => setTimeout(done, pauseMs));
-  }
-}
-
-const handedOnWithinMs = 600;
 const writtenWithinMs = 3_000;
 
 /** It is over as soon as somebody uses this device. */
@@ -952,22 +925,6 @@ const isOfNobody = ({ kind }: Trouble): boolean =>
 
 /** What is put away stays in sight for as long as something of it is nowhere else. */
 const isShown = ({ left }: SpaceRecord): boolean => left === undefined || left === "putting away";
-
-/** Others know who may only read by a register, which goes out a moment after it was written. */
-async function untilLeft(core: SpaceCore): Promise<void> {
-  await new Promise<void>((done) => {
-    const look = () => {
-      if (!core.hasLeft) return;
-      stop();
-      done();
-    };
-    const stop = core.membership.subscribe(look);
-    look();
-  });
-  await new Promise((done) => setTimeout(done, registerGoesOutMs));
-}
-
-const registerGoesOutMs = 3_000;
 
 /** Whom a founder names in the first entry, which holds 256 operations. */
 const namedAtOnceMax = 200;

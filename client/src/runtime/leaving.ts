@@ -1,0 +1,85 @@
+/** Leaving a space, or putting it away: the others are to have all that this device has to tell before it forgets. */
+import { codes } from "@skein/shared/protocol/codes.ts";
+import type { Observable } from "./api.ts";
+import type { SpaceCore } from "./space-core.ts";
+import type { LeaderStatus } from "./status.ts";
+import { untilWritten } from "./until-written.ts";
+
+const registerGoesOutMs = 3_000;
+
+/**
+ * Of a space whose record says that it is being left. Takes as long as the device is cut off. Resolves with true
+ * once the record has no keys any more, with false if the tab was closed before.
+ */
+export async function finishLeaving(
+  core: SpaceCore,
+  status: Observable<LeaderStatus>,
+  isClosed: () => boolean,
+): Promise<boolean> {
+  await core.ready;
+  // Nobody listens to who was removed.
+  if (core.record.get().removed === undefined) await tellOthers(core, status, isClosed);
+  const { untilFilesAreSent } = await import("./forget-space.ts");
+  await untilFilesAreSent(core.device.kv, core.tag);
+  if (isClosed()) return false;
+  // Nothing but the word that this is over.
+  const seeds = { role: "reader", read: new Uint8Array() } as const;
+  const nothing = { seeds, contentKeys: [], certificates: [], links: [] };
+  await core.changeRecord((record) =>
+    record.left === "putting away"
+      ? { ...record, ...nothing, left: "away" }
+      : { ...record, ...nothing, name: "", left: "gone" },
+  );
+  return true;
+}
+
+async function tellOthers(
+  core: SpaceCore,
+  status: Observable<LeaderStatus>,
+  isClosed: () => boolean,
+): Promise<void> {
+  const isLeaving = core.record.get().left === "leaving";
+  if (isLeaving && core.mayWrite) {
+    const { leave } = await import("./key-change.ts");
+    await leave(core);
+  } else if (isLeaving && !core.hasLeft) {
+    // Who may only read says so in a register, which the leading tab writes.
+    await Promise.race([untilLeft(core), untilShutOut(core, status)]);
+  }
+  // Who stays a member gets in again, and has everything sent then.
+  const shutOut = isLeaving
+    ? untilShutOut(core, status).then(() => true)
+    : new Promise<boolean>(() => {});
+  // Somebody may go on writing meanwhile, in another tab.
+  for (let isOver = false; !isOver && !isClosed();) {
+    const head = core.head.get();
+    isOver = await Promise.race([core.untilSent(head).then(() => false), shutOut]);
+    await untilWritten([core], Number.POSITIVE_INFINITY);
+    isOver ||= core.head.get() === head;
+  }
+}
+
+/** Resolves once the space's keys open it at its relay no more: nobody there will hear anything then. */
+const untilShutOut = ({ tag }: SpaceCore, status: Observable<LeaderStatus>): Promise<void> =>
+  until(status, () => {
+    const network = status.get().spaces.get(tag)?.network;
+    return network?.kind === "refused" && network.code === codes.unproven;
+  });
+
+/** Others know who may only read by a register, which goes out a moment after it was written. */
+async function untilLeft(core: SpaceCore): Promise<void> {
+  await until(core.membership, () => core.hasLeft);
+  await new Promise((done) => setTimeout(done, registerGoesOutMs));
+}
+
+function until(changing: Observable<unknown>, isSo: () => boolean): Promise<void> {
+  return new Promise((done) => {
+    const look = () => {
+      if (!isSo()) return;
+      stop();
+      done();
+    };
+    const stop = changing.subscribe(look);
+    look();
+  });
+}
