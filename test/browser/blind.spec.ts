@@ -56,7 +56,7 @@ test.beforeAll(async ({ browser }) => {
   const noteId = documentIn(ben.tab.page);
   await expect(ben.tab.editor).toContainText(words.text);
   await ben.tab.openChannel(words.channel);
-  await expect(ana.tab.tick(words.message)).toHaveText(/Read by everyone/);
+  await expect(ana.tab.tick(words.message)).toHaveAccessibleName(/Read by everyone/);
   await expect(ana.tab.members).toContainText(words.ben);
 
   const [, code = "", secret = ""] = /join\/([\w-]+)\.([\w-]+)$/.exec(link) ?? [];

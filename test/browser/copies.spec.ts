@@ -27,7 +27,7 @@ test("what two copies of one device wrote apart reaches everybody, and both writ
     await before.type("Plums");
     await before.openChannel();
     await before.say("before they parted");
-    await expect(before.tick("before they parted")).toHaveText(/Delivered|Read/);
+    await expect(before.tick("before they parted")).toHaveAccessibleName(/Delivered|Read/);
     await before.keptForOffline();
     const address = before.page.url();
     await first.close();
@@ -65,7 +65,10 @@ test("what two copies of one device wrote apart reaches everybody, and both writ
     // What was theirs before is theirs still, and both go on.
     for (const [index, tab] of tabs.entries()) {
       await tab.say(`copy ${index} hears again`);
-      await expect(tab.tick(`copy ${index} hears again`)).toHaveText(/Delivered|Read/, healed);
+      await expect(tab.tick(`copy ${index} hears again`)).toHaveAccessibleName(
+        /Delivered|Read/,
+        healed,
+      );
     }
     for (const tab of everybody) {
       for (const index of [0, 1]) {

@@ -11,7 +11,7 @@ async function textsWithTick(tab: DeviceTab, sentence: string): Promise<string[]
   return tab.page.evaluate(
     (words) =>
       [...document.querySelectorAll(".message")]
-        .filter((row) => row.querySelector(".tick")?.textContent.includes(words) === true)
+        .filter((row) => row.querySelector(".tick")?.ariaLabel?.includes(words) === true)
         .map((row) => row.querySelector(".message-text")?.textContent ?? ""),
     sentence,
   );
@@ -28,7 +28,7 @@ test("kill -9 of the browser in mid-write loses nothing that was shown as waitin
     await tab.createSpace("Garden");
     await tab.openChannel();
     await tab.say("while connected");
-    await expect(tab.tick("while connected")).toHaveText(/Sent/);
+    await expect(tab.tick("while connected")).toHaveAccessibleName(/Sent/);
     const address = tab.page.url();
     await tab.keptForOffline();
     await relay.down();
@@ -47,7 +47,7 @@ test("kill -9 of the browser in mid-write loses nothing that was shown as waitin
     await expect(tab.message("while connected")).toHaveCount(1);
     await relay.up();
     for (const text of shown) {
-      await expect(tab.tick(text), text).toHaveText(/Sent/, { timeout: 30_000 });
+      await expect(tab.tick(text), text).toHaveAccessibleName(/Sent/, { timeout: 30_000 });
     }
   } finally {
     await profile.remove();
@@ -118,7 +118,7 @@ test("entries are on the disk, strictly, before they are sent", async ({ browser
     await tab.openChannel();
     for (const text of ["one", "two", "three"]) {
       await tab.say(text);
-      await expect(tab.tick(text)).toHaveText(/Sent/);
+      await expect(tab.tick(text)).toHaveAccessibleName(/Sent/);
     }
     const log = await tab.page.evaluate(
       () => (globalThis as unknown as { writes: Write[] }).writes,

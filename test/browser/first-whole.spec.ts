@@ -20,7 +20,7 @@ test("two people share a space and chat both ways until everything is read", asy
   await expect(ben.message("Hello Ben")).toBeVisible();
   await ben.say("Hello Ana");
   await expect(ana.message("Hello Ana")).toBeVisible();
-  await expect(ana.tick("Hello Ben")).toHaveText(/Read by everyone/);
+  await expect(ana.tick("Hello Ben")).toHaveAccessibleName(/Read by everyone/);
 
   const numbers: string[] = [];
   for (const [{ page }, other] of [

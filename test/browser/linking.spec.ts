@@ -20,7 +20,7 @@ test("a second device is linked by a code, has the whole history, and ticks are 
   await ben.tab.openChannel();
   await ana.tab.say("The plums are ripe");
   await ben.tab.say("I bring a ladder");
-  await expect(ana.tab.tick("The plums are ripe")).toHaveText(/Read by everyone/);
+  await expect(ana.tab.tick("The plums are ripe")).toHaveAccessibleName(/Read by everyone/);
 
   await ana.tab.page.getByRole("button", { name: /, settings$/ }).click();
   await ana.tab.page.getByRole("button", { name: "Link a device" }).click();
@@ -43,7 +43,7 @@ test("a second device is linked by a code, has the whole history, and ticks are 
 
   await second.openChannel();
   await expect(second.message("I bring a ladder")).toBeVisible();
-  await expect(second.tick("The plums are ripe")).toHaveText(/Read by everyone/);
+  await expect(second.tick("The plums are ripe")).toHaveAccessibleName(/Read by everyone/);
   await expect(second.syncPill).toContainText("Up to date");
 
   const further = ben.tab.page.getByText("Ana is here with a further device.");
@@ -57,11 +57,11 @@ test("a second device is linked by a code, has the whole history, and ticks are 
 
   await ana.tab.openNote("Welcome");
   await second.say("And I a basket");
-  await expect(second.tick("And I a basket")).toHaveText(/Read by everyone/);
+  await expect(second.tick("And I a basket")).toHaveAccessibleName(/Read by everyone/);
   await ben.tab.say("Until then");
   // Read on the telesecond, so no news on the other one.
-  await expect(ben.tab.tick("Until then")).toHaveText(/Read by everyone/);
+  await expect(ben.tab.tick("Until then")).toHaveAccessibleName(/Read by everyone/);
   await expect(ana.tab.page).toHaveTitle(/^Welcome/);
   await ana.tab.openChannel();
-  await expect(ana.tab.tick("And I a basket")).toHaveText(/Read by everyone/);
+  await expect(ana.tab.tick("And I a basket")).toHaveAccessibleName(/Read by everyone/);
 });

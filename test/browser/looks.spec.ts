@@ -177,7 +177,7 @@ async function walk(
   await goTo("Channels");
   await ana.openChannel();
   await ana.say("Yes, and the pears, too.");
-  await expect(ana.tick("pears")).toHaveText(/Read by everyone/);
+  await expect(ana.tick("pears")).toHaveAccessibleName(/Read by everyone/);
   // By a tap on a phone: what can be done stands beside the message that has the focus.
   await ana
     .message("plums")
@@ -187,7 +187,7 @@ async function walk(
   await expect(page.getByRole("button", { name: /❤️.*Ana/ })).toBeVisible();
   await page.getByRole("button", { name: "Answer", exact: true }).click();
   await ana.composer.fill("> plums\n- `yes`, @Ben");
-  await ana.composer.press("Enter");
+  await ana.composer.press("Control+Enter");
   await expect(page.locator(".mention")).toBeVisible();
   await screen.check("a channel");
   await page.getByRole("button", { name: /^1 answer/ }).click();
@@ -558,7 +558,7 @@ if (["1", "true"].includes(process.env["SKEIN_SCREENSHOTS"] ?? "")) {
       } else {
         await ben.tab.openChannel();
         await ana.tab.openChannel();
-        await expect(ana.tab.tick("Noted")).toHaveText(/Read by everyone/);
+        await expect(ana.tab.tick("Noted")).toHaveAccessibleName(/Read by everyone/);
         await ben.tab.composer.pressSequentially("I’ll bring");
         await expect(page.getByText(/Ben is typing/)).toBeVisible();
       }

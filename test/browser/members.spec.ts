@@ -48,7 +48,7 @@ test("who joins by a link to read along finds no place to write, forges nothing,
   await ben.tab.page.reload();
   await expect(ben.tab.message("Who is there?")).toBeVisible();
   // It is seen before it is on his disk.
-  await expect(ana.tab.tick("Who is there?")).toHaveText(/Delivered|Read/);
+  await expect(ana.tab.tick("Who is there?")).toHaveAccessibleName(/Delivered|Read/);
 
   await ben.tab.page.close();
   const { page } = ana.tab;
@@ -59,7 +59,7 @@ test("who joins by a link to read along finds no place to write, forges nothing,
     await page.getByRole("button", { name: "Remove", exact: true }).click();
     await expect(letIn).toBeVisible();
     await ana.tab.say(text);
-    await expect(ana.tab.tick(text)).toHaveText(/Sent/);
+    await expect(ana.tab.tick(text)).toHaveAccessibleName(/Sent/);
   };
   await page.getByRole("button", { name: "Members (2)" }).click();
   await removeAndSay("While Ben is away");
@@ -139,7 +139,7 @@ test("a backup brings everything back with no relay, a passphrase closes the dev
   await ana.tab.createSpace("Garden");
   await ana.tab.openChannel();
   await ana.tab.say("The plums are ripe");
-  await expect(ana.tab.tick("The plums are ripe")).toHaveText(/Sent/);
+  await expect(ana.tab.tick("The plums are ripe")).toHaveAccessibleName(/Sent/);
   const { page } = ana.tab;
   await page.getByRole("button", { name: /settings$/i }).click();
   await page.getByRole("button", { name: "Back up" }).click();

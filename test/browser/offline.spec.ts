@@ -51,7 +51,8 @@ test("both go on writing while the relay is down, across a reload, and converge 
     [ben, ["from Ben, alone"]],
   ] as const) {
     await tab.openChannel();
-    for (const words of mine) await expect(tab.tick(words)).toHaveText(/^Waiting, only on this/);
+    for (const words of mine)
+      await expect(tab.tick(words)).toHaveAccessibleName(/^Waiting, only on this/);
     const outbox = await tab.openOutbox();
     for (const words of [...mine, "Harvest"]) await expect(outbox).toContainText(words);
     await countsAgree(tab);
@@ -70,7 +71,9 @@ test("both go on writing while the relay is down, across a reload, and converge 
   await expect.poll(() => ana.tab.lines()).toEqual(await settled(ben.tab, /^Plums.*apples/));
   expect((await ana.tab.lines()).join()).toMatch(/, nuts/);
   await ana.tab.openChannel();
-  await expect(ana.tab.tick("and once more")).toHaveText(/Delivered to everyone|Read by everyone/);
+  await expect(ana.tab.tick("and once more")).toHaveAccessibleName(
+    /Delivered to everyone|Read by everyone/,
+  );
 });
 
 test("working offline by choice holds everything back until it is switched off", async ({
@@ -86,11 +89,11 @@ test("working offline by choice holds everything back until it is switched off",
   await ana.tab.say("kept back");
   await expect(ana.tab.syncPill).toHaveText(/^Offline, 1 change saved on this device/);
   await ben.tab.say("from outside");
-  await expect(ben.tab.tick("from outside")).toHaveText(/^Sent: safe to close/);
+  await expect(ben.tab.tick("from outside")).toHaveAccessibleName(/^Sent: safe to close/);
 
   await ana.tab.keptForOffline();
   await ana.tab.page.reload();
-  await expect(ana.tab.tick("kept back")).toHaveText(/^Waiting, only on this device/);
+  await expect(ana.tab.tick("kept back")).toHaveAccessibleName(/^Waiting, only on this device/);
   await expect(ana.tab.syncPill).toHaveText(/^Offline, 1 change saved on this device/);
   await expect(ana.tab.message("from outside")).toBeHidden();
   await expect(ben.tab.message("kept back")).toBeHidden();
@@ -104,7 +107,9 @@ test("working offline by choice holds everything back until it is switched off",
   await expect(ben.tab.message("kept back")).toBeVisible();
   expect(await ben.tab.messages()).not.toContain("thought better of");
   await expect(ana.tab.message("from outside")).toBeVisible();
-  await expect(ana.tab.tick("kept back")).toHaveText(/Delivered to everyone|Read by everyone/);
+  await expect(ana.tab.tick("kept back")).toHaveAccessibleName(
+    /Delivered to everyone|Read by everyone/,
+  );
 });
 
 test("who joins while nobody can be reached is told so, and can write already", async ({

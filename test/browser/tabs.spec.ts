@@ -52,7 +52,7 @@ test("three tabs of one device keep one socket; closing the leader moves it at o
   await expect.poll(() => leaders().length).toBe(1);
   await second.say("from the new leader");
   await once(ben.tab, [...texts, "after the leader", "from the new leader"]);
-  await expect(second.tick("from the new leader")).toHaveText(/Delivered|Read/);
+  await expect(second.tick("from the new leader")).toHaveAccessibleName(/Delivered|Read/);
   // What was read in one tab is counted in no title any more.
   for (const { page } of [second, third]) await expect(page).toHaveTitle("#general – Skein");
 });
@@ -128,5 +128,5 @@ test("?replica=b is a second whole device in the same browser", async ({ browser
   await expect.poll(() => leaders().length).toBe(2);
   await b.page.reload();
   await expect(b.message("from b")).toHaveCount(1);
-  await expect(a.tick("from a")).toHaveText(/Delivered|Read/);
+  await expect(a.tick("from a")).toHaveAccessibleName(/Delivered|Read/);
 });

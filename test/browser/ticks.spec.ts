@@ -25,14 +25,16 @@ test("ticks and message info tell each step when it is true, and not before", as
   await ana.tab.keptForOffline();
   await relay.down();
   await ana.tab.say("one");
-  await expect(ana.tab.tick("one")).toHaveText(/^Waiting, only on this device/);
+  await expect(ana.tab.tick("one")).toHaveAccessibleName(/^Waiting, only on this device/);
   await relay.up();
   // Ben's app is open, in another place: it has the message, he has not seen it.
-  await expect(ana.tab.tick("one")).toHaveText(/Delivered to everyone\./, { timeout: 30_000 });
+  await expect(ana.tab.tick("one")).toHaveAccessibleName(/Delivered to everyone\./, {
+    timeout: 30_000,
+  });
 
   // Open before his eyes for a second: read.
   await ben.tab.openChannel();
-  await expect(ana.tab.tick("one")).toHaveText(/Read by everyone who shares receipts/);
+  await expect(ana.tab.tick("one")).toHaveAccessibleName(/Read by everyone who shares receipts/);
 
   // In view, but something else lies before the window: not read until he comes back, by a notification.
   await ben.context.grantPermissions(["notifications"]);
@@ -41,24 +43,24 @@ test("ticks and message info tell each step when it is true, and not before", as
   await attention.away();
   await ana.tab.say("two");
   await expect(ben.tab.message("two")).toBeVisible();
-  await expect(ana.tab.tick("two")).toHaveText(/Delivered to everyone\./);
+  await expect(ana.tab.tick("two")).toHaveAccessibleName(/Delivered to everyone\./);
   await ana.tab.page.waitForTimeout(unreadForMs);
-  await expect(ana.tab.tick("two")).toHaveText(/Delivered to everyone\./);
+  await expect(ana.tab.tick("two")).toHaveAccessibleName(/Delivered to everyone\./);
   await expect.poll(() => notificationsOf(ben.tab.page)).toEqual(["Ana in #general"]);
   await clickNotification(ben.context);
   await attention.back();
   await expect(ben.tab.message("two")).toBeFocused();
-  await expect(ana.tab.tick("two")).toHaveText(/Read by everyone/);
+  await expect(ana.tab.tick("two")).toHaveAccessibleName(/Read by everyone/);
 
   // In view, but a dialog lies over it: not read until it is closed.
   await ben.tab.page.keyboard.press("Control+k");
   await expect(ben.tab.page.getByRole("dialog")).toBeVisible();
   await ana.tab.say("three");
-  await expect(ana.tab.tick("three")).toHaveText(/Delivered to everyone\./);
+  await expect(ana.tab.tick("three")).toHaveAccessibleName(/Delivered to everyone\./);
   await ana.tab.page.waitForTimeout(unreadForMs);
-  await expect(ana.tab.tick("three")).toHaveText(/Delivered to everyone\./);
+  await expect(ana.tab.tick("three")).toHaveAccessibleName(/Delivered to everyone\./);
   await ben.tab.page.keyboard.press("Escape");
-  await expect(ana.tab.tick("three")).toHaveText(/Read by everyone/);
+  await expect(ana.tab.tick("three")).toHaveAccessibleName(/Read by everyone/);
 
   // A third member who has gone home: the one who is there has read it, she has not got it.
   const cleo = await arrive(browser, relay, "Cleo");
@@ -68,10 +70,10 @@ test("ticks and message info tell each step when it is true, and not before", as
   await expect(ana.tab.members).toContainText("Cleo");
   await cleo.context.close();
   await ana.tab.say("four");
-  await expect(ana.tab.tick("four")).toHaveText(/Delivered to 1 of 2, read by 1 of 2/);
+  await expect(ana.tab.tick("four")).toHaveAccessibleName(/Delivered to 1 of 2, read by 1 of 2/);
   await ben.context.close();
   await ana.tab.say("five");
-  await expect(ana.tab.tick("five")).toHaveText(/^Sent: safe to close/);
+  await expect(ana.tab.tick("five")).toHaveAccessibleName(/^Sent: safe to close/);
 
   // Who was there when it was written counts: the first message was for Ben alone.
   const info = ana.tab.page.getByRole("complementary", { name: "Message info" });
@@ -109,7 +111,7 @@ test("three members, one on two devices, at two relays: ticks are true for who w
   await expect(ana.members).toContainText("Cleo");
   await ana.openChannel();
   await ana.say("zero");
-  await expect(ana.tick("zero")).toHaveText(/^Delivered to everyone\./);
+  await expect(ana.tick("zero")).toHaveAccessibleName(/^Delivered to everyone\./);
   const info = ana.page.getByRole("complementary", { name: "Message info" });
   const listed = (level: string) => info.getByRole("region", { name: level }).getByRole("listitem");
   await ana.tick("zero").click();
@@ -120,16 +122,15 @@ test("three members, one on two devices, at two relays: ticks are true for who w
   await Promise.all([relays.first.down(), relays.second.down()]);
   await ana.composer.press("ArrowUp");
   await ana.page.keyboard.type("!\n");
-  await expect(ana.message("zero!")).toContainText(
-    /edited.*only on this device.*Delivered to everyone/,
-  );
+  await expect(ana.message("zero!")).toContainText(/edited.*only on this device/);
+  await expect(ana.tick("zero!")).toHaveAccessibleName(/^Delivered to everyone/);
   await ana.say("one");
-  await expect(ana.tick("one")).toHaveText(/^Waiting, only on this device/);
+  await expect(ana.tick("one")).toHaveAccessibleName(/^Waiting, only on this device/);
 
   // Her relay is back, and Ben's is not: his app is open and has nothing.
   await relays.first.up();
   await tryAgain(ana);
-  await expect(ana.tick("one")).toHaveText(/^Sent: safe to close/);
+  await expect(ana.tick("one")).toHaveAccessibleName(/^Sent: safe to close/);
   await expect(ana.message("zero!")).not.toContainText("only on this device");
   await ana.tick("one").click();
   await expect(listed("Waiting")).toHaveText([/Ben/, /Cleo/]);
@@ -137,13 +138,13 @@ test("three members, one on two devices, at two relays: ticks are true for who w
   // The better of his devices counts.
   await relays.second.up();
   await tryAgain(ben);
-  await expect(ana.tick("one")).toHaveText(/Delivered to 1 of 2\./);
+  await expect(ana.tick("one")).toHaveAccessibleName(/Delivered to 1 of 2\./);
   await expect(listed("Delivered")).toHaveText([
     /^(?=.*Device \d: there by)(?=.*not there yet).*Ben/,
   ]);
   await expect(listed("Waiting")).toHaveText([/Cleo/]);
   await ben.openChannel();
-  await expect(ana.tick("one")).toHaveText(/Delivered to 1 of 2, read by 1 of 2/);
+  await expect(ana.tick("one")).toHaveAccessibleName(/Delivered to 1 of 2, read by 1 of 2/);
   await expect(listed("Read")).toHaveText([/^(?=.*Device \d: read by)(?=.*not there yet).*Ben/]);
 
   // Cleo comes, reads and goes while the author is away, who hears of it from her own relay.
@@ -151,14 +152,14 @@ test("three members, one on two devices, at two relays: ticks are true for who w
   await ben.say("two");
   await cleoIsBack();
   await cleo.openChannel();
-  await expect(ben.tick("two")).toHaveText(/Delivered to 1 of 2, read by 1 of 2/);
+  await expect(ben.tick("two")).toHaveAccessibleName(/Delivered to 1 of 2, read by 1 of 2/);
   await cleo.openNote("Welcome");
   await leave(cleo);
   await anaIsBack();
-  await expect(ana.tick("one")).toHaveText(/Read by everyone/);
+  await expect(ana.tick("one")).toHaveAccessibleName(/Read by everyone/);
   await ana.tick("one").click();
   await expect(listed("Read")).toHaveText([/Benby /, /Cleoby /]);
-  await expect(ben.tick("two")).toHaveText(/Read by everyone/);
+  await expect(ben.tick("two")).toHaveAccessibleName(/Read by everyone/);
 
   // Ben tells nothing from now on, and is told nothing: also on the device that was away when he said so.
   await ben.openNote("Welcome");
@@ -175,16 +176,16 @@ test("three members, one on two devices, at two relays: ticks are true for who w
   const general = ben.page.getByRole("region", { name: "Channels" }).getByRole("link");
   await expect(general).toContainText("unread");
   await bensOther.openChannel();
-  await expect(bensOther.tick("two")).toHaveText(/^Delivered to everyone\./);
+  await expect(bensOther.tick("two")).toHaveAccessibleName(/^Delivered to everyone\./);
   // He has read it there, as his own devices know and nobody else.
   await expect(general).not.toContainText("unread");
-  await expect(ana.tick("three")).toHaveText(/^Delivered to everyone\./);
+  await expect(ana.tick("three")).toHaveAccessibleName(/^Delivered to everyone\./);
   await cleo.openChannel();
-  await expect(ana.tick("three")).toHaveText(/Read by everyone who shares receipts/);
+  await expect(ana.tick("three")).toHaveAccessibleName(/Read by everyone who shares receipts/);
   await expect(listed("Read")).toHaveText([/Cleo/]);
   await expect(listed("Delivered")).toHaveText([/Ben.*does not tell.*1: there.*2: there/]);
   await ben.openChannel();
-  await expect(ben.tick("two")).toHaveText(/^Delivered to everyone\./);
+  await expect(ben.tick("two")).toHaveAccessibleName(/^Delivered to everyone\./);
 });
 
 /** Not only when its pause is over. */

@@ -22,7 +22,7 @@ test("a new space stays on its device until the token is entered, once for all o
   await expect(ana.syncPill).toContainText("Needs attention: the relay wants its token");
   await ana.openChannel();
   await ana.say("written before anybody took it");
-  await expect(ana.tick("written before")).toHaveText(/Not sent\. .*token/);
+  await expect(ana.tick("written before")).toHaveAccessibleName(/Not sent\. .*token/);
 
   await ana.page.getByRole("button", { name: "Enter token" }).click();
   const field = ana.page.getByLabel(/Token for new spaces at/);
@@ -32,7 +32,7 @@ test("a new space stays on its device until the token is entered, once for all o
   await field.fill(token);
   await field.press("Enter");
   await expect(field).toBeHidden();
-  await expect(ana.tick("written before")).toHaveText(/Sent/);
+  await expect(ana.tick("written before")).toHaveAccessibleName(/Sent/);
   await expect(ana.page.getByText(asked)).toBeHidden();
 
   // Who is invited needs no token, and is asked for none, though the relay knows nothing else of theirs.
@@ -54,6 +54,6 @@ test("a new space stays on its device until the token is entered, once for all o
   await ana.createSpace("Orchard");
   await ana.openChannel();
   await ana.say("in the second space");
-  await expect(ana.tick("in the second space")).toHaveText(/Sent/);
+  await expect(ana.tick("in the second space")).toHaveAccessibleName(/Sent/);
   await expect(ana.page.getByText(asked)).toBeHidden();
 });

@@ -51,7 +51,7 @@ test("a full disk is said, keeps what was written, and goes on by itself with ro
   await tab.createSpace("Garden");
   await tab.openChannel();
   await tab.say("with room");
-  await expect(tab.tick("with room")).toHaveText(/Sent/);
+  await expect(tab.tick("with room")).toHaveAccessibleName(/Sent/);
 
   const session = await context.newCDPSession(tab.page);
   const { usage } = await session.send("Storage.getUsageAndQuota", { origin: relay.origin });
@@ -71,7 +71,7 @@ test("a full disk is said, keeps what was written, and goes on by itself with ro
   await expect(tab.syncPill).toContainText("Needs attention: storage full");
   await tab.say("without room");
   const last = "without room";
-  await expect(tab.tick(last)).toHaveText(/Saving on this device/);
+  await expect(tab.tick(last)).toHaveAccessibleName(/Saving on this device/);
   await expect(tab.composer).toHaveValue("");
   const question = tab.page.waitForEvent("dialog");
   await tab.page.close({ runBeforeUnload: true });
@@ -79,11 +79,11 @@ test("a full disk is said, keeps what was written, and goes on by itself with ro
   await (await question).dismiss();
 
   await session.send("Storage.overrideQuotaForOrigin", { origin: relay.origin });
-  await expect(tab.tick(last)).toHaveText(/Sent/, { timeout: 30_000 });
+  await expect(tab.tick(last)).toHaveAccessibleName(/Sent/, { timeout: 30_000 });
   await expect(full).toBeHidden();
   await expect(tab.syncPill).not.toContainText("Needs attention");
   await tab.page.reload();
-  await expect(tab.tick(last)).toHaveText(/Sent/);
+  await expect(tab.tick(last)).toHaveAccessibleName(/Sent/);
   await expect(tab.message(last)).toHaveCount(1);
   await expect(tab.message(`message ${count - 1} of`)).toHaveCount(1);
   expect(errors).toEqual([]);
@@ -99,7 +99,7 @@ test("erased data is missed by name, and comes back by joining again", async ({
   const link = await tab.invite();
   await tab.openChannel();
   await tab.say("before it was erased");
-  await expect(tab.tick("before it was erased")).toHaveText(/Sent/);
+  await expect(tab.tick("before it was erased")).toHaveAccessibleName(/Sent/);
   const beside = await pageBeside(context, relay);
   await tab.page.close();
   await eraseDatabase(beside);
@@ -140,11 +140,11 @@ test("what the disk has spoilt comes back from the relay or a second copy, or is
     await tab.createSpace("Garden");
     await tab.openChannel();
     await tab.say("sent in time");
-    await expect(tab.tick("sent in time")).toHaveText(/Sent/);
+    await expect(tab.tick("sent in time")).toHaveAccessibleName(/Sent/);
     await tab.keptForOffline();
     await own.down();
     for (const text of ["one", "two", "three"]) await tab.say(`waiting ${text}`);
-    await expect(tab.tick("waiting three")).toHaveText(/Waiting/);
+    await expect(tab.tick("waiting three")).toHaveAccessibleName(/Waiting/);
     // What was not applied yet could not be shown when its entry is gone.
     await tab.page.reload();
     await expect(tab.message("waiting three")).toHaveCount(1);
@@ -153,11 +153,11 @@ test("what the disk has spoilt comes back from the relay or a second copy, or is
     await own.up();
     // What was never sent stood twice on the disk: nobody notices anything.
     const told = tab.page.getByText("This device’s copy of “Garden” is damaged");
-    await expect(tab.tick("waiting three")).toHaveText(/Sent/, { timeout: 30_000 });
+    await expect(tab.tick("waiting three")).toHaveAccessibleName(/Sent/, { timeout: 30_000 });
     await expect(told).toBeHidden();
     await own.down();
     for (const text of ["four", "five", "six"]) await tab.say(`waiting ${text}`);
-    await expect(tab.tick("waiting six")).toHaveText(/Waiting/);
+    await expect(tab.tick("waiting six")).toHaveAccessibleName(/Waiting/);
     await tab.page.reload();
     await expect(tab.message("waiting six")).toHaveCount(1);
     await spoil(tab.page, ["segments", "spares"]);
@@ -170,11 +170,11 @@ test("what the disk has spoilt comes back from the relay or a second copy, or is
     for (const text of ["sent in time", "waiting one", "waiting four", "waiting six"]) {
       await expect(tab.message(text)).toHaveCount(1);
     }
-    await expect(tab.tick("sent in time")).toHaveText(/Sent/);
-    await expect(tab.tick("waiting six")).toHaveText(/Not sent/);
+    await expect(tab.tick("sent in time")).toHaveAccessibleName(/Sent/);
+    await expect(tab.tick("waiting six")).toHaveAccessibleName(/Not sent/);
     // What is written behind the damage stays on this device, and on its screen.
     await tab.say("behind it");
-    await expect(tab.tick("behind it")).toHaveText(/Not sent/);
+    await expect(tab.tick("behind it")).toHaveAccessibleName(/Not sent/);
     await tab.page.reload();
     await expect(tab.message("behind it")).toHaveCount(1);
     await expect(told).toBeVisible();
@@ -225,7 +225,7 @@ test("a newer version's database asks the older tab to reload, and an older app 
   await tab.createSpace("Garden");
   await tab.openChannel();
   await tab.say("written by the older version");
-  await expect(tab.tick("written by the older version")).toHaveText(/Sent/);
+  await expect(tab.tick("written by the older version")).toHaveAccessibleName(/Sent/);
   const beside = await pageBeside(context, relay);
   await beside.evaluate(
     () =>
@@ -243,7 +243,9 @@ test("a newer version's database asks the older tab to reload, and an older app 
   await expect(tab.message("written by the older version")).toBeVisible();
   // What is written now has nowhere to go, and says so for as long as it stands there.
   await tab.say("after the newer version came");
-  await expect(tab.tick("after the newer version came")).toHaveText(/Saving on this device/);
+  await expect(tab.tick("after the newer version came")).toHaveAccessibleName(
+    /Saving on this device/,
+  );
   await expect(tab.syncPill).toContainText("Needs attention: update needed");
 
   await tab.page.getByRole("status").getByRole("button", { name: "Reload" }).click();
@@ -284,7 +286,7 @@ test("an update waits, the old tabs go on, and a reload brings it with all that 
     }
     expect(await versionOf(tab)).toBe("first");
     await tab.say("by an old tab");
-    await expect(tab.tick("by an old tab")).toHaveText(/Sent/, { timeout: 30_000 });
+    await expect(tab.tick("by an old tab")).toHaveAccessibleName(/Sent/, { timeout: 30_000 });
     await expect(second.message("by an old tab")).toHaveCount(1);
 
     await tab.page.getByRole("status").getByRole("button", { name: "Reload" }).click();

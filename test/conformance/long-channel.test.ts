@@ -126,3 +126,20 @@ test("who comes back to thousands of messages is led to the first that is new", 
   const first = await channel.reach(channel.firstUnread.get() ?? "");
   expect(channel.messages.get().find(({ key }) => key === first)?.text).toBe("0/0");
 });
+
+test("a message is deleted, wherever the channel has gone while that could be undone", async () => {
+  const channel = await longChannel();
+  const first = (await channel.reachDay(0)) ?? "";
+  const name = channel.nameOf(first) ?? "";
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"], shouldAdvanceTime: true });
+  try {
+    channel.remove(first);
+    await channel.post("that was nonsense", name);
+    await vi.waitFor(() => expect(texts(channel).at(-2)).toBe(newest), eventually);
+    await vi.advanceTimersByTimeAsync(10_000);
+  } finally {
+    vi.useRealTimers();
+  }
+  await channel.reachDay(0);
+  await vi.waitFor(() => expect(channel.messages.get()[0]?.isDeleted).toBe(true), eventually);
+});

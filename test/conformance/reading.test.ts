@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
 import type { ChannelNews, OpenChannel, Space } from "@skein/client/runtime/api.ts";
 import { farMessages } from "@skein/client/runtime/far-messages.ts";
+import { levelKey, levelValue } from "@skein/client/runtime/notify-settings.ts";
 import { newsIn } from "@skein/client/runtime/new-messages.ts";
 import { eventually, openGeneral, spaceOf, together, untilKept } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
@@ -49,6 +50,53 @@ describe("what is unread", () => {
     await untilNews(ana.space, { count: 1, mentions: [] });
     here.markRead(keyOf(here, "four"));
     await untilNone(ana.space);
+  });
+
+  it("goes all at once for who wants that, whoever wrote it and whatever they had marked", async () => {
+    const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+    const [bens, cleos] = [await openGeneral(ben.space), await openGeneral(cleo.space)];
+    await bens.post("one");
+    await cleos.post("two");
+    await untilNews(ana.space, { count: 2 });
+    const here = await openGeneral(ana.space);
+    await here.markUnread(keyOf(here, "one"));
+    await here.markAllRead();
+    expect(here.firstUnread.get()).toBeUndefined();
+    await untilNone(ana.space);
+    await vi.waitFor(() => expect(bens.receipt(keyOf(bens, "one")).get().read).toBe(1), eventually);
+    await bens.post("three");
+    await untilNews(ana.space, { count: 1 });
+  });
+
+  it("is nothing in a channel that somebody has left, until they come back", async () => {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    const plans = await ben.space.createChannel("plans");
+    await (await ben.space.openChannel(plans)).post("@channel Saturday?");
+    await untilNews(ana.space, { count: 1 });
+    await ana.tab.app.setSetting(levelKey(ana.space.tag, plans), levelValue("left"));
+    expect(ana.space.news.get()).toEqual([]);
+    await ana.tab.app.setSetting(levelKey(ana.space.tag, plans), levelValue("all"));
+    await untilNews(ana.space, { count: 1 });
+  });
+
+  it.each([
+    ["just above the newest needs no line", 2, false],
+    ["far above the newest gets a line", 30, true],
+    ["before all that is in memory gets a line", 90, true],
+  ])("what comes late before somebody's eyes and stands %s", async (_, since, hasLine) => {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    await ben.tab.app.setOffline(true);
+    await (await openGeneral(ben.space)).post("from the train");
+    const first = await openGeneral(ana.space);
+    for (let number = 0; number < since; number++) await first.post(`meanwhile ${number}`);
+    await vi.waitFor(() => expect(first.messages.get().at(-1)?.pending).toBe(false), eventually);
+    await ana.space.core.untilApplied(ana.space.core.head.get(), eventually.timeout);
+    const here = await openGeneral(ana.space);
+    await ben.tab.app.setOffline(false);
+    await untilNews(ana.space, { count: 1 });
+    const line = here.firstUnread.get();
+    const led = line && (await here.reach(line));
+    expect(led).toBe(hasLine ? keyOf(here, "from the train") : undefined);
   });
 
   it("is nothing that was said before somebody came", async () => {

@@ -6,12 +6,12 @@ import { useSpace, useWays } from "../ui/app-context.ts";
 import { BareButton } from "../ui/bare-button.tsx";
 import { counted } from "../ui/list-words.ts";
 import { useMayWrite } from "../ui/may-write.ts";
-import { useObservable } from "../ui/observable.ts";
+import { useObservable, useShown } from "../ui/observable.ts";
 import { setWords } from "./stays-words.ts";
 import "./channel-stays.css";
 
 export function useStays(channel: DocumentId): ChannelStays | undefined {
-  return useObservable(useSpace().channels).find(({ id }) => id === channel)?.stays;
+  return useShown(useSpace().channels, (all) => all.find(({ id }) => id === channel)?.stays);
 }
 
 export function StaysLine({ stays: { days, setBy } }: { readonly stays: ChannelStays }) {

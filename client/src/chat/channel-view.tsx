@@ -1,5 +1,5 @@
 /** A channel: its messages, who is typing, and the composer. */
-import { useCallback, useEffect, useMemo, useState } from "react";
+import { memo, useCallback, useEffect, useMemo, useState } from "react";
 import { ChevronLeft, Hash, Paperclip, Users } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelRow, Message, OpenChannel } from "../runtime/api.ts";
@@ -9,7 +9,6 @@ import { ConversationIcon } from "../spaces/channel-item.tsx";
 import { ChannelMenu } from "../spaces/channel-menu.tsx";
 import { BareButton } from "../ui/bare-button.tsx";
 import { useMayWrite } from "../ui/may-write.ts";
-import { useMembers } from "../ui/members.ts";
 import { usePhone } from "../ui/media.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Button, IconButton } from "../ui/button.tsx";
@@ -27,7 +26,7 @@ import { openChannels } from "./open-channels.ts";
 import { takeAhead } from "./opened-ahead.ts";
 import { soughtMessage } from "./sought-message.ts";
 import { typingWords } from "./typing-words.ts";
-import { answerWanted, ConversingContext, type WritingKind } from "./writing.ts";
+import { answerWanted, ConversingContext, turnTo, type WritingKind } from "./writing.ts";
 import "./channel-view.css";
 
 const PinnedMessages = later(async () => (await import("./pinned-messages.tsx")).PinnedMessages);
@@ -38,7 +37,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
   const phone = usePhone();
   const mayWrite = useMayWrite();
   const channels = useObservable(space.channels);
-  const members = useMembers();
+  const members = useShown(space.members, ({ length }) => length);
   const row = channels.find((channel) => channel.id === id);
   const name = row?.name;
   const conversation = useObservable(space.conversation);
@@ -128,7 +127,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
           <Paperclip aria-hidden />
         </IconButton>
         <IconButton
-          label={`Members (${members.length})`}
+          label={`Members (${members})`}
           isPressed={side?.kind === "members"}
           onPress={() => setSide(side?.kind === "members" ? undefined : { kind: "members" })}
         >
@@ -209,7 +208,12 @@ interface ConversationProps {
   readonly seek: (message: string) => void;
 }
 
-function Conversation({ channel, name, sought, seek }: ConversationProps) {
+const Conversation = memo(function Conversation({
+  channel,
+  name,
+  sought,
+  seek,
+}: ConversationProps) {
   const conversation = useObservable(useSpace().conversation);
   const mayWrite = useMayWrite();
   const [sent, setSent] = useState(0);
@@ -217,10 +221,7 @@ function Conversation({ channel, name, sought, seek }: ConversationProps) {
   const edited = useShown(channel.draft, ({ edit }) => edit?.message);
   const write = useCallback(
     (kind: WritingKind, message: string) => {
-      if (kind === "answer") channel.changeDraft({ answers: message, edit: undefined });
-      else if (channel.draft.get().edit?.message !== message) {
-        channel.changeDraft({ edit: { message } });
-      }
+      turnTo(channel, kind, message);
       setAsked((count) => count + 1);
     },
     [channel],
@@ -292,11 +293,10 @@ function Conversation({ channel, name, sought, seek }: ConversationProps) {
       </MentionContext>
     </ConversingContext>
   );
-}
+});
 
 function useMentionable(): Mentionable {
-  const members = useMembers();
-  const known = JSON.stringify({
+  return useShown(useSpace().members, (members) => ({
     names: members.map(({ name }) => name),
     mine: members.find(({ isMe }) => isMe)?.name,
     namesakes: Object.fromEntries(
@@ -304,15 +304,13 @@ function useMentionable(): Mentionable {
         namesake === undefined || isVerified ? [] : [[id, namesake]],
       ),
     ),
-  });
-  return useMemo(() => JSON.parse(known) as Mentionable, [known]);
+  }));
 }
 
 function TypingLine({ channel }: { readonly channel: DocumentId }) {
-  const members = useMembers();
-  const names = members
-    .filter(({ typingIn, isMe }) => typingIn === channel && !isMe)
-    .map(({ name }) => name);
+  const names = useShown(useSpace().members, (members) =>
+    members.filter(({ typingIn, isMe }) => typingIn === channel && !isMe).map(({ name }) => name),
+  );
   return (
     <div className="typing">
       <p className="typing-names" aria-live="polite">

@@ -10,6 +10,7 @@ import { type LiveApp, openApp } from "../runtime/app.ts";
 import { browserPlatform } from "../runtime/platform.ts";
 import type { LiveSpace } from "../runtime/space.ts";
 import { SpaceContext, WaysContext } from "../ui/app-context.ts";
+import { Notices } from "../ui/notices.tsx";
 import "../ui/theme.css";
 import "../ui/base.css";
 import { ChannelView } from "./channel-view.tsx";
@@ -52,6 +53,7 @@ beforeEach(async () => {
 });
 
 afterEach(() => {
+  vi.restoreAllMocks();
   root.unmount();
   app.close();
   document.body.replaceChildren();
@@ -63,6 +65,7 @@ async function show(channel: DocumentId | undefined): Promise<void> {
   root.render(
     <WaysContext value={ways}>
       <SpaceContext value={space}>{channel && <ChannelView id={channel} />}</SpaceContext>
+      <Notices />
     </WaysContext>,
   );
   const fields = () => page.getByRole("textbox").elements().length;
@@ -70,12 +73,13 @@ async function show(channel: DocumentId | undefined): Promise<void> {
 }
 
 const message = (text: string) => page.getByRole("article").filter({ hasText: text });
+const waiting = (text: string) => message(text).getByRole("button", { name: /^Waiting/ });
 const onDisk = () => space.core.device.models.draft(space.tag, general);
 
 async function say(text: string): Promise<void> {
   await composer.fill(text);
   await userEvent.keyboard("{Enter}");
-  await expect.element(message(text).getByText(/^Waiting/), eventually).toBeInTheDocument();
+  await expect.element(waiting(text), eventually).toBeInTheDocument();
 }
 
 async function pressAt(text: string, key: string): Promise<void> {
@@ -140,7 +144,7 @@ it("a message that waits for its file leaves an edit alone that was begun meanwh
   await pressAt("Plums", "e");
   await userEvent.keyboard("!");
   seal();
-  await expect.element(message("The letter").getByText(/^Waiting/), eventually).toBeInTheDocument();
+  await expect.element(waiting("The letter"), eventually).toBeInTheDocument();
   await expect.element(edited).toHaveValue("Plums!");
   await userEvent.keyboard("{Escape}");
   await expect.element(composer).toHaveValue("");
@@ -150,7 +154,7 @@ it("words that are added to a file say that they are only here", async () => {
   (await chooseSlowFile())();
   await composer.click();
   await userEvent.keyboard("{Enter}");
-  await expect.element(message("letter.txt").getByText(/^Waiting/), eventually).toBeInTheDocument();
+  await expect.element(waiting("letter.txt"), eventually).toBeInTheDocument();
   const head = space.core.head.get();
   space.core.sentUpTo({ sentTo: head, storedTo: head });
   space.core.outgoing.set(new Set());
@@ -174,4 +178,76 @@ it("a message that waits for its file is sent once, though its channel was left 
   await expect.poll(onDisk, eventually).toBe("");
   await say("Plums");
   expect(message("The letter").elements()).toHaveLength(1);
+});
+
+it("what is typed while a message waits for its file is the next message, without the words of that one", async () => {
+  const seal = await chooseSlowFile();
+  await composer.fill("The letter");
+  await userEvent.keyboard("{Enter}");
+  await expect.element(page.getByText(/as soon as its files are ready/), eventually).toBeVisible();
+  await userEvent.keyboard(" and more");
+  seal();
+  await expect.element(waiting("The letter"), eventually).toBeInTheDocument();
+  await expect.element(composer).toHaveValue("and more");
+  await expect.element(page.getByText(/as soon as its files are ready/)).not.toBeInTheDocument();
+});
+
+it.each(["r", "e"])(
+  "an edit that gives way to the key %s at another message can be had back",
+  async (key) => {
+    await say("Plums");
+    await say("Pears");
+    await pressAt("Plums", "e");
+    await userEvent.keyboard(" and quinces");
+    await pressAt("Pears", key);
+    await page.getByRole("button", { name: "Back to it" }).last().click();
+    await expect.element(edited).toHaveValue("Plums and quinces");
+  },
+);
+
+it("on a touch screen Enter breaks the line, and the button or Control with it sends", async () => {
+  const real = matchMedia.bind(globalThis);
+  vi.spyOn(globalThis, "matchMedia").mockImplementation((query) =>
+    real(query === "(pointer: coarse)" ? "all" : query),
+  );
+  await composer.click();
+  await userEvent.keyboard("Plums{Enter}Pears");
+  await expect.element(composer).toHaveValue("Plums\nPears");
+  await userEvent.keyboard("{Control>}{Enter}{/Control}");
+  await expect.element(waiting("Pears"), eventually).toBeInTheDocument();
+});
+
+it("keys in the list of emoji are its own", async () => {
+  await say("Plums");
+  await pressAt("Plums", "{Shift}");
+  await page.getByRole("button", { name: "Other reactions" }).click();
+  const search = page.getByRole("searchbox");
+  await search.click();
+  await userEvent.keyboard("ase{Home}{Shift>}V{/Shift}");
+  await expect.element(search).toHaveValue("Vase");
+});
+
+it("the focus stays at a message when what had it there is gone", async () => {
+  await say("Plums");
+  await pressAt("Plums", "{Shift}");
+  await page
+    .getByRole("button", { name: /^React with/ })
+    .first()
+    .click();
+  const reaction = page.getByRole("list", { name: "Reactions" }).getByRole("button");
+  await reaction.click();
+  await expect.element(reaction).not.toBeInTheDocument();
+  await expect.element(message("Plums")).toHaveFocus();
+
+  await page.getByRole("button", { name: "More actions" }).click();
+  await page.getByRole("menuitem", { name: "Delete" }).click();
+  await expect.element(message("Message deleted")).toHaveFocus();
+});
+
+it("a file on its way can be stopped, with its message", async () => {
+  (await chooseSlowFile())();
+  await composer.click();
+  await userEvent.keyboard("{Enter}");
+  await page.getByRole("button", { name: "Stop sending, and delete the message" }).click();
+  await expect.element(message("Message deleted")).toBeVisible();
 });

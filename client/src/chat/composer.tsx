@@ -1,21 +1,23 @@
 /**
- * Where a message is written, answered or edited. Enter sends, Shift+Enter breaks the line, the field grows with the text, and
- * nothing typed is ever lost: the draft is kept with every keystroke and stays when sending is refused.
+ * Where a message is written, answered or edited. Enter sends, Shift+Enter breaks the line, the field grows with the
+ * text, and nothing typed is ever lost: the draft is kept with every keystroke and stays when sending is refused.
  */
 import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
 import { ArrowUp, Check, Paperclip } from "lucide-react";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { OpenChannel, PostResult } from "../runtime/api.ts";
+import { Cell } from "../runtime/observable.ts";
 import { firstEdit } from "../first-edit.ts";
 import { useApp, useSpace } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { BareButton } from "../ui/bare-button.tsx";
 import { IconButton } from "../ui/button.tsx";
+import { hasMod } from "../ui/keys.ts";
 import { bytesInWords } from "../ui/list-words.ts";
 import { Failure } from "../ui/failure.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
-import { useMaybeObservable, useObservable } from "../ui/observable.ts";
+import { useLate, useMaybeObservable, useObservable } from "../ui/observable.ts";
 import { troubleWords } from "../spaces/trouble-words.ts";
 import { bringBackChosen, choose as chooseFiles, chosenIn, pastedFiles } from "./choosing.ts";
 import { EmojiPanel } from "./emoji-panel.tsx";
@@ -32,7 +34,15 @@ const ChosenList = later(async () => (await import("../files/chosen-list.tsx")).
 const focusAfterMs = 100;
 
 /** Channels in which a message waits for its files, which may take longer than its composer stays. */
-const waitingForFiles = new Set<DocumentId>();
+const waitingForFiles = new Cell<ReadonlySet<DocumentId>>(new Set());
+
+function setWaiting(channel: DocumentId, isWaiting: boolean): void {
+  const others = [...waitingForFiles.get()].filter((other) => other !== channel);
+  waitingForFiles.set(new Set(isWaiting ? [...others, channel] : others));
+}
+
+/** A keyboard on a screen has no Shift for Enter: there it breaks the line, and the button sends. */
+const isTouch = (): boolean => matchMedia("(pointer: coarse)").matches;
 
 export interface ComposerProps {
   readonly channel: OpenChannel;
@@ -59,6 +69,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const [completion, setCompletion] = useState<Completion>();
   const [chosen, setChosen] = useState(0);
   const [problem, setProblem] = useState<string>();
+  const isWaiting = useObservable(waitingForFiles).has(channel.id);
   const isBusy = useRef(false);
   const field = useRef<HTMLTextAreaElement>(null);
   const picker = useRef<HTMLInputElement>(null);
@@ -146,8 +157,8 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
     // From then on the files go out: not for words that no message can have.
     const drafted = said.trim() === "" ? undefined : draftPost(said, 0);
     if (drafted?.kind === "refused") return drafted;
-    waitingForFiles.add(channel.id);
-    const files = await attached?.say().finally(() => waitingForFiles.delete(channel.id));
+    setWaiting(channel.id, true);
+    const files = await attached?.say().finally(() => setWaiting(channel.id, false));
     // One of them could not be kept, which it says itself.
     if (files === undefined) return undefined;
     const result = await channel.post(said, answered, files);
@@ -157,7 +168,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
 
   const send = () => {
     if (isBusy.current || isEmpty) return;
-    if (edited === undefined && waitingForFiles.has(channel.id)) return;
+    if (edited === undefined && waitingForFiles.get().has(channel.id)) return;
     if (edited !== undefined && text === before) return leave();
     isBusy.current = true;
     const said = saidNotes(text, notes.get());
@@ -174,7 +185,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
           // What was typed or begun meanwhile stays.
           const now = channel.draft.get();
           channel.changeDraft({
-            text: now.text === text ? "" : now.text,
+            text: typedAfter(text, now.text),
             answers: now.answers === answered ? undefined : now.answers,
           });
           setProblem(undefined);
@@ -202,7 +213,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
         onClose: () => setCompletion(undefined),
       });
     }
-    if (key === "Enter") {
+    if (key === "Enter" && !isTouch()) {
       send();
       return true;
     }
@@ -236,6 +247,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
           {problem}
         </p>
       )}
+      {isWaiting && <WaitingForFiles />}
       {isAbout && <WritingAbout isEdit={edited !== undefined} message={about} onLeave={leave} />}
       {attached && (
         <Failure what="What you chose">
@@ -301,8 +313,11 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
           }}
           onKeyDown={(event) => {
             const plain = !event.shiftKey && !event.altKey && !event.ctrlKey && !event.metaKey;
-            if (!plain || event.nativeEvent.isComposing) return;
-            if (press(event.key)) event.preventDefault();
+            if (event.nativeEvent.isComposing) return;
+            if (hasMod(event.nativeEvent) && event.key === "Enter") {
+              event.preventDefault();
+              send();
+            } else if (plain && press(event.key)) event.preventDefault();
           }}
         />
         <div className="composer-emoji">
@@ -320,6 +335,22 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
         </BareButton>
       </div>
     </form>
+  );
+}
+
+/** What stays in the field once `sent` has gone out. All of it where those words were changed meanwhile. */
+function typedAfter(sent: string, now: string): string {
+  const rest = now.slice(sent.length);
+  const isWordChanged = /\p{L}$/u.test(sent) && /^\p{L}/u.test(rest);
+  return now.startsWith(sent) && !isWordChanged ? rest.trimStart() : now;
+}
+
+/** Mostly they are ready, and it would only flash. */
+function WaitingForFiles() {
+  return (
+    <output className="composer-about">
+      {useLate() && "This message goes out as soon as its files are ready."}
+    </output>
   );
 }
 

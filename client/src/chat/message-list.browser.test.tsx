@@ -117,6 +117,7 @@ class FakeChannel implements OpenChannel {
   remove = () => () => false;
   react = () => Promise.resolve();
   pin = () => Promise.resolve();
+  markAllRead = () => Promise.resolve();
   markUnread = () => Promise.resolve();
   reach = (key: string) => Promise.resolve(key);
   reachDay = () => Promise.resolve(undefined);
@@ -377,6 +378,22 @@ describe("a message counts as read", () => {
     expect(channel.read.filter((key) => Number(key.split(":")[1]) % 3 === 0)).toEqual([]);
     expect(channel.read.length).toBeLessThan(30);
   });
+
+  it("also one of many screens, which somebody scrolls into", async () => {
+    const channel = new FakeChannel(50);
+    const long = { ...message(10), text: Array.from({ length: 200 }, () => "line").join("\n") };
+    channel.messages.set(channel.messages.get().with(10, long));
+    attention.set(true);
+    show(channel);
+    await still();
+    // By the one below it, which stands still while the long one is measured.
+    const endPx = () => row("r:11:0")?.getBoundingClientRect().top ?? Number.NEGATIVE_INFINITY;
+    while (endPx() < log().getBoundingClientRect().bottom - 100) {
+      log().scrollTop -= 100;
+      await frames(2);
+    }
+    await expect.poll(() => channel.read, { timeout: 5_000 }).toContain(long.key);
+  });
 });
 
 describe("the keyboard", () => {
@@ -393,5 +410,17 @@ describe("the keyboard", () => {
     await expect.poll(focused).toBe("r:10:0");
     await userEvent.keyboard("{End}");
     await expect.poll(focused).toBe("r:59:0");
+  });
+
+  it("is at the newest message after the button that leads there, which goes", async () => {
+    const channel = new FakeChannel(2_000);
+    channel.show(650, 750);
+    show(channel);
+    await still();
+    row(rows()[0]!.dataset["message"]!)?.focus();
+    await userEvent.keyboard("{Shift}");
+    document.querySelector<HTMLElement>(".log-jump button")!.focus();
+    await userEvent.keyboard("{Enter}");
+    await expect.poll(() => row("r:1999:0")?.matches(":focus")).toBe(true);
   });
 });

@@ -48,6 +48,8 @@ const placedAfterMs = 200;
 const newestNotRead = "The newest messages could not be read. Try again.";
 /** So near an end loads what comes next there. */
 const nearPx = 800;
+/** Likewise for who is on their way: the page is there before they are, also after a fling. */
+const aheadPx = 2_400;
 
 export function MessageList({ channel, name, conversation, sent, sought }: MessageListProps) {
   const { show, setSide } = useWays();
@@ -154,19 +156,15 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   const loadMore = useCallback(() => {
     const element = scroller.current;
     if (!mayLoad.current || loading.current || element === null) return;
-    const isNearTop = element.scrollTop < nearPx && channel.hasOlder.get();
-    if (!isNearTop && (belowIn(element) >= nearPx || !channel.hasNewer.get())) return;
+    const withinPx = atBottom.current ? nearPx : aheadPx;
+    const isNearTop = element.scrollTop < withinPx && channel.hasOlder.get();
+    if (!isNearTop && (belowIn(element) >= withinPx || !channel.hasNewer.get())) return;
     loading.current = true;
     const more = (isNearTop ? channel.loadOlder() : channel.loadNewer()).finally(() => {
       loading.current = false;
     });
     attempt(more, "More messages could not be read. Scroll again to try once more.");
   }, [channel]);
-
-  const toNewest = () => {
-    if (!hasNewer) return toBottom();
-    attempt(channel.toNewest(), newestNotRead);
-  };
 
   const onScroll = () => {
     const element = scroller.current;
@@ -207,6 +205,17 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     },
     [rows],
   );
+  const toNewest = () => {
+    // The button goes, and would take the focus along.
+    const isByKeys = document.activeElement?.matches(":focus-visible") === true;
+    if (!hasNewer) toBottom();
+    const arriving = (hasNewer ? channel.toNewest() : Promise.resolve()).then(() => {
+      if (!isByKeys) return;
+      setActive(undefined);
+      setWanted(channel.messages.get().at(-1)?.key);
+    });
+    attempt(arriving, newestNotRead);
+  };
   const led = useRef<Sought>(undefined);
   useEffect(() => {
     const index = rows.findIndex(({ key }) => key === sought?.message);
@@ -231,6 +240,8 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     return () => cancelAnimationFrame(frame);
   }, [wanted]);
   const onKeyDown = (event: React.KeyboardEvent) => {
+    // React also hands on the keys of what a row has opened over the page.
+    if (!event.currentTarget.contains(event.target as Node)) return;
     const step = { ArrowUp: -1, ArrowDown: 1, Home: -Infinity, End: Infinity }[event.key];
     if (step !== undefined && !event.altKey && !event.ctrlKey && !event.metaKey) {
       event.preventDefault();

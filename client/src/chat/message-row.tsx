@@ -7,6 +7,7 @@ import { BareButton } from "../ui/bare-button.tsx";
 import { hueClass } from "../ui/hue.ts";
 import { Failure } from "../ui/failure.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
+import { useMayWrite } from "../ui/may-write.ts";
 import { useLate, useObservable } from "../ui/observable.ts";
 import { Shape } from "../ui/shape.tsx";
 import { clockTime } from "../ui/time-words.ts";
@@ -14,7 +15,7 @@ import { MessageActions } from "./message-actions.tsx";
 import { MessageQuote } from "./message-quote.tsx";
 import { MessageReactions } from "./message-reactions.tsx";
 import { MentionContext, MessageWords } from "./message-words.tsx";
-import { showThread } from "./writing.ts";
+import { removeMessage, showThread } from "./writing.ts";
 import type { ReadWatch } from "./read-watch.ts";
 import { tickOf } from "./tick.ts";
 import "./message-row.css";
@@ -50,6 +51,13 @@ export const MessageRow = memo(function MessageRow({
   }, [watch, key, isMine]);
   const [isNear, setNear] = useState(false);
   const [isOpen, setOpen] = useState(false);
+  const hasFocus = useRef(false);
+  useEffect(() => {
+    // Its menu or a reaction had the focus, and is gone: the keys of the list are to go on working.
+    if (hasFocus.current && document.activeElement === document.body) {
+      element.current?.focus({ preventScroll: true });
+    }
+  }, [message]);
   const { setSide, show } = useWays();
   const { namesakes } = useContext(MentionContext);
   const time = clockTime(atMs);
@@ -69,10 +77,12 @@ export const MessageRow = memo(function MessageRow({
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
       tabIndex={isStop ? 0 : -1}
       onFocus={() => {
+        hasFocus.current = true;
         setNear(true);
         onFocus(key);
       }}
       onBlur={({ currentTarget, relatedTarget }) => {
+        hasFocus.current = false;
         if (!currentTarget.contains(relatedTarget)) setNear(false);
       }}
       onPointerEnter={({ pointerType }) => {
@@ -123,6 +133,7 @@ export const MessageRow = memo(function MessageRow({
           </Meanwhile>
         </Failure>
       )}
+      {isMine && message.files.length > 0 && <FilesWaiting {...{ channel, message, isStop }} />}
       {/* Words that were added to files have no earlier version. */}
       {isMine && message.files.length > 0 && message.earlier.length === 0 && (
         <ChangeWaiting channel={channel} message={key} />
@@ -165,6 +176,9 @@ export const MessageRow = memo(function MessageRow({
   );
 });
 
+const useReceipt = (channel: OpenChannel, message: string) =>
+  useObservable(useMemo(() => channel.receipt(message), [channel, message]));
+
 interface TickButtonProps {
   readonly channel: OpenChannel;
   readonly message: string;
@@ -173,8 +187,32 @@ interface TickButtonProps {
 
 /** The tick is the message's, and never goes back: that nobody has its edit or deletion yet stands beside that. */
 function ChangeWaiting({ channel, message }: Omit<TickButtonProps, "isStop">) {
-  const { waitsFor } = useObservable(useMemo(() => channel.receipt(message), [channel, message]));
+  const { waitsFor } = useReceipt(channel, message);
   return waitsFor === "change" ? <OnlyHere /> : null;
+}
+
+type FilesProps = Pick<MessageRowProps, "channel" | "message" | "isStop">;
+
+function FilesWaiting({ channel, message, isStop }: FilesProps) {
+  const { waitsFor } = useReceipt(channel, message.key);
+  return waitsFor === "file" ? <StopSending {...{ channel, message, isStop }} /> : null;
+}
+
+/** Small files are out before anybody could press it. */
+function StopSending({ channel, message, isStop }: FilesProps) {
+  const mayWrite = useMayWrite();
+  if (!useLate(1_000) || !mayWrite) return null;
+  return (
+    <p className="message-marks">
+      <BareButton
+        className="message-edited"
+        excludeFromTabOrder={!isStop}
+        onPress={() => removeMessage(channel, message)}
+      >
+        Stop sending, and delete the message
+      </BareButton>
+    </p>
+  );
 }
 
 /** With a relay at hand it would only flash. */
@@ -190,12 +228,14 @@ function OnlyHere() {
 
 function TickButton({ channel, message, isStop }: TickButtonProps) {
   const { setSide } = useWays();
-  const receipt = useObservable(useMemo(() => channel.receipt(message), [channel, message]));
+  const receipt = useReceipt(channel, message);
   const { glyph, label, sentence } = tickOf(receipt);
   return (
     <BareButton
       className={`tick tick-${glyph.replace(" ", "-")}`}
       excludeFromTabOrder={!isStop}
+      // No hidden text: it would be laid out for every own message, and copied with what somebody selects.
+      aria-label={`${sentence.replace(/\.$/, "")}. Message info`}
       tip={{ words: sentence }}
       onPress={() => setSide({ kind: "message", message })}
     >
@@ -205,7 +245,6 @@ function TickButton({ channel, message, isStop }: TickButtonProps) {
         </span>
       )}
       <Shape of={glyph} />
-      <span className="visually-hidden">{sentence.replace(/\.$/, "")}. Message info</span>
     </BareButton>
   );
 }

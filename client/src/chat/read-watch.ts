@@ -8,6 +8,8 @@ import { ReadTimer } from "./read-timer.ts";
 
 /** A message counts as in view when this much of it is, or when it fills half of the list. */
 const shareMin = 0.6;
+/** The browser tells at these shares only. However long a message is, one lies between half of the list and all. */
+const thresholds = [0, shareMin, ...Array.from({ length: 24 }, (_, step) => Math.SQRT1_2 ** step)];
 
 export class ReadWatch {
   readonly #onRead: (key: string) => void;
@@ -38,7 +40,7 @@ export class ReadWatch {
     if (this.#observer !== undefined) return;
     // The list cuts off what scrolled out of it, so the window serves as the frame.
     this.#observer = new IntersectionObserver((entries) => this.#look(entries), {
-      threshold: [0, 0.25, shareMin, 1],
+      threshold: thresholds,
     });
     const attend = () => {
       this.#timer.look(attention.get(), performance.now());

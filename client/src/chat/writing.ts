@@ -52,17 +52,47 @@ export function markUnread(channel: OpenChannel, message: Message): void {
 
 /** The same of a whole channel, whether it is on the screen or not: from the newest one that others wrote. */
 export function markNewestUnread(space: Space, id: DocumentId): void {
-  const mark = async () => {
-    const shown = openChannels.get().find((each) => each.id === id);
-    const channel = shown ?? (await space.openChannel(id));
+  inChannel(space, id, async (channel) => {
     const newest = channel.messages
       .get()
       .findLast(({ isMine, isDeleted, pending }) => !isMine && !isDeleted && !pending);
     if (newest === undefined) tell("Nobody else has written there yet.");
     else await channel.markUnread(newest.key);
-    if (shown === undefined) channel.close();
+  });
+}
+
+/** A mark covers what one device wrote: who jumps to the end has not read those who said nothing there. */
+export function markAllRead(space: Space, id: DocumentId): void {
+  inChannel(space, id, (channel) => channel.markAllRead());
+  announce("Marked as read");
+}
+
+function inChannel(
+  space: Space,
+  id: DocumentId,
+  act: (channel: OpenChannel) => Promise<void>,
+): void {
+  const opened = async () => {
+    const shown = openChannels.get().find((each) => each.id === id);
+    if (shown !== undefined) return act(shown);
+    const channel = await space.openChannel(id);
+    return act(channel).finally(() => channel.close());
   };
-  attempt(mark(), "That could not be saved.");
+  attempt(opened(), "That could not be saved.");
+}
+
+/** The composer turns to a message, by its name. Words of an edit that have to make way can be had back. */
+export function turnTo(channel: OpenChannel, kind: WritingKind, message: string): void {
+  const { edit } = channel.draft.get();
+  if (kind === "edit" && edit?.message === message) return;
+  channel.changeDraft(
+    kind === "edit" ? { edit: { message } } : { answers: message, edit: undefined },
+  );
+  if (edit?.text === undefined) return;
+  tell("Your edit was not saved.", {
+    label: "Back to it",
+    run: () => channel.changeDraft({ edit }),
+  });
 }
 
 /** Beside the channel: a message with what it answers and what answers it. */

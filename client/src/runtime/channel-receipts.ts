@@ -33,10 +33,10 @@ export class ChannelReceipts {
 
   constructor(options: ChannelReceiptsOptions) {
     this.#options = options;
-    const { core, rows, changed, faults } = options;
+    const { core, changed, faults } = options;
     const sharing = core.device.privacy.sharing(core.tag);
     const known = [core.membership, core.registersVersion, core.sent, core.outgoing];
-    this.#sources = [rows, changed, ...known, faults, sharing];
+    this.#sources = [changed, ...known, faults, sharing];
   }
 
   /** Forgets all but these. Who still looks at one has it. */
@@ -49,7 +49,7 @@ export class ChannelReceipts {
   receipt(message: string): Observable<Receipt> {
     let receipt = this.#receipts.get(message);
     if (receipt === undefined) {
-      receipt = derived(this.#sources, () => this.#receipt(message), sameValue);
+      receipt = derived(this.#sourcesOf(message), () => this.#receipt(message), sameValue);
       this.#receipts.set(message, receipt);
     }
     return receipt;
@@ -58,10 +58,16 @@ export class ChannelReceipts {
   info(message: string): Observable<MessageInfo> {
     let info = this.#infos.get(message);
     if (info === undefined) {
-      info = derived(this.#sources, () => this.#info(message), sameValue);
+      info = derived(this.#sourcesOf(message), () => this.#info(message), sameValue);
       this.#infos.set(message, info);
     }
     return info;
+  }
+
+  /** Not other messages: with each that comes all receipts on the screen would be worked out anew. */
+  #sourcesOf(key: string): readonly Observable<unknown>[] {
+    const { rows, message } = this.#options;
+    return [derived([rows], () => message(key)), ...this.#sources];
   }
 
   /** Who does not tell what they read is not told either. */

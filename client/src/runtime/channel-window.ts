@@ -90,6 +90,18 @@ export class ChannelWindow {
     return this.#pending.has(key);
   }
 
+  /** Whether it stands before the oldest message here, among those that are not. */
+  isOlder(message: StoredMessage): boolean {
+    const first = this.#rows[0]?.stored;
+    return this.#hasOlder && first !== undefined && compareStamps(message, first) < 0;
+  }
+
+  /** Whether fewer than `count` of those here come after it. */
+  isAmongNewest(message: StoredMessage, count: number): boolean {
+    const bound = this.#rows.at(-count)?.stored;
+    return bound === undefined || compareStamps(message, bound) >= 0;
+  }
+
   /** The messages before the oldest one here. */
   prepend({ messages, hasMore }: Page): void {
     if (this.#isVoid) return;
@@ -194,8 +206,8 @@ export class ChannelWindow {
 
   /** Whether nothing that is not here stands between it and what is. */
   #mayHold(message: StoredMessage): boolean {
-    const [first, last] = [this.#rows[0]?.stored, this.#rows.at(-1)?.stored];
-    if (this.#hasOlder && first !== undefined && compareStamps(message, first) < 0) return false;
+    if (this.isOlder(message)) return false;
+    const last = this.#rows.at(-1)?.stored;
     return !this.#hasNewer || last === undefined || compareStamps(message, last) < 0;
   }
 

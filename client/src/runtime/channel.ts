@@ -44,6 +44,8 @@ import type { SpaceCore } from "./space-core.ts";
 const unreadContext = 20;
 /** What came late may stand among older ones: so many more are read to begin there. */
 const unreadPage = 500;
+/** So many of the newest stand on any screen. */
+const inViewMessages = 6;
 
 export interface ChannelOptions {
   readonly core: SpaceCore;
@@ -300,8 +302,11 @@ export class LiveChannel implements OpenChannel {
       // Who was never told of it need not be told that it is gone; but that takes its time.
       const isSent = this.#options.core.sent.get().sentTo >= stored.id.seq;
       if (!isSent && !isLeaving && (await this.#options.takeBack(stored.id))) return;
-      await this.#amend(message, "delete");
+      // The window may be elsewhere by now.
+      await this.#amend(stored, "delete");
     };
+    // So that it is not forgotten meanwhile how long the message stays.
+    this.#amendments.know(stored);
     const { edit } = this.draft.get();
     const name = this.#views.nameOf(stored);
     const undo = this.#removals.begin(name, remove);
@@ -330,7 +335,8 @@ export class LiveChannel implements OpenChannel {
   }
 
   pin(message: string, pinned: boolean): Promise<void> {
-    return this.#amend(message, pinned ? "pin" : "unpin");
+    const stored = this.#window.message(message) ?? this.#storedPin(message);
+    return stored === undefined ? Promise.resolve() : this.#amend(stored, pinned ? "pin" : "unpin");
   }
 
   receipt(message: string): Observable<Receipt> {
@@ -349,6 +355,10 @@ export class LiveChannel implements OpenChannel {
     if (kept !== undefined) return void kept.then(() => this.markRead(message));
     if (!this.#unread.read(stored)) return;
     this.#options.onRead(new Map([[stored.id.replica, stored.id.seq]]));
+  }
+
+  async markAllRead(): Promise<void> {
+    this.#options.onRead(await this.#unread.readAll());
   }
 
   async markUnread(message: string): Promise<void> {
@@ -460,9 +470,11 @@ export class LiveChannel implements OpenChannel {
       this.#amendments.addEntry(entry);
       for (const message of messagesOf(entry)) {
         named.push(this.#amendments.of(message).answers);
-        if (!this.#window.add(message)) continue;
-        this.#unread.came(message);
-        news = true;
+        const isHere = this.#window.add(message);
+        if (isHere || this.#window.isOlder(message)) {
+          this.#unread.came(message, this.#window.isAmongNewest(message, inViewMessages));
+        }
+        news ||= isHere;
       }
     }
     named.push(...this.#amendments.pinned);
@@ -490,9 +502,7 @@ export class LiveChannel implements OpenChannel {
     this.#rows.set(this.#window.rows);
   }
 
-  #amend(message: string, kind: "delete" | "pin" | "unpin"): Promise<void> {
-    const stored = this.#window.message(message) ?? this.#storedPin(message);
-    if (stored === undefined) return Promise.resolve();
+  #amend(stored: StoredMessage, kind: "delete" | "pin" | "unpin"): Promise<void> {
     const stamp = this.#amendments.stampOf(stored);
     return this.#append(stored, encodeAmendment({ kind, message: stamp }));
   }

@@ -16,15 +16,16 @@ it("new messages begin below a line again when the last one was read, wherever t
   const read = new Map([[ben, 0]]);
   const core = {
     ...{ me: "ana", memberOf: () => "ben" },
+    membership: new Cell({ members: new Map([["ana", { since: message(0) }]]) }),
     device: { platform: { page: { active: new Cell(false) } } },
   } as unknown as SpaceCore;
   const unread = new FirstUnread(core, "00" as DocumentId, {
     ...{ mark: () => read, flag: () => undefined, setFlag: async () => {} },
   });
-  unread.came(message(1));
-  unread.came(message(2));
+  unread.came(message(1), true);
+  unread.came(message(2), true);
   expect(unread.key.get()).toBe(keyOfId(message(1).id));
   read.set(ben, 2);
-  unread.came(message(3));
+  unread.came(message(3), true);
   expect(unread.key.get()).toBe(keyOfId(message(3).id));
 });

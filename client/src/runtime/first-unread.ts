@@ -54,9 +54,13 @@ export class FirstUnread {
     return [];
   }
 
-  /** Where nobody looks new messages begin below a line, unless there is one that nobody has come to yet. */
-  came(message: StoredMessage): void {
-    if (this.#core.device.platform.page.active.get() || this.#isMine(message)) return;
+  /**
+   * What comes where nobody looks begins below a line, unless there is one that nobody has come to yet.
+   * @param isAtEnd false for what somebody wrote while they were cut off, which stands further up.
+   */
+  came(message: StoredMessage, isAtEnd: boolean): void {
+    const isSeen = isAtEnd && this.#core.device.platform.page.active.get();
+    if (isSeen || !this.#isNews(message)) return;
     const first = this.#first;
     if (first === undefined || this.#isRead(first) || compareStamps(message, first) < 0)
       this.begin(message);
@@ -84,6 +88,17 @@ export class FirstUnread {
     return !covers(this.#reading.mark(), message.id.replica, message.id.seq);
   }
 
+  /** Somebody wants nothing to be unread. Resolves with the mark that covers all that others wrote here. */
+  async readAll(): Promise<VersionVector> {
+    const core = this.#core;
+    const counts = await core.device.models.channel(core.tag, this.#channel);
+    if (this.#reading.flag() !== undefined) await this.#setFlag(undefined);
+    this.begin(undefined);
+    const own = core.ownReplicas();
+    const others = [...(counts?.authors ?? [])].filter(([replica]) => !own.has(replica));
+    return new Map(others.map(([replica, { seqs }]) => [replica, Math.max(...seqs)]));
+  }
+
   async mark(key: string, message: StoredMessage): Promise<void> {
     this.begin(message, key);
     await this.#setFlag(orderKey(message));
@@ -103,6 +118,13 @@ export class FirstUnread {
 
   #isMine({ id }: StoredMessage): boolean {
     return this.#core.memberOf(id.replica) === this.#core.me;
+  }
+
+  /** As it is counted: nothing from before this person came, or that they have read elsewhere. */
+  #isNews(message: StoredMessage): boolean {
+    const me = this.#core.membership.get().members.get(this.#core.me);
+    if (me === undefined || compareStamps(message, me.since) < 0) return false;
+    return !this.#isMine(message) && !this.#isRead(message);
   }
 
   #isRead({ id }: StoredMessage): boolean {

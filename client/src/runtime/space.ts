@@ -203,8 +203,8 @@ export class LiveSpace implements Space {
     );
     this.#commented = new CommentedNotes(device.suite, this.notes);
     this.news = this.inner.news(
-      derived([channelRows, this.#marks.news, this.notes], (channels, news) => [
-        ...channels.flatMap(({ id }) => news.get(id) ?? []),
+      derived([this.channels, this.#marks.news, this.notes], (channels, news) => [
+        ...channels.flatMap(({ id, notify }) => (notify === "left" ? [] : (news.get(id) ?? []))),
         ...this.#commented.newsOf(
           [...news.values()].filter((each) => !channels.some(({ id }) => id === each.channel)),
         ),

@@ -4,6 +4,7 @@
  */
 import {
   CalendarDays,
+  CheckCheck,
   Archive,
   ArchiveRestore,
   LogOut,
@@ -16,7 +17,7 @@ import {
   Timer,
   UserPlus,
 } from "lucide-react";
-import { markNewestUnread } from "../chat/writing.ts";
+import { markAllRead, markNewestUnread } from "../chat/writing.ts";
 import type { ChannelRow } from "../runtime/api.ts";
 import { levelKey, levelValue, type NotifyLevel } from "../runtime/notify-settings.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
@@ -61,13 +62,11 @@ export function ChannelMenu({ channel, isCurrent, inRow = false }: ChannelMenuPr
             if (!isCurrent) go({ kind: "channel", space: space.tag, channel: id });
             setSide({ kind: "files", channel: id });
           }),
-          ...(unread > 0
-            ? []
-            : [
-                entry("Mark unread", <MessageSquareDot aria-hidden />, () =>
-                  markNewestUnread(space, id),
-                ),
-              ]),
+          unread > 0
+            ? entry("Mark as read", <CheckCheck aria-hidden />, () => markAllRead(space, id))
+            : entry("Mark unread", <MessageSquareDot aria-hidden />, () =>
+                markNewestUnread(space, id),
+              ),
         ],
         mayWrite
           ? [

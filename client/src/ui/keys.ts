@@ -79,6 +79,7 @@ export const shortcuts: readonly {
     rows: [
       ["Enter", "Send"],
       ["Shift Enter", "New line"],
+      [mod("Enter"), "Send, also on a touch screen"],
       ["↑", "With nothing written: edit my last message"],
       ["Esc", "Leave an answer or an edit"],
       ["↑ ↓", "From message to message; Tab and then ← → to what can be done with one"],

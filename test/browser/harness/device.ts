@@ -19,6 +19,7 @@ export function waitUpTo(timeout: number): void {
 
 export class DeviceTab {
   readonly page: Page;
+  #isTouch: boolean | undefined;
 
   constructor(page: Page) {
     this.page = page;
@@ -117,22 +118,25 @@ export class DeviceTab {
     return this.page.getByRole("textbox", { name: /^Message to/ });
   }
 
-  async newChannel(name: string): Promise<void> {
+  async newChannel(name: string, { isPrivate = false } = {}): Promise<void> {
     await this.page.getByRole("button", { name: "New channel" }).click();
     const dialog = this.page.getByRole("dialog");
     await dialog.getByLabel("Name").fill(name);
+    if (isPrivate) await dialog.getByText("Only for members whom I choose").click();
     await dialog.getByRole("button", { name: "Create channel" }).click();
     await expect(this.composer).toHaveAccessibleName(`Message to ${name}`);
   }
 
   async say(text: string): Promise<void> {
     await this.composer.fill(text);
-    await this.composer.press("Enter");
+    this.#isTouch ??= await this.page.evaluate(() => matchMedia("(pointer: coarse)").matches);
+    if (this.#isTouch) await this.page.getByRole("button", { name: "Send", exact: true }).tap();
+    else await this.composer.press("Enter");
     await expect(this.message(text)).toBeVisible();
   }
 
   message(text: string): Locator {
-    // Not the whole row, where the tick says "everyone".
+    // Not the whole row, which has names and times too.
     const words = this.page.locator(".message-text").filter({ hasText: text });
     return this.page.getByRole("article").filter({ has: words });
   }
