@@ -5,7 +5,16 @@
 import type { Page } from "@playwright/test";
 import { everyMs, Stage } from "./chat/history.ts";
 import { dayMs, firstUnreadMs } from "./chat/leading.ts";
-import { bareKeyMs, openingMs, reads, said, textMs, Thread, watchPaints } from "./chat/watching.ts";
+import {
+  bareKeyMs,
+  openingMs,
+  reads,
+  readsByWheel,
+  said,
+  textMs,
+  Thread,
+  watchPaints,
+} from "./chat/watching.ts";
 import type { Bench, Figure } from "./figure.ts";
 import { DeviceTab } from "../browser/harness/device.ts";
 
@@ -25,8 +34,8 @@ export const chatBench: Bench = {
     const messages = isShort ? 20_000 : 1_000_000;
     const stage = await Stage.open(messages, say);
     const counts = isShort
-      ? { cold: 2, warm: 3, pages: 40, messages: 5, days: 2 }
-      : { cold: 5, warm: 11, pages: 100, messages: 30, days: 5 };
+      ? { cold: 2, warm: 3, pages: 40, byWheel: 2, messages: 5, days: 2 }
+      : { cold: 5, warm: 11, pages: 100, byWheel: 7, messages: 30, days: 5 };
     try {
       say("opening it in a browser that was just started");
       const cold = newTimes();
@@ -77,14 +86,22 @@ export const chatBench: Bench = {
       say("scrolling back");
       const heap: Record<Kind, number> = { long: 0, short: 0 };
       const scroll: Record<Kind, number> = { long: 0, short: 0 };
+      const waited: Record<Kind, number> = { long: 0, short: 0 };
       const reading = newTimes();
+      const byWheel = newTimes();
       for (const kind of ["short", "long"] as const) {
         await openingMs(page, stage.address(stage.history[kind]));
         await isConnected(page);
         heap[kind] = await thread.heap();
         await reads(page);
-        scroll[kind] = await thread.msOfPageBack(counts.pages);
+        byWheel[kind].push(...(await readsByWheel(page, counts.byWheel)));
+        await openingMs(page, stage.address(stage.history[kind]));
+        await isConnected(page);
+        await reads(page);
+        const { drawnMs, waitedMs } = await thread.pagesBack(counts.pages);
         reading[kind].push(...(await reads(page)));
+        scroll[kind] = drawnMs;
+        waited[kind] = waitedMs / reading[kind].length;
       }
       const far = await thread.heap();
 
@@ -116,6 +133,8 @@ export const chatBench: Bench = {
           0.5,
           "<= 8",
         ),
+        figure("for how long the list stands still for it, mean", waited.long, "ms", waited.short),
+        pair("reading them while somebody scrolls by a wheel, p50", byWheel, 0.5, "<= 8"),
         figure(
           "drawing as many as the list is high, processor time",
           ...([scroll.long, "ms", scroll.short, "<= 8"] as const),

@@ -7,6 +7,7 @@
  */
 import { parseArgs } from "node:util";
 import { chatBench } from "./chat.ts";
+import { conversationsBench } from "./conversations.ts";
 import { crdtBench } from "./crdt.ts";
 import { type Bench, lineOf, tableOf } from "./figure.ts";
 import { filesBench } from "./files.ts";
@@ -29,6 +30,7 @@ const benches: readonly Bench[] = [
     notesBench,
     typingBench,
     chatBench,
+    conversationsBench,
     crdtBench,
     gossipBench,
     meshBench,

@@ -115,7 +115,7 @@ export class Stage {
   }
 }
 
-async function startRelay(folder: string, port: number): Promise<RelayProcess> {
+export async function startRelay(folder: string, port: number): Promise<RelayProcess> {
   const relay = new RelayProcess({
     SKEIN_PORT: String(port),
     SKEIN_DATA: join(folder, "relay"),
@@ -125,7 +125,7 @@ async function startRelay(folder: string, port: number): Promise<RelayProcess> {
   return relay;
 }
 
-async function openBrowser(folder: string): Promise<BrowserContext> {
+export async function openBrowser(folder: string): Promise<BrowserContext> {
   const context = await chromium.launchPersistentContext(join(folder, "profile"), {
     ...chromiumLaunchOptions(),
     viewport: { width: 1280, height: 800 },

@@ -7,9 +7,13 @@ import type { CDPSession, Page } from "@playwright/test";
  */
 export function watchPaints(): void {
   const frame = () => new Promise((resolve) => requestAnimationFrame(resolve));
-  const marking = new MutationObserver(() => {
-    for (const part of document.querySelectorAll("[data-message] :not([elementtiming])")) {
-      part.setAttribute("elementtiming", "message");
+  // Only what is new is looked at: this runs between a key and its frame, and is counted.
+  const marking = new MutationObserver((records) => {
+    for (const added of records.flatMap(({ addedNodes }) => [...addedNodes])) {
+      if (!(added instanceof Element)) continue;
+      for (const part of added.querySelectorAll("[data-message] *")) {
+        part.setAttribute("elementtiming", "message");
+      }
     }
   });
   marking.observe(document, { childList: true, subtree: true });
@@ -53,6 +57,13 @@ export function watchPaints(): void {
     await frame();
     return performance.now();
   };
+  /** Marking is no part of what scrolling takes. */
+  const listAlone = (): Element => {
+    marking.disconnect();
+    const list = document.querySelector('[role="log"]');
+    if (list === null) throw new Error("no list");
+    return list;
+  };
   Object.assign(globalThis, {
     bench: {
       opened: () => opened,
@@ -73,18 +84,28 @@ export function watchPaints(): void {
       },
       /** How long pages of older messages took to be read since this was asked last. */
       reads: () => readMs.splice(0),
-      /** Back by so many heights of the list. */
+      /** Back by so many heights of the list. Resolves with the ms for which it stood, since nothing was above. */
       scrollBack: async (pages: number) => {
-        // It is no part of what scrolling takes.
-        marking.disconnect();
-        const list = document.querySelector('[role="log"]');
-        if (list === null) throw new Error("no list");
+        const list = listAlone();
+        let waitedMs = 0;
         for (let page = 0; page < pages; page++) {
+          const sinceMs = performance.now();
           while (list.scrollTop < list.clientHeight) await frame();
+          waitedMs += performance.now() - sinceMs;
           list.scrollTop -= list.clientHeight;
           await frame();
           await frame();
         }
+        return waitedMs;
+      },
+      /** As by a wheel, a message in a frame, until so many pages were read. */
+      wheelBack: async (pages: number) => {
+        const list = listAlone();
+        while (readMs.length < pages) {
+          list.scrollTop -= 40;
+          await frame();
+        }
+        return readMs.splice(0);
       },
     },
   });
@@ -101,7 +122,8 @@ interface Bench {
   led(): Promise<number>;
   ledToUnread(): Promise<number>;
   reads(): readonly number[];
-  scrollBack(pages: number): Promise<void>;
+  scrollBack(pages: number): Promise<number>;
+  wheelBack(pages: number): Promise<readonly number[]>;
 }
 declare const bench: Bench;
 
@@ -180,6 +202,10 @@ const barePages = (page: Page, times: number): Promise<void> =>
 /** Of pages of 100 messages that were read since the last time. */
 export const reads = (page: Page) => page.evaluate(() => bench.reads());
 
+/** The same of so many pages, while somebody scrolls no faster than they can follow. */
+export const readsByWheel = (page: Page, pages: number) =>
+  page.evaluate((count) => bench.wheelBack(count), pages);
+
 /** Ms from the last key until the message that somebody is led to is on the screen. */
 export const led = (page: Page) => page.evaluate(() => bench.led());
 
@@ -204,9 +230,13 @@ export class Thread {
     return new Thread(page, session);
   }
 
-  msOfPageBack(pages: number): Promise<number> {
-    const scroll = () => this.#page.evaluate((count) => bench.scrollBack(count), pages);
-    return this.#msOfEach(pages, scroll);
+  /** `drawnMs` for each height of the list, `waitedMs` for all of them. */
+  async pagesBack(pages: number): Promise<{ readonly drawnMs: number; readonly waitedMs: number }> {
+    let waitedMs = 0;
+    const drawnMs = await this.#msOfEach(pages, async () => {
+      waitedMs = await this.#page.evaluate((count) => bench.scrollBack(count), pages);
+    });
+    return { drawnMs, waitedMs };
   }
 
   msOfBarePage(pages: number): Promise<number> {
