@@ -2,7 +2,7 @@
 import { scriptUrl } from "../trusted-types.ts";
 // oxlint-disable-next-line import/default -- Vite makes it of the query.
 import workerAddress from "../worker/search-worker.ts?worker&url";
-import type { FromIndex, ToIndex } from "./index-messages.ts";
+import type { FromIndex, IndexOrder, ToIndex } from "./index-messages.ts";
 import type { IndexedText } from "./indexed-text.ts";
 import { TextIndex } from "./text-index.ts";
 import type { TextQuery } from "./text-query.ts";
@@ -18,19 +18,29 @@ export interface RemoteIndex {
   close(): void;
 }
 
-export function openIndex(): RemoteIndex {
+/** One for all indexes: each conversation has an index, and a worker takes megabytes. */
+let thread: IndexThread | undefined;
+
+const startWorker = (): Worker => new Worker(scriptUrl(workerAddress), { type: "module" });
+
+export function openIndex(newWorker = startWorker): RemoteIndex {
   try {
-    return new IndexThread(new Worker(scriptUrl(workerAddress), { type: "module" }));
+    if (thread === undefined || thread.hasEnded) {
+      thread = new IndexThread(newWorker());
+    }
+    return thread.open();
   } catch {
     return new IndexHere();
   }
 }
 
-class IndexThread implements RemoteIndex {
+/** Ends with its last index. */
+class IndexThread {
   readonly #worker: Worker;
   readonly #asked = new Map<number, PromiseWithResolvers<readonly string[]>>();
-  #lastAsk = 0;
-  #failure: Error | undefined;
+  readonly #open = new Set<number>();
+  #lastNumber = 0;
+  #hasEnded = false;
 
   constructor(worker: Worker) {
     this.#worker = worker;
@@ -42,51 +52,55 @@ class IndexThread implements RemoteIndex {
       worker.addEventListener(failure, (event) => {
         // Whoever asks is told.
         event.preventDefault();
-        this.close();
+        this.#end();
       });
     }
   }
 
-  put(texts: readonly IndexedText[]): void {
-    this.#say({ kind: "put", texts });
+  get hasEnded(): boolean {
+    return this.#hasEnded;
   }
 
-  remove(id: string): void {
-    this.#say({ kind: "remove", id });
+  open(): RemoteIndex {
+    const index = ++this.#lastNumber;
+    this.#open.add(index);
+    return {
+      put: (texts) => this.#say(index, { kind: "put", texts }),
+      remove: (id) => this.#say(index, { kind: "remove", id }),
+      clear: () => this.#say(index, { kind: "clear" }),
+      find: (query) => this.#ask(index, (ask) => ({ kind: "find", ask, query })),
+      notesNaming: (title) => this.#ask(index, (ask) => ({ kind: "notes naming", ask, title })),
+      close: () => {
+        this.#say(index, { kind: "clear" });
+        this.#open.delete(index);
+        if (this.#open.size === 0) this.#end();
+      },
+    };
   }
 
-  clear(): void {
-    this.#say({ kind: "clear" });
-  }
-
-  find(query: TextQuery): Promise<readonly string[]> {
-    return this.#ask((ask) => ({ kind: "find", ask, query }));
-  }
-
-  notesNaming(title: string): Promise<readonly string[]> {
-    return this.#ask((ask) => ({ kind: "notes naming", ask, title }));
-  }
-
-  #ask(question: (ask: number) => ToIndex): Promise<readonly string[]> {
-    if (this.#failure !== undefined) return Promise.reject(this.#failure);
-    const ask = ++this.#lastAsk;
+  #ask(index: number, question: (ask: number) => IndexOrder): Promise<readonly string[]> {
+    if (!this.#open.has(index)) return Promise.reject(ended());
+    const ask = ++this.#lastNumber;
     const answer = Promise.withResolvers<readonly string[]>();
     this.#asked.set(ask, answer);
-    this.#say(question(ask));
+    this.#say(index, question(ask));
     return answer.promise;
   }
 
-  close(): void {
-    this.#failure ??= new Error("the search worker has ended");
-    this.#worker.terminate();
-    for (const { reject } of this.#asked.values()) reject(this.#failure);
-    this.#asked.clear();
+  #say(index: number, order: IndexOrder): void {
+    if (this.#open.has(index)) this.#worker.postMessage({ ...order, index } satisfies ToIndex);
   }
 
-  #say(message: ToIndex): void {
-    this.#worker.postMessage(message);
+  #end(): void {
+    this.#hasEnded = true;
+    this.#open.clear();
+    this.#worker.terminate();
+    for (const { reject } of this.#asked.values()) reject(ended());
+    this.#asked.clear();
   }
 }
+
+const ended = (): Error => new Error("the search index has ended");
 
 class IndexHere implements RemoteIndex {
   #index = new TextIndex();
