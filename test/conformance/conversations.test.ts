@@ -345,7 +345,9 @@ it("the conversation that a page was opened for is there at once, and the others
 it("who writes to somebody before all conversations are open comes to the one that they have", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const direct = { kind: "direct", others: [idOf(ben)] } as const;
-  const tag = await ana.tab.app.converse(ana.space.tag, direct);
+  const tag = await ben.tab.app.converse(ben.space.tag, { kind: "direct", others: [idOf(ana)] });
+  await (await open(ben, tag)).post("Plums?");
+  await vi.waitFor(() => expect(names(ana)).toEqual(["Ben"]), eventually);
   const shown = Promise.withResolvers<void>();
   const { app } = await ana.browser.tab({ first: { space: undefined, shown: shown.promise } });
   const again = app.converse(ana.space.tag, direct);
@@ -366,4 +368,19 @@ it("a setting that says nothing of conversations stirs nobody who looks at them"
   }
   await tab.app.setSetting("theme", "dark");
   expect(heard).not.toHaveBeenCalled();
+});
+
+it("a tab that begins to lead reads the settings a few times, however many conversations ask for them", async () => {
+  const [ana] = await together(world, "Ana");
+  for (let number = 0; number < 12; number++) {
+    await ana.tab.app.converse(ana.space.tag, { kind: "private", name: `${number}`, others: [] });
+  }
+  await vi.waitFor(() => expect(ana.space.sync.get().waiting).toBe(0), eventually);
+  const next = spaceOf(await ana.browser.tab(), ana.space.tag);
+  await vi.waitFor(() => expect(names({ space: next })).toHaveLength(12), eventually);
+  const { privacy, models } = next.core.device;
+  await privacy.settled(next.tag);
+  const read = vi.spyOn(models, "operations");
+  await Promise.all(next.conversations.get().map(({ space }) => privacy.settled(space)));
+  expect(read.mock.calls.length).toBeLessThanOrEqual(2);
 });

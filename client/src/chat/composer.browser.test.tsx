@@ -217,6 +217,15 @@ it("on a touch screen Enter breaks the line, and the button or Control with it s
   await expect.element(waiting("Pears"), eventually).toBeInTheDocument();
 });
 
+it("the list of names goes with the message that is sent past it", async () => {
+  await composer.click();
+  await userEvent.keyboard("Plums for @An");
+  await expect.element(page.getByRole("listbox")).toBeVisible();
+  await userEvent.keyboard("{Control>}{Enter}{/Control}");
+  await expect.element(waiting("Plums for"), eventually).toBeInTheDocument();
+  expect(page.getByRole("listbox").elements()).toEqual([]);
+});
+
 it("keys in the list of emoji are its own", async () => {
   await say("Plums");
   await pressAt("Plums", "{Shift}");

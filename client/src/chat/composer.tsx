@@ -171,6 +171,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
     if (edited === undefined && waitingForFiles.get().has(channel.id)) return;
     if (edited !== undefined && text === before) return leave();
     isBusy.current = true;
+    setCompletion(undefined);
     const said = saidNotes(text, notes.get());
     const saying = edited
       ? channel.edit(edited.message, said)

@@ -291,6 +291,16 @@ describe("the list stands", () => {
     expect(left.length).toBeLessThanOrEqual(150);
   });
 
+  it("not for ever before newer ones where older ones cannot be had yet", async () => {
+    const channel = new FakeChannel(2_000);
+    channel.show(1_000, 1_030);
+    channel.loadOlder = () => Promise.resolve();
+    show(channel);
+    await still();
+    log().scrollTop = log().scrollHeight;
+    await expect.poll(() => channel.messages.get().length).toBeGreaterThan(30);
+  });
+
   it("at the bottom when something arrives there, and says so when the reader is elsewhere", async () => {
     const channel = new FakeChannel(100);
     const frame = show(channel);

@@ -157,8 +157,11 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     const element = scroller.current;
     if (!mayLoad.current || loading.current || element === null) return;
     const withinPx = atBottom.current ? nearPx : aheadPx;
-    const isNearTop = element.scrollTop < withinPx && channel.hasOlder.get();
-    if (!isNearTop && (belowIn(element) >= withinPx || !channel.hasNewer.get())) return;
+    const toOlderPx = channel.hasOlder.get() ? element.scrollTop : Infinity;
+    const toNewerPx = channel.hasNewer.get() ? belowIn(element) : Infinity;
+    if (Math.min(toOlderPx, toNewerPx) >= withinPx) return;
+    // The nearer end: at the other one there may be nothing to be had yet.
+    const isNearTop = toOlderPx <= toNewerPx;
     loading.current = true;
     const more = (isNearTop ? channel.loadOlder() : channel.loadNewer()).finally(() => {
       loading.current = false;

@@ -91,7 +91,10 @@ export function turnTo(channel: OpenChannel, kind: WritingKind, message: string)
   if (edit?.text === undefined) return;
   tell("Your edit was not saved.", {
     label: "Back to it",
-    run: () => channel.changeDraft({ edit }),
+    run: () => {
+      turnTo(channel, "edit", edit.message);
+      channel.changeDraft({ edit });
+    },
   });
 }
 

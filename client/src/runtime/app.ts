@@ -236,11 +236,15 @@ export class LiveApp implements App {
 
   /** By their records as they are now: another tab may have left one since. */
   async #openOthers(): Promise<void> {
+    const failed = (error: unknown) => this.#device.troubles.storage("records", error);
     try {
-      if (!this.#closed) await this.#readRecords();
+      const records = this.#closed ? [] : await this.#records.all();
+      const kept = records.filter(({ value }) => !isLetGo(value));
+      // One that cannot be opened keeps nobody from the others.
+      await Promise.all(kept.map(({ key, value }) => this.#openSpace(key, value).catch(failed)));
       await this.#untilListed();
     } catch (error) {
-      this.#device.troubles.storage("records", error);
+      failed(error);
     }
     this.isWhole.set(true);
   }
@@ -375,6 +379,10 @@ export class LiveApp implements App {
     const parent = this.space(within);
     if (parent === undefined || parent.within !== undefined) throw new Error(`no space ${within}`);
     await this.#others;
+    // Until then it is not known who is in them.
+    await Promise.all(
+      this.#spaces.get().flatMap((each) => (each.within === within ? [each.core.ready] : [])),
+    );
     const known = kind === "direct" ? parent.inner.directWith(others) : undefined;
     if (known !== undefined) return known;
     const { relays } = parent.core.record.get();
@@ -699,6 +707,7 @@ export class LiveApp implements App {
         return core;
       });
       this.#opening.set(tag, opening);
+      opening.catch(() => this.#opening.delete(tag));
     }
     return opening;
   }

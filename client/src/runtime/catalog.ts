@@ -41,6 +41,8 @@ export class SpaceCatalog {
   readonly tree: Observable<NoteTree>;
   readonly notes: Observable<readonly NoteRow[]>;
   readonly channels: Observable<readonly CatalogChannelRow[]>;
+  /** For who needs no tree: what is listened to is worked out anew with every change. */
+  readonly changed: Observable<unknown>;
   /** Resolves once the read model was read: there is something to paint. */
   readonly painted: Promise<void>;
   readonly #core: SpaceCore;
@@ -65,6 +67,7 @@ export class SpaceCatalog {
       () => this.#run(),
       (run) => setTimeout(run, refreshEveryMs),
     );
+    this.changed = this.#view;
     const listed = derived([this.#view], ({ notes }) => notes);
     this.tree = derived([listed], (notes) => new NoteTree(notes));
     this.notes = derived([this.tree], (tree) =>

@@ -3,7 +3,7 @@
  * while nobody looks, and moved by whoever marks a message unread.
  */
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
-import { covers, type VersionVector } from "@skein/shared/clock/version-vector.ts";
+import { covers, seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { compareStamps, keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -96,7 +96,9 @@ export class FirstUnread {
     this.begin(undefined);
     const own = core.ownReplicas();
     const others = [...(counts?.authors ?? [])].filter(([replica]) => !own.has(replica));
-    return new Map(others.map(([replica, { seqs }]) => [replica, Math.max(...seqs)]));
+    // None is listed of somebody whose newest messages have all disappeared.
+    const applied = core.vector.get();
+    return new Map(others.map(([log, { seqs }]) => [log, seqs.at(-1) ?? seqOf(applied, log)]));
   }
 
   async mark(key: string, message: StoredMessage): Promise<void> {

@@ -161,6 +161,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   /** Since when somebody is there to hear of what there is in the space. */
   #metAtMs = Number.POSITIVE_INFINITY;
   #comesIn = false;
+  #receiptsKept: string | undefined;
   #closed = false;
 
   /** Reads what the database holds of the space. */
@@ -842,9 +843,16 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   #putReceipts(): void {
     if (this.#closed) return;
     const { device, tag, sent, ledger } = this.core;
-    const row = { storedTo: sent.get().storedTo, ledger: ledger.state };
-    putReceiptRow(device.kv, this.#leaderEpoch, tag, row).catch(() => {
-      // Derived: it is learned again, and the next change writes it.
-    });
+    const { storedTo } = sent.get();
+    // It is as large as there are devices in channels, and most registers say nothing of own entries.
+    const version = `${storedTo} ${ledger.revision}`;
+    if (version === this.#receiptsKept) return;
+    this.#receiptsKept = version;
+    putReceiptRow(device.kv, this.#leaderEpoch, tag, { storedTo, ledger: ledger.state }).catch(
+      () => {
+        // Derived: it is learned again, and the next change writes it.
+        this.#receiptsKept = undefined;
+      },
+    );
   }
 }

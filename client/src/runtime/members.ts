@@ -48,24 +48,32 @@ export function memberRows(
   settings: Observable<ReadonlyMap<string, string> | undefined>,
 ): Observable<readonly MemberRow[]> {
   const whole = derived([core.vector], (vector) => (isTold(core, vector) ? vector : undefined));
+  // The status is of all spaces, and changes with whatever happens in any of them.
+  const present = derived(
+    [status],
+    ({ spaces }) => {
+      const { presence = [], peers, network } = spaces.get(core.tag) ?? {};
+      return { presence, peers: peers?.direct, isConnected: network?.kind === "connected" };
+    },
+    sameValue,
+  );
   return derived(
-    [core.membership, core.registersVersion, core.head, whole, status, isActive, settings],
+    [core.membership, core.registersVersion, core.head, whole, present, isActive, settings],
     (
       { members, memberByReplica },
       _registers,
       head,
       vector,
-      { spaces },
+      { presence: told, peers, isConnected },
       active,
       set,
     ): readonly MemberRow[] => {
-      const status = spaces.get(core.tag);
-      const facts = new Map(status?.presence.map((fact) => [fact.replica, fact] as const));
-      const direct = new Set(status?.peers.direct);
+      const facts = new Map(told.map((fact) => [fact.replica, fact] as const));
+      const direct = new Set(peers);
       const pathOf = (replica: ReplicaId): DeviceRow["path"] => {
         if (direct.has(replica)) return "direct";
         if ((facts.get(replica)?.presence ?? "offline") === "offline") return undefined;
-        return status?.network.kind === "connected" ? "relay" : "other devices";
+        return isConnected ? "relay" : "other devices";
       };
       const seen = (fact: PresenceFact | undefined): LastSeen | undefined => {
         if (fact === undefined) return undefined;

@@ -49,7 +49,9 @@ export async function newsIn(
     amended.unshift(...(await amendedMessages(core, channel, [message])));
   }
   const authors = authorsIn(core);
-  const names = [...core.membership.get().members.keys()].map((member) => core.nameOf(member));
+  // Most channels have nothing new, and a space may have a thousand names.
+  const members = amended.length === 0 ? [] : [...core.membership.get().members.keys()];
+  const names = members.map((member) => core.nameOf(member));
   const mine = core.nameOf(core.me);
   const messages = amended
     .filter(({ isDeleted }) => !isDeleted)

@@ -65,6 +65,19 @@ describe("a derived value", () => {
     expect(heard).toHaveBeenCalledTimes(1);
   });
 
+  it("throws at who asks for it, and lets others hear of the change", () => {
+    const a = new Cell(1);
+    const failing = derived([a], (x) => {
+      if (x > 1) throw new RangeError("too much");
+    });
+    const heard = vi.fn<() => void>();
+    failing.subscribe(heard);
+    a.subscribe(heard);
+    a.set(2);
+    expect(heard).toHaveBeenCalledTimes(2);
+    expect(() => failing.get()).toThrow(RangeError);
+  });
+
   it("listens to its sources once, for as long as anybody listens to it", () => {
     const stop = vi.fn<() => void>();
     const subscribe = vi.fn<() => () => void>(() => stop);

@@ -65,8 +65,12 @@ export function derived<const Sources extends readonly Observable<unknown>[], T>
     return computed;
   };
   const look = (): void => {
-    get();
-    if (value === told) return;
+    try {
+      get();
+      if (value === told) return;
+    } catch {
+      // It is thrown at those who ask for the value, not at whoever has set a cell.
+    }
     told = value;
     changes.emit();
   };

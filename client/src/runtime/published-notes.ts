@@ -54,7 +54,7 @@ export class PublishedNotes implements Publishing {
     const { core, link, catalog } = options;
     const { tabs } = core.device;
     this.#undo = [
-      catalog.notes.subscribe(() => this.#look()),
+      catalog.changed.subscribe(() => this.#look()),
       // Who may only read from now on carries nothing any more.
       core.record.subscribe(() => this.#look()),
       link.status.subscribe(() => this.#look()),

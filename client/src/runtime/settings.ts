@@ -19,6 +19,9 @@ export class PersonalSettings {
   readonly #byKey = new Map<string, Observable<string | undefined>>();
   readonly #undo: (() => void)[];
   readonly ready: Promise<void>;
+  #loading = Promise.resolve();
+  /** It has not begun yet. */
+  #nextLoad: Promise<void> | undefined;
 
   constructor(core: SpaceCore) {
     this.#core = core;
@@ -47,7 +50,7 @@ export class PersonalSettings {
     let setting = this.#byKey.get(key);
     if (setting === undefined) {
       setting = derived([this.#version], () => {
-        const value = this.#settings.value.get(key);
+        const value = this.#settings.get(key)?.value;
         return value && new TextDecoder().decode(value);
       });
       this.#byKey.set(key, setting);
@@ -57,7 +60,7 @@ export class PersonalSettings {
 
   /** With the Lamport time of when it was set; undefined if it never was. */
   written(key: string): { readonly value: string; readonly lamport: number } | undefined {
-    const written = this.#settings.state.get(key);
+    const written = this.#settings.get(key);
     return written && { value: new TextDecoder().decode(written.value), lamport: written.lamport };
   }
 
@@ -81,8 +84,17 @@ export class PersonalSettings {
     for (const undo of this.#undo) undo();
   }
 
-  /** Takes in what the read models have. */
-  async load(): Promise<void> {
+  /** Takes in what the read models have now. Every space asks when a tab begins to lead: those who wait share a turn. */
+  load(): Promise<void> {
+    this.#nextLoad ??= this.#loading.then(() => {
+      this.#nextLoad = undefined;
+      return this.#load();
+    });
+    this.#loading = this.#nextLoad.catch(() => {});
+    return this.#nextLoad;
+  }
+
+  async #load(): Promise<void> {
     const { device, tag, documents } = this.#core;
     const operations = await device.models.operations(tag, documents.settings);
     for (const operation of operations) this.#take(operation, operation);

@@ -604,7 +604,10 @@ export class SpaceCore {
     const topic = this.#topics.get(register.name);
     if (topic?.kind === "introduction") await this.#meetReaders();
     if (topic !== undefined) this.#note(topic, register.replica);
-    this.#registersChanged();
+    // Who was away gets those of all devices at once.
+    const isReceipt = topic?.kind === "clock" || topic?.kind === "read";
+    if (isReceipt && this.memberOf(register.replica) !== this.me) this.#receiptsHeard.ask();
+    else this.#registersChanged();
   }
 
   /** Another device tells ahead of its registers how far it has, or has read, what was written here. */
@@ -742,12 +745,14 @@ export class SpaceCore {
 
   /** Who may only read has no log that would say who they are. */
   async #meetReaders(): Promise<void> {
-    for (const [replica, { number, plain }] of this.board.introductions) {
-      if (this.#met.get(replica) === number) continue;
+    const meetings = [...this.board.introductions].flatMap(([replica, { number, plain }]) => {
+      if (this.#met.get(replica) === number) return [];
       this.#met.set(replica, number);
-      await this.#members.meet(replica, number, plain);
-      this.membership.set(this.#members.membership);
-    }
+      return [this.#members.meet(replica, number, plain)];
+    });
+    await Promise.all(meetings);
+    // Once for all of them: it goes through everybody.
+    this.membership.set(this.#members.membership);
   }
 
   /** The log's first entry; two tabs that open a new space at once write it once. */

@@ -62,7 +62,7 @@ import { noteTimes } from "./note-times.ts";
 import { NotePeers } from "./note-peers.ts";
 import { OpenNotes } from "./open-notes.ts";
 import { levelKey, levelOf } from "./notify-settings.ts";
-import { Cell, derived, sameValue } from "./observable.ts";
+import { Cell, derived, nested, sameValue } from "./observable.ts";
 import { type ConversationPlace, placeIn, placeKey, placeValue } from "./conversation-place.ts";
 import { Conversations, conversationOf } from "./conversations.ts";
 import type { Waiting } from "./outbox.ts";
@@ -202,12 +202,15 @@ export class LiveSpace implements Space {
       sameValue,
     );
     this.#commented = new CommentedNotes(device.suite, this.notes);
+    const comments = derived([channelRows, this.#marks.news], (channels, news) =>
+      [...news.values()].filter((each) => !channels.some(({ id }) => id === each.channel)),
+    );
+    // The tree of thousands of notes is not built for nothing.
+    const commented = nested(comments, ({ length }) => (length > 0 ? this.notes : undefined));
     this.news = this.inner.news(
-      derived([this.channels, this.#marks.news, this.notes], (channels, news) => [
+      derived([this.channels, this.#marks.news, comments, commented], (channels, news, others) => [
         ...channels.flatMap(({ id, notify }) => (notify === "left" ? [] : (news.get(id) ?? []))),
-        ...this.#commented.newsOf(
-          [...news.values()].filter((each) => !channels.some(({ id }) => id === each.channel)),
-        ),
+        ...this.#commented.newsOf(others),
       ]),
     );
     this.members = memberRows(core, link.status, device.platform.page.active, settingsByKey);

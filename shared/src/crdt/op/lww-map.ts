@@ -33,6 +33,11 @@ export class LwwMap<Value>
     return new Map(this.#registersByKey);
   }
 
+  /** The write that counts, without the copy that `value` and `state` make. Undefined if there was none. */
+  get(key: string): Written<Value | undefined> | undefined {
+    return this.#registersByKey.get(key);
+  }
+
   apply({ id, lamport, op }: Delivered<SetOperation<Value>>): void {
     this.#write(op.key, { id, lamport, value: op.value });
   }
