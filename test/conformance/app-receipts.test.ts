@@ -1,12 +1,15 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { covers } from "@skein/shared/clock/version-vector.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import type { OpenChannel } from "@skein/client/runtime/api.ts";
+import { readReceiptRow } from "@skein/client/runtime/receipt-rows.ts";
 import {
   another,
   arrive,
   eventually,
   inviteFrom,
   joined,
+  spaceOf,
   talking,
   type Talker,
   textsIn,
@@ -101,6 +104,38 @@ it("each tick comes when it is true, over two relays, also while its author is a
   relay.start();
   await vi.waitFor(() => expect(receipt.get().waitsFor).toBeUndefined(), eventually);
   expect(receipt.get()).toMatchObject(byAll);
+});
+
+it("what others have read is opened after the first paint, and ticks are as they were before that", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.channel.post("Plums");
+  await ben.channel.post("Pears");
+  const keyOf = (channel: OpenChannel, said: string) =>
+    channel.messages.get().find(({ text }) => text === said)?.key ?? "";
+  await vi.waitFor(() => expect(keyOf(ben.channel, "Plums")).not.toBe(""), eventually);
+  await vi.waitFor(() => expect(keyOf(ana.channel, "Pears")).not.toBe(""), eventually);
+  ben.channel.markRead(keyOf(ben.channel, "Plums"));
+  ana.channel.markRead(keyOf(ana.channel, "Pears"));
+  const { tag, core } = ana.space;
+  const { general } = core.documents;
+  await vi.waitFor(async () => {
+    expect(core.board.readers(general).size).toBe(2);
+    expect((await readReceiptRow(core.device.kv, tag))?.ledger.marks.size).toBe(1);
+  }, eventually);
+  ana.browser.online.set(false);
+  ana.tab.die();
+
+  const shown = Promise.withResolvers<void>();
+  const space = spaceOf(
+    await ana.browser.tab({ first: { space: tag, shown: shown.promise } }),
+    tag,
+  );
+  const channel = await space.openChannel(general);
+  expect([...space.core.board.readers(general).keys()]).toEqual([core.replica]);
+  expect(channel.firstUnread.get()).toBeUndefined();
+  expect(channel.receipt(keyOf(channel, "Plums")).get().level).toBe("read");
+  shown.resolve();
+  await vi.waitFor(() => expect(space.core.board.readers(general).size).toBe(2), eventually);
 });
 
 it("who does not tell what they read is not waited for, and is told nothing either", async () => {

@@ -734,13 +734,37 @@ export class SpaceCore {
     await this.#members.restore(kept);
     this.membership.set(this.#members.membership);
     if (receipts !== undefined) this.#recall(receipts);
-    for (const register of registers) await this.board.take(register);
-    await this.know(deviceTopics);
-    await this.#meetReaders();
+    await this.#takeRegisters(registers);
     // Who was named has been written for since then: nothing depends on when they say that they are here.
     if (head === undefined && this.mayWrite && this.record.get().admission.kind !== "joiner") {
       await this.#introduce();
     }
+  }
+
+  /**
+   * Others' clocks and read marks come after the first paint: in a space of hundreds they take longer than all else,
+   * and what they say of own messages the ledger has kept.
+   */
+  async #takeRegisters(registers: readonly StoredRegister[]): Promise<void> {
+    const topics = deviceTopics.filter(({ kind }) => kind !== "clock");
+    const names = new Set((await namesOf(this.keyring, topics)).map(([name]) => name));
+    const receipts = registers.filter(({ name }) => !names.has(name));
+    for (const register of registers) if (names.has(register.name)) await this.board.take(register);
+    await this.know(deviceTopics);
+    await this.#meetReaders();
+    const own = this.ownReplicas();
+    const take = (ofOwn: boolean) =>
+      Promise.all(
+        receipts.flatMap((each) =>
+          own.has(each.replica) === ofOwn ? [this.registered(each)] : [],
+        ),
+      );
+    // What is unread follows from these.
+    await take(true);
+    const { shown, troubles } = this.device;
+    shown
+      .then(() => take(false))
+      .catch((error: unknown) => troubles.storage(`registers ${this.tag}`, error));
   }
 
   /** Who may only read has no log that would say who they are. */

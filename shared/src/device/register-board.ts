@@ -117,7 +117,8 @@ export class RegisterBoard {
     const topic = this.#topics.get(register.name);
     if (topic === undefined) {
       const waiting = this.#unnamed.get(register.name) ?? new Map<ReplicaId, StoredRegister>();
-      waiting.set(register.replica, register);
+      const { number = Number.NEGATIVE_INFINITY } = waiting.get(register.replica) ?? {};
+      if (register.number >= number) waiting.set(register.replica, register);
       this.#unnamed.set(register.name, waiting);
       return false;
     }
