@@ -7,7 +7,7 @@
  */
 import { parseArgs } from "node:util";
 import { chatBench } from "./chat.ts";
-import { conversationsBench } from "./conversations.ts";
+import { conversationsBench, membersBench } from "./company.ts";
 import { crdtBench } from "./crdt.ts";
 import { type Bench, lineOf, tableOf } from "./figure.ts";
 import { filesBench } from "./files.ts";
@@ -31,6 +31,7 @@ const benches: readonly Bench[] = [
     typingBench,
     chatBench,
     conversationsBench,
+    membersBench,
     crdtBench,
     gossipBench,
     meshBench,

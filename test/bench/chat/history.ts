@@ -220,7 +220,7 @@ async function prepare(
   };
 }
 
-async function openDevice(origin: string, name: string): Promise<LiveApp> {
+export async function openDevice(origin: string, name: string): Promise<LiveApp> {
   const relay = relayOrigin(origin);
   if (relay === undefined) throw new Error(`${origin} is no relay`);
   const kv = new MemoryDisk(deviceStores).open();
@@ -236,7 +236,7 @@ async function openDevice(origin: string, name: string): Promise<LiveApp> {
   return app;
 }
 
-function spaceOf(app: LiveApp, tag: Parameters<LiveApp["space"]>[0]): LiveSpace {
+export function spaceOf(app: LiveApp, tag: Parameters<LiveApp["space"]>[0]): LiveSpace {
   const space = app.space(tag);
   if (space === undefined) throw new Error(`no space ${tag}`);
   return space;
@@ -249,7 +249,7 @@ function message(number: number, timeMs: number) {
   return draft.operation;
 }
 
-async function until(isSo: () => boolean): Promise<void> {
+export async function until(isSo: () => boolean): Promise<void> {
   while (!isSo()) await new Promise((resolve) => setTimeout(resolve, 20));
 }
 
