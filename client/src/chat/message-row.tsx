@@ -205,7 +205,7 @@ function StopSending({ channel, message, isStop }: FilesProps) {
   return (
     <p className="message-marks">
       <BareButton
-        className="message-edited"
+        className="message-edited message-stop"
         excludeFromTabOrder={!isStop}
         onPress={() => removeMessage(channel, message)}
       >
