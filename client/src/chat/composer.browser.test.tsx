@@ -226,6 +226,12 @@ it("the list of names goes with the message that is sent past it", async () => {
   expect(page.getByRole("listbox").elements()).toEqual([]);
 });
 
+it("letters with thousands of marks stay within their message", async () => {
+  await say(`a${"\u0301".repeat(2_000)} tower`);
+  const words = document.querySelector(".message-text")!;
+  expect(getComputedStyle(words).overflow).toBe("clip");
+});
+
 it("keys in the list of emoji are its own", async () => {
   await say("Plums");
   await pressAt("Plums", "{Shift}");

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { safeAddress, segmentsOf } from "./linkify.ts";
+import { safeAddress, segmentsOf, linkWords } from "./linkify.ts";
 
 const links = (text: string) =>
   segmentsOf(text).flatMap(({ text: words, href }) => (href === undefined ? [] : [[words, href]]));
@@ -78,4 +78,21 @@ describe("a safe address", () => {
   ])("is not %j", (address) => {
     expect(safeAddress(address)).toBeUndefined();
   });
+});
+
+it.each([
+  ["the plan", "https://evil.example/", "the plan"],
+  ["https://a.example/b", "https://a.example/b", "https://a.example/b"],
+  ["a.example", "https://a.example/b", "a.example"],
+  ["ana@a.example", "mailto:ana@a.example", "ana@a.example"],
+  ["https://bank.example", "https://evil.example/", "https://bank.example (evil.example)"],
+  ["at bank\u200B.example", "https://evil.example/", "at bank\u200B.example (evil.example)"],
+  [
+    "https://bank.example@evil.example",
+    "https://bank.example@evil.example/",
+    "https://bank.example@evil.example (evil.example)",
+  ],
+  ["https://a.example/#\u202Eknab", "https://a.example/", "https://a.example/#knab"],
+])("a link that says %j and leads to %s does not pass for another", (text, href, shown) => {
+  expect(linkWords(text, href)).toBe(shown);
 });

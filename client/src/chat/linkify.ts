@@ -11,6 +11,8 @@ export interface Segment {
 
 const beginning = /https?:\/\/|mailto:|www\./giu;
 const candidate = /(?:https?:\/\/|mailto:|www\.)[^\s<>"“”«»]+/iuy;
+/** More than any host has. Only the host can make an address none. */
+const headMax = 400;
 const protocols: ReadonlySet<string> = new Set(["http:", "https:", "mailto:"]);
 const brackets: Readonly<Record<string, string>> = { ")": "(", "]": "[", "}": "{" };
 
@@ -43,6 +45,7 @@ export function linkAt(
 ): { readonly text: string; readonly href: string } | undefined {
   // A word that merely contains the letters, like "awww.".
   if (/[\p{L}\p{N}]$/u.test(text.slice(Math.max(0, at - 2), at))) return undefined;
+  if (!hasHost(text.slice(at, at + headMax))) return undefined;
   candidate.lastIndex = at;
   const match = candidate.exec(text);
   if (match === null) return undefined;
@@ -52,20 +55,49 @@ export function linkAt(
   return { text: address, href };
 }
 
+/** Asked first: a text can have thousands of beginnings that are none, and each would be read to its end. */
+function hasHost(head: string): boolean {
+  candidate.lastIndex = 0;
+  const [begun = ""] = candidate.exec(head) ?? [];
+  const isEndless =
+    begun.length === headMax && !/^(?:https?:\/\/|www\.)[^/?#]+[/?#]|^mailto:/iu.test(begun);
+  return !isEndless && safeAddress(withoutTail(begun)) !== undefined;
+}
+
+/**
+ * What a link says. Where that looks like an address, and is not its own, its host stands beside it: a finger cannot
+ * hover. Nothing in it turns letters around.
+ */
+export function linkWords(text: string, href: string): string {
+  const words = text.replaceAll(/\p{Bidi_Control}/gu, "");
+  const { hostname, pathname } = new URL(href);
+  const seen = words.replaceAll(/\p{Cf}/gu, "").trim();
+  if (!/[\p{L}\p{N}]\.\p{L}{2}|:\/\//u.test(seen)) return words;
+  const claimed = URL.parse(/^(?:https?|mailto):/iu.test(seen) ? seen : `https://${seen}`);
+  const isOwn =
+    hostname === ""
+      ? seen.endsWith(pathname) || seen === href
+      : claimed?.hostname === hostname && claimed.username === "";
+  return isOwn ? words : `${words} (${hostname || pathname})`;
+}
+
 function plain(text: string): Segment {
   return { text, href: undefined };
 }
 
 /** Without the punctuation of the sentence around it; a bracket stays if it was opened inside. */
 function withoutTail(address: string): string {
+  /** By closing bracket: how many more of it there are than were opened. */
+  const unopened = new Map<string, number>();
   let end = address.length;
   for (; end > 0; end--) {
     const last = address.charAt(end - 1);
     if (/[.,;:!?'’…*_~]/u.test(last)) continue;
     const opening = brackets[last];
     if (opening === undefined) break;
-    const inside = address.slice(0, end);
-    if (inside.split(opening).length >= inside.split(last).length) break;
+    const count = unopened.get(last) ?? address.split(last).length - address.split(opening).length;
+    if (count <= 0) break;
+    unopened.set(last, count - 1);
   }
   return address.slice(0, end);
 }

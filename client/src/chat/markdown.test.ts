@@ -35,6 +35,10 @@ describe("Markdown in messages", () => {
     ["***both***", "<strong <emphasis both>>"],
     ["`a * b * c`", "<code a * b * c>"],
     ["2 * 3 * 4", "2 * 3 * 4"],
+    [
+      `(www.a.org/${"b".repeat(900)})`,
+      `(<https://www.a.org/${"b".repeat(900)} www.a.org/${"b".repeat(900)}>)`,
+    ],
     ["snake_case_name", "snake_case_name"],
     ["**open", "**open"],
     ["`` ` ``", "<code  ` >"],
@@ -49,6 +53,22 @@ describe("Markdown in messages", () => {
     ["@channel: ana@channel", "<@channel>: ana@channel"],
   ])("%j", (text, expected) => {
     expect(line(text)).toEqual([expected]);
+  });
+
+  it("keeps the numbers that somebody wrote", () => {
+    expect(read("2. yes\n3. too\n5. no")).toEqual([
+      ["list", 2, "yes", "too"],
+      ["list", 5, "no"],
+    ]);
+  });
+
+  it.each([
+    ["brackets after an address", `www.a/${")".repeat(16_000)}`],
+    ["addresses that are none, before brackets", `${"www.%/".repeat(300)}${")".repeat(3_000)}`],
+    ["addresses that are none, and nothing else", "www.%/".repeat(2_700)],
+    ["a host without end", `${"www.a-".repeat(2_700)}%`],
+  ])("is read in a moment: %s", (_, text) => {
+    expect(plainWords(text)).toBe(text);
   });
 
   it("has blocks", () => {

@@ -64,7 +64,13 @@ export function blocksOf(text: string, names: readonly string[]): Block[] {
       const items = take(/^[-*•] (?=\S)/u).map((item) => inline([item]));
       blocks.push({ kind: "list", start: undefined, items });
     } else if (number !== undefined) {
-      const items = take(/^\d{1,9}[.)] /u).map((item) => inline([item]));
+      // A list counts on by itself: where the numbers do not, another one begins.
+      const items: Inline[][] = [];
+      for (; at < lines.length; at++) {
+        const [, its, item = ""] = /^(\d{1,9})[.)] (.*)/su.exec(lines[at] ?? "") ?? [];
+        if (Number(its) !== Number(number) + items.length) break;
+        items.push(inline([item]));
+      }
       blocks.push({ kind: "list", start: Number(number), items });
     } else {
       const lead = take(/^(?!```[\w+#.-]{0,20}\s*$|> ?|[-*•] \S|\d{1,9}[.)] )/u);

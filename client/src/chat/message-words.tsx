@@ -1,6 +1,7 @@
 /** What a message says: tokens of its Markdown as elements. Nothing of it is ever read as HTML. */
 import { createContext, memo, useContext, useMemo } from "react";
 import { useApp, useSpace } from "../ui/app-context.ts";
+import { linkWords } from "./linkify.ts";
 import { type Block, blocksOf, everybody, type Inline } from "./markdown.ts";
 import { NoteLink } from "./note-link.tsx";
 import { noteAt, spaceOfNotes } from "./note-links.ts";
@@ -24,7 +25,7 @@ export const MessageWords = memo(function MessageWords({ text }: { readonly text
   const { names } = useContext(MentionContext);
   const blocks = useMemo(() => blocksOf(text, names), [text, names]);
   return (
-    <div className="message-text">
+    <div className={/\p{M}/u.test(text) ? "message-text message-marked" : "message-text"}>
       {/* A text's parts change only all at once, so their places are their keys. */}
       {blocks.map((block, at) => (
         <BlockOf key={at} block={block} />
@@ -108,7 +109,7 @@ function WebLink({ href, text }: { readonly href: string; readonly text: string 
   if (note !== undefined) return <NoteLink note={note} text={text} />;
   return (
     <a href={href} target="_blank" rel="noopener noreferrer nofollow">
-      {text}
+      <bdi>{linkWords(text, href)}</bdi>
     </a>
   );
 }

@@ -23,6 +23,8 @@ it.each([
   ["See [[Plans]]!", "See [Plans](note:1111111111111111)!"],
   ["[[beds new]]", "[Beds new](note:2222222222222222)"],
   ["[[Old]]", "[Old](note:4444444444444444)"],
+  ["`[[Plans]]` ``[[Plans]]``\n```\n[[Plans]]", "`[[Plans]]` ``[[Plans]]``\n```\n[[Plans]]"],
+  ["` [[Old]]", "` [Old](note:4444444444444444)"],
   ["[[Nothing]] and [[", "[[Nothing]] and [["],
 ])("%j says %j", (text, said) => {
   expect(saidNotes(text, notes)).toBe(said);

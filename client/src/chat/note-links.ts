@@ -25,21 +25,34 @@ export const titlesOf = (notes: readonly NoteRow[]): string[] => [
 const written = /\[\[([^\][\n]{1,200})\]\]/gu;
 const said = /\[[^\][\n]{1,500}\]\(note:([0-9a-f]{16})\)/gu;
 
+/** Code stays as it is written. */
+const outsideCode = (text: string, change: (words: string) => string): string =>
+  text
+    .split(/(^```[^]*?(?:^```|$(?![^]))|``[^]+?``|`[^`]+`)/mu)
+    .map((part, at) => (at % 2 === 0 ? change(part) : part))
+    .join("");
+
 /** What is no title stays as it is written. */
 export const saidNotes = (text: string, notes: readonly NoteRow[]): string =>
-  text.replaceAll(written, (whole, title: string) => {
-    const isMeant = (note: NoteRow) => plainTitle(note).toLowerCase() === title.toLowerCase();
-    const note = notes.find((each) => !each.trashed && isMeant(each)) ?? notes.find(isMeant);
-    return note === undefined ? whole : `[${plainTitle(note)}](note:${note.id})`;
-  });
+  outsideCode(text, (words) =>
+    words.replaceAll(written, (whole, title: string) => {
+      const isMeant = (note: NoteRow) => plainTitle(note).toLowerCase() === title.toLowerCase();
+      const note = notes.find((each) => !each.trashed && isMeant(each)) ?? notes.find(isMeant);
+      return note === undefined ? whole : `[${plainTitle(note)}](note:${note.id})`;
+    }),
+  );
 
 /** For who edits the message. A title that several notes have would lead to another one: that link stays. */
 export const writtenNotes = (text: string, notes: readonly NoteRow[]): string =>
-  text.replaceAll(said, (whole, id: string) => {
-    const note = notes.find((each) => each.id === id);
-    const title = note && `[[${plainTitle(note)}]]`;
-    return title !== undefined && saidNotes(title, notes).endsWith(`(note:${id})`) ? title : whole;
-  });
+  outsideCode(text, (words) =>
+    words.replaceAll(said, (whole, id: string) => {
+      const note = notes.find((each) => each.id === id);
+      const title = note && `[[${plainTitle(note)}]]`;
+      return title !== undefined && saidNotes(title, notes).endsWith(`(note:${id})`)
+        ? title
+        : whole;
+    }),
+  );
 
 /** With titles alone, as they were when it was written. */
 export const withoutNoteLinks = (text: string): string =>

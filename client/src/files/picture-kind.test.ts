@@ -9,10 +9,20 @@ const bytes = (...parts: (string | readonly number[])[]) =>
   );
 const png = (width: readonly number[], height: readonly number[]) =>
   bytes("\u0089PNG\r\n\u001a\n", [0, 0, 0, 13], "IHDR", width, height);
+/** With two colours, and a comment before its first frame. */
+const gif = (screen: readonly number[], frame: readonly number[]) =>
+  bytes(
+    "GIF89a",
+    screen,
+    [0x80, 0, 0, 0, 0, 0, 9, 9, 9],
+    [0x21, 0xfe, 1, 0x2c, 0],
+    [0x2c, 0, 0, 0, 0],
+    frame,
+  );
 
 const pictures = {
   png: png([0, 0, 1, 0], [0, 0, 0, 9]),
-  gif: bytes("GIF89a", [0, 1, 9, 0]),
+  gif: gif([0, 1, 9, 0], [0, 1, 9, 0]),
   // An EXIF segment of 4 bytes stands before the frame.
   jpeg: bytes([0xff, 0xd8, 0xff, 0xe1, 0, 4, 1, 2, 0xff, 0xff, 0xc2, 0, 11, 8, 0, 9, 1, 0]),
   "webp, lossy": bytes(
@@ -51,6 +61,7 @@ describe("a picture is known by its bytes", () => {
     expect(pictureKind(png([0, 0, 0xff, 0xff], [0, 0, 0xff, 0xff]))).toBeUndefined();
     expect(pictureKind(png([0xff, 0xff, 0xff, 0xff], [0, 0, 0, 1]))).toBeUndefined();
     expect(pictureKind(png([0, 0, 0, 0], [0, 0, 0, 1]))).toBeUndefined();
+    expect(pictureKind(gif([1, 0, 1, 0], [0xff, 0xff, 0xff, 0xff]))).toBeUndefined();
     const large = png([0, 0, 0x10, 0], [0, 0, 0x10, 0]);
     expect(pictureKind(large)?.width).toBe(4_096);
     // Ten of them, that nobody asked for, would take a gigabyte.

@@ -41,9 +41,20 @@ function pngOf(view: DataView): PictureKind | undefined {
   return { type: "image/png", width: view.getUint32(16), height: view.getUint32(20) };
 }
 
+/** Decoders make the screen that it names as large as its first frame (GIF89a, sections 18 to 23). */
 function gifOf(view: DataView): PictureKind | undefined {
   if (!textAt(view, 0, "GIF87a") && !textAt(view, 0, "GIF89a")) return undefined;
-  return { type: "image/gif", width: view.getUint16(6, true), height: view.getUint16(8, true) };
+  const flags = view.getUint8(10);
+  let at = 13 + (flags & 0x80 ? 3 << ((flags & 7) + 1) : 0);
+  while (view.getUint8(at) === 0x21) {
+    at += 2;
+    while (view.getUint8(at) > 0) at += 1 + view.getUint8(at);
+    at++;
+  }
+  if (view.getUint8(at) !== 0x2c) return undefined;
+  const number = (from: number) => view.getUint16(from, true);
+  const side = (of: 0 | 2) => Math.max(number(6 + of), number(at + 1 + of) + number(at + 5 + of));
+  return { type: "image/gif", width: side(0), height: side(2) };
 }
 
 /** RFC 9649: a still picture, a lossless one, or one with extras. */
