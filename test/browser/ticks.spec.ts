@@ -71,6 +71,10 @@ test("ticks and message info tell each step when it is true, and not before", as
   await cleo.context.close();
   await ana.tab.say("four");
   await expect(ana.tab.tick("four")).toHaveAccessibleName(/Delivered to 1 of 2, read by 1 of 2/);
+  await ben.tab.message("one").press("Shift+V");
+  const bens = ben.tab.page.getByRole("complementary", { name: "Message info" });
+  await expect(bens).toContainText("Only who wrote a message sees who has got and read it.");
+  await expect(bens.getByRole("region")).toHaveCount(0);
   await ben.context.close();
   await ana.tab.say("five");
   await expect(ana.tab.tick("five")).toHaveAccessibleName(/^Sent: safe to close/);

@@ -258,3 +258,27 @@ it("is not looked into any more once its space is closed", async () => {
   await new Promise((done) => setTimeout(done, 600));
   expect(read).not.toHaveBeenCalled();
 });
+
+it("a deletion stays: the files of its message are gone with it", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.channel.post("regretted");
+  await shows(ben, ["regretted"]);
+  await vi.waitFor(() => expect(ana.space.sync.get().waiting).toBe(0), eventually);
+  relay.stop();
+  await untilAlone(ana);
+  ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
+  ana.channel.close();
+  await waitsFor(ana, [""]);
+  expect(ana.space.outbox.get()).toMatchObject([{ kind: "amendment", canTakeBack: false }]);
+});
+
+it("a message is still listed behind hundreds of changes that came after it", async () => {
+  const [ana] = await talking(world, "Ana", "Ben");
+  await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
+  relay.stop();
+  await untilAlone(ana);
+  const words = Array.from({ length: 260 }, (_, number) => `${number}`);
+  for (const text of words) await ana.channel.post(text);
+  await waitsFor(ana, words);
+  expect(itemOf(ana, "0").canTakeBack).toBe(true);
+});

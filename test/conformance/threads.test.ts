@@ -4,6 +4,7 @@ import type { OpenChannel } from "@skein/client/runtime/api.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
+import { readUnhanded } from "@skein/shared/device/hollowing.ts";
 import { eventually, talking, textsIn } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 
@@ -93,4 +94,23 @@ it("a heap of accents is refused with the reason, or is the same for everybody",
   expect((await ana.channel.post(heap(8_000))).kind).toBe("posted");
   await untilThere(ben.channel, heap(8_000));
   expect(textsIn(ana.channel)).toEqual([heap(8_000)]);
+});
+
+it("shows nothing that was taken back", async () => {
+  const [{ browser, space, channel }, ben] = await talking(world, "Ana", "Ben");
+  await channel.post("Plums?");
+  await untilThere(ben.channel, "Plums?");
+  browser.online.set(false);
+  const { core } = space;
+  await vi.waitFor(async () => {
+    expect(core.isAlone()).toBe(true);
+    expect(await readUnhanded(core.device.kv, core.tag)).toBeDefined();
+  }, eventually);
+  const key = keyOf(channel, "Plums?");
+  const thread = await space.openThread(channel.id, channel.nameOf(key) ?? "");
+  const said = () => thread?.messages.get()[0]?.text;
+  await channel.edit(key, "Pears?");
+  await vi.waitFor(() => expect(said()).toBe("Pears?"), eventually);
+  await space.takeBack(`${core.log}:${core.head.get()}`);
+  expect(said()).toBe("Plums?");
 });

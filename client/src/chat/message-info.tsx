@@ -68,6 +68,20 @@ function Details({
         </blockquote>
       )}
       {shown?.isMine === true && <Level channel={channel} message={message} info={info} />}
+      {shown?.isMine === true && <Members info={info} />}
+      {shown !== undefined && <Changes message={shown} />}
+      {shown?.isMine === false && (
+        <p className="panel-quiet">Only who wrote a message sees who has got and read it.</p>
+      )}
+      {shown === undefined && <p className="panel-quiet">Choose a message in an open channel.</p>}
+    </>
+  );
+}
+
+function Members({ info }: { readonly info: MessageInfo }) {
+  const nowMs = useNow(30_000);
+  return (
+    <>
       {groups.map(({ level, title, shape }) => {
         const members = info.members.filter((member) => member.level === level);
         if (members.length === 0) return null;
@@ -97,7 +111,6 @@ function Details({
           </section>
         );
       })}
-      {shown !== undefined && <Changes message={shown} />}
       <Unseen />
       {info.members.length === 0 && (
         <p className="panel-quiet">Nobody else was in this space when it was written.</p>

@@ -137,11 +137,7 @@ export class LiveChannel implements OpenChannel {
     ] as const;
     const isSame = (before: readonly Message[], after: readonly Message[]) =>
       before.length === after.length && before.every((message, at) => message === after[at]);
-    // Also while nobody has let go of them yet: this device was off when they were due.
-    const standing = (messages: readonly Message[]) => {
-      const nowMs = core.device.env.clock.now();
-      return messages.filter(({ expiresMs = Infinity }) => expiresMs > nowMs);
-    };
+    const standing = (messages: readonly Message[]) => this.#views.standing(messages);
     this.messages = derived(
       sources,
       (rows) => standing(rows.map((row) => this.#views.of(row))),

@@ -47,6 +47,12 @@ export class MessageViews {
     for (const key of this.#views.keys()) if (!keys.has(key)) this.#views.delete(key);
   }
 
+  /** Without those whose time is over, also while nobody has let go of them yet: this device was off then. */
+  standing(messages: readonly Message[]): readonly Message[] {
+    const nowMs = this.#core.device.env.clock.now();
+    return messages.filter(({ expiresMs: untilMs = Infinity }) => untilMs > nowMs);
+  }
+
   /** The newest pin first. Those that stand in the window keep their keys. */
   pinned(rows: readonly WindowRow[]): readonly Message[] {
     return this.#amendments.pinned.flatMap((stamp) => {

@@ -19,8 +19,8 @@ import { type Cell, Soon } from "./observable.ts";
 import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "./space-core.ts";
 
-/** Shown at most; the count beside it is always whole. */
-const itemsMax = 200;
+/** The newest are looked at, at every start: hours of writing in notes. The count beside it is always whole. */
+const itemsMax = 2_000;
 /** What is on its way and arrives at once never shows. */
 const lookAfterMs = 400;
 const labelUnitsMax = 80;
@@ -190,9 +190,16 @@ export class Outbox {
     else if (document === documents.membership) kind = "membership";
     const sinceMs = atMs ?? this.#clockMs ?? device.env.clock.now();
     // A file of its own stands in a note, whose text would name it all the same.
-    const canTakeBack = hasStayed && kind !== "note" && canBeHollow(entry);
+    const isFinal = kind === "note" || plain?.operations.some(isDeletion) === true;
+    const canTakeBack = hasStayed && !isFinal && canBeHollow(entry);
     return { key: `${replica}:${seq}`, document, kind, label, sinceMs, canTakeBack };
   }
+}
+
+/** The message would come back without its files. */
+function isDeletion(operation: RawOperation): boolean {
+  const understood = isAmendment(operation.kind) ? understandAmendment(operation) : undefined;
+  return understood?.kind === "known" && understood.op.kind === "delete";
 }
 
 /** What an amendment says; nothing of those that only point at a message. */

@@ -241,10 +241,10 @@ export class LiveSpace implements Space {
       sameValue,
     );
     this.outbox = this.inner.outbox(
-      derived([this.#waiting, this.catalog.notes], ({ items }, notes) =>
+      derived([this.#waiting, this.tree], ({ items }, tree) =>
         items.map((item) =>
           item.kind === "note"
-            ? { ...item, label: notes.find(({ id }) => id === item.document)?.title ?? "" }
+            ? { ...item, label: tree.get(item.document)?.title ?? "" }
             : { ...item, ...(this.within !== undefined && { conversation: tag }) },
         ),
       ),

@@ -43,20 +43,20 @@ export class LiveThread implements OpenThread {
     await core.ready;
     // It is read from the disk, and may be opened by a message that is still on its way there.
     await core.untilSeen();
-    const thread = new LiveThread(core, channel);
+    const thread = new LiveThread(core, channel, message);
     if (await thread.#begin(message)) return thread;
     thread.close();
     return undefined;
   }
 
-  private constructor(core: SpaceCore, channel: DocumentId) {
+  private constructor(core: SpaceCore, channel: DocumentId, message: string) {
     this.#core = core;
     this.#channel = channel;
     this.#amendments = new ChannelAmendments(core, channel);
     const views = new MessageViews(core, this.#amendments, new Cell(new Set<string>()));
     this.messages = derived(
       [this.#rows, core.membership, core.registersVersion, this.#amendments.version],
-      (rows) => rows.map((row) => views.of(row)),
+      (rows) => views.standing(rows.map((row) => views.of(row))),
     );
     const undo = [
       core.onApplied.on((entries) => {
@@ -68,6 +68,18 @@ export class LiveThread implements OpenThread {
         const isGone = ({ stored }: WindowRow) =>
           stored?.id.replica === replica && stored.id.seq === seq;
         this.#rows.set(this.#rows.get().filter((row) => !isGone(row)));
+        this.#amendments.remove(replica, seq);
+      }),
+      // Their names stay, and so they come again.
+      core.onAnew.on(() => {
+        this.#rows.set([]);
+        this.#amendments.beginAnew();
+      }),
+      core.onMissed.on(() => {
+        const { troubles } = core.device;
+        this.#begin(message).catch((error: unknown) =>
+          troubles.storage(`channel ${channel}`, error),
+        );
       }),
     ];
     this.#undo = () => undo.forEach((each) => each());
@@ -131,7 +143,7 @@ export class LiveThread implements OpenThread {
 
   #add(stored: StoredMessage): void {
     const name = nameOfStamp(this.#amendments.stampOf(stored));
-    if (this.#names.has(name)) return;
+    if (this.#rows.get().some(({ key }) => key === keyOfId(stored.id))) return;
     this.#names.add(name);
     this.#amendments.know(stored);
     const { text, timeMs } = stored;
@@ -144,8 +156,9 @@ export class LiveThread implements OpenThread {
     for (const entry of entries) {
       this.#amendments.addEntry(entry);
       for (const message of messagesOf(entry)) {
-        const answered = this.#amendments.of(message).answers;
-        if (answered !== undefined && this.#names.has(nameOfStamp(answered))) this.#add(message);
+        const stamps = [this.#amendments.stampOf(message), this.#amendments.of(message).answers];
+        if (stamps.some((stamp) => stamp && this.#names.has(nameOfStamp(stamp))))
+          this.#add(message);
       }
     }
   }

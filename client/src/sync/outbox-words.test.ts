@@ -1,7 +1,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { expect, it } from "vitest";
 import type { OutboxItem } from "../runtime/api.ts";
-import { asideOf, groupsOf, labelOf, reasonWords } from "./outbox-words.ts";
+import { asideOf, groupsOf, labelOf, reasonWords, linesOf } from "./outbox-words.ts";
 
 const item = (kind: OutboxItem["kind"], document: string, label = ""): OutboxItem => ({
   ...{ kind, label, document: document as DocumentId },
@@ -30,4 +30,20 @@ it("whoever looks is told why it waits, and until when", () => {
   const waiting = { kind: "waiting", relay: "a", retryAtMs: 8_000, reason: "" } as const;
   expect(reasonWords(waiting, 0)).toBe("The relay cannot be reached. Next try in 8 s.");
   expect(reasonWords({ kind: "off" }, 0)).toMatch(/^You work offline/);
+});
+
+it("the changes of a note are one line, where the first of them stood", () => {
+  const line = (key: string, kind: OutboxItem["kind"], document: string) =>
+    ({ key, kind, document }) as OutboxItem;
+  const items = [
+    line("1", "note", "a"),
+    line("2", "message", "c"),
+    line("3", "note", "a"),
+    line("4", "message", "c"),
+  ];
+  expect(linesOf(items)).toMatchObject([
+    { key: "1", count: 2 },
+    { key: "2", count: 1 },
+    { key: "4", count: 1 },
+  ]);
 });

@@ -25,13 +25,27 @@ export function asideOf(item: OutboxItem, nowMs: number): string {
   return isSaid ? ago : `${kindWords[item.kind]}, ${ago}`;
 }
 
-interface Group {
+/** One line of the outbox. */
+export interface Line extends OutboxItem {
+  /** How many items it stands for. */
+  readonly count: number;
+}
+
+/** Writing in a note makes an entry every few seconds: they are one line, as old as the first of them. */
+export function linesOf(items: readonly OutboxItem[]): readonly Line[] {
+  const lines = Map.groupBy(items, ({ kind, document, key }) => (kind === "note" ? document : key));
+  return [...lines.values()].flatMap(([first, ...more]) =>
+    first === undefined ? [] : [{ ...first, count: 1 + more.length }],
+  );
+}
+
+interface Group<Item> {
   readonly document: DocumentId;
-  readonly items: readonly OutboxItem[];
+  readonly items: readonly Item[];
 }
 
 /** By conversation and note. Whichever has waited longest is first, and in it what has. */
-export const groupsOf = (items: readonly OutboxItem[]): readonly Group[] =>
+export const groupsOf = <Item extends OutboxItem>(items: readonly Item[]): readonly Group<Item>[] =>
   [...Map.groupBy(items, ({ document }) => document)].map(([document, group]) => ({
     document,
     items: group,

@@ -12,7 +12,7 @@ import { tell } from "../ui/notices.tsx";
 import { useNow, useObservable } from "../ui/observable.ts";
 import { Shape } from "../ui/shape.tsx";
 import { useTitles } from "../ui/titles.ts";
-import { asideOf, groupsOf, labelOf, reasonWords } from "./outbox-words.ts";
+import { asideOf, groupsOf, labelOf, type Line, linesOf, reasonWords } from "./outbox-words.ts";
 import "./outbox.css";
 
 /** More than this nobody reads; the count is in the heading. */
@@ -26,16 +26,17 @@ export function Outbox() {
   const { app } = useWays();
   const space = useSpace();
   const outbox = useObservable(space.outbox);
-  const { sendsFiles } = useObservable(space.sync);
+  const { sendsFiles, waiting } = useObservable(space.sync);
   const storage = useObservable(app.storage);
   const caution = storageCaution(storage);
   const titleOf = useTitles(space);
-  const shown = outbox.slice(0, shownMax);
+  const shown = linesOf(outbox).slice(0, shownMax);
+  // What is on its way and arrives at once is not listed, and so not counted here.
+  const count = outbox.length === 0 ? Number(sendsFiles) : Math.max(outbox.length, waiting);
+  const more = shown.reduce((rest, line) => rest - line.count, count);
   return (
     <section className="panel-section" aria-label="Only on this device">
-      <h3 className="panel-heading">
-        Only on this device ({outbox.length || (sendsFiles ? 1 : 0)})
-      </h3>
+      <h3 className="panel-heading">Only on this device ({count})</h3>
       {outbox.length === 0 ? (
         <p className="panel-quiet">
           {sendsFiles
@@ -62,9 +63,7 @@ export function Outbox() {
               </ul>
             </section>
           ))}
-          {outbox.length > shown.length && (
-            <p className="panel-quiet">and {outbox.length - shown.length} more</p>
-          )}
+          {more > 0 && <p className="panel-quiet">and {more} more</p>}
         </>
       )}
     </section>
@@ -95,9 +94,9 @@ function Reason() {
   );
 }
 
-function Item({ item, space }: { readonly item: OutboxItem; readonly space: Space }) {
+function Item({ item, space }: { readonly item: Line; readonly space: Space }) {
   const nowMs = useNow(5_000);
-  const label = labelOf(item);
+  const label = item.count > 1 ? `${item.count} changes of this note` : labelOf(item);
   return (
     <li className="sync-line">
       <Shape of={item.kind === "unreadable" ? "alert" : "clock"} />
