@@ -209,6 +209,9 @@ export class LiveApp implements App {
   /** Reads what the first paint needs, then takes part. */
   async begin(first: FirstSight | undefined): Promise<void> {
     const device = this.#device;
+    // Another tab may change them between their being read and this one's listening.
+    let isChanged = false;
+    const stopNoting = device.tabs.on("records", () => (isChanged = true));
     const [identity, records, settings] = await Promise.all([
       this.#identityRecord.read(),
       this.#records.all(),
@@ -226,7 +229,9 @@ export class LiveApp implements App {
     );
     await Promise.all(now.map(({ key, value }) => this.#openSpace(key, value)));
     await this.#untilListed();
+    stopNoting();
     this.#listen();
+    if (isChanged) this.#recordsChanged();
     if (now.length === kept.length) this.isWhole.set(true);
     else this.#others = device.shown.then(() => this.#openOthers());
     Promise.all([device.shown, this.#others])
@@ -378,12 +383,10 @@ export class LiveApp implements App {
     if (kind === "private") assertName(name ?? "");
     const parent = this.space(within);
     if (parent === undefined || parent.within !== undefined) throw new Error(`no space ${within}`);
-    await this.#others;
-    // Until then it is not known who is in them.
-    await Promise.all(
-      this.#spaces.get().flatMap((each) => (each.within === within ? [each.core.ready] : [])),
-    );
-    const known = kind === "direct" ? parent.inner.directWith(others) : undefined;
+    const known =
+      kind === "direct"
+        ? await this.#others.then(() => parent.inner.directWith(others))
+        : undefined;
     if (known !== undefined) return known;
     const { relays } = parent.core.record.get();
     const admission = { kind: "founder", others: others.slice(0, namedAtOnceMax) } as const;
@@ -773,16 +776,16 @@ export class LiveApp implements App {
         if (wish.kind === "relay only") this.relayOnly.set(wish.relayOnly);
         if (wish.kind === "send files") core(wish.space)?.filesGoOut(wish.files);
       }),
-      tabs.on("records", () => {
-        this.#readRecords().catch((error: unknown) => {
-          this.#device.troubles.storage("records", error);
-        });
-      }),
+      tabs.on("records", () => this.#recordsChanged()),
       this.#link.status.subscribe(() => this.#heard(this.#link.status.get())),
     );
   }
 
   /** Another tab has written the identity or a space. */
+  #recordsChanged(): void {
+    this.#readRecords().catch((error: unknown) => this.#device.troubles.storage("records", error));
+  }
+
   async #readRecords(): Promise<void> {
     const [identity, records] = await Promise.all([
       this.#identityRecord.read(),

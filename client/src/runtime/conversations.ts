@@ -65,15 +65,16 @@ export class Conversations {
    * The direct one that exactly these people have ever been in; of two that began at once everybody takes the
    * same. Who has left may still read it.
    */
-  directWith(others: readonly MemberId[]): SpaceTag | undefined {
+  async directWith(others: readonly MemberId[]): Promise<SpaceTag | undefined> {
     const wanted = others.toSorted().join();
-    return this.#all
-      .get()
+    const direct = () => this.#all.get().filter(({ core }) => core.record.get().kind === "direct");
+    // Until then it is not known who is in them.
+    await Promise.all(direct().map(({ core }) => core.ready));
+    return direct()
       .filter(({ core }) => {
-        const { kind, left } = core.record.get();
         const { here, gone } = othersIn(core);
-        const isWhole = left === undefined && gone.length === 0;
-        return kind === "direct" && isWhole && here.toSorted().join() === wanted;
+        const isWhole = core.record.get().left === undefined && gone.length === 0;
+        return isWhole && here.toSorted().join() === wanted;
       })
       .map(({ tag }) => tag)
       .toSorted()[0];
