@@ -204,7 +204,9 @@ async function prepare(
         const tab = new DeviceTab(page);
         await tab.introduce(device === "here" ? "Eve" : "Finn");
         await tab.join(invite.url);
-        await untilHeld(page, device === "here" ? "skein" : "skein-there", long, total);
+        const database = device === "here" ? "skein" : "skein-there";
+        await untilHeld(page, database, long, total);
+        await untilHeld(page, database, short, people.length * newestEach);
         return page;
       }),
     );
@@ -262,6 +264,8 @@ async function readAll(page: Page, channels: readonly string[]): Promise<void> {
     const link = page.getByRole("region", { name: "Channels" }).getByRole("link", { name });
     await link.click();
     await page.getByRole("log", { name: `Messages in ${name}` }).waitFor();
+    // Until then it may not have been counted.
+    await page.waitForTimeout(2_000);
     const newest = page.getByRole("button", { name: /Newest|new$/ });
     while (/unread/.test(await link.innerText())) {
       // It goes when the newest messages are there.
@@ -273,27 +277,29 @@ async function readAll(page: Page, channels: readonly string[]): Promise<void> {
 
 /** Asks the browser's database itself: no view says how many messages there are. */
 async function untilHeld(page: Page, name: string, channel: DocumentId, count: number) {
-  await page.waitForFunction(
-    async ([database, wanted, least]) => {
-      const opening = indexedDB.open(database);
-      const db = await new Promise<IDBDatabase>((resolve, reject) => {
-        opening.addEventListener("success", () => resolve(opening.result));
-        opening.addEventListener("error", () => reject(new Error("no database")));
-      });
-      const rows = db.transaction("channels").objectStore("channels").openCursor();
-      const held = await new Promise<number>((resolve) => {
-        rows.addEventListener("success", () => {
-          const cursor = rows.result;
-          if (cursor === null) resolve(0);
-          else if ((cursor.key as string[])[1] === wanted) {
-            resolve((cursor.value as { count: number }).count);
-          } else cursor.continue();
+  // Not `waitForFunction`, which takes a promise for a yes.
+  const isHeld = () =>
+    page.evaluate(
+      async ([database, wanted, least]) => {
+        const opening = indexedDB.open(database);
+        const db = await new Promise<IDBDatabase>((resolve, reject) => {
+          opening.addEventListener("success", () => resolve(opening.result));
+          opening.addEventListener("error", () => reject(new Error("no database")));
         });
-      });
-      db.close();
-      return held >= least;
-    },
-    [name, channel, count] as const,
-    { timeout: 1_800_000, polling: 1_000 },
-  );
+        const rows = db.transaction("channels").objectStore("channels").openCursor();
+        const held = await new Promise<number>((resolve) => {
+          rows.addEventListener("success", () => {
+            const cursor = rows.result;
+            if (cursor === null) resolve(0);
+            else if ((cursor.key as string[])[1] === wanted) {
+              resolve((cursor.value as { count: number }).count);
+            } else cursor.continue();
+          });
+        });
+        db.close();
+        return held >= least;
+      },
+      [name, channel, count] as const,
+    );
+  while (!(await isHeld())) await page.waitForTimeout(1_000);
 }

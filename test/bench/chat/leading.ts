@@ -33,7 +33,10 @@ export async function firstUnreadMs(page: Page, address: string, atMs: number): 
   await page.goto(address, { waitUntil: "commit" });
   const ms = await ledToUnread(page);
   const shown = await page.locator(".message-sought time").getAttribute("datetime");
-  if (Date.parse(shown ?? "") !== writtenMs) throw new Error(`led to a message of ${shown}`);
+  if (Date.parse(shown ?? "") !== writtenMs) {
+    // Each run adds messages, and no more than some 8,000 are looked through.
+    throw new Error(`led to a message of ${shown}; after many runs, delete the bench's folder`);
+  }
   // Then it has been read.
   await page.waitForTimeout(2_000);
   await link.filter({ hasNotText: /unread/ }).waitFor();
