@@ -37,7 +37,7 @@ type Values<Sources extends readonly Observable<unknown>[]> = {
  * reference where nothing that counts is different.
  *
  * Its listeners are told when it has changed, and once. To pass on whatever a source says would tell them once for
- * every way from a cell to here, and those multiply: with forty conversations a tab stood still for a minute.
+ * every way from a cell to here, and those multiply: with forty conversations a tab stood still for half a minute.
  */
 export function derived<const Sources extends readonly Observable<unknown>[], T>(
   sources: Sources,
