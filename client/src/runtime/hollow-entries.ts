@@ -1,5 +1,5 @@
 /** Tells this tab and the others of entries that say nothing any more. */
-import { isAmendment, understandAmendment } from "@skein/shared/chat/amendment.ts";
+import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind, fileOf, objectsOf } from "@skein/shared/chat/file.ts";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
@@ -14,8 +14,7 @@ export function tellHollow(core: SpaceCore, entries: readonly OpenedEntry[]): vo
     const messages = operations.flatMap((operation, index) => {
       if (postOf(operation) !== undefined)
         return orderKey({ id: { replica, seq, index }, lamport });
-      const understood = isAmendment(operation.kind) ? understandAmendment(operation) : undefined;
-      const op = understood?.kind === "known" ? understood.op : undefined;
+      const op = amendmentOf(operation);
       return op?.kind === "edit" || op?.kind === "delete" ? orderKey(op.message) : [];
     });
     const files = operations.flatMap((operation) =>

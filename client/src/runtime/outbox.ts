@@ -4,7 +4,7 @@
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
-import { isAmendment, understandAmendment } from "@skein/shared/chat/amendment.ts";
+import { amendmentOf, isAmendment } from "@skein/shared/chat/amendment.ts";
 import { fileKind, fileOf } from "@skein/shared/chat/file.ts";
 import { postKind, postOf } from "@skein/shared/chat/post.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
@@ -197,16 +197,12 @@ export class Outbox {
 }
 
 /** The message would come back without its files. */
-function isDeletion(operation: RawOperation): boolean {
-  const understood = isAmendment(operation.kind) ? understandAmendment(operation) : undefined;
-  return understood?.kind === "known" && understood.op.kind === "delete";
-}
+const isDeletion = (operation: RawOperation): boolean => amendmentOf(operation)?.kind === "delete";
 
 /** What an amendment says; nothing of those that only point at a message. */
 function wordsOf(operation: RawOperation): string {
-  const understood = understandAmendment(operation);
-  if (understood.kind !== "known") return "";
-  const { op } = understood;
+  const op = amendmentOf(operation);
+  if (op === undefined) return "";
   if (op.kind === "edit") return op.text;
   return op.kind === "react" || op.kind === "unreact" ? op.emoji : "";
 }

@@ -1,5 +1,5 @@
 /** Takes back what was written here and has never left this device. Loaded when somebody asks for it. */
-import { isAmendment, understandAmendment } from "@skein/shared/chat/amendment.ts";
+import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind, fileOf, objectsOf } from "@skein/shared/chat/file.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
@@ -65,10 +65,10 @@ async function withChanges(core: SpaceCore, seq: number): Promise<readonly Opene
 function changes(core: SpaceCore, message: OpenedEntry, { plain }: OpenedEntry): boolean {
   const isOf = (operation: RawOperation): boolean => {
     if (operation.kind === clockKind) return true;
-    const understood = isAmendment(operation.kind) ? understandAmendment(operation) : undefined;
-    if (understood?.kind !== "known") return false;
-    if (understood.op.kind === "expire") return true;
-    const { id, lamport } = understood.op.message;
+    const op = amendmentOf(operation);
+    if (op === undefined) return false;
+    if (op.kind === "expire") return true;
+    const { id, lamport } = op.message;
     const isSame = id.replica === core.replica && id.seq === message.seq;
     return isSame && lamport === message.plain?.lamport;
   };
@@ -77,15 +77,14 @@ function changes(core: SpaceCore, message: OpenedEntry, { plain }: OpenedEntry):
 
 /** The message that it says another one answers. */
 function answeredBy(operation: RawOperation): readonly string[] {
-  const understood = isAmendment(operation.kind) ? understandAmendment(operation) : undefined;
-  const isAnswer = understood?.kind === "known" && understood.op.kind === "answer";
-  return isAnswer ? [nameOfStamp(understood.op.message)] : [];
+  const op = amendmentOf(operation);
+  return op?.kind === "answer" ? [nameOfStamp(op.message)] : [];
 }
 
 /** What a message says by it: the last counts. */
 function wordsOf(operation: RawOperation): readonly string[] {
   const post = postOf(operation);
   if (post !== undefined) return [post.text];
-  const understood = isAmendment(operation.kind) ? understandAmendment(operation) : undefined;
-  return understood?.kind === "known" && understood.op.kind === "edit" ? [understood.op.text] : [];
+  const op = amendmentOf(operation);
+  return op?.kind === "edit" ? [op.text] : [];
 }

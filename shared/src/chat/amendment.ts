@@ -67,6 +67,12 @@ export function understandAmendment(raw: RawOperation): Understood<Amendment> {
   return isMalformed(op) ? { kind: "void", reason: op.message } : { kind: "known", op };
 }
 
+/** Undefined for an operation of another kind, and for one that is void. */
+export function amendmentOf(raw: RawOperation): Amendment | undefined {
+  const understood = isAmendment(raw.kind) ? understandAmendment(raw) : undefined;
+  return understood?.kind === "known" ? understood.op : undefined;
+}
+
 function readAmendment(kind: number, reader: Reader): Amendment {
   if (kind === kinds.expire) {
     const [writtenMs, days] = [reader.varint(), reader.varint()];
