@@ -57,7 +57,7 @@ import { LeaderMarks } from "./leader-marks.ts";
 import { LeaderReceipts } from "./leader-receipts.ts";
 import { LeaderSight } from "./leader-sight.ts";
 import { LeaderSnapshots, noticeNameOf } from "./leader-snapshots.ts";
-import { Soon } from "./observable.ts";
+import { Soon, until } from "./observable.ts";
 import { changeKind, updateKind } from "./operation-kinds.ts";
 import { putReceiptRow } from "./receipt-rows.ts";
 import { deviceTopics, type SpaceCore } from "./space-core.ts";
@@ -495,14 +495,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     await core.know([{ kind: "read", document }]);
     await this.marks.read(document, vector);
     const isKept = () => dominates(core.board.readMark(document, core.replica), vector);
-    if (isKept()) return;
-    await new Promise<void>((done) => {
-      const stop = core.registersVersion.subscribe(() => {
-        if (!isKept()) return;
-        stop();
-        done();
-      });
-    });
+    await until(core.registersVersion, isKept);
   }
 
   setName(name: string): void {

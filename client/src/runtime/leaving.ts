@@ -1,6 +1,7 @@
 /** Leaving a space, or putting it away: the others are to have all that this device has to tell before it forgets. */
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Observable } from "./api.ts";
+import { until } from "./observable.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { LeaderStatus } from "./status.ts";
 import { untilWritten } from "./until-written.ts";
@@ -70,16 +71,4 @@ const untilShutOut = ({ tag }: SpaceCore, status: Observable<LeaderStatus>): Pro
 async function untilLeft(core: SpaceCore): Promise<void> {
   await until(core.membership, () => core.hasLeft);
   await new Promise((done) => setTimeout(done, registerGoesOutMs));
-}
-
-function until(changing: Observable<unknown>, isSo: () => boolean): Promise<void> {
-  return new Promise((done) => {
-    const look = () => {
-      if (!isSo()) return;
-      stop();
-      done();
-    };
-    const stop = changing.subscribe(look);
-    look();
-  });
 }

@@ -135,6 +135,19 @@ export function nested<Outer, T>(
   };
 }
 
+/** Resolves once it is so: now, or after a change. */
+export function until(changing: Observable<unknown>, isSo: () => boolean): Promise<void> {
+  return new Promise((done) => {
+    const look = () => {
+      if (!isSo()) return;
+      stop();
+      done();
+    };
+    const stop = changing.subscribe(look);
+    look();
+  });
+}
+
 /** Equality of plain values: objects, arrays, maps and primitives, by what is in them. */
 export function sameValue(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;

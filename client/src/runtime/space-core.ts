@@ -62,7 +62,7 @@ import { HandedKeys } from "./handed-keys.ts";
 import type { OwnIdentity } from "./identity.ts";
 import { foundingOf } from "./key-record.ts";
 import { logLock } from "./log-lock.ts";
-import { Cell, Events, Soon } from "./observable.ts";
+import { Cell, Events, Soon, until } from "./observable.ts";
 import { type ReceiptRow, readReceiptRow } from "./receipt-rows.ts";
 import { type SpaceRecord, SpaceRecords } from "./space-records.ts";
 import type { SentMarks } from "./status.ts";
@@ -486,16 +486,8 @@ export class SpaceCore {
   }
 
   /** Resolves once another durable party has the own entries up to `seq`. */
-  async untilSent(seq: number): Promise<void> {
-    const isSent = () => this.sent.get().sentTo >= seq;
-    if (isSent()) return;
-    await new Promise<void>((done) => {
-      const stop = this.sent.subscribe(() => {
-        if (!isSent()) return;
-        stop();
-        done();
-      });
-    });
+  untilSent(seq: number): Promise<void> {
+    return until(this.sent, () => this.sent.get().sentTo >= seq);
   }
 
   /** The next part of a snapshot that comes for the document, or the next leader, who knows nothing yet. */
