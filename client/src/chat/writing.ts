@@ -63,8 +63,10 @@ export function markNewestUnread(space: Space, id: DocumentId): void {
 
 /** A mark covers what one device wrote: who jumps to the end has not read those who said nothing there. */
 export function markAllRead(space: Space, id: DocumentId): void {
-  inChannel(space, id, (channel) => channel.markAllRead());
-  announce("Marked as read");
+  inChannel(space, id, async (channel) => {
+    await channel.markAllRead();
+    announce("Marked as read");
+  });
 }
 
 function inChannel(
