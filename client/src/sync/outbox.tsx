@@ -31,7 +31,7 @@ export function Outbox() {
   const caution = storageCaution(storage);
   const titleOf = useTitles(space);
   const shown = linesOf(outbox).slice(0, shownMax);
-  // What is on its way and arrives at once is not listed, and so not counted here.
+  // More may wait than is listed. While nothing is, that is only what arrives at once.
   const count = outbox.length === 0 ? Number(sendsFiles) : Math.max(outbox.length, waiting);
   const more = shown.reduce((rest, line) => rest - line.count, count);
   return (
