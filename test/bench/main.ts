@@ -18,6 +18,7 @@ import { meshBench } from "./mesh.ts";
 import { notesBench } from "./notes.ts";
 import { postgresBench } from "./postgres.ts";
 import { relayBench } from "./relay.ts";
+import { searchBench } from "./search.ts";
 import { snapshotBench } from "./snapshot.ts";
 import { syncBench } from "./sync.ts";
 import { typingBench } from "./typing.ts";
@@ -30,6 +31,7 @@ const benches: readonly Bench[] = [
     notesBench,
     typingBench,
     chatBench,
+    searchBench,
     conversationsBench,
     membersBench,
     crdtBench,

@@ -2,7 +2,14 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { readUnhanded } from "@skein/shared/device/hollowing.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { handingLock } from "@skein/client/runtime/handing.ts";
-import { another, eventually, talking, type Talker, textsIn } from "../support/app-people.ts";
+import {
+  another,
+  eventually,
+  talking,
+  type Talker,
+  textsIn,
+  untilAlone,
+} from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 
 let world: AppWorld;
@@ -26,15 +33,6 @@ function itemOf({ space }: Talker, words: string) {
   const item = space.outbox.get().find(({ label }) => label === words);
   if (item === undefined) throw new Error(`${words} does not wait`);
   return item;
-}
-
-/** Nothing can leave, and the device has noticed. */
-async function untilAlone({ space }: Talker): Promise<void> {
-  const { core } = space;
-  await vi.waitFor(async () => {
-    expect(core.isAlone()).toBe(true);
-    expect(await readUnhanded(core.device.kv, core.tag)).toBeDefined();
-  }, eventually);
 }
 
 it("what never left is taken back for good, in every tab, and the rest goes out in order", async () => {

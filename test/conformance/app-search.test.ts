@@ -1,8 +1,7 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import * as Y from "yjs";
 import type { Space } from "@skein/client/runtime/api.ts";
-import { textQuery } from "@skein/client/search/text-query.ts";
-import { another, eventually, openGeneral, together } from "../support/app-people.ts";
+import { another, eventually, openGeneral, together, wordsAlone } from "../support/app-people.ts";
 import { AppWorld, type Tab } from "../support/app-world.ts";
 
 let world: AppWorld;
@@ -16,8 +15,6 @@ async function founded(): Promise<{ tab: Tab; other: Space; space: Space }> {
   const [ana] = await together(world, "Ana");
   return { ...ana, other: (await another(ana)).space };
 }
-
-const wordsAlone = (typed: string) => textQuery(typed, { members: [], documents: [] });
 
 async function excerpts(space: Space, typed: string): Promise<string[] | undefined> {
   const found = await space.search(wordsAlone(typed));

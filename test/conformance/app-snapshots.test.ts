@@ -5,6 +5,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { draftPost } from "@skein/shared/chat/post.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
@@ -12,7 +13,8 @@ import { SnapshotShelf } from "@skein/shared/device/snapshot/shelf.ts";
 import { plainText } from "@skein/client/bridge/content.ts";
 import type { OpenNote, Space } from "@skein/client/runtime/api.ts";
 import type { LiveSpace } from "@skein/client/runtime/space.ts";
-import { compared, spaceOf } from "../support/app-people.ts";
+import { SpaceSearch } from "@skein/client/runtime/space-search.ts";
+import { compared, spaceOf, wordsAlone } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 
 const minuteMs = 60_000;
@@ -76,6 +78,14 @@ async function write(
 
 const published = (space: LiveSpace) =>
   [...space.core.board.notices.values()].flatMap((notice) => notice.published ?? []);
+
+async function manifestOf({ core, tag }: LiveSpace) {
+  const { kv, suite } = core.device;
+  const plain = await new SnapshotShelf(kv, tag).checkpoint();
+  const manifest = plain && decodeManifest(suite, tag, plain);
+  if (manifest === undefined || isMalformed(manifest)) throw new Error("no checkpoint");
+  return manifest;
+}
 
 it("brings somebody new all notes, messages and members, and goes on from there", async () => {
   const ana = await world.browser("Ana").tab();
@@ -270,10 +280,57 @@ it("opens a note that is still to come as soon as it is here, and says so until 
   });
   await new Promise((done) => setTimeout(done, 300));
   expect(isOpen).toBe(false);
+  const search = () => ben.space.search(wordsAlone("some"));
+  await expect.poll(async () => (await search())?.partial, eventually).toContain(last);
   left = Number.POSITIVE_INFINITY;
   const note = await opening;
   expect(textOf(note)).toContain("of some words");
   await vi.waitFor(() => expect(ben.space.sync.get().coming).toBe(0), eventually);
+  await expect.poll(search, eventually).toMatchObject({ partial: [], texts: { length: 10 } });
+}, 90_000);
+
+it("searches what it has of a channel, and keeps nothing that would hide what is still to come", async () => {
+  const ana = await world.browser("Ana").tab();
+  await ana.app.introduce("Ana");
+  const space = spaceOf(ana, await ana.app.createSpace("Garden"));
+  const url = await link(space);
+  const { general } = space.core.documents;
+  for (let entry = 0; entry < 60; entry++) {
+    const drafts = Array.from({ length: 50 }, (_, at) =>
+      draftPost(`n${50 * entry + at}x`, Date.now()),
+    );
+    await space.core.append(general, () =>
+      drafts.flatMap((draft) => (draft.kind === "ready" ? draft.operation : [])),
+    );
+  }
+  await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(space.sync.get().equal).toBe(true), eventually);
+  const { store } = world.relayAt("http://relay.test") ?? {};
+  if (store === undefined) throw new Error("no relay");
+  const blob = store.blob.bind(store);
+  const { parts } = await manifestOf(space);
+  const [first] = parts.find((part) => part.kind === "channel")?.segments ?? [];
+  let hidden = first?.object.chunks;
+  store.blob = async (tag, id) => (hidden?.includes(id) === true ? undefined : blob(tag, id));
+  const ben = await joined("Ben", url);
+  const [oldest, newest] = [wordsAlone("n0x"), wordsAlone("n2999x")];
+  const whole = { isReading: false, partial: [], texts: { length: 1 } };
+  const partly = { ...whole, partial: [general] };
+  await vi.waitFor(
+    () => expect(ben.space.sync.get()).toMatchObject({ equal: true, coming: 1 }),
+    eventually,
+  );
+  // So that all that is here would be one stretch, and long enough to be kept.
+  const search = new SpaceSearch(ben.space.core, 3_001 - (first?.count ?? 0));
+  await expect.poll(() => search.find(newest), eventually).toMatchObject(partly);
+  await expect.poll(() => search.find(oldest), eventually).toMatchObject({ ...partly, texts: [] });
+
+  hidden = undefined;
+  await expect.poll(() => search.find(oldest), eventually).toMatchObject(whole);
+  search.close();
+  ben.tab.close();
+  const anew = spaceOf(await ben.browser.tab(), space.tag);
+  await expect.poll(() => anew.search(oldest), eventually).toMatchObject(whole);
 }, 90_000);
 
 it("does not tell to have what is still to come, also when it begins anew", async () => {
@@ -337,10 +394,7 @@ it("brings a note that is open up to date when its space begins anew by a snapsh
   for (let at = 0; at < 60; at++) await general.post(`message ${at}`);
   await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
   await vi.waitFor(() => expect(space.sync.get().equal).toBe(true), eventually);
-  const { kv, suite } = space.core.device;
-  const plain = await new SnapshotShelf(kv, tag).checkpoint();
-  const manifest = plain && decodeManifest(suite, tag, plain);
-  if (manifest === undefined || isMalformed(manifest)) throw new Error("no checkpoint");
+  const manifest = await manifestOf(space);
 
   // The relay has let go of what the snapshot covers, and cannot give out the note for now.
   const relay = world.relayAt("http://relay.test");

@@ -1,8 +1,10 @@
 /** People who share a space, each with a browser of their own (app-world.ts). */
 import { expect, vi } from "vitest";
+import { readUnhanded } from "@skein/shared/device/hollowing.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Comparison, OpenChannel, Role, Space } from "@skein/client/runtime/api.ts";
 import type { LiveSpace } from "@skein/client/runtime/space.ts";
+import { textQuery } from "@skein/client/search/text-query.ts";
 import type { AppWorld, Browser, Tab } from "./app-world.ts";
 
 export const eventually = { timeout: 10_000, interval: 10 };
@@ -124,6 +126,17 @@ export const untilKept = ({ core }: LiveSpace, author: LiveSpace) =>
     expect(pending).toBe(0);
     expect(core.vector.get().get(log)).toBeGreaterThanOrEqual(head.get());
   }, eventually);
+
+/** Nothing can leave, and the device has noticed. */
+export async function untilAlone({ space }: Person): Promise<void> {
+  const { core } = space;
+  await vi.waitFor(async () => {
+    expect(core.isAlone()).toBe(true);
+    expect(await readUnhanded(core.device.kv, core.tag)).toBeDefined();
+  }, eventually);
+}
+
+export const wordsAlone = (typed: string) => textQuery(typed, { members: [], documents: [] });
 
 export const textsIn = (channel: OpenChannel): readonly string[] =>
   channel.messages.get().map(({ text }) => text);

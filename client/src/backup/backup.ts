@@ -21,10 +21,10 @@ import { migrations } from "../storage/schema.ts";
 import { CannotOpen, type Cost, openSealedFile, SealingFile } from "./sealed-file.ts";
 import { readValue, writeValue } from "@skein/shared/device/value-bytes.ts";
 
-/** Of this device alone, or told anew by it. */
+/** Of this device alone, or told or made anew by it. */
 const own: readonly string[] = [
   ...[stores.meta, stores.spaces, stores.leadership, stores.writers, stores.spares],
-  stores.receipts,
+  ...[stores.receipts, stores.words],
 ];
 /** Named by their hash, so that they need not be read in one go with the rest. */
 const large: readonly string[] = [stores.pieces, stores.blobs];

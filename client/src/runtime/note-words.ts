@@ -21,10 +21,13 @@ export interface Taken {
   readonly note: DocumentId | undefined;
 }
 
-/** Undefined while a part of the note is still to come. */
-export async function noteWords(core: SpaceCore, note: DocumentId): Promise<NoteWords | undefined> {
+/** With the number of the last update that is in them. Undefined while a part of the note is still to come. */
+export async function noteWords(
+  core: SpaceCore,
+  note: DocumentId,
+): Promise<(NoteWords & { readonly upTo: number }) | undefined> {
   const { device, tag } = core;
-  const { snapshot, updates, pending } = await device.models.document(tag, note);
+  const { snapshot, updates, upTo, pending } = await device.models.document(tag, note);
   if (pending) return undefined;
   const session = new NoteSession({
     clock: device.env.clock,
@@ -36,7 +39,7 @@ export async function noteWords(core: SpaceCore, note: DocumentId): Promise<Note
   const reading = new Reading();
   reading.read(noteContent(session.doc));
   session.close();
-  return reading;
+  return { text: reading.text, taken: reading.taken, upTo };
 }
 
 class Reading implements NoteWords {

@@ -5,7 +5,7 @@ import type { FoundMentions, FoundTexts } from "./api.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { SpaceSearch } from "./space-search.ts";
 
-/** An index of 100,000 messages takes about 100 MB. */
+/** An index of a million messages takes about 100 MB. */
 const idleMsMax = 5 * 60_000;
 
 export class Searches {

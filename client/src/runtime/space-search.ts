@@ -1,32 +1,32 @@
 /**
- * Full text search over one space, in the tab that leads. The index is made from the read models, newest
- * messages first, and lives in a worker's memory: nothing of it is ever on a disk. What an answer shows is
- * read anew from the database, so that an index that lags behind never shows a text that has changed.
- * docs/decisions/2026-12-18-search-in-memory.md says why.
+ * Full text search over one space, in the tab that leads. The index lives in a worker's memory, and is filled a step
+ * at a time from what earlier searches have kept and from the read models. What an answer shows is read anew from
+ * the database, so that an index that lags behind never shows a text that has changed.
+ * docs/decisions/2026-12-18-search-in-memory.md and 2026-12-26-search-is-kept.md say why.
  */
 import { isAmendment, understandAmendment } from "@skein/shared/chat/amendment.ts";
-import { firstKey, type OrderKey, orderKey, stampOfKey } from "@skein/shared/chat/order-key.ts";
-import { postOf } from "@skein/shared/chat/post.ts";
-import { keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
-import { type AmendedMessage, signedId } from "@skein/shared/crdt/op/amendment.ts";
+import { type OrderKey, stampOfKey } from "@skein/shared/chat/order-key.ts";
+import { postKind } from "@skein/shared/chat/post.ts";
+import { type AmendedMessage, rewordedAt, signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainWords } from "../chat/markdown.ts";
 import { openIndex } from "../search/index-thread.ts";
-import type { IndexedText } from "../search/indexed-text.ts";
 import type { TextQuery } from "../search/text-query.ts";
 import { excerptAround, excerptAt, naming } from "../search/words.ts";
 import { amendedMessages, textOf } from "./amended-messages.ts";
 import type { FoundMentions, FoundText, FoundTexts, NoteMention } from "./api.ts";
 import { authorsIn } from "./channel-amendments.ts";
+import { ChannelWords, stretchMessages } from "./channel-words.ts";
+import { wordsOfNotes } from "./kept-note-words.ts";
 import { nameOfStamp } from "./message-views.ts";
 import type { NoteWords } from "./note-words.ts";
 import { updateKind } from "./operation-kinds.ts";
 import { shownMs } from "./shown-ms.ts";
 import type { SpaceCore } from "./space-core.ts";
 
-/** Between two pages the tab does other things. */
-const pageMessages = 500;
+/** At a step. */
+const notesAtOnce = 32;
 /** A small space is read by then, and answers at once with everything. */
 const waitMsMax = 200;
 /** More of either kind nobody looks through. */
@@ -34,11 +34,13 @@ const mentionsMax = 100;
 
 export class SpaceSearch {
   readonly #core: SpaceCore;
+  readonly #messagesAtOnce: number;
   readonly #index = openIndex();
-  /** What is to be read before the next answer; of channels, back to this message. */
-  readonly #unread = new Map<DocumentId, OrderKey>();
-  readonly #partial = new Set<DocumentId>();
+  readonly #channels = new Map<DocumentId, ChannelWords>();
   readonly #notes = new Map<DocumentId, NoteWords>();
+  readonly #unreadNotes = new Set<DocumentId>();
+  /** Of which a part is still to come. */
+  readonly #partialNotes = new Set<DocumentId>();
   readonly #undo: readonly (() => void)[];
   #isListed = false;
   #reading: Promise<void> | undefined;
@@ -46,38 +48,38 @@ export class SpaceSearch {
   #last: Promise<unknown> = Promise.resolve();
   #closed = false;
 
-  constructor(core: SpaceCore) {
+  constructor(core: SpaceCore, messagesAtOnce = stretchMessages) {
     this.#core = core;
-    const readAnew = () => {
-      this.#isListed = false;
-      void this.#inTurn(async () => this.#index.clear());
-    };
+    this.#messagesAtOnce = messagesAtOnce;
+    const readAnew = () => this.#afterStep(() => this.#forget());
     this.#undo = [
-      core.onApplied.on((entries) => this.#applied(entries)),
+      core.onApplied.on((entries) => this.#afterStep(() => this.#applied(entries))),
       core.onAnew.on(readAnew),
       core.onMissed.on(readAnew),
       core.onHollow.on(({ document, messages }) => {
-        for (const key of messages) this.#amended(document, stampOfKey(key));
+        const times = messages.map((key) => stampOfKey(key).lamport);
+        this.#afterStep(() => this.#channels.get(document)?.changed(times));
       }),
-      core.onFilled.on((document) => this.#unread.set(document, firstKey)),
+      core.onFilled.on((document) => this.#afterStep(() => this.#filled(document))),
     ];
   }
 
   /** Fails if the database or the worker does. */
   async find(query: TextQuery): Promise<FoundTexts> {
     await this.#read();
-    const ids = await this.#index.find(query);
+    // Of the index as it is asked: what comes in while the answer is read is not in that.
+    const isReading = this.#isReading;
+    const channels = [...this.#channels].filter(([, { isPartial }]) => isPartial);
+    const partial = [...channels.map(([channel]) => channel), ...this.#partialNotes];
+    const ids = await this.#index.ask("find", query);
     const texts = await Promise.all(ids.map((id) => this.#found(id, query.words)));
-    return {
-      texts: texts.filter((text) => text !== undefined),
-      isReading: this.#reading !== undefined,
-      partial: [...this.#partial],
-    };
+    return { texts: texts.filter((text) => text !== undefined), isReading, partial };
   }
 
   /** Other notes that link to `note`, and those that only say its title. Fails as `find` does. */
   async mentions(note: DocumentId, title: string): Promise<FoundMentions> {
     await this.#read();
+    const isReading = this.#isReading;
     const linked: NoteMention[] = [];
     for (const [from, { text, taken }] of this.#notes) {
       const link = from === note ? undefined : taken.find((each) => each.note === note);
@@ -85,16 +87,16 @@ export class SpaceSearch {
     }
     const said = naming(title);
     const unlinked: NoteMention[] = [];
-    for (const id of said === undefined ? [] : await this.#index.notesNaming(title)) {
-      const words = this.#notes.get(id as DocumentId);
+    for (const id of said === undefined ? [] : await this.#index.ask("notesNaming", title)) {
+      const words = this.#notes.get(id);
       const at = id === note || words === undefined ? undefined : untaken(words, said);
       if (words === undefined || at === undefined) continue;
-      unlinked.push({ note: id as DocumentId, excerpt: excerptAt(words.text, at) });
+      unlinked.push({ note: id, excerpt: excerptAt(words.text, at) });
     }
     return {
       ...{ linked: linked.slice(0, mentionsMax), unlinked: unlinked.slice(0, mentionsMax) },
       hasMore: Math.max(linked.length, unlinked.length) > mentionsMax,
-      isReading: this.#reading !== undefined,
+      isReading,
     };
   }
 
@@ -112,127 +114,87 @@ export class SpaceSearch {
     await soon(this.#reading);
   }
 
-  #applied(entries: readonly ReadyEntry[]): void {
-    for (const { document, replica, seq, lamport, operations } of entries) {
-      if (document === undefined) continue;
-      for (const [index, operation] of operations.entries()) {
-        if (operation.kind === updateKind) this.#unread.set(document, firstKey);
-        else if (postOf(operation) !== undefined) {
-          const key = orderKey({ id: { replica, seq, index }, lamport });
-          const from = this.#unread.get(document);
-          if (from === undefined || key < from) this.#unread.set(document, key);
-        } else if (isAmendment(operation.kind)) {
-          const understood = understandAmendment(operation);
-          if (understood.kind !== "known") continue;
-          const { op } = understood;
-          if (op.kind === "edit" || op.kind === "delete") this.#amended(document, op.message);
-        }
-      }
-    }
-  }
-
-  /** At once: what was deleted, or is gone, is not to stay anywhere. */
-  #amended(channel: DocumentId, { id, lamport }: Stamp): void {
-    void this.#inTurn(async () => {
-      for (const replica of this.#core.logsOf(id.replica)) {
-        const key = orderKey({ id: { ...id, replica }, lamport });
-        const message = await this.#message(channel, key);
-        if (message === undefined) this.#index.remove(`${channel} ${key}`);
-        else await this.#put(channel, [message]);
-      }
-    }).catch(() => {
-      // It is read again with everything else.
-      this.#isListed = false;
-    });
+  get #isReading(): boolean {
+    return this.#nextStep() !== undefined;
   }
 
   async #readAll(): Promise<void> {
-    const { device, tag, documents } = this.#core;
-    if (!this.#isListed) {
-      this.#isListed = true;
-      const channels = [...(await device.models.channels(tag))];
-      channels.sort(([, a], [, b]) => (a.newest < b.newest ? 1 : -1));
-      const notes = await device.models.tails(tag);
-      for (const [channel] of channels) this.#unread.set(channel, firstKey);
-      for (const { document } of notes) this.#unread.set(document, firstKey);
-      this.#unread.delete(documents.catalog);
-    }
-    try {
-      for (const [document, from] of this.#unread) {
-        if (this.#closed) return;
-        this.#unread.delete(document);
-        const isChannel = (await device.models.channel(tag, document)) !== undefined;
-        await (isChannel ? this.#readChannel(document, from) : this.#readNote(document));
-      }
-    } catch (error) {
-      this.#isListed = false;
-      throw error;
-    }
-  }
-
-  async #readChannel(channel: DocumentId, from: OrderKey): Promise<void> {
-    const { models } = this.#core.device;
-    const { tag } = this.#core;
-    for (let before: OrderKey | undefined; !this.#closed;) {
-      const page = await this.#inTurn(async () => {
-        const read = await models.messagesBefore(tag, channel, before, pageMessages);
-        await this.#put(channel, await amendedMessages(this.#core, channel, read.messages));
-        return read;
+    for (let isDone = false; !isDone && !this.#closed;) {
+      isDone = await this.#inTurn(async () => {
+        const step = this.#nextStep();
+        await step?.();
+        return step === undefined;
       });
-      const [first] = page.messages;
-      if (page.pending !== undefined) this.#partial.add(channel);
-      else if (!page.hasMore) this.#partial.delete(channel);
-      if (first === undefined || !page.hasMore) return;
-      before = orderKey(first);
-      if (before <= from) return;
     }
   }
 
-  async #readNote(note: DocumentId): Promise<void> {
-    const { noteWords } = await import("./note-words.ts");
-    const words = await noteWords(this.#core, note);
-    if (words === undefined) {
-      this.#partial.add(note);
-      return;
+  /** The newest messages of every channel, then notes, then older messages of all channels by their time. */
+  #nextStep(): (() => Promise<void>) | undefined {
+    if (!this.#isListed) return () => this.#list();
+    let next: { readonly channel: ChannelWords; readonly to: number } | undefined;
+    for (const channel of this.#channels.values()) {
+      const to = channel.gap?.to;
+      if (to !== undefined && (next === undefined || to > next.to)) next = { channel, to };
     }
-    this.#partial.delete(note);
-    this.#notes.set(note, words);
-    this.#index.put([{ id: note, order: undefined, document: note, text: words.text }]);
+    const isNewest = next?.to === Number.POSITIVE_INFINITY;
+    if (!isNewest && this.#unreadNotes.size > 0) return () => this.#readNotes();
+    return next && (() => next.channel.read());
   }
 
-  async #put(channel: DocumentId, messages: readonly AmendedMessage[]): Promise<void> {
-    const files = await this.#fileNames(channel, messages);
-    const texts: IndexedText[] = [];
-    for (const amended of messages) {
-      const id = `${channel} ${orderKey(amended.message)}`;
-      if (amended.isDeleted) this.#index.remove(id);
-      else {
-        const { id: said, lamport, timeMs } = amended.message;
-        const author = this.#core.memberOf(said.replica);
-        const text = textOf(amended);
-        const atMs = shownMs(timeMs);
-        const message = { id, order: lamport, document: channel, author, atMs, text };
-        texts.push({ ...message, files: files.get(keyOfId(said)) });
-      }
-    }
-    if (texts.length > 0) this.#index.put(texts);
+  async #list(): Promise<void> {
+    const { device, tag, documents } = this.#core;
+    const [channels, notes] = await Promise.all([
+      device.models.channels(tag),
+      device.models.tails(tag),
+    ]);
+    for (const channel of channels.keys()) this.#channel(channel);
+    for (const { document } of notes) this.#unreadNotes.add(document);
+    this.#unreadNotes.delete(documents.catalog);
+    this.#isListed = true;
   }
 
-  /** By the messages that have them, which stand side by side. */
-  async #fileNames(
-    channel: DocumentId,
-    messages: readonly AmendedMessage[],
-  ): Promise<ReadonlyMap<string, string>> {
-    const [first, last] = [messages[0]?.message, messages.at(-1)?.message];
-    const names = new Map<string, string>();
-    if (first === undefined || last === undefined) return names;
-    const { device, tag } = this.#core;
-    const placed = await device.models.files(tag, channel, first.lamport, last.lamport);
-    for (const { id, file } of placed) {
-      const message = keyOfId({ ...id, index: id.index - file.back });
-      names.set(message, `${names.get(message) ?? ""} ${file.name}`);
+  async #readNotes(): Promise<void> {
+    const notes = [...this.#unreadNotes].slice(0, notesAtOnce);
+    const wordsByNote = await wordsOfNotes(this.#core, notes);
+    for (const note of notes) {
+      this.#unreadNotes.delete(note);
+      if (wordsByNote.has(note)) this.#partialNotes.delete(note);
+      else this.#partialNotes.add(note);
     }
-    return names;
+    for (const [note, words] of wordsByNote) this.#notes.set(note, words);
+    const texts = [...wordsByNote].map(([id, { text }]) => ({ id, text }));
+    // Waited for, or the worker would answer nobody before it has taken in all notes.
+    await this.#index.ask("putNotes", texts);
+  }
+
+  #applied(entries: readonly ReadyEntry[]): void {
+    for (const [document, its] of Map.groupBy(entries, (entry) => entry.document)) {
+      if (document === undefined) continue;
+      const isNote = its.some(({ operations }) =>
+        operations.some(({ kind }) => kind === updateKind),
+      );
+      if (isNote) this.#unreadNotes.add(document);
+      const times = its.flatMap(timesChangedBy);
+      if (times.length > 0) this.#channel(document).changed(times);
+    }
+  }
+
+  #filled(document: DocumentId): void {
+    this.#channels.get(document)?.filled();
+    if (this.#partialNotes.has(document)) this.#unreadNotes.add(document);
+  }
+
+  #forget(): void {
+    this.#isListed = false;
+    for (const known of [this.#channels, this.#notes, this.#partialNotes]) known.clear();
+    this.#index.clear();
+  }
+
+  #channel(id: DocumentId): ChannelWords {
+    const channel =
+      this.#channels.get(id) ?? new ChannelWords(this.#core, this.#index, id, this.#messagesAtOnce);
+    this.#channels.set(id, channel);
+    return channel;
   }
 
   /** As it is now; undefined if it is not there or deleted. */
@@ -264,11 +226,25 @@ export class SpaceSearch {
     return message && (await amendedMessages(this.#core, channel, [message]))[0];
   }
 
+  /** A step that is under way may have read what was there before. */
+  #afterStep(change: () => void): void {
+    this.#inTurn(async () => change()).catch(this.#core.device.onBug);
+  }
+
   #inTurn<T>(step: () => Promise<T>): Promise<T> {
     const done = this.#last.then(step);
     this.#last = done.catch(() => undefined);
     return done;
   }
+}
+
+/** Lamport times of the messages that an entry brings, or makes say something else. */
+function timesChangedBy({ lamport, operations }: ReadyEntry): number[] {
+  return operations.flatMap((operation) => {
+    if (operation.kind === postKind) return lamport;
+    const understood = isAmendment(operation.kind) ? understandAmendment(operation) : undefined;
+    return (understood?.kind === "known" ? rewordedAt(understood.op) : undefined) ?? [];
+  });
 }
 
 /** Where a note says it in words that could become a link. */

@@ -1,18 +1,22 @@
 /** What the page and its search worker say to each other. They are always of one version. */
-import type { IndexedText } from "./indexed-text.ts";
-import type { TextQuery } from "./text-query.ts";
+import type { TextIndex } from "./text-index.ts";
 
-export type IndexOrder =
-  | { readonly kind: "put"; readonly texts: readonly IndexedText[] }
-  | { readonly kind: "remove"; readonly id: string }
-  | { readonly kind: "clear" }
-  | { readonly kind: "find"; readonly ask: number; readonly query: TextQuery }
-  | { readonly kind: "notes naming"; readonly ask: number; readonly title: string };
+export type Verb = keyof TextIndex;
 
-/** An index begins with the first order that names it, and is gone when it is cleared. */
-export type ToIndex = IndexOrder & { readonly index: number };
+/** A method of an index, called. It is answered if it has a number. */
+export interface Call<Called extends Verb = Verb> {
+  readonly verb: Called;
+  readonly given: Parameters<TextIndex[Called]>;
+  readonly ask?: number;
+}
+
+/** An index begins with the first call that names it, and is gone when it is cleared. */
+export type ToIndex = (Call | { readonly verb: "clear" }) & { readonly index: number };
 
 export interface FromIndex {
   readonly ask: number;
-  readonly ids: readonly string[];
+  readonly answer: unknown;
 }
+
+export const carryOut = (index: TextIndex, { verb, given }: Call): unknown =>
+  Reflect.apply(index[verb], index, given);

@@ -2,19 +2,18 @@
 import { scriptUrl } from "../trusted-types.ts";
 // oxlint-disable-next-line import/default -- Vite makes it of the query.
 import workerAddress from "../worker/search-worker.ts?worker&url";
-import type { FromIndex, IndexOrder, ToIndex } from "./index-messages.ts";
-import type { IndexedText } from "./indexed-text.ts";
+import { type Call, carryOut, type FromIndex, type ToIndex, type Verb } from "./index-messages.ts";
 import { TextIndex } from "./text-index.ts";
-import type { TextQuery } from "./text-query.ts";
 
-/** A `TextIndex`, wherever it is. */
+type Given<Called extends Verb> = Parameters<TextIndex[Called]>;
+type Answer<Called extends Verb> = ReturnType<TextIndex[Called]>;
+
+/** A `TextIndex`, wherever it is. Its methods are carried out in the order in which they are called. */
 export interface RemoteIndex {
-  put(texts: readonly IndexedText[]): void;
-  remove(id: string): void;
-  clear(): void;
+  tell<Called extends Verb>(verb: Called, ...given: Given<Called>): void;
   /** Fails once the worker has, which takes the index with it. */
-  find(query: TextQuery): Promise<readonly string[]>;
-  notesNaming(title: string): Promise<readonly string[]>;
+  ask<Called extends Verb>(verb: Called, ...given: Given<Called>): Promise<Answer<Called>>;
+  clear(): void;
   close(): void;
 }
 
@@ -37,7 +36,7 @@ export function openIndex(newWorker = startWorker): RemoteIndex {
 /** Ends with its last index. */
 class IndexThread {
   readonly #worker: Worker;
-  readonly #asked = new Map<number, PromiseWithResolvers<readonly string[]>>();
+  readonly #asked = new Map<number, PromiseWithResolvers<unknown>>();
   readonly #open = new Set<number>();
   #lastNumber = 0;
   #hasEnded = false;
@@ -45,7 +44,7 @@ class IndexThread {
   constructor(worker: Worker) {
     this.#worker = worker;
     worker.addEventListener("message", ({ data }: MessageEvent<FromIndex>) => {
-      this.#asked.get(data.ask)?.resolve(data.ids);
+      this.#asked.get(data.ask)?.resolve(data.answer);
       this.#asked.delete(data.ask);
     });
     for (const failure of ["error", "messageerror"] as const) {
@@ -65,30 +64,28 @@ class IndexThread {
     const index = ++this.#lastNumber;
     this.#open.add(index);
     return {
-      put: (texts) => this.#say(index, { kind: "put", texts }),
-      remove: (id) => this.#say(index, { kind: "remove", id }),
-      clear: () => this.#say(index, { kind: "clear" }),
-      find: (query) => this.#ask(index, (ask) => ({ kind: "find", ask, query })),
-      notesNaming: (title) => this.#ask(index, (ask) => ({ kind: "notes naming", ask, title })),
+      tell: (verb, ...given) => this.#say({ index, verb, given }),
+      ask: (verb, ...given) => this.#ask(index, { verb, given }),
+      clear: () => this.#say({ index, verb: "clear" }),
       close: () => {
-        this.#say(index, { kind: "clear" });
+        this.#say({ index, verb: "clear" });
         this.#open.delete(index);
         if (this.#open.size === 0) this.#end();
       },
     };
   }
 
-  #ask(index: number, question: (ask: number) => IndexOrder): Promise<readonly string[]> {
-    if (!this.#open.has(index)) return Promise.reject(ended());
+  async #ask<Called extends Verb>(index: number, call: Call<Called>): Promise<Answer<Called>> {
+    if (!this.#open.has(index)) throw ended();
     const ask = ++this.#lastNumber;
-    const answer = Promise.withResolvers<readonly string[]>();
+    const answer = Promise.withResolvers<unknown>();
     this.#asked.set(ask, answer);
-    this.#say(index, question(ask));
-    return answer.promise;
+    this.#say({ ...call, index, ask });
+    return (await answer.promise) as Answer<Called>;
   }
 
-  #say(index: number, order: IndexOrder): void {
-    if (this.#open.has(index)) this.#worker.postMessage({ ...order, index } satisfies ToIndex);
+  #say(said: ToIndex): void {
+    if (this.#open.has(said.index)) this.#worker.postMessage(said);
   }
 
   #end(): void {
@@ -105,24 +102,16 @@ const ended = (): Error => new Error("the search index has ended");
 class IndexHere implements RemoteIndex {
   #index = new TextIndex();
 
-  put(texts: readonly IndexedText[]): void {
-    this.#index.put(texts);
+  tell<Called extends Verb>(verb: Called, ...given: Given<Called>): void {
+    carryOut(this.#index, { verb, given });
   }
 
-  remove(id: string): void {
-    this.#index.remove(id);
+  async ask<Called extends Verb>(verb: Called, ...given: Given<Called>): Promise<Answer<Called>> {
+    return carryOut(this.#index, { verb, given }) as Answer<Called>;
   }
 
   clear(): void {
     this.#index = new TextIndex();
-  }
-
-  async find(query: TextQuery): Promise<readonly string[]> {
-    return this.#index.find(query);
-  }
-
-  async notesNaming(title: string): Promise<readonly string[]> {
-    return this.#index.notesNaming(title);
   }
 
   close(): void {

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import { type OrderKey, stampOfKey } from "@skein/shared/chat/order-key.ts";
+import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { TextIndex } from "./text-index.ts";
 import type { TextQuery } from "./text-query.ts";
 
@@ -18,29 +19,63 @@ const query = (words: string, filters: Partial<TextQuery> = {}): TextQuery => ({
   ...filters,
 });
 
+interface Said {
+  readonly lamport: number;
+  readonly text: string;
+  readonly isAnas?: boolean;
+  readonly files?: string;
+}
+
+const [anas, others] = ["a".repeat(32) as ReplicaId, "b".repeat(32) as ReplicaId];
+
+/** As one stretch, oldest first. A message is written at ten times its Lamport time. */
+function put(into: TextIndex, said: readonly Said[], channel = document): void {
+  const words = into.wordsOf(
+    said.map(({ lamport, text, isAnas = false, files }) => {
+      const id = { replica: isAnas ? anas : others, seq: lamport, index: 0 };
+      return { id, lamport, atMs: 10 * lamport, text, files };
+    }),
+  );
+  const members = words.authors.map((author) => (author === anas ? ana : undefined));
+  into.putStretch({ channel, to: said.at(-1)?.lamport ?? 0, words, members });
+}
+
+/** Notes by their ids, messages by their Lamport times. */
+const found = (within: TextIndex, ...asked: Parameters<typeof query>) =>
+  within.find(query(...asked)).map((id) => {
+    const [note, key] = id.split(" ");
+    return key === undefined ? note : stampOfKey(key as OrderKey).lamport;
+  });
+
+const note = "drying" as DocumentId;
 const index = new TextIndex();
-index.put([
-  { id: "old", order: 1, document, author: ana, atMs: 10, text: "Plums on Saturday" },
-  { id: "new", order: 2, document, atMs: 20, text: "No plums, but pears" },
-  {
-    id: "note",
-    order: undefined,
-    document: "drying" as DocumentId,
-    text: "How to dry plums: https://plums.test",
-  },
-]);
+put(index, [{ lamport: 1, isAnas: true, text: "Plums on Saturday" }]);
+put(index, [{ lamport: 2, text: "No plums, but pears" }]);
+index.putNotes([{ id: note, text: "How to dry plums: https://plums.test" }]);
 
 it("notes before messages, and of those the newest first", () => {
-  expect(index.find(query("plums"))).toEqual(["note", "new", "old"]);
+  expect(found(index, "plums")).toEqual([note, 2, 1]);
 });
 
 it("only what has all words, the last one perhaps begun", () => {
-  expect(index.find(query("plums sat"))).toEqual(["old"]);
-  expect(index.find(query("plums sunday"))).toEqual([]);
+  expect(found(index, "plums sat")).toEqual([1]);
+  expect(found(index, "plums sunday")).toEqual([]);
+});
+
+it("no message by the words of its neighbours, also of those that have none", () => {
+  const some = new TextIndex();
+  const texts = ["plums", "", "pears\nplums", "…", "", "pears", ""];
+  put(
+    some,
+    texts.map((text, lamport) => ({ lamport, text })),
+  );
+  expect(found(some, "plums pears")).toEqual([2]);
+  expect(found(some, "pears")).toEqual([5, 2]);
+  expect(found(some, "", { in: [document] })).toEqual([6, 5, 4, 3, 2, 1, 0]);
 });
 
 it("of notes alone those that say a title", () => {
-  expect(index.notesNaming("dry plums")).toEqual(["note"]);
+  expect(index.notesNaming("dry plums")).toEqual([note]);
   expect(index.notesNaming("Plum")).toEqual([]);
   expect(index.notesNaming("plums, dry")).toEqual([]);
   expect(index.notesNaming(" ")).toEqual([]);
@@ -51,42 +86,54 @@ it("nothing for nothing", () => {
 });
 
 it("what filters leave, also without words", () => {
-  expect(index.find(query("plums", { from: [ana] }))).toEqual(["old"]);
-  expect(index.find(query("", { in: [document] }))).toEqual(["new", "old"]);
-  expect(index.find(query("", { beforeMs: 20 }))).toEqual(["old"]);
-  expect(index.find(query("", { hasLink: true }))).toEqual(["note"]);
-  expect(index.find(query("plums", { from: [] }))).toEqual([]);
+  expect(found(index, "plums", { from: [ana] })).toEqual([1]);
+  expect(found(index, "", { in: [document] })).toEqual([2, 1]);
+  expect(found(index, "", { beforeMs: 20 })).toEqual([1]);
+  expect(found(index, "", { hasLink: true })).toEqual([note]);
+  expect(found(index, "plums", { from: [] })).toEqual([]);
 });
 
 it("what a text says now, and no longer what it said", () => {
-  index.put([{ id: "old", order: 1, document, text: "Cherries on Saturday" }]);
-  expect(index.find(query("cherries"))).toEqual(["old"]);
-  expect(index.find(query("plums"))).toEqual(["note", "new"]);
+  put(index, [{ lamport: 1, text: "Cherries on Saturday" }]);
+  expect(found(index, "cherries")).toEqual([1]);
+  expect(found(index, "plums")).toEqual([note, 2]);
+  index.putNotes([{ id: note, text: "How to dry cherries" }]);
+  expect(found(index, "plums")).toEqual([2]);
 });
 
-it("nothing of what was removed", () => {
-  index.remove("old");
-  index.remove("never there");
-  expect(index.find(query("saturday"))).toEqual([]);
+it("nothing of what was dropped", () => {
+  index.dropStretch(document, 1);
+  index.dropStretch(document, 99);
+  expect(found(index, "saturday")).toEqual([]);
 });
 
-it("of many messages the fifty newest, in whatever order they came", () => {
+it("of many messages the fifty newest of all channels, in whatever order they came", () => {
   const many = new TextIndex();
-  const orders = Array.from({ length: 1_000 }, (_, index) => (index * 377) % 1_000);
-  many.put(orders.map((order) => ({ id: `${order}`, order, document, text: "plums" })));
-  const newest = Array.from({ length: 50 }, (_, index) => `${999 - index}`);
-  expect(many.find(query("pl"))).toEqual(newest);
-  expect(many.find(query("lums"))).toEqual([]);
+  for (let turn = 0; turn < 50; turn++) {
+    // Two channels take turns within each forty.
+    const stretch = (turn * 17) % 50;
+    const first = 40 * Math.floor(stretch / 2) + (stretch % 2);
+    const said = Array.from({ length: 20 }, (_, at) => ({
+      lamport: first + 2 * at,
+      text: "plums",
+    }));
+    put(many, said, stretch % 2 === 0 ? document : ("random" as DocumentId));
+  }
+  expect(found(many, "pl")).toEqual(Array.from({ length: 50 }, (_, at) => 999 - at));
+  expect(found(many, "lums")).toEqual([]);
 });
 
-it("messages by their files, links and tags", () => {
+it("messages by their files, links and tags, which nobody can feign with words", () => {
   const some = new TextIndex();
-  some.put([
-    { id: "file", order: 1, document, text: "see", files: "Größe.pdf" },
-    { id: "link", order: 2, document, text: "see HTTPS://plums.test" },
-    { id: "tag", order: 3, document, text: "see #plums" },
+  put(some, [
+    { lamport: 1, text: "see", files: "Größe.pdf" },
+    { lamport: 2, text: "see HTTPS://plums.test" },
+    { lamport: 3, text: "see #plums" },
+    { lamport: 4, text: "see #plums/dried" },
+    { lamport: 5, text: "see #plumsy <file> <link> gro" },
   ]);
-  expect(some.find(query("see gro", { hasFile: true }))).toEqual(["file"]);
-  expect(some.find(query("see", { hasLink: true }))).toEqual(["link"]);
-  expect(some.find(query("", { tags: [{ tag: "plums", notes: [] }] }))).toEqual(["tag"]);
+  expect(found(some, "see gro", { hasFile: true })).toEqual([1]);
+  expect(found(some, "see", { hasLink: true })).toEqual([2]);
+  expect(found(some, "", { tags: [{ tag: "plums", notes: [] }] })).toEqual([4, 3]);
+  expect(found(some, "file")).toEqual([5]);
 });

@@ -1,18 +1,29 @@
 /**
- * The index of everything that is written in a space, in memory alone: which texts have words that begin
- * with those that somebody types. Runs in a worker (worker/search-worker.ts).
+ * The index of everything that is written in a space: which texts have words that begin with those that somebody
+ * types. Runs in a worker (worker/search-worker.ts).
  */
 import MiniSearch from "minisearch";
-import { type IndexedText, isMeant } from "./indexed-text.ts";
-import { MessageScan } from "./message-scan.ts";
-import type { TextQuery } from "./text-query.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import {
+  MessageScan,
+  type MessageWords,
+  type SaidMessage,
+  type Stretch,
+  wordsOf,
+} from "./message-scan.ts";
+import { saysLink, saysTag, type TextQuery } from "./text-query.ts";
 import { naming, termsOf } from "./words.ts";
+
+export interface IndexedNote {
+  readonly id: DocumentId;
+  readonly text: string;
+}
 
 export class TextIndex {
   readonly #messages = new MessageScan();
   /** MiniSearch removes a note only by its words. */
-  readonly #notes = new Map<string, IndexedText>();
-  readonly #index = new MiniSearch<IndexedText>({
+  readonly #notes = new Map<string, IndexedNote>();
+  readonly #index = new MiniSearch<IndexedNote>({
     fields: ["text"],
     tokenize: termsOf,
     // They come folded.
@@ -20,30 +31,31 @@ export class TextIndex {
     searchOptions: { prefix: true, combineWith: "AND" },
   });
 
-  /** In place of what stood under the same ids. */
-  put(texts: readonly IndexedText[]): void {
-    for (const text of texts) {
-      if (text.order !== undefined) {
-        this.#messages.put(text, text.order);
-        continue;
-      }
-      if (this.#notes.get(text.id)?.text === text.text) continue;
-      this.remove(text.id);
-      this.#index.add(text);
-      this.#notes.set(text.id, text);
+  /** In place of what they said before. */
+  putNotes(notes: readonly IndexedNote[]): void {
+    for (const note of notes) {
+      const before = this.#notes.get(note.id);
+      if (before?.text === note.text) continue;
+      if (before !== undefined) this.#index.remove(before);
+      this.#index.add(note);
+      this.#notes.set(note.id, note);
     }
   }
 
-  /** At once, with all of its words. */
-  remove(id: string): void {
-    this.#messages.remove(id);
-    const text = this.#notes.get(id);
-    if (text === undefined) return;
-    this.#index.remove(text);
-    this.#notes.delete(id);
+  /** What takes the time, for `putStretch` and for the disk. */
+  wordsOf(messages: readonly SaidMessage[]): MessageWords {
+    return wordsOf(messages);
   }
 
-  /** Ids of the texts that are meant: notes, then messages. None if there is nothing to go by. */
+  putStretch(stretch: Stretch): void {
+    this.#messages.put(stretch);
+  }
+
+  dropStretch(channel: DocumentId, to: number): void {
+    this.#messages.drop(channel, to);
+  }
+
+  /** Ids of notes that are meant, then messages as the scan names them. None if there is nothing to go by. */
   find(query: TextQuery): string[] {
     const { words, ...filters } = query;
     const hasWords = termsOf(words).length > 0;
@@ -57,17 +69,25 @@ export class TextIndex {
   }
 
   /** Ids of notes that say a title, the best match first. */
-  notesNaming(title: string): string[] {
+  notesNaming(title: string): DocumentId[] {
     const said = naming(title);
-    const found: string[] = [];
+    const found: DocumentId[] = [];
     for (const { id } of said === undefined ? [] : this.#index.search(title, { prefix: false })) {
-      const text = this.#notes.get(id as string);
-      if (text !== undefined && said !== undefined && text.text.search(said) >= 0)
-        found.push(text.id);
+      const note = this.#notes.get(id as string);
+      if (note !== undefined && said !== undefined && note.text.search(said) >= 0)
+        found.push(note.id);
       if (found.length === namingMax) break;
     }
     return found;
   }
+}
+
+/** By the query's filters, whatever its words. Authors, times and files are what messages have. */
+function isMeant({ id, text }: IndexedNote, query: TextQuery): boolean {
+  if (query.from !== undefined || query.beforeMs !== undefined || query.hasFile) return false;
+  if (query.in?.includes(id) === false) return false;
+  const isTagged = query.tags?.every(({ tag, notes }) => notes.includes(id) || saysTag(text, tag));
+  return isTagged !== false && (!query.hasLink || saysLink(text));
 }
 
 /** More than these nobody reads; one more word helps better. */

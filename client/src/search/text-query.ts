@@ -94,6 +94,8 @@ export function saysTag(text: string, sought: string): boolean {
   return false;
 }
 
+export const saysLink = (text: string): boolean => /https?:\/\/\S/i.test(text);
+
 /** The words of a name begin with those of `typed`, in order. */
 function isCalled(name: string, typed: string): boolean {
   const [words, sought] = [termsOf(name).join(" "), termsOf(typed).join(" ")];

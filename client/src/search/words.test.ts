@@ -6,6 +6,11 @@ describe("the words of a text", () => {
     expect(termsOf("Café, CRÈME! 2nd")).toEqual(["cafe", "creme", "2nd"]);
   });
 
+  it("are the same whether or not the text has other letters than those of ASCII", () => {
+    const text = `It's #A_1, x-y ${"Long".repeat(20)}`;
+    expect([...termsOf(text), "e"]).toEqual(termsOf(`${text} é`));
+  });
+
   it("are letters where no spaces stand between words", () => {
     expect(termsOf("明日はtea")).toEqual(["明", "日", "は", "tea"]);
   });

@@ -29,7 +29,11 @@ function* wordsIn(text: string): Generator<Word> {
   }
 }
 
-export const termsOf = (text: string): string[] => Array.from(wordsIn(text), ({ term }) => term);
+export function termsOf(text: string): string[] {
+  if (!isPlain(text)) return Array.from(wordsIn(text), ({ term }) => term);
+  // The same without their places, which took most of the time of a first search.
+  return (text.toLowerCase().match(plainWord) ?? []).map((term) => term.slice(0, termUnitsMax));
+}
 
 const folded = (text: string): string =>
   isPlain(text)

@@ -38,11 +38,13 @@ import { SnapshotShelf } from "@skein/shared/device/snapshot/shelf.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import { blobId, epochId, registerName, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
 import { changeVersions, keptVersions, versionText } from "@skein/shared/device/version-rows.ts";
+import { KeptWords } from "@skein/shared/device/word-rows.ts";
 import { type Branch, branchIdOf } from "@skein/shared/log/branch.ts";
 import type { Entry } from "@skein/shared/log/entry.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { TestLog } from "@skein/shared/log/test-log.contract.ts";
 import type { ReceiptRow } from "../runtime/receipt-rows.ts";
+import { wordsOf } from "../search/message-scan.ts";
 
 const receipts: ReceiptRow = {
   storedTo: 3,
@@ -113,6 +115,14 @@ export async function fillDevice(kv: Kv): Promise<void> {
   await files.say([fileObject], 6_000);
   await store.replaceTail(space, epoch, documents.note, utf8("one, two"), 2);
   await store.putCatalog(space, epoch, 1, { notes: [{ title: "Welcome" }] });
+  const words = new KeptWords(kv, space);
+  const said = { ...amended, atMs: 4_000, text: "Größe: https://a.test #plums", files: "a.png" };
+  await words.lease(documents.channel, "one");
+  await words.keep(documents.channel, "one", { from: 0, to: 5, words: wordsOf([said]) });
+  await words.lease(documents.channel, "two");
+  const { upTo } = await models.document(space, documents.note);
+  const noteWords = { form: 1, text: "one, two", taken: [{ from: 0, to: 3, note: undefined }] };
+  await words.keepNotes(new Map([[documents.note, { upTo, words: noteWords }]]));
   await models.putDraft(space, documents.channel, "half a sen");
   await new DraftFiles(kv, space).put(documents.channel, drafted, 7_000);
   await kv.write([stores.receipts], "relaxed", async (tx) =>
@@ -232,6 +242,10 @@ export async function readDevice(kv: Kv, version: number): Promise<unknown> {
     versions: version >= 9 && {
       kept: await keptVersions(kv, space, documents.note),
       text: await versionText(kv, space, documents.note, 1),
+    },
+    words: version >= 10 && {
+      messages: await new KeptWords(kv, space).stretches(documents.channel, 9, 9),
+      notes: await new KeptWords(kv, space).notes([documents.note]),
     },
     spares: version >= 4 && (await store.readSpares(space, ana, 4, 9)),
     forked: version >= 3 && {

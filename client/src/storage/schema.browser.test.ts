@@ -24,6 +24,7 @@ import version6 from "./fixtures/version-6.json";
 import version7 from "./fixtures/version-7.json";
 import version8 from "./fixtures/version-8.json";
 import version9 from "./fixtures/version-9.json";
+import version10 from "./fixtures/version-10.json";
 import { openIdbKv } from "./idb-kv.ts";
 import { type Migration, migrations } from "./schema.ts";
 
@@ -38,6 +39,7 @@ const fixtures: readonly unknown[] = [
   version7,
   version8,
   version9,
+  version10,
 ];
 
 const name = "schema-test";

@@ -89,6 +89,13 @@ export const migrations: readonly Migration[] = [
       database.createObjectStore("versions");
     },
   },
+  {
+    // What search has made of messages and notes.
+    version: 10,
+    migrate(database) {
+      database.createObjectStore("words");
+    },
+  },
 ];
 
 const version1 = [

@@ -18,8 +18,8 @@ import { isAmendment, understandAmendment } from "../chat/amendment.ts";
 import { fileKind } from "../chat/file.ts";
 import { orderKey } from "../chat/order-key.ts";
 import { postKind } from "../chat/post.ts";
-import type { RawOperation, Stamp } from "../crdt/crdt.ts";
-import { amendedAt } from "../crdt/op/amendment.ts";
+import type { Delivered, Stamp } from "../crdt/crdt.ts";
+import { amendedAt, type Amendment, rewordedAt } from "../crdt/op/amendment.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import { signerOf } from "../log/branch.ts";
 import { labels } from "../log/chain.ts";
@@ -36,6 +36,7 @@ import { headRow, readSegmentWith } from "./segment-rows.ts";
 import { putSpare } from "./spares.ts";
 import type { AppliedState } from "./store.ts";
 import { stores } from "./stores.ts";
+import { forgetWords } from "./word-rows.ts";
 
 /** A row of `leadership`: own entries from that one on have never left. */
 export interface Unhanded {
@@ -50,6 +51,7 @@ export const undoneStores = [
   stores.amendments,
   stores.pins,
   stores.files,
+  stores.words,
 ] as const;
 
 const keyOf = (space: SpaceTag): string => `unhanded/${space}`;
@@ -145,13 +147,20 @@ export async function undo(
   { replica, seq }: Pick<OpenedEntry, "replica" | "seq">,
   { lamport, document, operations }: Plain,
 ): Promise<void> {
+  const times = [lamport];
   for (const [index, operation] of operations.entries()) {
     const stamp = { id: { replica, seq, index }, lamport };
     if (operation.kind === postKind) await removeMessage(tx, space, document, stamp);
     else if (operation.kind === fileKind) {
       tx.delete(stores.files, [space, document, orderKey(stamp)]);
-    } else removeAmendment(tx, space, document, { ...stamp, operation });
+    } else {
+      const understood = understandAmendment(operation);
+      if (understood.kind !== "known") continue;
+      removeAmendment(tx, space, document, { ...stamp, op: understood.op });
+      times.push(rewordedAt(understood.op) ?? lamport);
+    }
   }
+  await forgetWords(tx, space, document, times);
 }
 
 /** False if that entry is not held, or not to be read. In a transaction over `hollowedStores`. */
@@ -255,12 +264,10 @@ function removeAmendment(
   tx: Writing,
   space: SpaceTag,
   channel: DocumentId,
-  { id, lamport, operation }: Stamp & { readonly operation: RawOperation },
+  amendment: Delivered<Amendment>,
 ): void {
-  const understood = understandAmendment(operation);
-  if (understood.kind !== "known") return;
-  const key = orderKey({ id, lamport });
-  const at = amendedAt({ id, lamport, op: understood.op });
+  const key = orderKey(amendment);
+  const at = amendedAt(amendment);
   tx.delete(stores.pins, [space, channel, key]);
   tx.delete(stores.amendments, [space, channel, at, key]);
 }

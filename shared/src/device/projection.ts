@@ -5,6 +5,7 @@
  * clocks. All of it happens in the caller's transaction.
  */
 import { expiryOf } from "../chat/amendment.ts";
+import { rewordedAt } from "../crdt/op/amendment.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import { readSessionNonce } from "./device-log.ts";
 import {
@@ -25,6 +26,7 @@ import { keepOperation, type KeptOperation, parkedOperations, unpark } from "./o
 import type { ReadyEntry } from "./store.ts";
 import { stores } from "./stores.ts";
 import { appendUpdates } from "./tail-rows.ts";
+import { forgetWords } from "./word-rows.ts";
 
 /** The stores that `project` changes. */
 export const projectedStores = [
@@ -34,6 +36,7 @@ export const projectedStores = [
   stores.amendments,
   stores.pins,
   stores.files,
+  stores.words,
   stores.expiries,
   stores.documents,
   stores.tails,
@@ -108,7 +111,15 @@ async function place(
   }
   for (const [document, list] of operations) keep(stores.operations, document, list);
   for (const [document, list] of parked) keep(stores.parked, document, list);
+  const reworded = (channel: DocumentId): number[] => [
+    ...[...(messages.get(channel) ?? []), ...(files.get(channel) ?? [])].map(
+      ({ lamport }) => lamport,
+    ),
+    ...(amendments.get(channel) ?? []).flatMap(({ op }) => rewordedAt(op) ?? []),
+  ];
+  const channels = new Set([...messages.keys(), ...files.keys(), ...amendments.keys()]);
   await Promise.all([
+    ...[...channels].map((channel) => forgetWords(tx, space, channel, reworded(channel))),
     ...[...messages].map(([channel, batch]) => insertMessages(tx, space, channel, batch)),
     ...[...updates].map(([document, batch]) => appendUpdates(tx, space, document, batch)),
   ]);

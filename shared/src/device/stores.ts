@@ -76,6 +76,8 @@ export const stores = {
   parked: "parked",
   /** [space, document, key] → what of a snapshot is still to come. Derived. */
   pending: "pending",
+  /** [space, kind of row, document, …] → what search has made of messages and notes (word-rows.ts). Derived. */
+  words: "words",
   /** space → the catalog as views paint it. Derived. */
   catalogs: "catalogs",
   /** space → how far own entries were known to have come elsewhere. Derived. */

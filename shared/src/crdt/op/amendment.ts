@@ -67,6 +67,10 @@ export interface Reaction {
 export const amendedAt = ({ lamport, op }: Delivered<Amendment>): number =>
   op.kind === "answer" || op.kind === "expire" ? lamport : op.message.lamport;
 
+/** The same if it changes what that message says. */
+export const rewordedAt = (amendment: Amendment): number | undefined =>
+  amendment.kind === "edit" || amendment.kind === "delete" ? amendment.message.lamport : undefined;
+
 /** The id of an operation that others name it by. */
 export const signedId = (authors: Authors, { replica, seq, index }: OpId): OpId => ({
   replica: authors.signerOf(replica),

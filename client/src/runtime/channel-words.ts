@@ -1,0 +1,182 @@
+/**
+ * Brings the messages of one channel into the index of its space, a stretch of Lamport time at a step and the
+ * newest first: from the disk where an earlier search has kept their words (device/word-rows.ts), and else from the
+ * messages, whose words are kept then. Whoever has one makes one call at a time.
+ */
+import { toHex } from "@skein/shared/bytes/bytes.ts";
+import { type OrderKey, orderKey, timeKey } from "@skein/shared/chat/order-key.ts";
+import { keyOfId } from "@skein/shared/crdt/crdt.ts";
+import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
+import type { Message } from "@skein/shared/crdt/op/channel.ts";
+import { KvFailure } from "@skein/shared/device/kv.ts";
+import { KeptWords, type Span } from "@skein/shared/device/word-rows.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { RemoteIndex } from "../search/index-thread.ts";
+import { type MessageWords, type SaidMessage, wordsForm } from "../search/message-scan.ts";
+import { amendedMessages, textOf } from "./amended-messages.ts";
+import { authorsIn } from "./channel-amendments.ts";
+import { shownMs } from "./shown-ms.ts";
+import type { SpaceCore } from "./space-core.ts";
+
+/** Of a stretch that is made. Between two the tab does other things; an edit costs the next search one. */
+export const stretchMessages = 500;
+/** Kept ones that are read at a step. */
+const stretchesAtOnce = 16;
+
+const open = Number.POSITIVE_INFINITY;
+
+interface Indexed extends Span {
+  /** Some of its messages are still on their way to this device. */
+  readonly isPartial: boolean;
+}
+
+export class ChannelWords {
+  readonly #core: SpaceCore;
+  readonly #index: RemoteIndex;
+  readonly #channel: DocumentId;
+  readonly #kept: KeptWords;
+  readonly #messagesAtOnce: number;
+  /** What the index has, the newest first. None overlap. */
+  #indexed: readonly Indexed[] = [];
+
+  constructor(core: SpaceCore, index: RemoteIndex, channel: DocumentId, messagesAtOnce: number) {
+    this.#core = core;
+    this.#index = index;
+    this.#channel = channel;
+    this.#kept = new KeptWords(core.device.kv, core.tag);
+    this.#messagesAtOnce = messagesAtOnce;
+  }
+
+  get isPartial(): boolean {
+    return this.#indexed.some(({ isPartial }) => isPartial);
+  }
+
+  /** The newest times that the index lacks; they end with infinity if nothing is newer. */
+  get gap(): Span | undefined {
+    let to = open;
+    for (const indexed of this.#indexed) {
+      if (indexed.to < to) return { from: indexed.to + 1, to };
+      to = indexed.from - 1;
+    }
+    return to < 0 ? undefined : { from: 0, to };
+  }
+
+  /** Messages of these times have come, changed or gone: the index lets go of what it had of them. */
+  changed(times: readonly number[]): void {
+    this.#drop(({ from, to }) => times.some((time) => from <= time && time <= to));
+  }
+
+  /** A part of a snapshot has come. */
+  filled(): void {
+    this.#drop(({ isPartial }) => isPartial);
+  }
+
+  /** Makes the gap smaller. Fails if the database or the worker does. */
+  async read(): Promise<void> {
+    const { gap } = this;
+    if (gap === undefined) return;
+    const [newest] = await this.#kept.stretches(this.#channel, gap.to, 1);
+    if (newest === undefined || newest.from < gap.from || !isOfToday(newest.words)) {
+      return this.#make(gap);
+    }
+    if (newest.to < gap.to) return this.#make({ from: newest.to + 1, to: gap.to });
+    for (const kept of await this.#kept.stretches(this.#channel, gap.to, stretchesAtOnce)) {
+      const { from, to, words } = kept;
+      if (from >= gap.from && isOfToday(words)) this.#put({ from, to, isPartial: false }, words);
+    }
+  }
+
+  async #make(gap: Span): Promise<void> {
+    const { random } = this.#core.device.env;
+    const lease = toHex(random.bytes(8));
+    await unlessRefused(this.#kept.lease(this.#channel, lease));
+    const { messages, from, isPartial } = await this.#newestOf(gap);
+    const amended = await amendedMessages(this.#core, this.#channel, messages);
+    const words = await this.#index.ask("wordsOf", await this.#said(amended));
+    this.#put({ from, to: gap.to, isPartial }, words);
+
+    // Who has left out what has expired went by a clock, which may be wrong.
+    const isLasting = amended.length === messages.length && amended.every(this.#isSettled);
+    const to = gap.to === open ? messages.at(-1)?.lamport : gap.to;
+    if (isPartial || !this.#isWorthKeeping(messages) || !isLasting || to === undefined) return;
+    await unlessRefused(this.#kept.keep(this.#channel, lease, { from, to, words }));
+  }
+
+  /** All messages from a time on, oldest first. */
+  async #newestOf(gap: Span): Promise<{ messages: Message[]; from: number; isPartial: boolean }> {
+    const { device, tag } = this.#core;
+    let before = gap.to === open ? undefined : (timeKey(gap.to + 1) as OrderKey);
+    for (let read: readonly Message[] = []; ;) {
+      const page = await device.models.messagesBefore(
+        tag,
+        this.#channel,
+        before,
+        this.#messagesAtOnce,
+      );
+      read = [...page.messages, ...read];
+      const [oldest] = read;
+      const isPartial = page.pending !== undefined && (oldest?.lamport ?? open) >= gap.from;
+      const isAll = oldest === undefined || !page.hasMore || isPartial;
+      // Of the oldest time there may be more.
+      const from = isAll ? gap.from : Math.max(gap.from, oldest.lamport + 1);
+      const messages = read.filter(({ lamport }) => lamport >= from);
+      if (isAll || from === gap.from || this.#isWorthKeeping(messages))
+        return { messages, from, isPartial };
+      before = orderKey(oldest);
+    }
+  }
+
+  /** Fewer are read in no time, and are kept with those that come after them. */
+  #isWorthKeeping(messages: readonly Message[]): boolean {
+    return 2 * messages.length >= this.#messagesAtOnce;
+  }
+
+  async #said(amended: readonly AmendedMessage[]): Promise<SaidMessage[]> {
+    const [first, last] = [amended[0]?.message, amended.at(-1)?.message];
+    if (first === undefined || last === undefined) return [];
+    const { device, tag } = this.#core;
+    const placed = await device.models.files(tag, this.#channel, first.lamport, last.lamport);
+    const filesByMessage = Map.groupBy(placed, ({ id, file }) =>
+      keyOfId({ ...id, index: id.index - file.back }),
+    );
+    return amended
+      .filter(({ isDeleted }) => !isDeleted)
+      .map((each) => {
+        const { id, lamport, timeMs } = each.message;
+        const names = filesByMessage.get(keyOfId(id))?.map(({ file }) => file.name);
+        return { id, lamport, atMs: shownMs(timeMs), text: textOf(each), files: names?.join(" ") };
+      });
+  }
+
+  /** Whether an edit counts cannot be told before this tab knows whose the devices are. */
+  readonly #isSettled = ({ message, amendments }: AmendedMessage): boolean => {
+    if (amendments.length === 0) return true;
+    const authors = authorsIn(this.#core);
+    return [message, ...amendments].every(({ id }) => authors.memberOf(id.replica) !== undefined);
+  };
+
+  #put(indexed: Indexed, words: MessageWords): void {
+    const members = words.authors.map((log) => authorsIn(this.#core).memberOf(log));
+    this.#index.tell("putStretch", { channel: this.#channel, to: indexed.to, words, members });
+    const at = this.#indexed.findLastIndex(({ to }) => to > indexed.to) + 1;
+    this.#indexed = this.#indexed.toSpliced(at, 0, indexed);
+  }
+
+  #drop(isStale: (indexed: Indexed) => boolean): void {
+    const stale = new Set(this.#indexed.filter(isStale));
+    for (const { to } of stale) this.#index.tell("dropStretch", this.#channel, to);
+    this.#indexed = this.#indexed.filter((indexed) => !stale.has(indexed));
+  }
+}
+
+const isOfToday = (words: unknown): words is MessageWords =>
+  (words as Partial<MessageWords>).form === wordsForm;
+
+/** A disk that is full, or only read, is searched all the same. */
+export async function unlessRefused(writing: Promise<unknown>): Promise<void> {
+  try {
+    await writing;
+  } catch (error) {
+    if (!(error instanceof KvFailure)) throw error;
+  }
+}

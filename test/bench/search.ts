@@ -1,0 +1,85 @@
+/**
+ * Looking for an old message among a million, in the built client: the first time that somebody searches on a
+ * device, after the browser was started anew, and while the search is open.
+ */
+import type { Page } from "@playwright/test";
+import { Stage } from "./chat/history.ts";
+import { openingMs, watchPaints } from "./chat/watching.ts";
+import type { Bench, Figure } from "./figure.ts";
+
+export const searchBench: Bench = {
+  name: "search",
+  about: "an old message among a million, in a browser; beside it the first search of a device",
+  async run(say, isShort) {
+    const stage = await Stage.open(isShort ? 20_000 : 1_000_000, say);
+    const visit = async (isFirst: boolean) => {
+      await using browser = await stage.browser();
+      await browser.addInitScript(watchPaints);
+      const page = await browser.newPage();
+      await openingMs(page, stage.address(stage.history.long));
+      await page
+        .getByTestId("sync-pill")
+        .filter({ hasText: /Up to date|nobody else/ })
+        .waitFor();
+      if (isFirst) await forgetWords(page);
+      await page.keyboard.press("ControlOrMeta+k");
+      const newestMs = await foundMs(page, "seedlings", /seedlings/);
+      // Every message begins with its number, and no other number with a zero.
+      const oldMs = newestMs + (await foundMs(page, "0 shall", /\b0 shall/));
+      await page.getByText("still being looked through").waitFor({ state: "hidden" });
+      const againMs = await foundMs(page, "12345 shall", /\b12345 shall/);
+      return { newestMs, oldMs, againMs };
+    };
+    try {
+      say("searching for the first time");
+      const first = await visit(true);
+      say("searching in a browser that was started anew");
+      const next = await visit(false);
+      const figure = (
+        name: string,
+        value: number,
+        unit: string,
+        reference: number | null,
+      ): Figure => ({
+        ...{ figure: name, value, unit, reference, goal: null },
+      });
+      return [
+        figure("first key to the newest messages found", next.newestMs, "ms", first.newestMs),
+        figure("first key to the oldest message found", next.oldMs, "ms", first.oldMs),
+        figure("one more question, which goes through all", next.againMs, "ms", first.againMs),
+      ];
+    } finally {
+      await stage.close();
+    }
+  },
+};
+
+/** With the pause for which the dialog waits for more keys. */
+async function foundMs(page: Page, typed: string, found: RegExp): Promise<number> {
+  const field = page.getByRole("combobox", { name: /^Find/ });
+  await field.waitFor();
+  const sinceMs = performance.now();
+  await field.fill(typed);
+  await page.waitForFunction(
+    (source) =>
+      [...document.querySelectorAll(".find-excerpt")].some(({ textContent }) =>
+        new RegExp(source).test(textContent),
+      ),
+    found.source,
+    { timeout: 300_000, polling: 20 },
+  );
+  return performance.now() - sinceMs;
+}
+
+const forgetWords = (page: Page): Promise<void> =>
+  page.evaluate(
+    () =>
+      new Promise<void>((resolve) => {
+        const opening = indexedDB.open("skein");
+        opening.addEventListener("success", () => {
+          const clearing = opening.result.transaction("words", "readwrite");
+          clearing.objectStore("words").clear();
+          clearing.addEventListener("complete", () => resolve(opening.result.close()));
+        });
+      }),
+  );
