@@ -188,6 +188,38 @@ it("what may have left cannot be taken back, whatever happened since", async () 
   expect(textsIn(again.channel)).toEqual(["on its way"]);
 });
 
+it("who goes offline just as a connection begins can take back what they write next", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { app } = ana.tab;
+  await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
+  await app.setOffline(true);
+  await untilAlone(ana);
+  // The connection is over, and all has been said of that, before the disk answers that it began.
+  const { kv } = ana.space.core.device;
+  const unhanded = () => readUnhanded(kv, ana.space.tag);
+  const write = kv.write.bind(kv);
+  const answer = Promise.withResolvers<void>();
+  kv.write = async (scope, durability, body) => {
+    const result = await write(scope, durability, body);
+    if (scope.join() === "leadership,heads") await answer.promise;
+    return result;
+  };
+  await app.setOffline(false);
+  await vi.waitFor(async () => expect(await unhanded()).toBeUndefined(), eventually);
+  await ana.channel.post("before");
+  await waitsFor(ana, ["before"]);
+  await vi.waitFor(() => expect(ana.space.sync.get().network.kind).toBe("connected"), eventually);
+  await app.setOffline(true);
+  await vi.waitFor(() => expect(ana.space.sync.get().network.kind).toBe("off"), eventually);
+  answer.resolve();
+  await untilAlone(ana);
+
+  await ana.channel.post("after");
+  await waitsFor(ana, ["before", "after"]);
+  expect(await ana.space.takeBack(itemOf(ana, "after").key)).toMatchObject({ text: "after" });
+  expect(await ana.space.takeBack(itemOf(ana, "before").key)).toEqual({ kind: "too late" });
+});
+
 it("a profile that was put back from a copy shows again what it took back too late", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   relay.stop();

@@ -32,6 +32,8 @@ export const whileAway = <T>(core: SpaceCore, body: () => Promise<T>): Promise<T
 
 interface Held {
   readonly release: () => void;
+  /** The lock is given back a moment after `release`. Never rejects. */
+  readonly released: Promise<unknown>;
   readonly ready: Promise<void>;
   isReady: boolean;
 }
@@ -44,6 +46,8 @@ export class Handing {
   /** The row is there, as far as this tab knows. */
   #isAway = false;
   #ending = false;
+  /** Somebody looked while lock or disk were waited for: once all have gone nothing else makes anybody look. */
+  #isToLook = false;
   #closed = false;
 
   constructor(core: SpaceCore, sessions: () => Iterable<Session>) {
@@ -71,25 +75,28 @@ export class Handing {
 
   /** Somebody has gone, or could not be reached. */
   look(): void {
-    const isOver = this.#held === undefined ? !this.#isAway : this.#held.isReady;
     const [someone] = this.#sessions();
-    if (this.#closed || this.#ending || someone !== undefined || !isOver) return;
+    this.#isToLook = this.#ending || this.#held?.isReady === false;
+    const isOver = this.#held !== undefined || !this.#isAway;
+    if (this.#closed || this.#isToLook || someone !== undefined || !isOver) return;
     this.#ending = true;
+    const released = this.#held?.released;
     this.#letGo();
-    this.#end().then(
-      () => {
-        this.#ending = false;
-      },
-      () => {
-        // The disk refuses: nothing can be taken back until it does not, and the next look tries again.
-        this.#ending = false;
-      },
-    );
+    const ended = (): void => {
+      this.#ending = false;
+      this.#lookAgain();
+    };
+    // Where the disk refuses nothing can be taken back until it does not, and the next look tries again.
+    this.#end(released).then(ended, ended);
   }
 
   close(): void {
     this.#closed = true;
     this.#letGo();
+  }
+
+  #lookAgain(): void {
+    if (this.#isToLook) this.look();
   }
 
   /** How far others have the own log. */
@@ -102,7 +109,7 @@ export class Handing {
     const { locks } = this.#core.device.platform;
     const { promise: over, resolve: release } = Promise.withResolvers<void>();
     const granted = Promise.withResolvers<void>();
-    locks
+    const released = locks
       .request(handingLock(this.#core), { mode: "shared" }, () => {
         granted.resolve();
         return over;
@@ -113,11 +120,15 @@ export class Handing {
       this.#isAway = false;
       held.isReady = true;
     });
-    const held: Held = { release, ready, isReady: false };
-    ready.catch(() => {
-      // Whoever wanted to read tries again.
-      if (this.#held === held) this.#letGo();
-    });
+    const held: Held = { release, released, ready, isReady: false };
+    ready.then(
+      () => this.#lookAgain(),
+      () => {
+        // Whoever wanted to read tries again.
+        if (this.#held === held) this.#letGo();
+        this.#lookAgain();
+      },
+    );
     return held;
   }
 
@@ -127,8 +138,10 @@ export class Handing {
   }
 
   /** Another tab that may be handing still leaves everything as it is. */
-  async #end(): Promise<void> {
+  async #end(released: Promise<unknown> | undefined): Promise<void> {
     const { device, tag, log } = this.#core;
+    // Else this tab's own lock may be taken for another's.
+    await released;
     await whileAway(this.#core, async () => {
       await endHanding(device.kv, tag, log);
       this.#isAway = true;
