@@ -300,6 +300,25 @@ it("a deletion stays: the files of its message are gone with it", async () => {
   ana.channel.close();
   await waitsFor(ana, [""]);
   expect(ana.space.outbox.get()).toMatchObject([{ kind: "amendment", canTakeBack: false }]);
+  expect(await ana.space.takeBack(itemOf(ana, "").key)).toEqual({ kind: "too late" });
+});
+
+it("but goes with its message, if that never left either", async () => {
+  const [ana] = await talking(world, "Ana");
+  await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
+  relay.stop();
+  await untilAlone(ana);
+  const { core } = ana.space;
+  await ana.channel.post("regretted");
+  await waitsFor(ana, ["regretted"]);
+  const { key } = itemOf(ana, "regretted");
+  const head = core.head.get();
+  ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
+  // A tab that is closed has no time to take it back.
+  ana.tab.hide();
+  await vi.waitFor(() => expect(core.head.get()).toBeGreaterThan(head), eventually);
+  expect(await ana.space.takeBack(key)).toMatchObject({ kind: "taken back" });
+  await vi.waitFor(() => expect(ana.space.sync.get().waiting).toBe(0), eventually);
 });
 
 it("a message is still listed behind hundreds of changes that came after it", async () => {

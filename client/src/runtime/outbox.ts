@@ -8,7 +8,7 @@ import { amendmentOf, isAmendment } from "@skein/shared/chat/amendment.ts";
 import { fileKind, fileOf } from "@skein/shared/chat/file.ts";
 import { postKind, postOf } from "@skein/shared/chat/post.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { canBeHollow, readUnhanded, type Unhanded } from "@skein/shared/device/hollowing.ts";
+import { canBeTakenBack, readUnhanded, type Unhanded } from "@skein/shared/device/hollowing.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
@@ -189,15 +189,10 @@ export class Outbox {
     else if (isNote || isFile) kind = "note";
     else if (document === documents.membership) kind = "membership";
     const sinceMs = atMs ?? this.#clockMs ?? device.env.clock.now();
-    // A file of its own stands in a note, whose text would name it all the same.
-    const isFinal = kind === "note" || plain?.operations.some(isDeletion) === true;
-    const canTakeBack = hasStayed && !isFinal && canBeHollow(entry);
+    const canTakeBack = hasStayed && canBeTakenBack(entry);
     return { key: `${replica}:${seq}`, document, kind, label, sinceMs, canTakeBack };
   }
 }
-
-/** The message would come back without its files. */
-const isDeletion = (operation: RawOperation): boolean => amendmentOf(operation)?.kind === "delete";
 
 /** What an amendment says; nothing of those that only point at a message. */
 function wordsOf(operation: RawOperation): string {

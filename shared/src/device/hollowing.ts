@@ -14,7 +14,7 @@
  * Invariant: an entry becomes hollow in the same transaction that finds the row in place and below it.
  */
 import { equalBytes } from "../bytes/bytes.ts";
-import { isAmendment, understandAmendment } from "../chat/amendment.ts";
+import { amendmentOf, isAmendment, understandAmendment } from "../chat/amendment.ts";
 import { fileKind } from "../chat/file.ts";
 import { orderKey } from "../chat/order-key.ts";
 import { postKind } from "../chat/post.ts";
@@ -111,8 +111,22 @@ const isOfMessages = (kind: number): boolean =>
   kind === postKind || kind === fileKind || isAmendment(kind);
 
 /**
+ * Whether its author may take an entry back by itself, as far as its content goes. Not a deletion: the message
+ * would come back without its files. Nor a file without a message: it stands in a note, whose text would name it
+ * all the same.
+ */
+export function canBeTakenBack(entry: Pick<OpenedEntry, "plain">): boolean {
+  const operations = entry.plain?.operations ?? [];
+  return (
+    canBeHollow(entry) &&
+    operations.some(({ kind }) => kind === postKind || isAmendment(kind)) &&
+    !operations.some((operation) => amendmentOf(operation)?.kind === "delete")
+  );
+}
+
+/**
  * Makes entries of one log hollow, the first of them and what became of it since. Answers with those that are;
- * none, without effect, if the first may have left, or is not applied or not readable here.
+ * none, without effect, if the first may have left, cannot be taken back, or is not applied or not readable here.
  */
 export async function makeHollow(
   kv: Kv,
@@ -130,7 +144,9 @@ export async function makeHollow(
       const isHere = unhanded?.log === replica && seq >= unhanded.from;
       // Who applies it later would not know that it is hollow.
       const isApplied = (applied?.vector.get(replica) ?? 0) >= seq;
-      const canBe = plain !== undefined && canBeHollow(entry) && isHere && isApplied;
+      // A deletion goes with its message: nothing comes back then.
+      const isFit = hollow.length === 0 ? canBeTakenBack(entry) : canBeHollow(entry);
+      const canBe = plain !== undefined && isFit && isHere && isApplied;
       if (canBe && (await hollowIn(tx, suite, space, replica, seq, hash))) {
         await undo(tx, space, entry, plain);
         hollow.push(entry);
