@@ -240,14 +240,20 @@ function lettersOf(names: readonly string[]): Letters {
 /** Who is mentioned, by their names in `names`, or `everybody`. */
 export function mentionsIn(text: string, names: readonly string[]): string[] {
   if (!text.includes("@")) return [];
-  const inInlines = (inlines: readonly Inline[]): string[] =>
-    inlines.flatMap((inline) => {
-      if (inline.kind === "mention") return inline.name;
-      return "content" in inline ? inInlines(inline.content) : [];
-    });
+  return leavesOf(text, names).flatMap((leaf) => (leaf.kind === "mention" ? leaf.name : []));
+}
+
+/** The notes that it links to. */
+export const notesIn = (text: string): DocumentId[] =>
+  leavesOf(text, []).flatMap((leaf) => (leaf.kind === "note" ? leaf.note : []));
+
+/** All that has nothing else in it, outside of code blocks. */
+function leavesOf(text: string, names: readonly string[]): Inline[] {
+  const within = (inlines: readonly Inline[]): Inline[] =>
+    inlines.flatMap((inline) => ("content" in inline ? within(inline.content) : inline));
   return blocksOf(text, names).flatMap((block) => {
     if (block.kind === "code") return [];
-    return block.kind === "list" ? block.items.flatMap(inInlines) : inInlines(block.content);
+    return block.kind === "list" ? block.items.flatMap(within) : within(block.content);
   });
 }
 

@@ -25,9 +25,22 @@ it.each([
   ["[[Old]]", "[Old](note:4444444444444444)"],
   ["`[[Plans]]` ``[[Plans]]``\n```\n[[Plans]]", "`[[Plans]]` ``[[Plans]]``\n```\n[[Plans]]"],
   ["` [[Old]]", "` [Old](note:4444444444444444)"],
+  // Code ends with its paragraph or item, and a fence is a line of its own.
+  ["- `a\n- [[Old]] b`", "- `a\n- [Old](note:4444444444444444) b`"],
+  ["```a b\n[[Old]]", "```a b\n[Old](note:4444444444444444)"],
+  ["```\n```js\n[[Old]]\n```", "```\n```js\n[[Old]]\n```"],
+  ["[`](https://a.b) [[Old]] `", "[`](https://a.b) [Old](note:4444444444444444) `"],
+  ["> *[[Old]] `[[Old]]`*", "> *[Old](note:4444444444444444) `[[Old]]`*"],
   ["[[Nothing]] and [[", "[[Nothing]] and [["],
 ])("%j says %j", (text, said) => {
   expect(saidNotes(text, notes)).toBe(said);
+});
+
+it("who edits sees links in code as they were written", () => {
+  const link = "[Old](note:4444444444444444)";
+  expect(writtenNotes(`- \`${link}\` \`\n- ${link} \``, notes)).toBe(
+    `- \`${link}\` \`\n- [[Old]] \``,
+  );
 });
 
 it("who edits sees titles again, as they are now", () => {

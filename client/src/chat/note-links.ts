@@ -5,6 +5,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { App, NoteRow, Space } from "../runtime/api.ts";
 import { placeOf } from "../spaces/place.ts";
+import { notesIn } from "./markdown.ts";
 
 /** Conversations have none of their own: those of the space that they belong to are meant. */
 export const spaceOfNotes = (app: App, space: Space): Space =>
@@ -23,44 +24,51 @@ export const titlesOf = (notes: readonly NoteRow[]): string[] => [
 ];
 
 const written = /\[\[([^\][\n]{1,200})\]\]/gu;
-const said = /\[[^\][\n]{1,500}\]\(note:([0-9a-f]{16})\)/gu;
+const said = /\[([^\][\n]{1,500})\]\(note:([0-9a-f]{16})\)/gu;
 
-/** Code stays as it is written. */
-const outsideCode = (text: string, change: (words: string) => string): string =>
-  text
-    .split(/(^```[^]*?(?:^```|$(?![^]))|``[^]+?``|`[^`]+`)/mu)
-    .map((part, at) => (at % 2 === 0 ? change(part) : part))
-    .join("");
+/**
+ * Changes what `pattern` finds where a link would be read as one: code stays as it is written. The reader of
+ * messages is asked, once, with a numbered link in each place.
+ * @param pattern has the title as its first group.
+ */
+function whereLinksAre(
+  text: string,
+  pattern: RegExp,
+  change: (whole: string, title: string, id: string) => string,
+): string {
+  const idOf = (at: number): string => at.toString(16).padStart(16, "0");
+  let count = 0;
+  const numbered = text.replaceAll(pattern, (_, title) => `[${title}](note:${idOf(count++)})`);
+  if (count === 0) return text;
+  const read = new Set<string>(notesIn(numbered));
+  let at = 0;
+  return text.replaceAll(pattern, (whole, title: string, id: string) =>
+    read.has(idOf(at++)) ? change(whole, title, id) : whole,
+  );
+}
 
 /** What is no title stays as it is written. */
 export const saidNotes = (text: string, notes: readonly NoteRow[]): string =>
-  outsideCode(text, (words) =>
-    words.replaceAll(written, (whole, title: string) => {
-      const isMeant = (note: NoteRow) => plainTitle(note).toLowerCase() === title.toLowerCase();
-      const note = notes.find((each) => !each.trashed && isMeant(each)) ?? notes.find(isMeant);
-      return note === undefined ? whole : `[${plainTitle(note)}](note:${note.id})`;
-    }),
-  );
+  whereLinksAre(text, written, (whole, title) => {
+    const isMeant = (note: NoteRow) => plainTitle(note).toLowerCase() === title.toLowerCase();
+    const note = notes.find((each) => !each.trashed && isMeant(each)) ?? notes.find(isMeant);
+    return note === undefined ? whole : `[${plainTitle(note)}](note:${note.id})`;
+  });
 
 /** For who edits the message. A title that several notes have would lead to another one: that link stays. */
 export const writtenNotes = (text: string, notes: readonly NoteRow[]): string =>
-  outsideCode(text, (words) =>
-    words.replaceAll(said, (whole, id: string) => {
-      const note = notes.find((each) => each.id === id);
-      const title = note && `[[${plainTitle(note)}]]`;
-      return title !== undefined && saidNotes(title, notes).endsWith(`(note:${id})`)
-        ? title
-        : whole;
-    }),
-  );
+  whereLinksAre(text, said, (whole, _title, id) => {
+    const note = notes.find((each) => each.id === id);
+    const title = note && `[[${plainTitle(note)}]]`;
+    return title !== undefined && saidNotes(title, notes).endsWith(`(note:${id})`) ? title : whole;
+  });
 
 /** With titles alone, as they were when it was written. */
-export const withoutNoteLinks = (text: string): string =>
-  text.replaceAll(said, (whole) => whole.slice(1, whole.lastIndexOf("](")));
+export const withoutNoteLinks = (text: string): string => text.replaceAll(said, "$1");
 
 /** In another space, where notes have other ids. What is not in `ids` stays. */
 export const movedNotes = (text: string, ids: ReadonlyMap<string, DocumentId>): string =>
-  text.replaceAll(said, (whole, id: string) =>
+  text.replaceAll(said, (whole, _title, id: string) =>
     whole.replace(`(note:${id})`, `(note:${ids.get(id) ?? id})`),
   );
 
