@@ -13,7 +13,7 @@ import { useApp, useSpace } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { BareButton } from "../ui/bare-button.tsx";
 import { IconButton } from "../ui/button.tsx";
-import { hasMod } from "../ui/keys.ts";
+import { isPlain, isSending } from "../ui/keys.ts";
 import { bytesInWords } from "../ui/list-words.ts";
 import { Failure } from "../ui/failure.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
@@ -40,9 +40,6 @@ function setWaiting(channel: DocumentId, isWaiting: boolean): void {
   const others = [...waitingForFiles.get()].filter((other) => other !== channel);
   waitingForFiles.set(new Set(isWaiting ? [...others, channel] : others));
 }
-
-/** A keyboard on a screen has no Shift for Enter: there it breaks the line, and the button sends. */
-const isTouch = (): boolean => matchMedia("(pointer: coarse)").matches;
 
 export interface ComposerProps {
   readonly channel: OpenChannel;
@@ -214,10 +211,6 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
         onClose: () => setCompletion(undefined),
       });
     }
-    if (key === "Enter" && !isTouch()) {
-      send();
-      return true;
-    }
     if (key === "Escape" && isAbout) {
       leave();
       return true;
@@ -313,12 +306,12 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
             take(files);
           }}
           onKeyDown={(event) => {
-            const plain = !event.shiftKey && !event.altKey && !event.ctrlKey && !event.metaKey;
             if (event.nativeEvent.isComposing) return;
-            if (hasMod(event.nativeEvent) && event.key === "Enter") {
+            if (isPlain(event.nativeEvent) && press(event.key)) event.preventDefault();
+            else if (isSending(event.nativeEvent)) {
               event.preventDefault();
               send();
-            } else if (plain && press(event.key)) event.preventDefault();
+            }
           }}
         />
         <div className="composer-emoji">

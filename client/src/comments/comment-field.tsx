@@ -1,4 +1,4 @@
-/** Where a comment is written or changed: Enter sends it, `@` names a member, and nothing typed is lost. */
+/** Where a comment is written or changed: it is sent as messages are, `@` names a member, nothing typed is lost. */
 import { useContext, useId, useLayoutEffect, useRef, useState } from "react";
 import { MemberNames, nameId, pressInNames } from "../chat/member-names.tsx";
 import { type Completion, completed, completionAt } from "../chat/mentions.ts";
@@ -6,6 +6,7 @@ import { MentionContext } from "../chat/message-words.tsx";
 import type { PostResult } from "../runtime/api.ts";
 import { troubleWords } from "../spaces/trouble-words.ts";
 import { Button } from "../ui/button.tsx";
+import { isPlain, isSending } from "../ui/keys.ts";
 import "../chat/composer.css";
 
 export interface CommentFieldProps {
@@ -62,6 +63,7 @@ export function CommentField({
   const send = async () => {
     if (isBusy || text.trim() === "") return;
     setBusy(true);
+    setCompletion(undefined);
     try {
       const result = await onSend(text);
       if (result.kind === "posted") {
@@ -84,9 +86,8 @@ export function CommentField({
         onClose: () => setCompletion(undefined),
       });
     }
-    if (key === "Enter") void send();
-    else if (key === "Escape" && onCancel !== undefined) onCancel();
-    else return false;
+    if (key !== "Escape" || onCancel === undefined) return false;
+    onCancel();
     return true;
   };
 
@@ -124,8 +125,11 @@ export function CommentField({
         }}
         onBlur={() => setCompletion(undefined)}
         onKeyDown={(event) => {
-          if (event.nativeEvent.isComposing || event.shiftKey) return;
-          if (!press(event.key)) return;
+          const { nativeEvent: pressed } = event;
+          if (pressed.isComposing) return;
+          const isTaken = isPlain(pressed) && press(pressed.key);
+          if (!isTaken && !isSending(pressed)) return;
+          if (!isTaken) void send();
           event.preventDefault();
           event.stopPropagation();
         }}

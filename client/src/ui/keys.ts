@@ -26,6 +26,17 @@ export const hasMod = (event: KeyboardEvent): boolean => hasCommand(event) && !e
 export const hasModAlt = (event: KeyboardEvent): boolean =>
   hasCommand(event) && event.altKey && !event.getModifierState("AltGraph");
 
+export const isPlain = ({ shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent): boolean =>
+  !shiftKey && !altKey && !ctrlKey && !metaKey;
+
+/**
+ * In a field for a message or a comment. A keyboard on a screen has no Shift for Enter: there it breaks the line,
+ * and the button sends.
+ */
+export const isSending = (event: KeyboardEvent): boolean =>
+  event.key === "Enter" &&
+  (hasMod(event) || (isPlain(event) && !matchMedia("(pointer: coarse)").matches));
+
 /** All there are, for the list behind "?". */
 export const shortcuts: readonly {
   readonly title: string;
