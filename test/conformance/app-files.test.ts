@@ -549,3 +549,38 @@ it("of a conversation counts as only on this device where people look: in the sp
   letRelayKeep.resolve();
   await vi.waitFor(() => expect(sync.get().sendsFiles).toBe(false), eventually);
 });
+
+it("that is refused says why, in the space too, and goes at once when somebody asks for another try", async () => {
+  const [ana] = await together(world, "Ana");
+  const { app } = ana.tab;
+  const inner = spaceOf(
+    ana.tab,
+    await app.converse(ana.space.tag, { kind: "private", name: "films", others: [] }),
+  );
+  const small = await chosen(inner, "small", "plums");
+  const whole = await chosen(inner, "plums.png", "more plums");
+  const picture = { ...whole, preview: { object: small.object, width: 1, height: 1 } };
+  let hasRoom = false;
+  const put = relay.store.putBlob.bind(relay.store);
+  relay.store.putBlob = async (space, id, ...rest) => {
+    if (!hasRoom && small.object.chunks.includes(id)) throw new QuotaExceeded();
+    return put(space, id, ...rest);
+  };
+  const receipt = await send(inner, await openGeneral(inner), "", [picture]);
+  const sending = (await inner.files()).sending(picture);
+  await vi.waitFor(() => {
+    // The picture itself is there.
+    expect(inner.core.outgoing.get().size).toBe(1);
+    expect(sending.get()?.stands).toBe("no room there");
+    expect(ana.space.sync.get().filesStand).toBe("no room there");
+  }, eventually);
+
+  hasRoom = true;
+  // In a tab that does not lead. By itself it would be tried after a quarter of a minute.
+  (await ana.browser.tab()).app.connectNow();
+  await vi.waitFor(() => expect(receipt.get().level).toBe("sent"), {
+    ...eventually,
+    timeout: 7_000,
+  });
+  expect(ana.space.sync.get().filesStand).toBeUndefined();
+});

@@ -259,10 +259,18 @@ it("the focus stays at a message when what had it there is gone", async () => {
   await expect.element(message("Message deleted")).toHaveFocus();
 });
 
-it("a file on its way can be stopped, with its message", async () => {
+it("a file on its way can be tried again now, or stopped with its message", async () => {
   (await chooseSlowFile())();
   await composer.click();
   await userEvent.keyboard("{Enter}");
+  const again = page.getByRole("button", { name: "Try letter.txt again now" });
+  await expect.element(page.getByText(/when there is a connection/), eventually).toBeVisible();
+  // Who works offline has asked for that.
+  expect(again.elements()).toEqual([]);
+  await app.setOffline(false);
+  const connectNow = vi.spyOn(app, "connectNow");
+  await again.click();
+  expect(connectNow).toHaveBeenCalledOnce();
   await page.getByRole("button", { name: "Stop sending, and delete the message" }).click();
   await expect.element(message("Message deleted")).toBeVisible();
 });

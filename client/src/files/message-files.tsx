@@ -1,7 +1,8 @@
 /** The files of a message: pictures as small ones, everything else by its name. */
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
-import { Download, FileText, X } from "lucide-react";
+import { Download, FileText, RotateCw, X } from "lucide-react";
 import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
+import type { Transfer } from "@skein/shared/device/file-transfers.ts";
 import type { SpaceFiles } from "../runtime/files.ts";
 import { useSpace } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
@@ -17,6 +18,7 @@ import { previewPixelsMax } from "./picture-kind.ts";
 import { saveFile } from "./save-file.ts";
 import { usePicture } from "./use-picture.ts";
 import { useSpaceFiles } from "./use-space-files.ts";
+import { useTryNow } from "./use-try-now.ts";
 import "./message-files.css";
 
 const PictureDialog = later(async () => (await import("./picture-dialog.tsx")).PictureDialog);
@@ -86,7 +88,7 @@ export function Picture(props: PictureProps) {
       >
         {picture !== undefined && <img src={picture} alt="" />}
       </BareButton>
-      {sending && !isTile && <p className="file-state">{transferWords(sending)}</p>}
+      {sending && !isTile && <PictureState transfer={sending} {...{ name, isStop }} />}
       {isOpen && (
         <Failure what="This picture" onClose={() => setOpen(false)}>
           <Meanwhile>
@@ -98,6 +100,32 @@ export function Picture(props: PictureProps) {
         </Failure>
       )}
     </>
+  );
+}
+
+interface StateProps {
+  readonly transfer: Transfer;
+  readonly name: string;
+  readonly isStop: boolean;
+}
+
+export function PictureState(props: StateProps) {
+  return (
+    <p className="file-state file-picture-state">
+      {transferWords(props.transfer)}
+      <TryNow {...props} />
+    </p>
+  );
+}
+
+function TryNow({ transfer, name, isStop }: StateProps) {
+  const tryNow = useTryNow(transfer.stands);
+  return (
+    tryNow && (
+      <IconButton label={`Try ${name} again now`} excludeFromTabOrder={!isStop} onPress={tryNow}>
+        <RotateCw aria-hidden />
+      </IconButton>
+    )
   );
 }
 
@@ -128,6 +156,7 @@ export function FileCard({ files, file, isStop }: FileProps) {
           {moving === undefined ? bytesInWords(file.object.size) : transferWords(moving)}
         </span>
       </p>
+      {moving && <TryNow transfer={moving} {...{ name, isStop }} />}
       {coming === undefined ? (
         <IconButton
           label={`Save ${name}`}

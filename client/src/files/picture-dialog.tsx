@@ -10,6 +10,7 @@ import { plainName, transferWords } from "./file-words.ts";
 import { previewPixelsMax } from "./picture-kind.ts";
 import { saveFile } from "./save-file.ts";
 import { usePicture } from "./use-picture.ts";
+import { useTryNow } from "./use-try-now.ts";
 import "./picture-dialog.css";
 
 export interface PictureDialogProps {
@@ -25,6 +26,7 @@ export function PictureDialog({ files, file, onMessage, onClose }: PictureDialog
   const shown = picture ?? small;
   const name = plainName(file.name);
   const transfer = place.kind === "away" ? place.transfer : undefined;
+  const tryNow = useTryNow(transfer?.stands);
   return (
     <Dialog title={name} size="wide" onClose={onClose}>
       <div className="dialog-content picture-dialog">
@@ -37,6 +39,7 @@ export function PictureDialog({ files, file, onMessage, onClose }: PictureDialog
           <p className="picture-state" aria-live="polite">
             {transfer === undefined ? bytesInWords(file.object.size) : transferWords(transfer)}
           </p>
+          {tryNow && <Button onPress={tryNow}>Try now</Button>}
           {onMessage && (
             <Button
               look="quiet"

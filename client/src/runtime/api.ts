@@ -3,6 +3,7 @@
  * observables and verbs. Views hold no other state of the world; everything behind this page runs
  * and is tested without React. Words shown to people belong to the views: here are facts only.
  */
+import type { Standstill } from "@skein/shared/device/file-transfers.ts";
 import type { NoteSort } from "../spaces/note-sort.ts";
 import type { NoteActivity } from "./note-activity.ts";
 import type { ImportOptions, ImportReport } from "../import/import-vault.ts";
@@ -108,7 +109,7 @@ export interface App {
   setOffline(offline: boolean): Promise<void>;
   /** Remembered, too. */
   setRelayOnly(relayOnly: boolean): Promise<void>;
-  /** Skips the wait before the next try. */
+  /** Skips the wait before the next try: of connections, and of files that stand still. */
   connectNow(): void;
   /**
    * Shows the space's relay its operator's token, so that it takes the space, and all further ones of this
@@ -842,6 +843,8 @@ export interface SyncState {
   readonly waiting: number;
   /** Of a message's file nobody else has all yet. */
   readonly sendsFiles: boolean;
+  /** Why one of those does not move. */
+  readonly filesStand: Standstill | undefined;
   /** Entries known to exist that are not here or not applied yet. */
   readonly missing: number;
   /** Equal digests with the relay, or with every party there is. */

@@ -89,7 +89,9 @@ export class Conversations {
         const waiting = inner.reduce((sum, one) => sum + one.waiting, state.waiting);
         const missing = inner.reduce((sum, one) => sum + one.missing, state.missing);
         const sendsFiles = state.sendsFiles || inner.some((one) => one.sendsFiles);
-        return { ...state, waiting, missing, sendsFiles, equal: state.equal && waiting === 0 };
+        const filesStand = state.filesStand ?? inner.find((one) => one.filesStand)?.filesStand;
+        const equal = state.equal && waiting === 0;
+        return { ...state, waiting, missing, sendsFiles, filesStand, equal };
       },
       sameValue,
     );

@@ -173,13 +173,16 @@ export class SpaceFiles {
     );
   }
 
-  /** On its way out, or undefined. */
+  /** On its way out, or undefined. Its message waits for a preview, too. */
   sending(file: AttachedFile): Observable<Transfer | undefined> {
     return derived(
       [this.#transfers, this.#core.outgoing],
       (transfers, outgoing) => {
-        const name = nameOfObject(file.object);
-        return outgoing.has(name) ? transfers.get(name) : undefined;
+        const of = (object: ObjectRef) => {
+          const name = nameOfObject(object);
+          return outgoing.has(name) ? transfers.get(name) : undefined;
+        };
+        return of(file.object) ?? (file.preview && of(file.preview.object));
       },
       sameValue,
     );

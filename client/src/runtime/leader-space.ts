@@ -523,6 +523,10 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     else transfers.leave(wish.object);
   }
 
+  tryFilesAgain(): void {
+    this.#files.transfers.connected();
+  }
+
   freeFiles({ objects }: { readonly objects: readonly ObjectRef[] }) {
     return this.#files.free(objects);
   }

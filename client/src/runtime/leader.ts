@@ -440,7 +440,10 @@ export class Leader {
   #connectNow(): void {
     this.#peers.renew();
     this.#tokens.tryAgain();
-    for (const { keys } of this.#spaces.values()) keys.tryAgain();
+    for (const space of this.#spaces.values()) {
+      space.keys.tryAgain();
+      space.tryFilesAgain();
+    }
     this.#transport.connectNow();
   }
 

@@ -23,6 +23,7 @@ export function syncStateOf(
         network,
         waiting: Math.max(sendsFiles ? 1 : 0, unsent - silent),
         sendsFiles,
+        filesStand: [...files].map((name) => space?.transfers.get(name)?.stands).find(Boolean),
         missing: space?.missing ?? 0,
         equal: space !== undefined && space.equal && unsent === 0 && !sendsFiles,
         devicesOnline: online.length,

@@ -3,6 +3,9 @@
  * tried again, and taking back what nobody can have yet.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { Standstill } from "@skein/shared/device/file-transfers.ts";
+import { standstillWords } from "../files/file-words.ts";
+import { useTryNow } from "../files/use-try-now.ts";
 import type { OutboxItem, Space, TakenBack } from "../runtime/api.ts";
 import { storageCaution } from "../spaces/trouble-words.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
@@ -26,7 +29,7 @@ export function Outbox() {
   const { app } = useWays();
   const space = useSpace();
   const outbox = useObservable(space.outbox);
-  const { sendsFiles, waiting } = useObservable(space.sync);
+  const { sendsFiles, filesStand, waiting } = useObservable(space.sync);
   const storage = useObservable(app.storage);
   const caution = storageCaution(storage);
   const titleOf = useTitles(space);
@@ -40,7 +43,7 @@ export function Outbox() {
       {outbox.length === 0 ? (
         <p className="panel-quiet">
           {sendsFiles
-            ? "What you wrote is held by somebody else, too. Files of it are still on their way."
+            ? "What you wrote is held by somebody else, too. Files of it are not yet."
             : "Nothing: everything you wrote is held by somebody else, too."}
         </p>
       ) : (
@@ -66,7 +69,25 @@ export function Outbox() {
           {more > 0 && <p className="panel-quiet">and {more} more</p>}
         </>
       )}
+      {/* Without a connection the reason above is theirs, too. */}
+      {filesStand && (filesStand !== "offline" || outbox.length === 0) && (
+        <FileReason stands={filesStand} />
+      )}
     </section>
+  );
+}
+
+function FileReason({ stands }: { readonly stands: Standstill }) {
+  const tryNow = useTryNow(stands);
+  return (
+    <p className="sync-line">
+      <span className="sync-words">A file waits. {standstillWords(stands, "out")}.</span>
+      {tryNow && (
+        <Button size="small" label="Try now to send files" onPress={tryNow}>
+          Try now
+        </Button>
+      )}
+    </p>
   );
 }
 

@@ -6,6 +6,7 @@ import { blobId, spaceTag } from "../id/id.ts";
 import type { BlobAnswer, BlobRequest } from "../sync/blob-line.ts";
 import { FileShelf } from "./file-shelf.ts";
 import { FileTransfers } from "./file-transfers.ts";
+import { KvFailure } from "./kv.ts";
 import { MemoryDisk } from "./memory-kv.ts";
 import { deviceStores } from "./stores.ts";
 
@@ -16,13 +17,18 @@ const random = {
 
 const suite = nobleSuite(random);
 
-function open(clock: Clock, askForBlob: (request: BlobRequest) => Promise<BlobAnswer>) {
-  const relay = { isClosed: false, withRelay: true, durable: true, mode: "write" } as const;
+function open(
+  clock: Clock,
+  askForBlob: (request: BlobRequest) => Promise<BlobAnswer>,
+  mode: "read" | "write" = "write",
+) {
+  const relay = { isClosed: false, withRelay: true, durable: true, mode } as const;
   const onDone = vi.fn<() => void>();
+  const shelf = new FileShelf(new MemoryDisk(deviceStores).open(), spaceTag(new Uint8Array(16)));
   const transfers = new FileTransfers({
     clock,
     suite,
-    shelf: new FileShelf(new MemoryDisk(deviceStores).open(), spaceTag(new Uint8Array(16))),
+    shelf,
     sessions: () => [{ ...relay, askForBlob }],
     onDone,
     onShared: () => {},
@@ -31,7 +37,7 @@ function open(clock: Clock, askForBlob: (request: BlobRequest) => Promise<BlobAn
       throw error;
     },
   });
-  return { transfers, onDone };
+  return { transfers, shelf, onDone };
 }
 
 it("who looks at a picture that is still being sent has it soon after the relay", async () => {
@@ -67,4 +73,62 @@ it("tells of the newest wishes only, however many files there are that nobody ha
   const { facts } = transfers;
   expect(facts.size).toBeLessThanOrEqual(500);
   expect(facts.has(all.at(-1)?.chunks[0] ?? blobId(new Uint8Array(32)))).toBe(true);
+});
+
+const standing = (transfers: FileTransfers) => [...transfers.facts.values()][0]?.stands;
+const soon = { interval: 1 };
+
+it("a reason stands through tries that nobody asked for, and gives way to one that somebody did", async () => {
+  const { ref } = await sealObject(suite, random.bytes(32), random.bytes(10));
+  let nowMs = 0;
+  const questions: ((answer: BlobAnswer) => void)[] = [];
+  const { transfers } = open(
+    { now: () => nowMs },
+    () => new Promise((done) => questions.push(done)),
+  );
+  /** What is said while it is asked for, in vain. */
+  const meanwhile = async () => {
+    await vi.waitFor(() => expect(questions).toHaveLength(1), soon);
+    const stands = standing(transfers);
+    questions.pop()?.({ type: "lacking", blobs: ref.chunks });
+    await vi.waitFor(() => expect(transfers.wakeAtMs()).toBeLessThan(Infinity), soon);
+    return stands;
+  };
+  transfers.fetch(ref);
+  expect(await meanwhile()).toBeUndefined();
+  nowMs = transfers.wakeAtMs();
+  transfers.tick();
+  expect(await meanwhile()).toBe("nowhere");
+  transfers.connected();
+  expect(await meanwhile()).toBeUndefined();
+});
+
+it.each([
+  ["read", "read only"],
+  ["write", "disk fails"],
+] as const)("blames no connection while there is one to %s by: %s", async (mode, stands) => {
+  const { ref } = await sealObject(suite, random.bytes(32), random.bytes(10));
+  const lacking = { type: "lacking", blobs: ref.chunks } as const;
+  const { transfers, shelf } = open({ now: () => 0 }, async () => lacking, mode);
+  shelf.piece = () => Promise.reject(new KvFailure("closed", "it is gone"));
+  transfers.bringAgain(ref);
+  await vi.waitFor(() => expect(standing(transfers)).toBe(stands), soon);
+});
+
+it("one that is to be tried again and has to wait for its turn wakes nobody meanwhile", async () => {
+  const sealed = [40, 10, 20, 30].map((size) =>
+    sealObject(suite, random.bytes(32), random.bytes(size)),
+  );
+  const [first, ...others] = (await Promise.all(sealed)).map(({ ref }) => ref);
+  if (first === undefined) throw new Error("no file");
+  const { transfers } = open({ now: () => 0 }, async (request) =>
+    request.type === "get" && first.chunks.includes(request.blob)
+      ? { type: "lacking", blobs: [] }
+      : new Promise(() => {}),
+  );
+  transfers.fetch(first);
+  await vi.waitFor(() => expect(standing(transfers)).toBe("nowhere"), soon);
+  for (const other of others) transfers.fetch(other);
+  transfers.connected();
+  expect(transfers.wakeAtMs()).toBe(Infinity);
 });

@@ -5,7 +5,7 @@
  *
  *   waiting ──due──▶ moving ──all there──▶ gone from here
  *      ▲               │
- *      └───failed──────┘   until somebody connects, or after a while
+ *      └───failed──────┘   until somebody connects or asks for it, or after a while
  */
 import { nameOfObject } from "../chat/file.ts";
 import type { ObjectRef } from "../crypto/sealed-object.ts";
@@ -28,6 +28,10 @@ export type Standstill =
   | "no room there"
   /** An owner has had it deleted from the relay for good. */
   | "refused"
+  /** This person was made a reader since. */
+  | "read only"
+  /** This device's disk does not answer. */
+  | "disk fails"
   /** This device's disk is full. */
   | "no room here"
   /** This device has lost a piece of its own file, and nobody has it. */
@@ -144,7 +148,7 @@ export class FileTransfers {
     this.#options.onChanged();
   }
 
-  /** Somebody has come who may take what waits, or have it. */
+  /** Somebody has come who may take what waits, or have it; or a person thinks so. */
   connected(): void {
     this.#comings++;
     for (const job of this.#jobs.values()) {
@@ -168,7 +172,8 @@ export class FileTransfers {
     let wake = Number.POSITIVE_INFINITY;
     for (const job of this.#jobs.values()) {
       // Who waits for a turn is called by whoever ends theirs.
-      if (!job.isMoving && job.stands !== undefined) wake = Math.min(wake, job.againAtMs);
+      if (job.isMoving || this.#moving[job.way] === jobsAtOnce) continue;
+      if (job.stands !== undefined) wake = Math.min(wake, job.againAtMs);
     }
     return wake;
   }
@@ -220,8 +225,9 @@ export class FileTransfers {
     try {
       end = job.way === "out" ? await this.#bring(job) : await this.#take(job);
     } catch (error) {
-      end = error instanceof KvFailure && error.kind === "quota" ? "no room here" : "offline";
+      end = "offline";
       if (!(error instanceof KvFailure)) onBug(error);
+      else end = error.kind === "quota" ? "no room here" : "disk fails";
     }
     job.isMoving = false;
     if (job.isLeft) return;
@@ -248,8 +254,10 @@ export class FileTransfers {
   // Out
 
   async #bring(job: Job): Promise<Standstill | undefined> {
-    const relay = this.#parties().find(({ withRelay, mode }) => withRelay && mode === "write");
-    const end = relay === undefined ? "offline" : await this.#bringTo(relay, job);
+    const relays = this.#parties().filter(({ withRelay }) => withRelay);
+    const relay = relays.find(({ mode }) => mode === "write");
+    const without = relays.length === 0 ? "offline" : "read only";
+    const end = relay === undefined ? without : await this.#bringTo(relay, job);
     if (end === undefined || job.isShared || job.isLeft) return end;
     const isElsewhere = await this.#isElsewhere(job);
     if (isElsewhere && !job.isLeft) {
@@ -348,8 +356,9 @@ export class FileTransfers {
   }
 
   #has(job: Job, pieces: number): void {
+    // A try that nobody asked for is news once it gets somewhere: else the reason would flicker.
+    if (pieces > job.pieces || job.failures === 0) job.stands = undefined;
     job.pieces = pieces;
-    job.stands = undefined;
     if (!job.isLeft) this.#options.onChanged();
   }
 }

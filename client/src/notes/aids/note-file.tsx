@@ -3,8 +3,8 @@ import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef, useS
 import type { Editor } from "@tiptap/core";
 import { Captions, Maximize2, Minimize2, MoreHorizontal, Square, Trash2 } from "lucide-react";
 import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
-import { plainName, transferWords } from "../../files/file-words.ts";
-import { FileCard } from "../../files/message-files.tsx";
+import { plainName } from "../../files/file-words.ts";
+import { FileCard, PictureState } from "../../files/message-files.tsx";
 import { previewPixelsMax } from "../../files/picture-kind.ts";
 import { usePicture } from "../../files/use-picture.ts";
 import { useSpaceFiles } from "../../files/use-space-files.ts";
@@ -257,7 +257,7 @@ function Picture({ files, file, preview, alt }: PictureProps) {
       >
         {shown !== undefined && <img src={shown} alt="" />}
       </BareButton>
-      {sending && <p className="file-state">{transferWords(sending)}</p>}
+      {sending && <PictureState transfer={sending} name={name} isStop />}
       {isOpen && (
         <Failure what="This picture" onClose={() => setOpen(false)}>
           <Meanwhile>
