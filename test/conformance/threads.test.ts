@@ -4,8 +4,17 @@ import type { OpenChannel } from "@skein/client/runtime/api.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { readUnhanded } from "@skein/shared/device/hollowing.ts";
-import { eventually, talking, textsIn } from "../support/app-people.ts";
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import {
+  another,
+  eventually,
+  talking,
+  type Talker,
+  textsIn,
+  untilKept,
+} from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 
 let world: AppWorld;
@@ -113,4 +122,75 @@ it("shows nothing that was taken back", async () => {
   await vi.waitFor(() => expect(said()).toBe("Pears?"), eventually);
   await space.takeBack(`${core.log}:${core.head.get()}`);
   expect(said()).toBe("Plums?");
+});
+
+async function threadAt({ space, channel }: Talker, text: string) {
+  await untilThere(channel, text);
+  const thread = await space.openThread(channel.id, channel.nameOf(keyOf(channel, text)) ?? "");
+  const texts = () => thread?.messages.get().map((message) => message.text);
+  const shows = (...all: string[]) => vi.waitFor(() => expect(texts()).toEqual(all), eventually);
+  return { texts, shows };
+}
+
+/** The tab that leads applies it, and is gone before it has told the others. */
+async function untold(leader: Talker, author: Talker, write: () => Promise<unknown>) {
+  leader.browser.muted.add(leader.tab.number);
+  await write();
+  await untilKept(leader.space, author.space);
+  leader.tab.die();
+}
+
+it("has what was applied without a word to its tab", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ben.channel.post("Plums?");
+  await untilKept(ana.space, ben.space);
+  const thread = await threadAt(await another(ana), "Plums?");
+  await untold(ana, ben, async () => {
+    await ben.channel.post("Or pears", keyOf(ben.channel, "Plums?"));
+    await ben.channel.post("Something else");
+    await ben.channel.edit(keyOf(ben.channel, "Plums?"), "Plums!");
+  });
+  expect(thread.texts()).toEqual(["Plums?"]);
+  await thread.shows("Plums!", "Or pears");
+});
+
+it("shows what comes again when all is applied anew, and nothing else", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { channel, space } = ana;
+  const { core } = space;
+  const entries: ReadyEntry[] = [];
+  core.onApplied.on((applied) =>
+    entries.push(...applied.filter(({ document }) => document === channel.id)),
+  );
+  await channel.post("Plums?");
+  await untilKept(space, space);
+  await channel.post("Yes", keyOf(channel, "Plums?"));
+  await untilKept(space, space);
+  const again = entries.splice(0);
+  await channel.post("No", keyOf(channel, "Yes"));
+  await channel.edit(keyOf(channel, "Plums?"), "Pears?");
+  await untilKept(space, space);
+  const thread = await threadAt(ana, "No");
+  await thread.shows("Pears?", "Yes", "No");
+  core.onAnew.emit();
+  core.onApplied.emit(again);
+  expect(thread.texts()).toEqual(["Plums?", "Yes"]);
+});
+
+it("loses what disappears, and goes on without the message by which it was opened", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const { space, channel } = ben;
+  await channel.post("Plums?");
+  await space.setStays(channel.id, 1);
+  await untilKept(space, space);
+  await channel.post("For a day", keyOf(channel, "Plums?"));
+  await space.setStays(channel.id, 0);
+  await untilKept(ana.space, space);
+  const thread = await threadAt(await another(ana), "For a day");
+  expect(thread.texts()).toEqual(["Plums?", "For a day"]);
+  world.aheadMs += 2 * dayMs;
+  for (const each of [ana, ben]) each.space.syncNow();
+  await thread.shows("Plums?");
+  await untold(ana, ben, () => channel.post("Yes", keyOf(channel, "Plums?")));
+  await thread.shows("Plums?", "Yes");
 });

@@ -77,7 +77,9 @@ export class LiveThread implements OpenThread {
       }),
       core.onMissed.on(() => {
         const { troubles } = core.device;
-        this.#begin(message).catch((error: unknown) =>
+        // The message by which it was opened may have disappeared since.
+        const oldest = this.nameOf(this.#rows.get()[0]?.key ?? "");
+        this.#begin(oldest ?? message).catch((error: unknown) =>
           troubles.storage(`channel ${channel}`, error),
         );
       }),
