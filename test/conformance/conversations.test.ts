@@ -1,16 +1,18 @@
 /** Conversations that only some members of a space can read, from the founding to the last one who leaves. */
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import { openRun } from "@skein/shared/crypto/seal.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
-import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import { type ReplicaId, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { type HandedOver, openHandover } from "@skein/shared/space/handover.ts";
 import type { Space } from "@skein/client/runtime/api.ts";
 import { levelKey, levelValue } from "@skein/client/runtime/notify-settings.ts";
+import { SpaceCore } from "@skein/client/runtime/space-core.ts";
+import { SpaceRecords } from "@skein/client/runtime/space-records.ts";
 import { textQuery } from "@skein/client/search/text-query.ts";
 import { eventually, type Person, spaceOf, together } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
@@ -340,6 +342,42 @@ it("the conversation that a page was opened for is there at once, and the others
     () => expect(names({ space })).toEqual(["pears", "plums", "quinces"]),
     eventually,
   );
+});
+
+it("one that cannot be opened is told of, and keeps nobody from those that are there or come later", async () => {
+  const [ana] = await together(world, "Ana");
+  const begin = (name: string) =>
+    ana.tab.app.converse(ana.space.tag, { kind: "private", name, others: [] });
+  const plums = await begin("plums");
+  // Records are read by their tags: this one first.
+  const broken = spaceTag(new Uint8Array(16));
+  await new SpaceRecords(ana.space.core.device.kv).add(
+    broken,
+    spaceOf(ana.tab, plums).core.record.get(),
+  );
+  const openCore = SpaceCore.open.bind(SpaceCore);
+  const spy = vi
+    .spyOn(SpaceCore, "open")
+    .mockImplementation((device, tag, ...rest) =>
+      tag === broken
+        ? Promise.reject(new Error("its key is spoilt"))
+        : openCore(device, tag, ...rest),
+    );
+  onTestFinished(() => spy.mockRestore());
+  const apps = [];
+  for (const space of [undefined, broken]) {
+    const { app } = await ana.browser.tab({ first: { space, shown: Promise.resolve() } });
+    await vi.waitFor(() => expect(app.isWhole.get()).toBe(true), eventually);
+    expect([broken, plums].map((tag) => app.space(tag)?.tag)).toEqual([undefined, plums]);
+    expect(app.troubles.get()).toHaveLength(1);
+    apps.push(app);
+  }
+
+  const pears = await begin("pears");
+  for (const app of apps) {
+    await vi.waitFor(() => expect(app.space(pears)).toBeDefined(), eventually);
+    expect(app.troubles.get()).toHaveLength(1);
+  }
 });
 
 it("who writes to somebody before all conversations are open comes to the one that they have", async () => {

@@ -227,7 +227,7 @@ export class LiveApp implements App {
     const now = kept.filter(
       ({ key, value }) => first === undefined || value.within === undefined || key === first.space,
     );
-    await Promise.all(now.map(({ key, value }) => this.#openSpace(key, value)));
+    await Promise.all(now.map(({ key, value }) => this.#openKept(key, value)));
     await this.#untilListed();
     stopNoting();
     this.#listen();
@@ -241,17 +241,29 @@ export class LiveApp implements App {
 
   /** By their records as they are now: another tab may have left one since. */
   async #openOthers(): Promise<void> {
-    const failed = (error: unknown) => this.#device.troubles.storage("records", error);
     try {
       const records = this.#closed ? [] : await this.#records.all();
       const kept = records.filter(({ value }) => !isLetGo(value));
-      // One that cannot be opened keeps nobody from the others.
-      await Promise.all(kept.map(({ key, value }) => this.#openSpace(key, value).catch(failed)));
+      await Promise.all(kept.map(({ key, value }) => this.#openKept(key, value)));
       await this.#untilListed();
     } catch (error) {
-      failed(error);
+      this.#device.troubles.storage("records", error);
     }
     this.isWhole.set(true);
+  }
+
+  /** A conversation that cannot be opened is told of, and keeps nobody from the others. */
+  async #openKept(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore | undefined> {
+    const { troubles } = this.#device;
+    try {
+      const core = await this.#openSpace(tag, record);
+      troubles.storage(`opening ${tag}`, undefined);
+      return core;
+    } catch (error) {
+      if (record.within === undefined) throw error;
+      troubles.storage(`opening ${tag}`, error);
+      return undefined;
+    }
   }
 
   #untilListed(): Promise<unknown> {
@@ -796,12 +808,13 @@ export class LiveApp implements App {
     if (identity !== undefined) this.#device.troubles.over(isOfNobody);
     for (const { key, value } of records) {
       if (isLetGo(value)) {
+        this.#device.troubles.storage(`opening ${key}`, undefined);
         const left = this.space(key)?.core;
         if (left !== undefined) await this.#shut(left);
         continue;
       }
-      const core = await this.#openSpace(key, value);
-      core.record.set(value);
+      const core = await this.#openKept(key, value);
+      core?.record.set(value);
     }
     this.#noteAway(records);
     this.#summarise();
