@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import type { OpenNote, Space } from "@skein/client/runtime/api.ts";
 import { LiveSpace } from "@skein/client/runtime/space.ts";
+import { SpaceRecords } from "@skein/client/runtime/space-records.ts";
 import {
   another,
   arrive,
@@ -197,6 +198,32 @@ describe("tabs of one device", () => {
     ana.tab.close();
     await vi.waitFor(() => expect(shown.messages.get()).toHaveLength(2), eventually);
     await vi.waitFor(() => expect(spaceOf(second, tag).channels.get()).toHaveLength(2), eventually);
+  });
+
+  it("learn of a space that is made after they have read which there are, and before they listen", async () => {
+    const browser = world.browser("Ana");
+    const first = await browser.tab();
+    await first.app.introduce("Ana");
+    const [read, made] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const all = vi.spyOn(SpaceRecords.prototype, "all");
+    all.mockImplementationOnce(async function (this: SpaceRecords) {
+      all.mockRestore();
+      const records = await this.all();
+      read.resolve();
+      await made.promise;
+      return records;
+    });
+    const starting = browser.tab();
+    await read.promise;
+    // A tab that has heard of it: so has the one that starts.
+    const third = await browser.tab();
+    const tag = await first.app.createSpace("Garden");
+    await vi.waitFor(() => expect(third.app.space(tag)).toBeDefined(), eventually);
+    third.die();
+    first.die();
+    made.resolve();
+    const { app } = await starting;
+    await vi.waitFor(() => expect(app.space(tag)).toBeDefined(), eventually);
   });
 
   it("learn of a new identity, of new spaces and of names from one another", async () => {
