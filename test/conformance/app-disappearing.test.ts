@@ -6,6 +6,7 @@ import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { nextExpiryMs } from "@skein/shared/device/expiry-rows.ts";
 import { nameOfObject } from "@skein/shared/chat/file.ts";
 import { FileShelf } from "@skein/shared/device/file-shelf.ts";
+import { newestSeqsMax } from "@skein/shared/device/message-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
 import type { LogStore } from "@skein/shared/log/store.ts";
@@ -20,6 +21,7 @@ import {
   talking,
   type Talker,
   textsIn,
+  untilKept,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 
@@ -302,6 +304,22 @@ it("a device that was off shows nothing that is gone, and unread messages that a
     const { device, tag } = back.space.core;
     expect((await device.models.channel(tag, back.channel.id))?.count).toBe(1);
   }, eventually);
+});
+
+it("all is marked as read, also of somebody whose newest messages are gone", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.channel.post("for ever");
+  await setStays(ana, 1, [ben]);
+  for (let number = 0; number < newestSeqsMax; number++) await ana.channel.post(`${number}`);
+  await untilKept(ben.space, ana.space);
+  daysLater(2, ana, ben);
+  await shows(ben, ["for ever"]);
+  const unread = () => ben.space.channels.get()[0]?.unread;
+  await vi.waitFor(() => expect(unread()).toBe(1), eventually);
+  await ben.channel.markAllRead();
+  await vi.waitFor(() => expect(unread()).toBe(0), eventually);
+  await ana.channel.post("news");
+  await vi.waitFor(() => expect(unread()).toBe(1), eventually);
 });
 
 it("what was written offline stays until others could read it, however long its author was away", async () => {
