@@ -1,6 +1,9 @@
+import { setImmediate } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { covers } from "@skein/shared/clock/version-vector.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import { replicaId } from "@skein/shared/id/id.ts";
 import type { OpenChannel } from "@skein/client/runtime/api.ts";
 import { readReceiptRow } from "@skein/client/runtime/receipt-rows.ts";
 import {
@@ -136,6 +139,42 @@ it("what others have read is opened after the first paint, and ticks are as they
   expect(channel.receipt(keyOf(channel, "Plums")).get().level).toBe("read");
   shown.resolve();
   await vi.waitFor(() => expect(space.core.board.readers(general).size).toBe(2), eventually);
+});
+
+it("what ticks rest on is written when it has changed, or could not be, and else not", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { core, tag } = ana.space;
+  const { kv } = core.device;
+  const one = await say(ana, "one");
+  await vi.waitFor(() => expect(one.get().level).toBe("sent"), eventually);
+  await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
+  await ana.tab.app.setOffline(true);
+  const write = vi.spyOn(kv, "write");
+  /** A tab that is hidden writes at once what it has to. */
+  const writes = async () => {
+    write.mockClear();
+    ana.tab.hide();
+    const count = write.mock.calls.filter(([scope]) => scope.includes(stores.receipts)).length;
+    await Promise.allSettled(write.mock.results.map(({ value }): unknown => value));
+    await setImmediate();
+    return count;
+  };
+  await writes();
+  expect(await writes()).toBe(0);
+
+  const other = replicaId(new Uint8Array(16));
+  core.ledger.noteClock(other, core.vector.get(), Date.now());
+  ana.browser.full = true;
+  expect(await writes()).toBe(1);
+  ana.browser.full = false;
+  await writes();
+  expect((await readReceiptRow(kv, tag))?.ledger.clocks.has(other)).toBe(true);
+  expect(await writes()).toBe(0);
+
+  // A relay has lost something: the ledger, which only grows, knows nothing of that.
+  core.sentUpTo({ sentTo: 0, storedTo: 0 });
+  expect(await writes()).toBe(1);
+  expect((await readReceiptRow(kv, tag))?.storedTo).toBe(0);
 });
 
 it("who does not tell what they read is not waited for, and is told nothing either", async () => {
