@@ -1,5 +1,5 @@
 /**
- * Brings the messages of one channel into the index of its space, a stretch of Lamport time at a step and the
+ * Brings the messages of one channel into the index of its space, in stretches of Lamport time and the
  * newest first: from the disk where an earlier search has kept their words (device/word-rows.ts), and else from the
  * messages, whose words are kept then. Whoever has one makes one call at a time.
  */
@@ -18,16 +18,21 @@ import { authorsIn } from "./channel-amendments.ts";
 import { shownMs } from "./shown-ms.ts";
 import type { SpaceCore } from "./space-core.ts";
 
-/** Of a stretch that is made. Between two the tab does other things; an edit costs the next search one. */
+/** Of a stretch that is made. An edit costs the next search one. */
 export const stretchMessages = 500;
-/** Kept ones that are read at a step. */
-const stretchesAtOnce = 16;
+/** At a step: those that are kept, and those that have to be made. */
+const stretchesAtOnce = { read: 16, made: 8 } as const;
 
 const open = Number.POSITIVE_INFINITY;
 
 interface Indexed extends Span {
   /** Some of its messages are still on their way to this device. */
   readonly isPartial: boolean;
+}
+
+interface Read extends Indexed {
+  /** All that are here of its times, oldest first. */
+  readonly messages: readonly Message[];
 }
 
 export class ChannelWords {
@@ -80,7 +85,7 @@ export class ChannelWords {
       return this.#make(gap);
     }
     if (newest.to < gap.to) return this.#make({ from: newest.to + 1, to: gap.to });
-    for (const kept of await this.#kept.stretches(this.#channel, gap.to, stretchesAtOnce)) {
+    for (const kept of await this.#kept.stretches(this.#channel, gap.to, stretchesAtOnce.read)) {
       const { from, to, words } = kept;
       if (from >= gap.from && isOfToday(words)) this.#put({ from, to, isPartial: false }, words);
     }
@@ -90,20 +95,40 @@ export class ChannelWords {
     const { random } = this.#core.device.env;
     const lease = toHex(random.bytes(8));
     await unlessRefused(this.#kept.lease(this.#channel, lease));
-    const { messages, from, isPartial } = await this.#newestOf(gap);
+    // Other channels wait with their newest.
+    const count = gap.to === open ? 1 : stretchesAtOnce.made;
+    const making: Promise<void>[] = [];
+    try {
+      for (let { to } = gap; to >= gap.from && making.length < count;) {
+        const read = await this.#newestOf({ from: gap.from, to });
+        // The worker and the disk do their part while the next one is read.
+        const made = this.#makeOf(read, lease);
+        made.catch(() => undefined);
+        making.push(made);
+        to = read.from - 1;
+      }
+    } finally {
+      // Also of a step that fails nothing comes into the index later.
+      await Promise.allSettled(making);
+    }
+    await Promise.all(making);
+  }
+
+  async #makeOf({ messages, ...indexed }: Read, lease: string): Promise<void> {
+    const { from, isPartial } = indexed;
     const amended = await amendedMessages(this.#core, this.#channel, messages);
     const words = await this.#index.ask("wordsOf", await this.#said(amended));
-    this.#put({ from, to: gap.to, isPartial }, words);
+    this.#put(indexed, words);
 
     // Who has left out what has expired went by a clock, which may be wrong.
     const isLasting = amended.length === messages.length && amended.every(this.#isSettled);
-    const to = gap.to === open ? messages.at(-1)?.lamport : gap.to;
+    const to = indexed.to === open ? messages.at(-1)?.lamport : indexed.to;
     if (isPartial || !this.#isWorthKeeping(messages) || !isLasting || to === undefined) return;
     await unlessRefused(this.#kept.keep(this.#channel, lease, { from, to, words }));
   }
 
-  /** All messages from a time on, oldest first. */
-  async #newestOf(gap: Span): Promise<{ messages: Message[]; from: number; isPartial: boolean }> {
+  /** A stretch that ends where the gap does. */
+  async #newestOf(gap: Span): Promise<Read> {
     const { device, tag } = this.#core;
     let before = gap.to === open ? undefined : (timeKey(gap.to + 1) as OrderKey);
     for (let read: readonly Message[] = []; ;) {
@@ -121,7 +146,7 @@ export class ChannelWords {
       const from = isAll ? gap.from : Math.max(gap.from, oldest.lamport + 1);
       const messages = read.filter(({ lamport }) => lamport >= from);
       if (isAll || from === gap.from || this.#isWorthKeeping(messages))
-        return { messages, from, isPartial };
+        return { messages, from, to: gap.to, isPartial };
       before = orderKey(oldest);
     }
   }

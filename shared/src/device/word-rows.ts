@@ -50,6 +50,15 @@ export async function forgetWords(
 ): Promise<void> {
   if (times.length === 0) return;
   tx.delete(stores.words, leaseKey(space, channel));
+  await deleteStretches(tx, space, channel, times);
+}
+
+async function deleteStretches(
+  tx: Writing,
+  space: SpaceTag,
+  channel: DocumentId,
+  times: readonly number[],
+): Promise<void> {
   const { before } = beginningWith(space, "span", channel);
   let next: Span | undefined;
   for (const time of times.toSorted((a, b) => a - b)) {
@@ -99,7 +108,7 @@ export class KeptWords {
     const { from, to } = stretch;
     return this.#kv.write([stores.words], "relaxed", async (tx) => {
       if ((await tx.get(stores.words, leaseKey(space, channel))) !== lease) return false;
-      await forgetWords(tx, space, channel, [to]);
+      await deleteStretches(tx, space, channel, [to]);
       for (const keyOf of [spanKey, stretchKey]) {
         tx.deleteRange(stores.words, keyOf(space, channel, from), keyOf(space, channel, to + 1));
       }
