@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import * as Y from "yjs";
 import { concatBytes, fromHex, toHex } from "../../bytes/bytes.ts";
 import { Malformed } from "../../bytes/malformed.ts";
@@ -525,6 +525,22 @@ describe("updates out of turn", () => {
     expect(kinds(document, [root])).toEqual(["damaged"]);
     expect(document.damage).toMatch(/stack/);
     expect(kinds(document, [root])).toEqual(["damaged"]);
+  });
+
+  it("damage it likewise when Yjs fails again while it clears up what it left half done", () => {
+    const document = writing(ben);
+    const nested = writing(ana);
+    nested.doc.getArray<unknown>("deep").insert(0, [Y.Array.from([new Y.Array()])]);
+    kinds(document, taken(nested));
+    nested.doc.getArray("deep").delete(0);
+    const deletion = taken(nested);
+    // Where the stack ends depends on what has been compiled: here, between a parent and its child.
+    const exhausted = vi.spyOn(Y.ContentType.prototype, "delete").mockImplementation(() => {
+      throw new RangeError("Maximum call stack size exceeded");
+    });
+    onTestFinished(() => exhausted.mockRestore());
+    expect(kinds(document, deletion)).toEqual(["damaged"]);
+    expect(document.damage).toMatch(/stack/);
   });
 
   // Editors throw the latter for places that are not there, as an exhausted stack does.

@@ -209,8 +209,10 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
       const { pendingStructs, pendingDs } = this.doc.store;
       if (pendingStructs || pendingDs) this.#damage ??= "Yjs keeps an update pending";
     } catch (error) {
-      // Observers run behind the change; an exhausted stack is Yjs' own, in a tree too deep.
-      if (done && !isStackExhausted(error)) this.#observerFailed(error);
+      // Observers run behind the change; an exhausted stack is Yjs' own, in a tree too deep. So is
+      // what fails once it has: it trips over what it left half done.
+      const isOfObserver = done && this.#damage === undefined && !isStackExhausted(error);
+      if (isOfObserver) this.#observerFailed(error);
       else this.#damage ??= reasonOf(error);
     }
   }
