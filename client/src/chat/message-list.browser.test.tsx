@@ -54,6 +54,7 @@ class FakeChannel implements OpenChannel {
   readonly olderComing = new Cell(false);
   readonly read: string[] = [];
   readonly #all: Message[];
+  #last = Promise.resolve();
   readonly firstUnread: Cell<string | undefined>;
 
   constructor(count: number, firstUnread?: number) {
@@ -69,25 +70,33 @@ class FakeChannel implements OpenChannel {
     this.messages.set(this.#all.slice(begin, to));
   }
 
-  async loadOlder(): Promise<void> {
-    const [from, to] = this.#ends;
-    const end = Math.min(to, from + 100);
-    this.show(from, end);
-    await frames(1);
-    this.show(from - 50, end);
+  loadOlder(): Promise<void> {
+    return this.#inTurn(async () => {
+      const [from, to] = this.#ends;
+      const end = Math.min(to, from + 100);
+      this.show(from, end);
+      await frames(1);
+      this.show(from - 50, end);
+    });
   }
 
-  async loadNewer(): Promise<void> {
-    const [from, to] = this.#ends;
-    const begin = Math.max(from, to - 100);
-    this.show(begin, to);
-    await frames(1);
-    this.show(begin, to + 50);
+  loadNewer(): Promise<void> {
+    return this.#inTurn(async () => {
+      const [from, to] = this.#ends;
+      const begin = Math.max(from, to - 100);
+      this.show(begin, to);
+      await frames(1);
+      this.show(begin, to + 50);
+    });
   }
 
   toNewest(): Promise<void> {
-    this.show(this.#all.length - 50, this.#all.length);
-    return Promise.resolve();
+    return this.#inTurn(async () => this.show(this.#all.length - 50, this.#all.length));
+  }
+
+  /** As `ChannelPages`: a page that is being read does not take the place of what was asked for since. */
+  #inTurn(move: () => Promise<void>): Promise<void> {
+    return (this.#last = this.#last.then(move));
   }
 
   arrive(isMine = false): string {
