@@ -348,7 +348,7 @@ async function comments(ana: DeviceTab, ben: DeviceTab, screen: Screens): Promis
   await page.getByRole("menuitem", { name: "Comments (1 new)" }).click();
   const open = (tab: DeviceTab) => tab.page.getByRole("list", { name: "Open comments" });
   await open(ana).getByRole("textbox", { name: "Answer" }).fill("Once will do, @Ben.");
-  await page.keyboard.press("Enter");
+  await open(ana).getByRole("button", { name: "Answer", exact: true }).click();
   for (const tab of [ana, ben]) await expect(open(tab)).toContainText(/Once.*Or twice.*will do/u);
   await screen.check("a comment with its answer");
   await open(ana).getByRole("button", { name: "Resolve" }).press("Enter");
