@@ -115,13 +115,14 @@ it.each([
   await vi.waitFor(() => expect(standing(transfers)).toBe(stands), soon);
 });
 
-it("one that is to be tried again and has to wait for its turn wakes nobody meanwhile", async () => {
+it("one that is to be tried again and has to wait for its turn wakes nobody, and blames nobody who has come", async () => {
   const sealed = [40, 10, 20, 30].map((size) =>
     sealObject(suite, random.bytes(32), random.bytes(size)),
   );
   const [first, ...others] = (await Promise.all(sealed)).map(({ ref }) => ref);
   if (first === undefined) throw new Error("no file");
-  const { transfers } = open({ now: () => 0 }, async (request) =>
+  let nowMs = 0;
+  const { transfers } = open({ now: () => nowMs }, async (request) =>
     request.type === "get" && first.chunks.includes(request.blob)
       ? { type: "lacking", blobs: [] }
       : new Promise(() => {}),
@@ -129,6 +130,32 @@ it("one that is to be tried again and has to wait for its turn wakes nobody mean
   transfers.fetch(first);
   await vi.waitFor(() => expect(standing(transfers)).toBe("nowhere"), soon);
   for (const other of others) transfers.fetch(other);
+  nowMs = 3_600_000;
+  expect(transfers.wakeAtMs()).toBe(Infinity);
   transfers.connected();
   expect(transfers.wakeAtMs()).toBe(Infinity);
+  expect(standing(transfers)).toBeUndefined();
+  // Its turn comes also where nobody ends theirs.
+  transfers.leave(others[0] ?? first);
+  await vi.waitFor(() => expect(standing(transfers)).toBe("nowhere"), soon);
+});
+
+it("says that the disk fails where it does for one piece of many", async () => {
+  const { ref, blobs } = await sealObject(suite, random.bytes(32), new Uint8Array(1_000_000));
+  const answers: (() => void)[] = [];
+  const { transfers, shelf } = open({ now: () => 0 }, async (request) => {
+    if (request.type === "keep") return { type: "lacking", blobs: ref.chunks };
+    await new Promise<void>((done) => answers.push(done));
+    return { type: "kept", code: 0 };
+  });
+  await shelf.put(blobs);
+  const piece = shelf.piece.bind(shelf);
+  shelf.piece = (id) =>
+    id === ref.chunks[0] ? Promise.reject(new KvFailure("failed", "")) : piece(id);
+  transfers.bringAgain(ref);
+  await vi.waitFor(() => expect(answers).toHaveLength(3), soon);
+  for (const answer of answers) answer();
+  await vi.waitFor(() => expect([...transfers.facts.values()][0]?.bytes).toBeGreaterThan(0), soon);
+  await vi.waitFor(() => expect(standing(transfers)).toBe("disk fails"), soon);
+  expect(transfers.wakeAtMs()).toBeLessThan(Infinity);
 });

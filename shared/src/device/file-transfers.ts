@@ -146,6 +146,7 @@ export class FileTransfers {
       this.#jobs.delete(keyOf(object, way));
     }
     this.#options.onChanged();
+    this.tick();
   }
 
   /** Somebody has come who may take what waits, or have it; or a person thinks so. */
@@ -156,6 +157,12 @@ export class FileTransfers {
       job.againAtMs = Number.NEGATIVE_INFINITY;
     }
     this.tick();
+    // Why they stood may be over: now they wait for their turn.
+    const waiting = [...this.#jobs.values()].filter(
+      (job) => !job.isMoving && job.stands !== undefined,
+    );
+    for (const job of waiting) job.stands = undefined;
+    if (waiting.length > 0) this.#options.onChanged();
   }
 
   /** Another device was given a piece: with the last of a file it may have all of it in a moment. */
@@ -297,8 +304,14 @@ export class FileTransfers {
       }
       return undefined;
     };
-    const ends = await Promise.all(Array.from({ length: piecesAtOnce }, bring));
-    return ends.find((end) => end !== undefined);
+    const bringing = Array.from({ length: piecesAtOnce }, bring);
+    try {
+      return (await Promise.all(bringing)).find((end) => end !== undefined);
+    } finally {
+      // Where one has thrown the others end first: their progress would hide that it stands.
+      lacking.length = 0;
+      await Promise.allSettled(bringing);
+    }
   }
 
   async #bringPiece(relay: Party, id: BlobId): Promise<Standstill | undefined> {
