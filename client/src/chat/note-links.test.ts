@@ -23,6 +23,8 @@ it.each([
   ["See [[Plans]]!", "See [Plans](note:1111111111111111)!"],
   ["[[beds new]]", "[Beds new](note:2222222222222222)"],
   ["[[Old]]", "[Old](note:4444444444444444)"],
+  ["[x](note:0000000000000000) `[[Old]]`", "[x](note:0000000000000000) `[[Old]]`"],
+  ["[[a`b]] [[Old]] `", "[[a`b]] [[Old]] `"],
   ["`[[Plans]]` ``[[Plans]]``\n```\n[[Plans]]", "`[[Plans]]` ``[[Plans]]``\n```\n[[Plans]]"],
   ["` [[Old]]", "` [Old](note:4444444444444444)"],
   // Code ends with its paragraph or item, and a fence is a line of its own.

@@ -28,7 +28,7 @@ const said = /\[([^\][\n]{1,500})\]\(note:([0-9a-f]{16})\)/gu;
 
 /**
  * Changes what `pattern` finds where a link would be read as one: code stays as it is written. The reader of
- * messages is asked, once, with a numbered link in each place.
+ * messages is asked, once, with a numbered link in each place that is to change.
  * @param pattern has the title as its first group.
  */
 function whereLinksAre(
@@ -36,15 +36,25 @@ function whereLinksAre(
   pattern: RegExp,
   change: (whole: string, title: string, id: string) => string,
 ): string {
-  const idOf = (at: number): string => at.toString(16).padStart(16, "0");
-  let count = 0;
-  const numbered = text.replaceAll(pattern, (_, title) => `[${title}](note:${idOf(count++)})`);
-  if (count === 0) return text;
-  const read = new Set<string>(notesIn(numbered));
-  let at = 0;
-  return text.replaceAll(pattern, (whole, title: string, id: string) =>
-    read.has(idOf(at++)) ? change(whole, title, id) : whole,
-  );
+  const changes = Array.from(text.matchAll(pattern), ([whole, title = "", id = ""]) => {
+    const changed = change(whole, title, id);
+    return changed === whole ? undefined : changed;
+  });
+  if (changes.every((changed) => changed === undefined)) return text;
+  // The numbers are none that the text has itself.
+  const own = new Set<string>(text.match(/(?<=note:)[0-9a-f]{16}/gu));
+  const ids: string[] = [];
+  for (let number = 0; ids.length < changes.length; number++) {
+    const id = number.toString(16).padStart(16, "0");
+    if (!own.has(id)) ids.push(id);
+  }
+  const replaced = (by: (at: number, title: string) => string | undefined): string => {
+    let at = 0;
+    return text.replaceAll(pattern, (whole, title: string) => by(at++, title) ?? whole);
+  };
+  const numbered = replaced((at, title) => changes[at] && `[${title}](note:${ids[at]})`);
+  const read = new Set<string | undefined>(notesIn(numbered));
+  return replaced((at) => (read.has(ids[at]) ? changes[at] : undefined));
 }
 
 /** What is no title stays as it is written. */
