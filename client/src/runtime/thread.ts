@@ -77,9 +77,7 @@ export class LiveThread implements OpenThread {
       }),
       core.onMissed.on(() => {
         const { troubles } = core.device;
-        // The message by which it was opened may have disappeared since.
-        const oldest = this.nameOf(this.#rows.get()[0]?.key ?? "");
-        this.#begin(oldest ?? message).catch((error: unknown) =>
+        this.#beginAgain(message).catch((error: unknown) =>
           troubles.storage(`channel ${channel}`, error),
         );
       }),
@@ -94,6 +92,12 @@ export class LiveThread implements OpenThread {
 
   close(): void {
     this.#undo();
+  }
+
+  /** Any of its messages may have disappeared since, also the one by which it was opened. */
+  async #beginAgain(opened: string): Promise<void> {
+    const known = this.#rows.get().flatMap(({ key }) => this.nameOf(key) ?? []);
+    for (const message of [...known, opened]) if (await this.#begin(message)) return;
   }
 
   async #begin(message: string): Promise<boolean> {
