@@ -188,7 +188,8 @@ it("what may have left cannot be taken back, whatever happened since", async () 
   expect(textsIn(again.channel)).toEqual(["on its way"]);
 });
 
-it("who goes offline just as a connection begins can take back what they write next", async () => {
+/** Somebody went offline just as a connection began; the disk says that it did when the answer is called. */
+async function offlineWhileBeginning() {
   const [ana] = await talking(world, "Ana");
   const { app } = ana.tab;
   await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
@@ -211,7 +212,22 @@ it("who goes offline just as a connection begins can take back what they write n
   await vi.waitFor(() => expect(ana.space.sync.get().network.kind).toBe("connected"), eventually);
   await app.setOffline(true);
   await vi.waitFor(() => expect(ana.space.sync.get().network.kind).toBe("off"), eventually);
-  answer.resolve();
+  return { ana, unhanded, answer: () => answer.resolve() };
+}
+
+it("who is connected again before the disk knows of the connection before has nothing to take back", async () => {
+  const { ana, unhanded, answer } = await offlineWhileBeginning();
+  await ana.tab.app.setOffline(false);
+  await vi.waitFor(() => expect(ana.space.sync.get().network.kind).toBe("connected"), eventually);
+  answer();
+  await ana.channel.post("after");
+  await ana.space.core.untilSent(ana.space.core.head.get());
+  expect(await unhanded()).toBeUndefined();
+});
+
+it("who goes offline just as a connection begins can take back what they write next", async () => {
+  const { ana, answer } = await offlineWhileBeginning();
+  answer();
   await untilAlone(ana);
 
   await ana.channel.post("after");

@@ -43,6 +43,8 @@ export class Handing {
   /** Who might be given entries. */
   readonly #sessions: () => Iterable<Session>;
   #held: Held | undefined;
+  /** Of the lock that was let go of last. */
+  #released: Promise<unknown> | undefined;
   /** The row is there, as far as this tab knows. */
   #isAway = false;
   #ending = false;
@@ -80,14 +82,13 @@ export class Handing {
     const isOver = this.#held !== undefined || !this.#isAway;
     if (this.#closed || this.#isToLook || someone !== undefined || !isOver) return;
     this.#ending = true;
-    const released = this.#held?.released;
     this.#letGo();
     const ended = (): void => {
       this.#ending = false;
       this.#lookAgain();
     };
     // Where the disk refuses nothing can be taken back until it does not, and the next look tries again.
-    this.#end(released).then(ended, ended);
+    this.#end().then(ended, ended);
   }
 
   close(): void {
@@ -134,14 +135,15 @@ export class Handing {
 
   #letGo(): void {
     this.#held?.release();
+    this.#released = this.#held?.released ?? this.#released;
     this.#held = undefined;
   }
 
   /** Another tab that may be handing still leaves everything as it is. */
-  async #end(released: Promise<unknown> | undefined): Promise<void> {
+  async #end(): Promise<void> {
     const { device, tag, log } = this.#core;
     // Else this tab's own lock may be taken for another's.
-    await released;
+    await this.#released;
     await whileAway(this.#core, async () => {
       await endHanding(device.kv, tag, log);
       this.#isAway = true;
