@@ -369,7 +369,7 @@ it("one that cannot be opened is told of, and keeps nobody from those that are t
     const { app } = await ana.browser.tab({ first: { space, shown: Promise.resolve() } });
     await vi.waitFor(() => expect(app.isWhole.get()).toBe(true), eventually);
     expect([broken, plums].map((tag) => app.space(tag)?.tag)).toEqual([undefined, plums]);
-    expect(app.troubles.get()).toHaveLength(1);
+    expect(app.troubles.get()).toMatchObject([{ kind: "not opened", space: broken }]);
     apps.push(app);
   }
 

@@ -220,6 +220,13 @@ export type Trouble =
   | { readonly kind: "left out"; readonly atMs: number; readonly detail: string }
   /** A note's copy on this device cannot be read, or not be written on; its entries are not affected. */
   | { readonly kind: "note damaged"; readonly atMs: number; readonly detail: string }
+  /** A conversation that this device keeps; all else goes on without it. */
+  | {
+      readonly kind: "not opened";
+      readonly atMs: number;
+      readonly space: SpaceTag;
+      readonly detail: string;
+    }
   /** The browser erased this device's data, or part of it, while we were away. */
   | { readonly kind: "storage evicted"; readonly atMs: number }
   /** Another device of whoever was here has signed this one out: nothing of theirs is stored any more. */

@@ -257,11 +257,11 @@ export class LiveApp implements App {
     const { troubles } = this.#device;
     try {
       const core = await this.#openSpace(tag, record);
-      troubles.storage(`opening ${tag}`, undefined);
+      troubles.opening(tag, undefined);
       return core;
     } catch (error) {
       if (record.within === undefined) throw error;
-      troubles.storage(`opening ${tag}`, error);
+      troubles.opening(tag, error);
       return undefined;
     }
   }
@@ -808,7 +808,7 @@ export class LiveApp implements App {
     if (identity !== undefined) this.#device.troubles.over(isOfNobody);
     for (const { key, value } of records) {
       if (isLetGo(value)) {
-        this.#device.troubles.storage(`opening ${key}`, undefined);
+        this.#device.troubles.opening(key, undefined);
         const left = this.space(key)?.core;
         if (left !== undefined) await this.#shut(left);
         continue;

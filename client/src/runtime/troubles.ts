@@ -6,6 +6,7 @@
 import { KvFailure } from "@skein/shared/device/kv.ts";
 import { NewerRecord } from "@skein/shared/device/records.ts";
 import type { Clock } from "@skein/shared/env.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Observable, Trouble } from "./api.ts";
 import { Cell, sameValue } from "./observable.ts";
 
@@ -66,6 +67,15 @@ export class Troubles {
     for (const each of this.#failing.values()) this.raise(each);
   }
 
+  /** @param error why a conversation cannot be opened; undefined once it is, or is none of this device's any more. */
+  opening(space: SpaceTag, error: unknown): void {
+    const trouble = error === undefined ? undefined : this.troubleOf(error);
+    const isItsOwn = trouble?.kind === "storage failed";
+    this.storage(`opening ${space}`, isItsOwn ? undefined : error);
+    if (isItsOwn) this.raise({ ...trouble, kind: "not opened", space });
+    else this.over((each) => each.kind === "not opened" && each.space === space);
+  }
+
   /**
    * What an error of the database means for a person. Undefined where it was closed: why it was has
    * been told by whoever closed it, and is not to be hidden behind what follows from it.
@@ -89,7 +99,11 @@ const changing: ReadonlySet<Trouble["kind"]> = new Set([
 const storageKinds: ReadonlySet<Trouble["kind"]> = new Set(["storage full", "storage failed"]);
 
 function subject(trouble: Trouble): string {
-  if (trouble.kind === "access ended" || trouble.kind === "token needed")
+  if (
+    trouble.kind === "access ended" ||
+    trouble.kind === "token needed" ||
+    trouble.kind === "not opened"
+  )
     return `${trouble.kind} ${trouble.space}`;
   if (trouble.kind === "fork" || trouble.kind === "damaged" || trouble.kind === "snapshot disputed")
     return `${trouble.kind} ${trouble.space} ${trouble.replica}`;

@@ -51,6 +51,13 @@ export function troubleWords(trouble: Trouble, spaceName: string | undefined): T
         weight: "serious",
         action: undefined,
       };
+    case "not opened":
+      return {
+        title: "A conversation could not be opened",
+        advice: `It is left out here, and nothing of it was deleted; everything else works. Reload to try again. The browser says: ${trouble.detail}.`,
+        weight: "serious",
+        action: reload,
+      };
     case "storage evicted":
       return {
         title: "The browser erased Skein’s data on this device",

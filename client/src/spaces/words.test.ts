@@ -21,6 +21,7 @@ const troubles: Trouble[] = [
   { kind: "fork", atMs: 0, space, replica, author: "Ben", healed: true },
   { kind: "note damaged", atMs: 0, detail: "the check value differs" },
   { ...hole, changes: 12, author: "Ben", shown: true, sent: true },
+  { kind: "not opened", atMs: 0, space, detail: "its key is spoilt" },
   { kind: "signed out", atMs: 0 },
 ];
 

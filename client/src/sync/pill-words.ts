@@ -133,6 +133,7 @@ const wordsByTrouble: Readonly<Record<Trouble["kind"], string | undefined>> = {
   "snapshot disputed": undefined,
   damaged: undefined,
   "note damaged": undefined,
+  "not opened": undefined,
 };
 
 const wordsByCode: ReadonlyMap<number, string> = new Map([
