@@ -109,6 +109,13 @@ it("the next search goes through no message and no note that has not changed", a
   pages.mockClear();
   expect(await foundAnew(ana, "pear")).toEqual(["pear"]);
   expect(pages).toHaveBeenCalledTimes(2);
+
+  // More than a stretch, and less than half of one more.
+  await say(ana, numbered("quince", messagesAtOnce));
+  await foundAnew(ana, "plum");
+  pages.mockClear();
+  await foundAnew(ana, "plum");
+  expect(pages).toHaveBeenCalledOnce();
   await write("medlars");
   await note.close();
 });
@@ -176,6 +183,21 @@ it("what is deleted between being read and being kept is not kept", async () => 
   expect(await foundAnew(ana, "plum")).toHaveLength(6);
   expect(await onDisk(ana)).toContain("plum");
   expect(await onDisk(ana)).not.toContain("secret");
+});
+
+it("what somebody has edited and deleted stays so when it turns out that they were no member", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await say(ben, ["plum edited", "plum deleted", "pear", "pear"]);
+  await ben.channel.edit(keyOf(ben, "plum edited"), "plum otherwise");
+  await remove(ben, keyOf(ben, "plum deleted"));
+  await untilKept(ana.space, ben.space);
+  expect(await foundAnew(ana, "plum")).toEqual(["plum otherwise"]);
+  const { membership } = ana.space.core;
+  const all = membership.get().memberByReplica;
+  const his = (isHis: boolean) =>
+    new Map([...all].filter(([, member]) => (member === ben.space.core.me) === isHis));
+  membership.set({ ...membership.get(), memberByReplica: his(false), strangers: his(true) });
+  expect(await foundAnew(ana, "plum")).toEqual(["plum otherwise"]);
 });
 
 it("a full disk is searched all the same", async () => {

@@ -27,9 +27,15 @@ import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { Cell } from "./observable.ts";
 import type { SpaceCore } from "./space-core.ts";
 
-/** Branches of a log are whose the log is. */
+/**
+ * Branches of a log are whose the log is. Who turns out to have been no member is an author all the same: what they
+ * said stays, and so does that they edited or deleted it.
+ */
 export const authorsIn = (core: SpaceCore): Authors => ({
-  memberOf: (log) => core.memberOf(core.signerOf(log)),
+  memberOf: (log) => {
+    const signer = core.signerOf(log);
+    return core.memberOf(signer) ?? core.membership.get().strangers.get(signer);
+  },
   signerOf: (log) => core.signerOf(log),
 });
 
