@@ -14,7 +14,7 @@ import { plainText } from "@skein/client/bridge/content.ts";
 import type { OpenNote, Space } from "@skein/client/runtime/api.ts";
 import type { LiveSpace } from "@skein/client/runtime/space.ts";
 import { SpaceSearch } from "@skein/client/runtime/space-search.ts";
-import { compared, spaceOf, wordsAlone } from "../support/app-people.ts";
+import { compared, spaceOf, untilKept, wordsAlone } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 
 const minuteMs = 60_000;
@@ -331,6 +331,33 @@ it("searches what it has of a channel, and keeps nothing that would hide what is
   ben.tab.close();
   const anew = spaceOf(await ben.browser.tab(), space.tag);
   await expect.poll(() => anew.search(oldest), eventually).toMatchObject(whole);
+}, 90_000);
+
+it("finds messages as they were edited, also where that comes after somebody began to search", async () => {
+  const ana = await world.browser("Ana").tab();
+  await ana.app.introduce("Ana");
+  const space = spaceOf(ana, await ana.app.createSpace("Garden"));
+  const url = await link(space);
+  const general = await space.openChannel(space.core.documents.general);
+  await general.post("plums");
+  await untilKept(space, space);
+  await general.edit(general.messages.get()[0]?.key ?? "", "pears");
+  for (let at = 0; at < 60; at++) await general.post(`message ${at}`);
+  await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(space.sync.get().equal).toBe(true), eventually);
+  const { store } = world.relayAt("http://relay.test") ?? {};
+  if (store === undefined) throw new Error("no relay");
+  const blob = store.blob.bind(store);
+  const { parts } = await manifestOf(space);
+  let hidden = parts.flatMap((part) => (part.kind === "parked" ? part.object.chunks : []));
+  store.blob = async (tag, id) => (hidden.includes(id) ? undefined : blob(tag, id));
+  const ben = await joined("Ben", url);
+  const found = async (typed: string) => (await ben.space.search(wordsAlone(typed)))?.texts;
+  await expect.poll(() => found("plums"), eventually).toHaveLength(1);
+  await vi.waitFor(() => expect(ben.space.sync.get().equal).toBe(true), eventually);
+  await found("plums");
+  hidden = [];
+  await expect.poll(() => found("pears"), eventually).toHaveLength(1);
 }, 90_000);
 
 it("does not tell to have what is still to come, also when it begins anew", async () => {

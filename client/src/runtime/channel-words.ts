@@ -71,9 +71,9 @@ export class ChannelWords {
     this.#drop(({ from, to }) => times.some((time) => from <= time && time <= to));
   }
 
-  /** A part of a snapshot has come. */
+  /** A part of a snapshot has come: messages, or edits and files of any of them. */
   filled(): void {
-    this.#drop(({ isPartial }) => isPartial);
+    this.#drop(() => true);
   }
 
   /** Makes the gap smaller. Fails if the database or the worker does. */
@@ -92,9 +92,7 @@ export class ChannelWords {
   }
 
   async #make(gap: Span): Promise<void> {
-    const { random } = this.#core.device.env;
-    const lease = toHex(random.bytes(8));
-    await unlessRefused(this.#kept.lease(this.#channel, lease));
+    const lease = await this.#lease();
     // Other channels wait with their newest.
     const count = gap.to === open ? 1 : stretchesAtOnce.made;
     const making: Promise<void>[] = [];
@@ -114,7 +112,17 @@ export class ChannelWords {
     await Promise.all(making);
   }
 
-  async #makeOf({ messages, ...indexed }: Read, lease: string): Promise<void> {
+  /** Undefined in a channel of so few that nothing will be kept. */
+  async #lease(): Promise<string | undefined> {
+    const { device, tag } = this.#core;
+    const counts = await device.models.channel(tag, this.#channel);
+    if (!this.#isWorthKeeping(counts?.count ?? 0)) return undefined;
+    const lease = toHex(device.env.random.bytes(8));
+    await unlessRefused(this.#kept.lease(this.#channel, lease));
+    return lease;
+  }
+
+  async #makeOf({ messages, ...indexed }: Read, lease: string | undefined): Promise<void> {
     const { from, isPartial } = indexed;
     const amended = await amendedMessages(this.#core, this.#channel, messages);
     const words = await this.#index.ask("wordsOf", await this.#said(amended));
@@ -123,7 +131,9 @@ export class ChannelWords {
     // Who has left out what has expired went by a clock, which may be wrong.
     const isLasting = amended.length === messages.length && amended.every(this.#isSettled);
     const to = indexed.to === open ? messages.at(-1)?.lamport : indexed.to;
-    if (isPartial || !this.#isWorthKeeping(messages) || !isLasting || to === undefined) return;
+    // The newest few are kept with those that come after them; between two others nothing more will.
+    const isWorth = indexed.to !== open || this.#isWorthKeeping(messages.length);
+    if (isPartial || !isWorth || !isLasting || to === undefined || lease === undefined) return;
     await unlessRefused(this.#kept.keep(this.#channel, lease, { from, to, words }));
   }
 
@@ -145,15 +155,15 @@ export class ChannelWords {
       // Of the oldest time there may be more.
       const from = isAll ? gap.from : Math.max(gap.from, oldest.lamport + 1);
       const messages = read.filter(({ lamport }) => lamport >= from);
-      if (isAll || from === gap.from || this.#isWorthKeeping(messages))
+      if (isAll || from === gap.from || this.#isWorthKeeping(messages.length))
         return { messages, from, to: gap.to, isPartial };
       before = orderKey(oldest);
     }
   }
 
-  /** Fewer are read in no time, and are kept with those that come after them. */
-  #isWorthKeeping(messages: readonly Message[]): boolean {
-    return 2 * messages.length >= this.#messagesAtOnce;
+  /** Fewer are read in no time. */
+  #isWorthKeeping(messages: number): boolean {
+    return 2 * messages >= this.#messagesAtOnce;
   }
 
   async #said(amended: readonly AmendedMessage[]): Promise<SaidMessage[]> {
