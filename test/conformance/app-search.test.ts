@@ -1,7 +1,16 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import * as Y from "yjs";
 import type { Space } from "@skein/client/runtime/api.ts";
-import { another, eventually, openGeneral, together, wordsAlone } from "../support/app-people.ts";
+import {
+  another,
+  eventually,
+  openGeneral,
+  spaceOf,
+  talking,
+  together,
+  untilKept,
+  wordsAlone,
+} from "../support/app-people.ts";
 import { AppWorld, type Tab } from "../support/app-world.ts";
 
 let world: AppWorld;
@@ -49,6 +58,18 @@ it("messages are found as they are now, from every tab, until they are deleted",
   channel.close();
   await expect.poll(() => excerpts(space, "sunday"), eventually).toEqual([]);
   await expect.poll(() => excerpts(space, "plums"), eventually).toEqual(["No plums any more"]);
+});
+
+it("who searches as soon as the app is open is answered", async () => {
+  const [ana] = await talking(world, "Ana");
+  await ana.channel.post("Plums on Saturday");
+  await untilKept(ana.space, ana.space);
+  ana.tab.close();
+  const shown = Promise.withResolvers<void>();
+  const tab = await ana.browser.tab({ first: { space: ana.space.tag, shown: shown.promise } });
+  const found = excerpts(spaceOf(tab, ana.space.tag), "plums");
+  shown.resolve();
+  expect(await found).toBeDefined();
 });
 
 it("notes are found by their words, also by those written since", async () => {

@@ -229,13 +229,15 @@ export class Leader {
   }
 
   async ask(question: Question): Promise<Answer> {
+    // Searching takes the disk alone, and is asked for before a space is led.
+    const coreOf = (space: SpaceTag) => this.#options.cores.get().find(({ tag }) => tag === space);
     if (question.kind === "search") {
-      const core = this.#spaces.get(question.space)?.core;
+      const core = coreOf(question.space);
       return { kind: "found", found: core && (await this.#searches.find(core, question.query)) };
     }
     if (question.kind === "mentions") {
       const { space, note, title } = question;
-      const core = this.#spaces.get(space)?.core;
+      const core = coreOf(space);
       const found = core && (await this.#searches.mentions(core, note, title));
       return { kind: "mentioned", found };
     }
@@ -335,6 +337,7 @@ export class Leader {
   /** Lets go of spaces that this device is in no longer. */
   #shut(): void {
     const tags = new Set(this.#options.cores.get().map(({ tag }) => tag));
+    this.#searches.keepOnly(tags);
     for (const [tag, space] of this.#spaces) {
       if (tags.has(tag)) continue;
       this.#spaces.delete(tag);

@@ -26,9 +26,7 @@ export class Searches {
     if (this.#closed) return undefined;
     clearTimeout(this.#idle);
     this.#idle = setTimeout(() => this.#drop(), idleMsMax);
-    const opening =
-      this.#bySpace.get(core.tag) ??
-      import("./space-search.ts").then(({ SpaceSearch: Opened }) => new Opened(core));
+    const opening = this.#bySpace.get(core.tag) ?? openSearch(core);
     this.#bySpace.set(core.tag, opening);
     try {
       return await ask(await opening);
@@ -40,6 +38,15 @@ export class Searches {
     }
   }
 
+  /** The words of a space that the device has parted with leave the memory at once. */
+  keepOnly(spaces: ReadonlySet<SpaceTag>): void {
+    for (const [tag, opening] of this.#bySpace) {
+      if (spaces.has(tag)) continue;
+      this.#bySpace.delete(tag);
+      closeOpened(opening);
+    }
+  }
+
   close(): void {
     this.#closed = true;
     this.#drop();
@@ -47,9 +54,14 @@ export class Searches {
 
   #drop(): void {
     clearTimeout(this.#idle);
-    for (const opening of this.#bySpace.values()) closeOpened(opening);
-    this.#bySpace.clear();
+    this.keepOnly(new Set());
   }
+}
+
+/** Not before the space knows its members: whose a message is, and which edits count, goes by them. */
+async function openSearch(core: SpaceCore): Promise<SpaceSearch> {
+  const [{ SpaceSearch: Opened }] = await Promise.all([import("./space-search.ts"), core.ready]);
+  return new Opened(core);
 }
 
 function closeOpened(opening: Promise<SpaceSearch>): void {
