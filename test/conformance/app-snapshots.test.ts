@@ -355,9 +355,11 @@ it("finds messages as they were edited, also where that comes after somebody beg
   const found = async (typed: string) => (await ben.space.search(wordsAlone(typed)))?.texts;
   await expect.poll(() => found("plums"), eventually).toHaveLength(1);
   await vi.waitFor(() => expect(ben.space.sync.get().equal).toBe(true), eventually);
-  await found("plums");
+  const partial = async () => (await ben.space.search(wordsAlone("plums")))?.partial;
+  expect(await partial()).toEqual([general.id]);
   hidden = [];
   await expect.poll(() => found("pears"), eventually).toHaveLength(1);
+  expect(await partial()).toEqual([]);
 }, 90_000);
 
 it("does not tell to have what is still to come, also when it begins anew", async () => {

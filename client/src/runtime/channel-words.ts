@@ -9,6 +9,8 @@ import { keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import { KvFailure } from "@skein/shared/device/kv.ts";
+import { nameOfPending, pendingRow } from "@skein/shared/device/snapshot/pending-rows.ts";
+import { stores } from "@skein/shared/device/stores.ts";
 import { KeptWords, type Span } from "@skein/shared/device/word-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { RemoteIndex } from "../search/index-thread.ts";
@@ -43,6 +45,8 @@ export class ChannelWords {
   readonly #messagesAtOnce: number;
   /** What the index has, the newest first. None overlap. */
   #indexed: readonly Indexed[] = [];
+  /** Some of it was read while a snapshot's edits, deletions and files were still to come. */
+  #lacksAmendments = false;
 
   constructor(core: SpaceCore, index: RemoteIndex, channel: DocumentId, messagesAtOnce: number) {
     this.#core = core;
@@ -53,7 +57,7 @@ export class ChannelWords {
   }
 
   get isPartial(): boolean {
-    return this.#indexed.some(({ isPartial }) => isPartial);
+    return this.#lacksAmendments || this.#indexed.some(({ isPartial }) => isPartial);
   }
 
   /** The newest times that the index lacks; they end with infinity if nothing is newer. */
@@ -71,9 +75,12 @@ export class ChannelWords {
     this.#drop(({ from, to }) => times.some((time) => from <= time && time <= to));
   }
 
-  /** A part of a snapshot has come: messages, or edits and files of any of them. */
-  filled(): void {
-    this.#drop(() => true);
+  /** A part of a snapshot has come: messages, or the edits and files of all of them. */
+  async filled(): Promise<void> {
+    const lacked = this.#lacksAmendments;
+    // Where the database does not say, the next step asks it again.
+    this.#lacksAmendments &&= await this.#areAmendmentsComing().catch(() => false);
+    this.#drop(({ isPartial }) => isPartial || lacked !== this.#lacksAmendments);
   }
 
   /** Makes the gap smaller. Fails if the database or the worker does. */
@@ -92,7 +99,8 @@ export class ChannelWords {
   }
 
   async #make(gap: Span): Promise<void> {
-    const lease = await this.#lease();
+    const [lease, areComing] = await Promise.all([this.#lease(), this.#areAmendmentsComing()]);
+    this.#lacksAmendments ||= areComing;
     // Other channels wait with their newest.
     const count = gap.to === open ? 1 : stretchesAtOnce.made;
     const making: Promise<void>[] = [];
@@ -110,6 +118,15 @@ export class ChannelWords {
       await Promise.allSettled(making);
     }
     await Promise.all(making);
+  }
+
+  async #areAmendmentsComing(): Promise<boolean> {
+    const { device, tag } = this.#core;
+    const name = nameOfPending({ kind: "parked" });
+    const row = await device.kv.read([stores.pending], (tx) =>
+      pendingRow(tx, tag, this.#channel, name),
+    );
+    return row !== undefined;
   }
 
   /** Undefined in a channel of so few that nothing will be kept. */

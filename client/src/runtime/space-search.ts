@@ -179,8 +179,8 @@ export class SpaceSearch {
     }
   }
 
-  #filled(document: DocumentId): void {
-    this.#channels.get(document)?.filled();
+  async #filled(document: DocumentId): Promise<void> {
+    await this.#channels.get(document)?.filled();
     if (this.#partialNotes.has(document)) this.#unreadNotes.add(document);
   }
 
@@ -227,7 +227,7 @@ export class SpaceSearch {
   }
 
   /** A step that is under way may have read what was there before. */
-  #afterStep(change: () => void): void {
+  #afterStep(change: () => void | Promise<void>): void {
     this.#inTurn(async () => change()).catch(this.#core.device.onBug);
   }
 
