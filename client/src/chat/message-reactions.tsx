@@ -56,8 +56,4 @@ export function MessageReactions({ channel, message, isStop }: MessageReactionsP
 }
 
 /** Message info has them all. */
-const reactedWords = ({ names }: Reaction): string =>
-  namesInWords(
-    names.map((name) => name || "somebody"),
-    12,
-  );
+const reactedWords = ({ names }: Reaction): string => namesInWords(names, 12);

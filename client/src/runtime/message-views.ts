@@ -121,7 +121,7 @@ export class MessageViews {
         .map((version) => ({ text: version.text, timeMs: shownMs(version.timeMs) })),
       reactions: reactions.map(({ emoji, members }) => ({
         emoji,
-        names: members.map((member) => core.nameOf(member)),
+        names: members.map((member) => core.nameOf(member) || "somebody"),
         isMine: members.includes(core.me),
       })),
       answers,
