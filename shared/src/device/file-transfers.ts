@@ -156,13 +156,7 @@ export class FileTransfers {
       job.failures = 0;
       job.againAtMs = Number.NEGATIVE_INFINITY;
     }
-    this.tick();
-    // Why they stood may be over: now they wait for their turn.
-    const waiting = [...this.#jobs.values()].filter(
-      (job) => !job.isMoving && job.stands !== undefined,
-    );
-    for (const job of waiting) job.stands = undefined;
-    if (waiting.length > 0) this.#options.onChanged();
+    this.#tryAnew();
   }
 
   /** Another device was given a piece: with the last of a file it may have all of it in a moment. */
@@ -250,7 +244,19 @@ export class FileTransfers {
       onDone(job.object, job.way);
     }
     onChanged();
+    if (isNews) this.#tryAnew();
+    else this.tick();
+  }
+
+  /** Somebody has come, so why they stood may be over: those that are due move, or wait for their turn. */
+  #tryAnew(): void {
     this.tick();
+    const waiting = [...this.#jobs.values()].filter(
+      (job) =>
+        !job.isMoving && job.stands !== undefined && job.againAtMs === Number.NEGATIVE_INFINITY,
+    );
+    for (const job of waiting) job.stands = undefined;
+    if (waiting.length > 0) this.#options.onChanged();
   }
 
   #parties(): Party[] {
