@@ -107,6 +107,8 @@ function wordsOf(trouble: Trouble, app: LiveApp): string {
       return "The disk is full: nothing more is kept until there is room";
     case "storage failed":
       return `The folder cannot be written: ${trouble.detail}`;
+    case "not opened":
+      return `A conversation in this folder cannot be opened: ${trouble.detail}`;
     case "update needed":
       return "A newer version of Skein has written this folder: update this one";
     default: {
