@@ -1,6 +1,7 @@
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import * as Y from "yjs";
 import type { Space } from "@skein/client/runtime/api.ts";
+import { SpaceSearch } from "@skein/client/runtime/space-search.ts";
 import {
   another,
   eventually,
@@ -64,12 +65,25 @@ it("who searches as soon as the app is open is answered", async () => {
   const [ana] = await talking(world, "Ana");
   await ana.channel.post("Plums on Saturday");
   await untilKept(ana.space, ana.space);
+  await ana.channel.edit(ana.channel.messages.get()[0]?.key ?? "", "Pears on Sunday");
+  await untilKept(ana.space, ana.space);
   ana.tab.close();
   const shown = Promise.withResolvers<void>();
   const tab = await ana.browser.tab({ first: { space: ana.space.tag, shown: shown.promise } });
-  const found = excerpts(spaceOf(tab, ana.space.tag), "plums");
+  const space = spaceOf(tab, ana.space.tag);
+  const found = excerpts(space, "pears");
   shown.resolve();
   expect(await found).toBeDefined();
+  await expect.poll(() => excerpts(space, "pears"), eventually).toEqual(["Pears on Sunday"]);
+});
+
+it("the index of a space goes when the device parts with it", async () => {
+  const [ana] = await talking(world, "Ana");
+  expect(await excerpts(ana.space, "plums")).toEqual([]);
+  const closing = vi.spyOn(SpaceSearch.prototype, "close");
+  onTestFinished(() => closing.mockRestore());
+  await ana.tab.app.putAway(ana.space.tag);
+  await vi.waitFor(() => expect(closing).toHaveBeenCalledOnce(), eventually);
 });
 
 it("notes are found by their words, also by those written since", async () => {

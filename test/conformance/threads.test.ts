@@ -194,3 +194,26 @@ it("loses what disappears, and goes on without the message by which it was opene
   await untold(ana, ben, () => channel.post("Yes", keyOf(channel, "Plums?")));
   await thread.shows("Plums?", "Yes");
 });
+
+it("goes on without its first message, though nobody told that it has disappeared", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const { space, channel } = ben;
+  await space.setStays(channel.id, 1);
+  await untilKept(space, space);
+  await channel.post("For a day");
+  await space.setStays(channel.id, 0);
+  await untilKept(space, space);
+  await channel.post("Plums?", keyOf(channel, "For a day"));
+  await untilKept(ana.space, space);
+  const thread = await threadAt(await another(ana), "Plums?");
+  expect(thread.texts()).toEqual(["For a day", "Plums?"]);
+  await untold(ana, ben, async () => {
+    world.aheadMs += 2 * dayMs;
+    for (const each of [ana, ben]) each.space.syncNow();
+    const { models } = ana.space.core.device;
+    const count = async () => (await models.channel(space.tag, channel.id))?.count;
+    await expect.poll(count, eventually).toBe(1);
+    await channel.post("Yes", keyOf(channel, "Plums?"));
+  });
+  await expect.poll(() => thread.texts()?.slice(-2), eventually).toEqual(["Plums?", "Yes"]);
+});
