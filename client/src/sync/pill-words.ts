@@ -21,7 +21,8 @@ export function pillState(
   sync: Pick<
     SyncState,
     "network" | "waiting" | "missing" | "equal" | "devicesOnline" | "devicesDirect" | "coming"
-  >,
+  > &
+    Partial<Pick<SyncState, "filesStand">>,
   troubles: readonly Trouble[],
   /** What the browser says of the machine's network. */
   online: boolean,
@@ -37,6 +38,10 @@ export function pillState(
     if (!online) return { kind: "offline", waiting, byChoice: false };
     const retryAtMs = network.kind === "waiting" ? network.retryAtMs : undefined;
     return { kind: "retrying", retryAtMs, waiting };
+  }
+  // It is not "syncing" while a file stands, unless that is only for want of a connection.
+  if (sync.filesStand !== undefined && sync.filesStand !== "offline") {
+    return { kind: "trouble", what: "a file cannot be sent" };
   }
   const [left, devices] = [waiting + sync.missing, sync.devicesOnline];
   if (left > 0 || sync.coming > 0 || !sync.equal) return { kind: "syncing", left, devices };
