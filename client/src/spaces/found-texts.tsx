@@ -82,7 +82,7 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
   });
   return (
     <>
-      {found.isReading && <span>Older messages are still being looked through.</span>}
+      {found.isReading && <span>Some messages and notes are still being looked through.</span>}
       {names.length > 0 && (
         <span>
           A part of <bdi>{namesInWords(names)}</bdi> is still on its way to this device, and is not
