@@ -8,7 +8,6 @@ import { type OrderKey, orderKey, timeKey } from "@skein/shared/chat/order-key.t
 import { keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
-import { KvFailure } from "@skein/shared/device/kv.ts";
 import { nameOfPending, pendingRow } from "@skein/shared/device/snapshot/pending-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { KeptWords, type Span } from "@skein/shared/device/word-rows.ts";
@@ -135,7 +134,7 @@ export class ChannelWords {
     const counts = await device.models.channel(tag, this.#channel);
     if (!this.#isWorthKeeping(counts?.count ?? 0)) return undefined;
     const lease = toHex(device.env.random.bytes(8));
-    await unlessRefused(this.#kept.lease(this.#channel, lease));
+    await this.#kept.lease(this.#channel, lease);
     return lease;
   }
 
@@ -151,7 +150,7 @@ export class ChannelWords {
     // The newest few are kept with those that come after them; between two others nothing more will.
     const isWorth = indexed.to !== open || this.#isWorthKeeping(messages.length);
     if (isPartial || !isWorth || !isLasting || to === undefined || lease === undefined) return;
-    await unlessRefused(this.#kept.keep(this.#channel, lease, { from, to, words }));
+    await this.#kept.keep(this.#channel, lease, { from, to, words });
   }
 
   /** A stretch that ends where the gap does. */
@@ -223,12 +222,3 @@ export class ChannelWords {
 
 const isOfToday = (words: unknown): words is MessageWords =>
   (words as Partial<MessageWords>).form === wordsForm;
-
-/** A disk that is full, or only read, is searched all the same. */
-export async function unlessRefused(writing: Promise<unknown>): Promise<void> {
-  try {
-    await writing;
-  } catch (error) {
-    if (!(error instanceof KvFailure)) throw error;
-  }
-}

@@ -1,7 +1,6 @@
 /** The words of notes: from the disk where an earlier search has kept them, and else from the notes, which takes Yjs. */
 import { type KeptNoteWords, KeptWords } from "@skein/shared/device/word-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { unlessRefused } from "./channel-words.ts";
 import type { NoteWords } from "./note-words.ts";
 import type { SpaceCore } from "./space-core.ts";
 
@@ -30,6 +29,6 @@ export async function wordsOfNotes(
     wordsByNote.set(note, { text, taken });
     made.set(note, { upTo, words: { form, text, taken } });
   }
-  if (made.size > 0) await unlessRefused(kept.keepNotes(made));
+  if (made.size > 0) await kept.keepNotes(made);
   return wordsByNote;
 }

@@ -10,7 +10,7 @@
  */
 import type { DocumentId, SpaceTag } from "../id/id.ts";
 import { beginningWith, partOf } from "./key.ts";
-import type { Key, Kv, Writing } from "./kv.ts";
+import { type Key, type Kv, KvFailure, type Writing } from "./kv.ts";
 import { stores } from "./stores.ts";
 import { documentRow } from "./tail-rows.ts";
 
@@ -76,7 +76,7 @@ async function deleteStretches(
   }
 }
 
-/** Writes are relaxed, and fail with `KvFailure`. */
+/** What the disk refuses is not kept, and no failure: one that is full, or only read, is searched all the same. */
 export class KeptWords {
   readonly #kv: Kv;
   readonly #space: SpaceTag;
@@ -97,16 +97,16 @@ export class KeptWords {
 
   /** Before messages are read for `keep`. It ends any other. @param lease what nobody has used before. */
   async lease(channel: DocumentId, lease: string): Promise<void> {
-    await this.#kv.write([stores.words], "relaxed", async (tx) => {
+    await this.#write([stores.words], async (tx) => {
       tx.put(stores.words, leaseKey(this.#space, channel), lease);
     });
   }
 
   /** In the place of all that it overlaps. False, without effect, if the lease has ended. */
-  keep(channel: DocumentId, lease: string, stretch: KeptStretch): Promise<boolean> {
+  async keep(channel: DocumentId, lease: string, stretch: KeptStretch): Promise<boolean> {
     const space = this.#space;
     const { from, to } = stretch;
-    return this.#kv.write([stores.words], "relaxed", async (tx) => {
+    const isKept = await this.#write([stores.words], async (tx) => {
       if ((await tx.get(stores.words, leaseKey(space, channel))) !== lease) return false;
       await deleteStretches(tx, space, channel, [to]);
       for (const keyOf of [spanKey, stretchKey]) {
@@ -116,6 +116,7 @@ export class KeptWords {
       tx.put(stores.words, stretchKey(space, channel, to), stretch);
       return true;
     });
+    return isKept === true;
   }
 
   /** Of those of these notes in which nothing was written since. */
@@ -136,14 +137,26 @@ export class KeptWords {
   }
 
   /** Likewise: the others may be of a space that this device has parted with meanwhile. */
-  keepNotes(rowsByNote: ReadonlyMap<DocumentId, KeptNoteWords>): Promise<void> {
+  async keepNotes(rowsByNote: ReadonlyMap<DocumentId, KeptNoteWords>): Promise<void> {
     const space = this.#space;
-    return this.#kv.write([stores.words, stores.documents], "relaxed", async (tx) => {
+    await this.#write([stores.words, stores.documents], async (tx) => {
       const keeping = [...rowsByNote].map(async ([note, row]) => {
         const { last } = await documentRow(tx, space, note);
         if (last > 0 && last === row.upTo) tx.put(stores.words, [space, "note", note], row);
       });
       await Promise.all(keeping);
     });
+  }
+
+  async #write<T>(
+    scope: readonly string[],
+    body: (tx: Writing) => Promise<T>,
+  ): Promise<T | undefined> {
+    try {
+      return await this.#kv.write(scope, "relaxed", body);
+    } catch (error) {
+      if (error instanceof KvFailure) return undefined;
+      throw error;
+    }
   }
 }
