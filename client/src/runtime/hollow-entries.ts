@@ -3,6 +3,7 @@ import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind, fileOf, objectsOf } from "@skein/shared/chat/file.ts";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
+import { isRewording } from "@skein/shared/crdt/op/amendment.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import type { HollowEntry, SpaceCore } from "./space-core.ts";
 
@@ -15,7 +16,7 @@ export function tellHollow(core: SpaceCore, entries: readonly OpenedEntry[]): vo
       if (postOf(operation) !== undefined)
         return orderKey({ id: { replica, seq, index }, lamport });
       const op = amendmentOf(operation);
-      return op?.kind === "edit" || op?.kind === "delete" ? orderKey(op.message) : [];
+      return op !== undefined && isRewording(op) ? orderKey(op.message) : [];
     });
     const files = operations.flatMap((operation) =>
       operation.kind === fileKind ? (fileOf(operation) ?? []) : [],

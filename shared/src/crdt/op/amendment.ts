@@ -67,9 +67,15 @@ export interface Reaction {
 export const amendedAt = ({ lamport, op }: Delivered<Amendment>): number =>
   op.kind === "answer" || op.kind === "expire" ? lamport : op.message.lamport;
 
-/** The same if it changes what that message says. */
+/** Whether it changes what its message says. */
+export const isRewording = (
+  amendment: Amendment,
+): amendment is Amendment & { readonly kind: "edit" | "delete" } =>
+  amendment.kind === "edit" || amendment.kind === "delete";
+
+/** The Lamport time of the message that it makes say something else. */
 export const rewordedAt = (amendment: Amendment): number | undefined =>
-  amendment.kind === "edit" || amendment.kind === "delete" ? amendment.message.lamport : undefined;
+  isRewording(amendment) ? amendment.message.lamport : undefined;
 
 /** The id of an operation that others name it by. */
 export const signedId = (authors: Authors, { replica, seq, index }: OpId): OpId => ({
@@ -117,9 +123,7 @@ export class AmendedMessage {
   /** By which its author said it otherwise, or deleted it. */
   get changes(): readonly OpId[] {
     return this.amendments
-      .filter(
-        (each) => (each.op.kind === "edit" || each.op.kind === "delete") && this.mayChange(each),
-      )
+      .filter((each) => isRewording(each.op) && this.mayChange(each))
       .map(({ id }) => id);
   }
 
