@@ -6,6 +6,7 @@ settings:
 
 patchedDependencies:
   '@tiptap/y-tiptap@3.0.9': 0a5b9ecbd0ddb61212d6a84ef6afb0acc09c67861866deeb39fe9f81d9e96a70
+  virtua@0.54.2: 176fab07dd720ccaacd471f6570fcb2188efcb49110c50a184e9702919580630
 
 importers:
 
@@ -170,7 +171,7 @@ importers:
         version: 19.3.1(react@19.3.1)
       virtua:
         specifier: 0.54.2
-        version: 0.54.2(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
+        version: 0.54.2(patch_hash=176fab07dd720ccaacd471f6570fcb2188efcb49110c50a184e9702919580630)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
       workbox-precaching:
         specifier: 7.4.1
         version: 7.4.1
@@ -7062,7 +7063,7 @@ snapshots:
   util-deprecate@1.0.2:
     optional: true
 
-  virtua@0.54.2(react-dom@19.3.1(react@19.3.1))(react@19.3.1):
+  virtua@0.54.2(patch_hash=176fab07dd720ccaacd471f6570fcb2188efcb49110c50a184e9702919580630)(react-dom@19.3.1(react@19.3.1))(react@19.3.1):
     optionalDependencies:
       react: 19.3.1
       react-dom: 19.3.1(react@19.3.1)

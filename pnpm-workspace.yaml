@@ -18,3 +18,4 @@ allowBuilds:
   leveldown: false
 patchedDependencies:
   "@tiptap/y-tiptap@3.0.9": patches/@tiptap__y-tiptap@3.0.9.patch
+  virtua@0.54.2: patches/virtua@0.54.2.patch

@@ -300,6 +300,25 @@ describe("the list stands", () => {
     expect(left.length).toBeLessThanOrEqual(150);
   });
 
+  it("with the very same rows when a page comes or goes just after others were measured", async () => {
+    const channel = new FakeChannel(2_000);
+    channel.loadOlder = () => Promise.resolve();
+    channel.show(1_800, 2_000);
+    show(channel);
+    await still();
+    for (const from of [1_750, 1_700, 1_760, 1_710, 1_770, 1_720]) {
+      log().scrollTop -= 600;
+      await frames(1);
+      // The frame is over: the list has made up for their heights, and not heard of that yet.
+      await new Promise((resolve) => setTimeout(resolve));
+      const listTop = log().getBoundingClientRect().top;
+      const watched = rows().find((at) => at.getBoundingClientRect().top > listTop + 150)!;
+      channel.show(from, 2_000);
+      await frames();
+      expect(watched.isConnected).toBe(true);
+    }
+  });
+
   it("not for ever before newer ones where older ones cannot be had yet", async () => {
     const channel = new FakeChannel(2_000);
     channel.show(1_000, 1_030);
