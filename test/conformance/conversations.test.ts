@@ -380,6 +380,31 @@ it("one that cannot be opened is told of, and keeps nobody from those that are t
   }
 });
 
+it("one that cannot be opened is left with its space, as soon as it can be", async () => {
+  const [ana] = await together(world, "Ana");
+  const { tag } = ana.space;
+  const plums = await ana.tab.app.converse(tag, { kind: "private", name: "plums", others: [] });
+  await vi.waitFor(() => expect(ana.space.sync.get().waiting).toBe(0), eventually);
+  ana.tab.close();
+  const openCore = SpaceCore.open.bind(SpaceCore);
+  const spy = vi
+    .spyOn(SpaceCore, "open")
+    .mockImplementation((device, its, ...rest) =>
+      its === plums ? Promise.reject(new Error("not now")) : openCore(device, its, ...rest),
+    );
+  onTestFinished(() => spy.mockRestore());
+  const tab = await ana.browser.tab();
+  await tab.app.leave(tag);
+  await vi.waitFor(() => expect(tab.app.space(tag)).toBeUndefined(), eventually);
+  spy.mockRestore();
+  tab.close();
+  const again = await ana.browser.tab();
+  const space = spaceOf(again, await again.app.createSpace("Orchard"));
+  const held = () => storesWith({ ...ana, space }, plums);
+  await vi.waitFor(async () => expect(await held()).toEqual(["spaces"]), eventually);
+  expect(again.app.troubles.get()).toEqual([]);
+});
+
 it("who writes to somebody before all conversations are open comes to the one that they have", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const direct = { kind: "direct", others: [idOf(ben)] } as const;

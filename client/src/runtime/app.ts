@@ -1,6 +1,7 @@
 /**
  * The tab's whole app (api.ts): opens what the device holds, so that the first paint needs nothing else,
- * and lets network, members and engines come after. Everything is composed here and nowhere else.
+ * and lets network, members and engines come after. Everything is composed here: its spaces
+ * (held-spaces.ts), and what it does while it leads (tab-role.ts).
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { KvDeviceStore } from "@skein/shared/device/device-store.ts";
@@ -8,7 +9,6 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { ReadModels } from "@skein/shared/device/read-models.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
-import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import { nameFault } from "@skein/shared/space/name.ts";
 import { relayName, relayOrigin } from "../transport/address.ts";
 import { databaseName, type DatabaseEnd } from "../storage/idb-kv.ts";
@@ -33,25 +33,20 @@ import { lazyBulk } from "./bulk.ts";
 import { CannotOpenDatabase } from "./cannot-open.ts";
 import { DeviceSettingsRecord } from "./device-settings.ts";
 import type { Device } from "./device.ts";
+import { HeldSpaces, loadBeginnings } from "./held-spaces.ts";
 import { IdentityRecord, type OwnIdentity } from "./identity.ts";
 import type { Linking, LinkingRefusal } from "./linking.ts";
-import type { Leader } from "./leader.ts";
 import { LeaderLink } from "./leader-link.ts";
-import { Leadership } from "./leadership.ts";
-import { finishLeaving } from "./leaving.ts";
-import { Cell, derived, nested, sameValue } from "./observable.ts";
+import { Cell, derived, nested } from "./observable.ts";
 import { ReadPrivacy } from "./read-privacy.ts";
-import type { Notifier } from "./notifier.ts";
-import type { Onlookers } from "./onlookers.ts";
-import { deviceKey, quietKey } from "./notify-settings.ts";
 import { browserPlatform, type NotifyPermission, type Platform } from "./platform.ts";
-import { PersonalSettings } from "./settings.ts";
-import { SpaceCore } from "./space-core.ts";
-import { isLetGo, newReplica, type SpaceRecord, SpaceRecords } from "./space-records.ts";
+import type { PersonalSettings } from "./settings.ts";
+import type { SpaceCore } from "./space-core.ts";
 import { LiveSpace } from "./space.ts";
 import { tellTroubles } from "./space-troubles.ts";
 import type { LeaderStatus } from "./status.ts";
 import { StorageWatch } from "./storage-state.ts";
+import { TabRole } from "./tab-role.ts";
 import { TabChannel } from "./tabs.ts";
 import type { BackupOptions } from "../backup/backup.ts";
 import { DeviceLock, type LockedDoor } from "../lock/device-lock.ts";
@@ -140,49 +135,41 @@ export class LiveApp implements App {
   readonly spaces: Observable<readonly SpaceSummary[]>;
   readonly asked: Observable<readonly AskedRow[]>;
   readonly lock: DeviceLock;
-  readonly away = new Cell<readonly SpacePutAway[]>([]);
+  readonly away: Observable<readonly SpacePutAway[]>;
   readonly network: Observable<Network>;
   readonly relayOnly: Cell<boolean>;
   readonly storage: Observable<StorageState>;
   readonly troubles: Observable<readonly Trouble[]>;
   readonly unsaved: Observable<boolean>;
-  readonly isWhole = new Cell(false);
+  readonly isWhole: Observable<boolean>;
   readonly #device: Device;
   readonly #identityRecord: IdentityRecord;
-  readonly #records: SpaceRecords;
   readonly #settingsRecord: DeviceSettingsRecord;
   readonly #storage: StorageWatch;
   readonly #link: LeaderLink;
   readonly #attention: AttentionDesk;
   readonly #identity = new Cell<OwnIdentity | undefined>(undefined);
-  readonly #cores = new Cell<readonly SpaceCore[]>([]);
-  readonly #spaces = new Cell<readonly LiveSpace[]>([]);
-  readonly #summaries = new Cell<readonly SpaceSummary[]>([]);
-  readonly #personal = new Cell<PersonalSettings | undefined>(undefined);
-  /** By key; undefined before the first name. */
-  readonly #settings = nested(this.#personal, (personal) => personal?.all);
+  readonly #held: HeldSpaces;
+  readonly #role: TabRole;
   readonly #offline = new Cell(false);
-  readonly #opening = new Map<SpaceTag, Promise<SpaceCore>>();
   readonly #undo: (() => void)[] = [];
-  /** Resolves once the conversations are open that the first paint did without. */
-  #others = Promise.resolve();
-  #leadership: Leadership | undefined;
-  #leader: Leader | undefined;
-  #notifier: Notifier | undefined;
-  #epoch: number | undefined;
-  #isEnding = false;
   #closed = false;
 
   constructor(device: Device, lock: DeviceLock) {
     this.#device = device;
     this.lock = lock;
     this.#identityRecord = new IdentityRecord(device.kv, device.suite);
-    this.#records = new SpaceRecords(device.kv);
     this.#settingsRecord = new DeviceSettingsRecord(device.kv);
     this.#storage = new StorageWatch(device.platform, device.name);
     this.#link = new LeaderLink(device, { kind: "connecting", relay: relayName(device.relay) });
+    this.#held = new HeldSpaces({
+      ...{ device, me: () => this.#me, status: this.#link.status },
+      newSpace: (core) => new LiveSpace(core, this.#link, this.#attention, this, settings),
+      onOpened: () => this.#attention.say(),
+    });
+    const settings = nested(this.#held.personal, (personal) => personal?.all);
     this.#attention = new AttentionDesk(this.#link, device.platform.page, () =>
-      this.#spaces.get().map(({ tag }) => tag),
+      this.#held.all.get().map(({ tag }) => tag),
     );
     this.me = derived(
       [this.#identity],
@@ -194,9 +181,11 @@ export class LiveApp implements App {
           isFurther: identity.isFurther,
         },
     );
-    this.#identity.subscribe(() => this.#spaces.get().forEach(({ core }) => core.namesChanged()));
-    this.spaces = this.#summaries;
-    this.asked = askedRows(this.#personal);
+    this.#identity.subscribe(() => this.#held.all.get().forEach(({ core }) => core.namesChanged()));
+    this.spaces = this.#held.summaries;
+    this.away = this.#held.away;
+    this.isWhole = this.#held.isWhole;
+    this.asked = askedRows(this.#held.personal);
     this.network = derived([this.#link.status, this.#offline], ({ network }, offline) =>
       offline ? offlineNetwork : network,
     );
@@ -204,6 +193,15 @@ export class LiveApp implements App {
     this.storage = this.#storage.state;
     this.troubles = device.troubles.all;
     this.unsaved = device.troubles.unsaved;
+    this.#role = new TabRole({
+      ...{ device, app: this, spaces: this.#held, link: this.#link, attention: this.#attention },
+      ...{ settings: this.#settingsRecord, offline: this.#offline, relayOnly: this.relayOnly },
+      person: {
+        me: () => this.#me,
+        called: (name) => this.#called(name),
+        forget: () => this.#forget(),
+      },
+    });
   }
 
   /** Reads what the first paint needs, then takes part. */
@@ -214,7 +212,7 @@ export class LiveApp implements App {
     const stopNoting = device.tabs.on("records", () => (isChanged = true));
     const [identity, records, settings] = await Promise.all([
       this.#identityRecord.read(),
-      this.#records.all(),
+      this.#held.records(),
       this.#settingsRecord.read(),
     ]);
     this.#identity.set(identity);
@@ -222,85 +220,31 @@ export class LiveApp implements App {
     this.relayOnly.set(settings.relayOnly ?? false);
     if (identity === undefined) this.#lookForReason(settings.signedOutAtMs);
     else this.#storage.rememberKept();
-    const kept = records.filter(({ value }) => !isLetGo(value));
-    this.#noteAway(records);
-    const now = kept.filter(
-      ({ key, value }) => first === undefined || value.within === undefined || key === first.space,
-    );
-    await Promise.all(now.map(({ key, value }) => this.#openKept(key, value)));
-    await this.#untilListed();
+    await this.#held.begin(records, (tag) => first === undefined || tag === first.space);
     stopNoting();
     this.#listen();
     if (isChanged) this.#recordsChanged();
-    if (now.length === kept.length) this.isWhole.set(true);
-    else this.#others = device.shown.then(() => this.#openOthers());
-    Promise.all([device.shown, this.#others])
+    Promise.all([device.shown, this.#held.whole])
       .then(() => this.#takePart(identity))
       .catch((error: unknown) => device.troubles.storage("start", error));
   }
 
-  /** By their records as they are now: another tab may have left one since. */
-  async #openOthers(): Promise<void> {
-    try {
-      const records = this.#closed ? [] : await this.#records.all();
-      const kept = records.filter(({ value }) => !isLetGo(value));
-      await Promise.all(kept.map(({ key, value }) => this.#openKept(key, value)));
-      await this.#untilListed();
-    } catch (error) {
-      this.#device.troubles.storage("records", error);
-    }
-    this.isWhole.set(true);
-  }
-
-  /** A conversation that cannot be opened is told of, and keeps nobody from the others. */
-  async #openKept(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore | undefined> {
-    const { troubles } = this.#device;
-    try {
-      const core = await this.#openSpace(tag, record);
-      troubles.opening(tag, undefined);
-      return core;
-    } catch (error) {
-      if (record.within === undefined) throw error;
-      troubles.opening(tag, error);
-      return undefined;
-    }
-  }
-
-  #untilListed(): Promise<unknown> {
-    return Promise.all(this.#spaces.get().map((space) => space.catalog.painted));
-  }
-
   async #takePart(identity: OwnIdentity | undefined): Promise<void> {
-    const { name, platform, store, tabs, troubles } = this.#device;
+    const { platform } = this.#device;
     if (this.#closed) return;
     const { isPrivate } = await this.#storage.look();
     if (this.#closed) return;
-    // Who leads later needs it when the tab that led hangs, and a service worker may hang with it. What
-    // cannot be had now is asked for, and missed in words, when this tab leads (`#lead`).
-    loadLeader().catch(() => {});
-    loadNotifier().catch(() => {});
-    platform.loadNotifications?.().catch(() => {});
-    this.#leadership = new Leadership({
-      locks: platform.locks,
-      lockName: `${name}/leader`,
-      store,
-      tabs,
-      visible: platform.page.visible,
-      onLead: (epoch) => this.#lead(epoch, !isPrivate),
-      onFollow: () => this.#follow(),
-      onTrouble: (error) => troubles.storage("leadership", error),
-    });
-    tabs.post({ kind: "here" });
+    this.#role.begin(!isPrivate);
     const looking = setInterval(() => {
       if (platform.page.visible.get()) void this.#storage.look();
-      void this.#endSpaces();
+      void this.#role.endSpaces();
     }, lookAtStorageEveryMs);
     this.#undo.push(() => clearInterval(looking));
     // The tab that was giving itself a name was closed half-way.
-    if (identity !== undefined && this.#personal.get() === undefined) {
-      await this.#foundPersonal(identity);
+    if (identity !== undefined && this.#held.personal.get() === undefined) {
+      await this.#held.foundPersonal(identity);
     }
-    await this.#forgetLeft();
+    await this.#held.forgetLeft();
   }
 
   async introduce(name: string): Promise<void> {
@@ -310,7 +254,7 @@ export class LiveApp implements App {
     this.#identity.set(identity);
     this.#storage.rememberKept();
     this.#device.troubles.over(isOfNobody);
-    await this.#foundPersonal(identity);
+    await this.#held.foundPersonal(identity);
     this.#device.tabs.post({ kind: "records" });
     void this.#storage.look();
   }
@@ -358,8 +302,8 @@ export class LiveApp implements App {
   }
 
   get #personalSpace(): [SpaceCore, PersonalSettings] {
-    const core = this.#cores.get().find(({ record }) => record.get().kind === "personal");
-    const settings = this.#personal.get();
+    const core = this.#held.cores.get().find(({ record }) => record.get().kind === "personal");
+    const settings = this.#held.personal.get();
     if (core === undefined || settings === undefined) throw new Error("nobody is here yet");
     return [core, settings];
   }
@@ -381,13 +325,13 @@ export class LiveApp implements App {
     await this.#readRecords();
     this.#storage.rememberKept();
     // Of who came by their words it follows from them.
-    await this.#foundPersonal(this.#me);
+    await this.#held.foundPersonal(this.#me);
     this.#device.tabs.post({ kind: "records" });
   }
 
   async createSpace(name: string): Promise<SpaceTag> {
     assertName(name);
-    const core = await this.#found("shared", name, this.#me);
+    const core = await this.#held.found("shared", name, this.#me);
     return core.tag;
   }
 
@@ -397,12 +341,12 @@ export class LiveApp implements App {
     if (parent === undefined || parent.within !== undefined) throw new Error(`no space ${within}`);
     const known =
       kind === "direct"
-        ? await this.#others.then(() => parent.inner.directWith(others))
+        ? await this.#held.whole.then(() => parent.inner.directWith(others))
         : undefined;
     if (known !== undefined) return known;
     const { relays } = parent.core.record.get();
     const admission = { kind: "founder", others: others.slice(0, namedAtOnceMax) } as const;
-    const core = await this.#found(kind, name ?? "direct", this.#me, {
+    const core = await this.#held.found(kind, name ?? "direct", this.#me, {
       ...{ within, relays, admission },
     });
     await this.space(core.tag)?.admit(others.slice(namedAtOnceMax));
@@ -410,11 +354,11 @@ export class LiveApp implements App {
   }
 
   leave(space: SpaceTag): Promise<void> {
-    return this.#part(space, "leaving");
+    return this.#held.part(space, "leaving");
   }
 
   putAway(space: SpaceTag): Promise<void> {
-    return this.#part(space, "putting away");
+    return this.#held.part(space, "putting away");
   }
 
   async bringBack(tag: SpaceTag): Promise<boolean> {
@@ -422,67 +366,19 @@ export class LiveApp implements App {
     const bytes = this.#personalSpace[1].bytes.get(ownSpaceKey(tag));
     const space = bytes && decodeOwnSpace(bytes);
     if (space === undefined || isMalformed(space) || space.state === "left") return false;
-    await this.#enterOwn(tag, recordOf(this.#device, space));
-    this.#noteAway(await this.#records.all());
+    await this.#held.enterOwn(tag, recordOf(this.#device, space));
     return true;
-  }
-
-  /** With the conversations that belong to it. */
-  async #part(tag: SpaceTag, left: "leaving" | "putting away"): Promise<void> {
-    const space = this.space(tag);
-    if (space === undefined) throw new Error(`no space ${tag}`);
-    await this.#others;
-    const inner = this.#spaces.get().filter(({ within }) => within === tag);
-    for (const { core } of [...inner, space]) {
-      if (core.record.get().left !== undefined) continue;
-      await core.changeRecord((record) => ({ ...record, left }));
-      this.#finishLeaving(core);
-    }
-    this.#summarise();
-  }
-
-  /** Of spaces that an owner deletes for everybody, when it is time. Who is not connected may not know that it was stopped. */
-  async #endSpaces(): Promise<void> {
-    const { env, troubles } = this.#device;
-    const leader = this.#leader;
-    if (leader === undefined || this.#isEnding) return;
-    this.#isEnding = true;
-    try {
-      for (const { tag, within, ending, core, sync } of this.#spaces.get()) {
-        const { atMs = Number.POSITIVE_INFINITY } = ending.get() ?? {};
-        const { network, missing } = sync.get();
-        const isLevel = network.kind === "connected" && missing === 0;
-        const isOver = within !== undefined || core.record.get().left !== undefined;
-        if (isOver || !isLevel || env.clock.now() < atMs) continue;
-        const inner = this.#spaces.get().filter((each) => each.within === tag);
-        for (const each of inner) await leader.end(each.tag);
-        if (await leader.end(tag)) await this.leave(tag);
-      }
-      troubles.storage("deleting", undefined);
-    } catch (error) {
-      troubles.storage("deleting", error);
-    } finally {
-      this.#isEnding = false;
-    }
-  }
-
-  #noteAway(records: Awaited<ReturnType<SpaceRecords["all"]>>): void {
-    const away = records.flatMap(({ key: tag, value: { left, name, within } }) =>
-      left === "away" && within === undefined ? [{ tag, name }] : [],
-    );
-    if (!sameValue(away, this.away.get())) this.away.set(away);
   }
 
   async readInvite(link: string): Promise<InvitePreview | InviteRefusal> {
     const { findInvite } = await loadInvites();
-    const found = await findInvite(this.#device, this.#sharedCores(), link);
+    const found = await findInvite(this.#device, this.#sharedCores, link);
     return "preview" in found ? found.preview : found;
   }
 
   async join(link: string): Promise<SpaceTag | InviteRefusal> {
-    const identity = this.#me;
     const { findInvite, redeemInvite, refusal } = await loadInvites();
-    const found = await findInvite(this.#device, this.#sharedCores(), link);
+    const found = await findInvite(this.#device, this.#sharedCores, link);
     if (!("preview" in found)) return found;
     if (found.preview.mine !== undefined) return found.preview.mine;
     if (found.preview.asks) return refusal("unknown or revoked", "one can only ask by it");
@@ -490,16 +386,14 @@ export class LiveApp implements App {
     if ("kind" in entrance) return entrance;
     const { tag } = entrance;
     if (this.space(tag) !== undefined) return tag;
-    const replica = await newReplica(this.#device.suite, identity, tag);
-    const record = await this.#records.add(tag, { ...entrance.record, replica });
-    if (record.kind === "personal") return refusal("damaged", "it leads to a personal space");
-    await this.#enter(tag, record);
+    const isJoined = await this.#held.join(tag, entrance.record);
+    if (!isJoined) return refusal("damaged", "it leads to a personal space");
     return tag;
   }
 
   async ask(link: string): Promise<"asked" | InviteRefusal> {
     const [{ findInvite, refusal }, { ask }] = await Promise.all([loadInvites(), loadAsked()]);
-    const found = await findInvite(this.#device, this.#sharedCores(), link);
+    const found = await findInvite(this.#device, this.#sharedCores, link);
     if (!("preview" in found)) return found;
     if (found.preview.mine !== undefined) return refusal("damaged", "it leads to a space of yours");
     return ask(this.#device, this.#personalSpace[1], found);
@@ -510,7 +404,7 @@ export class LiveApp implements App {
   }
 
   space(tag: SpaceTag): LiveSpace | undefined {
-    return this.#spaces.get().find((space) => space.tag === tag);
+    return this.#held.space(tag);
   }
 
   async setOffline(offline: boolean): Promise<void> {
@@ -545,11 +439,11 @@ export class LiveApp implements App {
   }
 
   setting(key: string): Observable<string | undefined> {
-    return nested(this.#personal, (personal) => personal?.get(key));
+    return nested(this.#held.personal, (personal) => personal?.get(key));
   }
 
   async setSetting(key: string, value: string): Promise<void> {
-    const personal = this.#personal.get();
+    const personal = this.#held.personal.get();
     if (personal === undefined) throw new Error("settings before the first name");
     await personal.set(key, value);
   }
@@ -561,7 +455,7 @@ export class LiveApp implements App {
   }
 
   countTabs(): Promise<number> {
-    return this.#leadership?.countTabs() ?? Promise.resolve(1);
+    return this.#role.countTabs();
   }
 
   async diagnostics(): Promise<string> {
@@ -569,11 +463,11 @@ export class LiveApp implements App {
     await this.#storage.look();
     return diagnose({
       device: this.#device,
-      cores: this.#cores.get(),
+      cores: this.#held.cores.get(),
       status: this.#link.status.get(),
       storage: this.#storage.state.get(),
       troubles: this.troubles.get(),
-      isLeading: this.#leader !== undefined,
+      isLeading: this.#role.isLeading,
     });
   }
 
@@ -586,16 +480,15 @@ export class LiveApp implements App {
     this.#closed = true;
     for (const undo of this.#undo) undo();
     this.#attention.close();
-    for (const space of this.#spaces.get()) space.close();
-    for (const core of this.#cores.get()) core.close();
-    this.#leadership?.close();
+    this.#held.close();
+    this.#role.close();
     this.#device.tabs.close();
     this.#device.kv.close();
   }
 
   /** Of what people wrote, as far as the disk takes it in a moment. */
   untilWritten(): Promise<void> {
-    return untilWritten(this.#cores.get(), writtenWithinMs);
+    return untilWritten(this.#held.cores.get(), writtenWithinMs);
   }
 
   /** The database is gone from under us: nothing can be kept any more in this tab. */
@@ -603,7 +496,8 @@ export class LiveApp implements App {
     const { troubles, env } = this.#device;
     const atMs = env.clock.now();
     this.#closed = true;
-    this.#leadership?.close();
+    this.#held.stop();
+    this.#role.close();
     switch (end) {
       case "outdated":
         return troubles.raise({ kind: "update needed", atMs });
@@ -622,152 +516,15 @@ export class LiveApp implements App {
     return identity;
   }
 
-  #sharedCores(): SpaceCore[] {
-    return this.#spaces.get().map(({ core }) => core);
-  }
-
-  // Spaces
-
-  async #foundPersonal(identity: OwnIdentity): Promise<void> {
-    await this.#device.platform.locks.request(`${this.#device.name}/personal`, async () => {
-      const records = await this.#records.all();
-      const held = records.find(({ value }) => value.kind === "personal");
-      if (held !== undefined) await this.#openSpace(held.key, held.value);
-      else await this.#found("personal", identity.name, identity);
-    });
-  }
-
-  async #found(
-    kind: SpaceKind,
-    name: string,
-    identity: OwnIdentity,
-    more: Partial<SpaceRecord> = {},
-  ): Promise<SpaceCore> {
-    const { foundSpace } = await loadBeginnings();
-    const { tag, record } = await foundSpace(this.#device, identity, kind, name);
-    return this.#enter(tag, await this.#records.add(tag, { ...record, ...more }));
-  }
-
-  /** A space that is new to this device: open in all tabs once we have introduced ourselves. */
-  async #enter(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore> {
-    const core = await this.#openSpace(tag, record);
-    await core.ready;
-    this.#device.tabs.post({ kind: "records" });
-    return core;
-  }
-
-  async #enterHandedOver(tag: SpaceTag, entrance: Omit<SpaceRecord, "replica">): Promise<void> {
-    const held = await this.#records.all();
-    // It is in already, or this person has left it.
-    if (held.some(({ key }) => key === tag)) return;
-    const entered = held.filter(
-      ({ value: { admission, left } }) => admission.kind === "named" && left !== "gone",
-    );
-    const byThem = entered.filter(({ value }) => value.handedBy === entrance.handedBy);
-    if (entered.length >= conversationsMax || byThem.length >= ofOneMemberMax) return;
-    const replica = await newReplica(this.#device.suite, this.#me, tag);
-    await this.#enter(tag, await this.#records.add(tag, { ...entrance, replica }));
-  }
-
-  /** Another device of this person is in it. */
-  async #enterOwn(tag: SpaceTag, entrance: Omit<SpaceRecord, "replica">): Promise<void> {
-    const replica = await newReplica(this.#device.suite, this.#me, tag);
-    await this.#enter(tag, await this.#records.add(tag, { ...entrance, replica }));
-  }
-
-  #finishLeaving(core: SpaceCore): void {
-    finishLeaving(core, this.#link.status, () => this.#closed)
-      .then(async (isGone) => {
-        if (!isGone) return;
-        this.#noteAway(await this.#records.all());
-        await this.#shut(core);
-      })
-      .catch((error: unknown) => this.#device.troubles.storage("leaving", error));
-  }
-
-  /** A tab may have been closed before it had deleted what it held of a conversation that was left. */
-  async #forgetLeft(): Promise<void> {
-    const { store } = this.#device;
-    for (const { key, value } of await this.#records.all()) {
-      if (!isLetGo(value) || (await store.heads(key)).length === 0) continue;
-      const { forgetSpace } = await import("./forget-space.ts");
-      await forgetSpace(this.#device, key);
-    }
-  }
-
-  async #shut(core: SpaceCore): Promise<void> {
-    const space = this.space(core.tag);
-    if (space === undefined) return;
-    this.#spaces.set(this.#spaces.get().filter((other) => other !== space));
-    this.#cores.set(this.#cores.get().filter((other) => other !== core));
-    this.#parentOf(core)?.inner.remove(space);
-    this.#opening.delete(core.tag);
-    this.#summarise();
-    space.close();
-    const { forgetSpace } = await import("./forget-space.ts");
-    await forgetSpace(this.#device, core.tag);
-  }
-
-  #parentOf(core: SpaceCore): LiveSpace | undefined {
-    const { within } = core.record.get();
-    return within && this.space(within);
-  }
-
-  #openSpace(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore> {
-    let opening = this.#opening.get(tag);
-    if (opening === undefined) {
-      if (record.within !== undefined) this.#device.privacy.belongs(tag, record.within);
-      opening = SpaceCore.open(this.#device, tag, record, () => this.#me).then((core) => {
-        this.#opened(core, record.kind);
-        return core;
-      });
-      this.#opening.set(tag, opening);
-      opening.catch(() => this.#opening.delete(tag));
-    }
-    return opening;
-  }
-
-  #opened(core: SpaceCore, kind: SpaceKind): void {
-    this.#cores.set([...this.#cores.get(), core]);
-    if (kind === "personal") {
-      const settings = new PersonalSettings(core);
-      this.#personal.set(settings);
-      this.#device.privacy.begin(core, settings);
-      return;
-    }
-    const space = new LiveSpace(core, this.#link, this.#attention, this, this.#settings);
-    if (space.within !== undefined) {
-      core.names = (member) => this.#parentOf(core)?.core.nameOf(member) || "Somebody";
-    }
-    const bySince = (a: LiveSpace, b: LiveSpace) =>
-      a.core.record.get().sinceMs - b.core.record.get().sinceMs;
-    this.#spaces.set([...this.#spaces.get(), space].sort(bySince));
-    for (const each of this.#spaces.get()) {
-      if (each.within === core.tag) space.inner.add(each);
-    }
-    this.#parentOf(core)?.inner.add(space);
-    if (core.record.get().left !== undefined) this.#finishLeaving(core);
-    this.#leadSpace(space);
-    const summarise = () => this.#summarise();
-    this.#undo.push(space.summary.subscribe(summarise), core.record.subscribe(summarise));
-    this.#summarise();
-    this.#attention.say();
-  }
-
-  #summarise(): void {
-    const summaries = this.#spaces
-      .get()
-      .flatMap(({ within, summary, core }) =>
-        within === undefined && isShown(core.record.get()) ? [summary.get()] : [],
-      );
-    if (!sameValue(summaries, this.#summaries.get())) this.#summaries.set(summaries);
+  get #sharedCores(): SpaceCore[] {
+    return this.#held.all.get().map(({ core }) => core);
   }
 
   // Tabs
 
   #listen(): void {
     const { tabs } = this.#device;
-    const core = (tag: SpaceTag) => this.#cores.get().find((each) => each.tag === tag);
+    const core = (tag: SpaceTag) => this.#held.core(tag);
     const bug = (error: unknown) => this.#device.onBug(error);
     this.#undo.push(
       tabs.on("appended", ({ space, head }) => core(space)?.appendedElsewhere(head)),
@@ -801,32 +558,21 @@ export class LiveApp implements App {
   async #readRecords(): Promise<void> {
     const [identity, records] = await Promise.all([
       this.#identityRecord.read(),
-      this.#records.all(),
+      this.#held.records(),
     ]);
     const before = this.#identity.get();
     if (identity !== undefined && identity.name !== before?.name) this.#identity.set(identity);
     if (identity !== undefined) this.#device.troubles.over(isOfNobody);
-    for (const { key, value } of records) {
-      if (isLetGo(value)) {
-        this.#device.troubles.opening(key, undefined);
-        const left = this.space(key)?.core;
-        if (left !== undefined) await this.#shut(left);
-        continue;
-      }
-      const core = await this.#openKept(key, value);
-      core?.record.set(value);
-    }
-    this.#noteAway(records);
-    this.#summarise();
+    await this.#held.follow(records);
     this.#device.troubles.storage("records", undefined);
   }
 
   #heard({ spaces }: LeaderStatus): void {
-    void this.#endSpaces();
-    for (const core of this.#cores.get()) {
+    void this.#role.endSpaces();
+    for (const core of this.#held.cores.get()) {
       const status = spaces.get(core.tag);
       if (status === undefined) continue;
-      if (this.#leader === undefined) {
+      if (!this.#role.isLeading) {
         core.goesOnIn(status.ownLog);
         core.sentUpTo(status.sent);
       }
@@ -834,95 +580,6 @@ export class LiveApp implements App {
       const isSeen = within === undefined || !!this.space(core.tag)?.conversation.get();
       tellTroubles(core, status, isSeen);
     }
-  }
-
-  #lead(epoch: number, durable: boolean): void {
-    this.#epoch = epoch;
-    for (const space of this.#spaces.get()) this.#leadSpace(space);
-    this.#beginToLead(epoch, durable).catch((error: unknown) => {
-      // The file of the network's part could not be had: it comes with the next try.
-      this.#device.troubles.storage("leading", error);
-      setTimeout(() => {
-        if (this.#epoch === epoch && !this.#closed) this.#lead(epoch, durable);
-      }, leadAgainMs);
-    });
-  }
-
-  async #beginToLead(epoch: number, durable: boolean): Promise<void> {
-    const { Leader: LeadingTab } = await loadLeader();
-    // Another tab may have changed them before this one listened, or died before it could tell.
-    const settings = await this.#settingsRecord.read();
-    if (this.#epoch !== epoch || this.#closed) return;
-    this.#device.troubles.storage("leading", undefined);
-    this.#offline.set(settings.offline);
-    // That it is to be hidden may be known here alone: the disk was full.
-    if (settings.relayOnly === true) this.relayOnly.set(true);
-    this.#leader = new LeadingTab({
-      device: this.#device,
-      epoch,
-      cores: this.#cores,
-      offline: this.#offline.get(),
-      relayOnly: this.relayOnly.get(),
-      durable,
-      onDeposed: () => this.#fenced(),
-      onHandedOver: (tag, record) => this.#enterHandedOver(tag, record),
-      ownSpaces: {
-        personal: this.#personal,
-        me: () => this.#me,
-        enter: (tag, record) => this.#enterOwn(tag, record),
-        leave: (tag) => this.leave(tag),
-        called: (name) => this.#called(name),
-        status: this.#link.status,
-        forget: () => this.#forget(),
-      },
-    });
-    this.#link.setLeader(this.#leader);
-    this.#attention.sayAll();
-    this.#notify(epoch, this.#leader.onlookers);
-  }
-
-  /** Nothing else waits for it: the service worker, which answers for the files, may hang. */
-  #notify(epoch: number, onlookers: Onlookers): void {
-    this.#beginToNotify(epoch, onlookers).catch(() => {
-      setTimeout(() => {
-        if (this.#epoch === epoch && !this.#closed) this.#notify(epoch, onlookers);
-      }, leadAgainMs);
-    });
-  }
-
-  async #beginToNotify(epoch: number, onlookers: Onlookers): Promise<void> {
-    const [{ Notifier: LeadingNotifier }, port] = await Promise.all([
-      loadNotifier(),
-      this.#device.platform.loadNotifications?.(),
-    ]);
-    if (port === undefined || this.#epoch !== epoch || this.#closed) return;
-    this.#notifier = new LeadingNotifier({
-      ...{ device: this.#device, leaderEpoch: epoch, port },
-      ...{ spaces: this.#spaces, summaries: this.#summaries, status: this.#link.status },
-      onlookers,
-      notifies: nested(this.me, (me) => me && this.setting(deviceKey(me.device))),
-      quiet: this.setting(quietKey),
-      settled: async () => this.#personal.get()?.ready,
-    });
-  }
-
-  #follow(): void {
-    this.#epoch = undefined;
-    for (const space of this.#spaces.get()) this.#leadSpace(space);
-    this.#notifier?.close();
-    this.#notifier = undefined;
-    this.#leader?.close();
-    this.#leader = undefined;
-    this.#link.setLeader(undefined);
-  }
-
-  #leadSpace(space: LiveSpace): void {
-    const epoch = this.#epoch;
-    space.lead(epoch === undefined ? undefined : { epoch, onFenced: () => this.#fenced() });
-  }
-
-  #fenced(): void {
-    this.#leadership?.fenced();
   }
 
   /** Another device of this person has signed this one out. */
@@ -948,26 +605,9 @@ const writtenWithinMs = 3_000;
 const isOfNobody = ({ kind }: Trouble): boolean =>
   kind === "storage evicted" || kind === "signed out";
 
-/** What is put away stays in sight for as long as something of it is nowhere else. */
-const isShown = ({ left }: SpaceRecord): boolean => left === undefined || left === "putting away";
-
 /** Whom a founder names in the first entry, which holds 256 operations. */
 const namedAtOnceMax = 200;
-/**
- * Others can begin so many with somebody: each costs their device a little, and a connection to a relay has
- * room for 512 spaces. One member alone can neither fill that nor keep the others out.
- */
-const conversationsMax = 256;
-const ofOneMemberMax = 64;
 
-/** After the file of the network's part could not be had. */
-const leadAgainMs = 3_000;
-
-/** What speaks to the network: loaded after the first paint, by every tab. */
-const loadLeader = () => import("./leader.ts");
-const loadNotifier = () => import("./notifier.ts");
-/** Also offline: the service worker has it. */
-const loadBeginnings = () => import("./beginnings.ts");
 const loadInvites = () => import("./invites.ts");
 const loadOwnSpaces = () =>
   Promise.all([import("./own-spaces.ts"), import("@skein/shared/space/own-space.ts")]);

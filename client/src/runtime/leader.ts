@@ -355,8 +355,10 @@ export class Leader {
     const { cores, epoch, device, onDeposed } = this.#options;
     for (const core of cores.get()) {
       const { tag } = core;
-      const { within } = core.record.get();
-      if (this.#beginning.has(tag) || (within !== undefined && !this.#spaces.has(within))) continue;
+      const { within, left } = core.record.get();
+      // One that is left with its space may still have something to send when that is gone.
+      const isLater = within !== undefined && left === undefined && !this.#spaces.has(within);
+      if (this.#beginning.has(tag) || isLater) continue;
       this.#beginning.add(tag);
       const host: LeaderSpaceHost = {
         onChanged: () => this.#changed(),
