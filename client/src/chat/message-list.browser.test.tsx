@@ -107,6 +107,15 @@ class FakeChannel implements OpenChannel {
     return next.key;
   }
 
+  /** Somebody wrote them while they were cut off. */
+  arriveLate(before: string, count: number): void {
+    const [from, to] = this.#ends;
+    const late = Array.from({ length: count }, (_, at) => message(this.#all.length + at + 5_000));
+    const at = this.#all.findIndex(({ key }) => key === before);
+    this.#all.splice(at, 0, ...late.map((each) => ({ ...each, atMs: this.#all[at]!.atMs })));
+    this.show(from, to + count);
+  }
+
   /** A hundred arrive, of which the channel keeps one. */
   overflow(): void {
     const [from, to] = this.#ends;
@@ -317,6 +326,64 @@ describe("the list stands", () => {
       await frames();
       expect(watched.isConnected).toBe(true);
     }
+  });
+
+  it.each([
+    ["above", "r:110:0"],
+    ["below", "r:195:0"],
+  ])("where it is when late messages take their places %s", async (_, before) => {
+    const channel = new FakeChannel(200);
+    channel.loadOlder = () => Promise.resolve();
+    channel.show(100, 200);
+    show(channel);
+    await still();
+    log().scrollTop -= 2_500;
+    await frames(20);
+    const listTop = log().getBoundingClientRect().top;
+    const watched = rows().find((at) => at.getBoundingClientRect().top > listTop + 120)!;
+    const topPx = watched.getBoundingClientRect().top;
+    channel.arriveLate(before, 20);
+    await frames(10);
+    expect(Math.abs(watched.getBoundingClientRect().top - topPx)).toBeLessThan(2);
+  });
+
+  it("at the bottom for who was led to a message there, and had no way to go", async () => {
+    const channel = new FakeChannel(100);
+    show(channel);
+    await still();
+    await frames(20);
+    draw(channel, { message: "r:99:0" });
+    await expect.poll(() => row("r:99:0")?.matches(":focus")).toBe(true);
+    await frames(30);
+    for (let count = 0; count < 3; count++) channel.arrive();
+    await frames(8);
+    expect(below()).toBeLessThanOrEqual(2);
+  });
+
+  it("without a button to new messages while all of them are in view", async () => {
+    const channel = new FakeChannel(2, 1);
+    const frame = show(channel);
+    frame.style.height = "900px";
+    await expect.poll(() => rows().length).toBe(2);
+    await frames(20);
+    const arrived = channel.arrive();
+    await expect.poll(() => row(arrived)).toBeDefined();
+    await frames();
+    await expect.poll(() => frame.querySelector(".log-jump button")).toBeNull();
+  });
+
+  it("at the bottom under a dialog, for who has left the first unread message behind", async () => {
+    attention.set(true);
+    const channel = new FakeChannel(200, 160);
+    show(channel);
+    await still();
+    await frames(20);
+    await expect.poll(() => ((log().scrollTop += 1_000), below())).toBeLessThanOrEqual(2);
+    await frames(8);
+    attention.set(false);
+    channel.arrive();
+    await frames(8);
+    expect(below()).toBeLessThanOrEqual(2);
   });
 
   it("not for ever before newer ones where older ones cannot be had yet", async () => {

@@ -20,6 +20,7 @@ import { StaysLine, useStays } from "./channel-stays.tsx";
 import { MessageRow } from "./message-row.tsx";
 import { ReadWatch } from "./read-watch.ts";
 import { rowsOf, type Row } from "./rows.ts";
+import { useMoves } from "./row-moves.ts";
 import { useUnreadLine } from "./unread-line.ts";
 import { markUnread, mayChange, removeMessage, useConversing } from "./writing.ts";
 import "./message-list.css";
@@ -71,14 +72,16 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
 
   const scroller = useRef<HTMLDivElement>(null);
   const list = useRef<VirtualizerHandle>(null);
-  const { part, shift } = useMoves(rows);
+  const atBottom = useRef(true);
+  const { part, shift } = useMoves(rows, () =>
+    atBottom.current ? undefined : list.current?.findItemIndex(list.current.scrollOffset),
+  );
   // Virtua counts from the top of what scrolls: not told, it leaves out rows that are in view.
   const [abovePx, measureAbove] = useHeight();
   const [watch] = useState(() => new ReadWatch((key) => channel.markRead(key)));
 
   // Where the reader is
 
-  const atBottom = useRef(true);
   const [far, setFar] = useState(false);
   const [away, setAway] = useState(false);
   const settled = useLate(1_000);
@@ -169,7 +172,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     attempt(more, "More messages could not be read. Scroll again to try once more.");
   }, [channel]);
 
-  const onScroll = () => {
+  const onScroll = useCallback(() => {
     const element = scroller.current;
     if (element === null) return;
     const below = belowIn(element);
@@ -179,16 +182,17 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     if (atBottom.current) setUnseen(0);
     lookForLine();
     loadMore();
-  };
-  // Those who are near the top already, or whose window is taller than the list, never scroll.
+  }, [channel, lookForLine, loadMore]);
+  // Nothing scrolls for who is near the top already, is led to where they are, or sees the whole list.
   useEffect(() => {
     const timer = setTimeout(() => {
       mayLoad.current = true;
+      if (!atBottom.current) return onScroll();
       lookForLine();
       loadMore();
     }, placedAfterMs);
     return () => clearTimeout(timer);
-  }, [rows, olderComing, loadMore, lookForLine]);
+  }, [rows, olderComing, sought, onScroll, loadMore, lookForLine]);
 
   // From message to message
 
@@ -212,6 +216,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     // The button goes, and would take the focus along.
     const isByKeys = document.activeElement?.matches(":focus-visible") === true;
     if (!hasNewer) toBottom();
+    setUnseen(0);
     const arriving = (hasNewer ? channel.toNewest() : Promise.resolve()).then(() => {
       if (!isByKeys) return;
       setActive(undefined);
@@ -426,23 +431,6 @@ function nextMessage(rows: readonly Row[], here: number, step: number): number {
 const belowIn = ({ scrollHeight, scrollTop, clientHeight }: HTMLElement): number =>
   scrollHeight - scrollTop - clientHeight;
 
-/**
- * How these rows differ from those before: `shift` if it is by what stands above, and another `part` if it is at
- * both ends, as when somebody was led elsewhere.
- */
-function useMoves(rows: readonly Row[]): { readonly part: number; readonly shift: boolean } {
-  const [seen, setSeen] = useState({ rows, part: 0, shift: false });
-  if (seen.rows === rows) return seen;
-  const [first, last] = endsOf(rows);
-  const ends = endsOf(seen.rows);
-  const isShorter = ends.some((end) => !rows.some(({ key }) => key === end));
-  const isOther = ends[0] !== first && ends[1] !== last && isShorter && seen.rows.length > 0;
-  const shift = last === ends[1] && rows.length !== seen.rows.length;
-  const now = { rows, part: isOther ? seen.part + 1 : seen.part, shift };
-  setSeen(now);
-  return now;
-}
-
 /** How high the element is that is given the ref; 0 while there is none. */
 function useHeight(): readonly [number, React.RefCallback<HTMLElement>] {
   const [heightPx, setHeightPx] = useState(0);
@@ -458,7 +446,3 @@ function useHeight(): readonly [number, React.RefCallback<HTMLElement>] {
   }, []);
   return [heightPx, ref];
 }
-
-/** Of the first message and the last. */
-const endsOf = (rows: readonly Row[]) =>
-  [rows.find(({ kind }) => kind === "message")?.key, rows.at(-1)?.key] as const;

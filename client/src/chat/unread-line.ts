@@ -1,5 +1,5 @@
 /** The line before new messages: where it is from here, until somebody has come to it. */
-import { type RefObject, useCallback, useEffect, useState } from "react";
+import { type RefObject, useCallback, useEffect, useRef, useState } from "react";
 import type { VirtualizerHandle } from "virtua";
 import { attention } from "../ui/attention.ts";
 import { useObservable } from "../ui/observable.ts";
@@ -37,18 +37,24 @@ export function useUnreadLine(
     return fill + handle.getItemOffset(index) - element.scrollTop;
   }, [scroller, list, index]);
 
+  /** The message whose line somebody has left above while they looked: nothing leads back there by itself. */
+  const passed = useRef<string>(undefined);
   const look = useCallback(() => {
     const [from, height] = [top(), scroller.current?.clientHeight ?? 0];
+    if (from !== undefined && attention.get()) passed.current = from < -1 ? firstUnread : undefined;
     if (from === undefined || from < -1) setPlace("above");
     else setPlace(from > height - seenPx ? "below" : "here");
-  }, [top, scroller]);
+  }, [top, scroller, firstUnread]);
   useEffect(() => {
     if (place !== "here" || !looking) return;
     const timer = setTimeout(() => setSeen(firstUnread), seenAfterMs);
     return () => clearTimeout(timer);
   }, [place, looking, firstUnread]);
 
-  const missed = useCallback(() => (attention.get() ? 0 : Math.max(0, -(top() ?? 0))), [top]);
+  const missed = useCallback(
+    () => (attention.get() || passed.current === firstUnread ? 0 : Math.max(0, -(top() ?? 0))),
+    [top, firstUnread],
+  );
 
   const isOver = firstUnread === undefined || firstUnread === seen || place === "here";
   return { away: isOver ? undefined : place, look, missed };
