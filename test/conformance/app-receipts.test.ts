@@ -281,3 +281,15 @@ it("a message is seen before it is on the disk, and nobody hears so nor answers 
   await vi.waitFor(() => expect(textsIn(ben.channel)).toContain("three"), eventually);
   expect(early).toBe(0);
 });
+
+it("what is read while no tab leads is told of by the next one that does", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const other = await another(ben);
+  const posted = await ana.channel.post("Plums?");
+  if (posted.kind !== "posted") throw new Error(posted.kind);
+  await vi.waitFor(() => expect(textsIn(other.channel)).toEqual(["Plums?"]), eventually);
+  ben.tab.die();
+  other.channel.markRead(other.channel.messages.get()[0]?.key ?? "");
+  const receipt = ana.channel.receipt(posted.message);
+  await vi.waitFor(() => expect(receipt.get().level).toBe("read"), eventually);
+});

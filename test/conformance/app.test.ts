@@ -12,6 +12,7 @@ import {
   openGeneral,
   spaceOf,
   talking,
+  type Talker,
   untilKept,
   untilMembers,
 } from "../support/app-people.ts";
@@ -708,6 +709,23 @@ describe("what a device keeps to itself", () => {
     ana.tab.close();
     other.tab.close();
     expect((await another(ana)).channel.draft.get().text).toBe("half a thought");
+  });
+
+  it("a draft, which is there for who comes to another tab, and gone there once it is sent", async () => {
+    const [ana] = await talking(world, "Ana");
+    const other = await another(ana, { isUnattended: true });
+    const goTo = (to: Talker, from: Talker) => {
+      from.tab.active.set(false);
+      to.tab.active.set(true);
+    };
+    const shows = ({ channel }: Talker, text: string) =>
+      vi.waitFor(() => expect(channel.draft.get().text).toBe(text), eventually);
+    ana.channel.changeDraft({ text: "half a thought" });
+    goTo(other, ana);
+    await shows(other, "half a thought");
+    other.channel.changeDraft({ text: "" });
+    goTo(ana, other);
+    await shows(ana, "");
   });
 
   it("a draft, though the page goes before its database is done", async () => {

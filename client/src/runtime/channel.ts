@@ -105,6 +105,7 @@ export class LiveChannel implements OpenChannel {
     const { core, channel } = options;
     this.#options = options;
     this.id = channel;
+    const { troubles, platform } = core.device;
     this.#draft = KeptDraft.of(core, channel);
     this.draft = this.#draft.now;
     this.hasOlder = this.#hasOlder;
@@ -167,7 +168,6 @@ export class LiveChannel implements OpenChannel {
         this.#changed();
       }),
       core.onMissed.on(() => {
-        const { troubles } = core.device;
         this.#readNewest().then(
           () => troubles.storage(`channel ${channel}`, undefined),
           (error: unknown) => troubles.storage(`channel ${channel}`, error),
@@ -176,7 +176,12 @@ export class LiveChannel implements OpenChannel {
       core.onFilled.on((document) => {
         if (document === channel) this.#filled();
       }),
-      core.device.platform.page.onHide(() => {
+      // Somebody comes from another tab, which may have the same channel open, or goes there.
+      platform.page.active.subscribe(() => {
+        if (!platform.page.active.get()) return this.#draft.keep();
+        this.#readDraft().catch((error: unknown) => troubles.storage(`channel ${channel}`, error));
+      }),
+      platform.page.onHide(() => {
         this.#removals.finish();
         this.#draft.leave();
       }),

@@ -81,8 +81,19 @@ export class ReadMarks {
 
   /** The union of all own devices' marks. */
   mark(document: DocumentId): VersionVector {
-    let mark = this.#seen.get(document) ?? none;
-    mark = mergeVectors(mark, this.#core.device.privacy.mark(document));
+    return mergeVectors(this.#seen.get(document) ?? none, this.#kept(document));
+  }
+
+  /** Where tabs of this device have shown more than any leader has kept. */
+  get unkept(): readonly DocumentId[] {
+    const ahead = [...this.#seen].filter(
+      ([document, seen]) => !dominates(this.#kept(document), seen),
+    );
+    return ahead.map(([document]) => document);
+  }
+
+  #kept(document: DocumentId): VersionVector {
+    let mark = this.#core.device.privacy.mark(document);
     for (const replica of this.#core.ownReplicas()) {
       mark = mergeVectors(mark, this.#core.board.readMark(document, replica));
     }

@@ -146,7 +146,10 @@ export class LiveSpace implements Space {
         (error: unknown) => device.troubles.storage(`files ${tag}`, error),
       );
     };
-    this.#undo.push(link.onLed(tag, readOutgoing));
+    this.#undo.push(
+      link.onLed(tag, readOutgoing),
+      link.onLed(tag, () => this.#marks.unkept.forEach((document) => this.#tellMark(document))),
+    );
     this.catalog = new SpaceCatalog(core);
     this.#peers = new NotePeers(device.suite, core.replica, core.nonce);
     this.#notes = new OpenNotes({
@@ -662,9 +665,12 @@ export class LiveSpace implements Space {
   }
 
   #read(document: DocumentId, vector: ReadonlyMap<ReplicaId, number>): void {
-    if (!this.#marks.saw(document, vector)) return;
-    const whole = this.#marks.mark(document);
-    this.#link.wish({ kind: "read", space: this.tag, document, vector: whole });
+    if (this.#marks.saw(document, vector)) this.#tellMark(document);
+  }
+
+  #tellMark(document: DocumentId): void {
+    const vector = this.#marks.mark(document);
+    this.#link.wish({ kind: "read", space: this.tag, document, vector });
   }
 
   /** For the list of spaces at the next start, before the members are read. */
