@@ -213,3 +213,18 @@ it("a space that was put away and brought back calls again", async () => {
     eventually,
   );
 });
+
+it("the first words of a conversation are told of, though they come together with it", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await wantNotifications(ana);
+  ana.browser.online.set(false);
+  ana.tab.die();
+  const others = [ana.space.core.me];
+  const tag = await ben.tab.app.converse(ben.space.tag, { kind: "direct", others });
+  await say({ ...ben, space: spaceOf(ben.tab, tag) }, "Plums?");
+  await vi.waitFor(() => expect(ben.space.sync.get().waiting).toBe(0), eventually);
+  ana.browser.online.set(true);
+  world.notifyAfterMs = 1_000;
+  await ana.browser.tab({ isUnattended: true });
+  await vi.waitFor(() => expect(ana.browser.tray.heard).toEqual(["Ben: Plums?"]), eventually);
+});

@@ -34,13 +34,14 @@ import type { Onlookers } from "./onlookers.ts";
 import type { NotificationPort, SystemNotification } from "./platform.ts";
 import type { LiveSpace } from "./space.ts";
 import type { LeaderStatus } from "./status.ts";
-import { putTold, readTold } from "./told-rows.ts";
+import { putTold, readTold, type Told } from "./told-rows.ts";
 
 /** What comes together is told together, and what was read elsewhere at once is not told at all. */
 const gatherMs = 1_000;
 /** Whoever was away gets all that was said meanwhile first, but not for ever. */
 const catchUpMsMax = 20_000;
 const countMax = 999;
+const nothingTold: Told = { seen: new Map(), told: new Map() };
 
 export interface NotifierOptions {
   readonly device: Device;
@@ -68,6 +69,8 @@ export class Notifier {
   readonly #watched = new Map<LiveSpace, readonly (() => void)[]>();
   /** Spaces in which something may have changed. */
   readonly #asked = new Map<LiveSpace, Asked>();
+  /** Those that were there when this tab began to lead. */
+  readonly #old: WeakSet<LiveSpace>;
   readonly #undo: (() => void)[];
   /** One that was swept away does not come back with the next message. */
   readonly #toldAskers = new Set<string>();
@@ -79,6 +82,7 @@ export class Notifier {
   constructor(options: NotifierOptions) {
     const { onlookers, notifies, spaces, summaries } = options;
     this.#options = options;
+    this.#old = new WeakSet(spaces.get());
     const lookAtAll = () => spaces.get().forEach((space) => this.#ask(space));
     this.#undo = [
       spaces.subscribe(() => this.#watch()),
@@ -124,6 +128,7 @@ export class Notifier {
         space.news.subscribe(ask),
         space.channels.subscribe(ask),
         space.askers.subscribe(ask),
+        space.conversation.subscribe(ask),
       ]);
       ask();
     }
@@ -186,11 +191,15 @@ export class Notifier {
     const { core, tag } = space;
     await Promise.all([core.ready, settled()]);
     const applied = core.vector.get();
-    const row = await readTold(device.kv, leaderEpoch, tag);
-    if (row === "fenced") return;
+    const kept = await readTold(device.kv, leaderEpoch, tag);
+    if (kept === "fenced") return;
     const notifies = deviceNotifiesOf(this.#options.notifies.get());
     const isOn = notifies !== "off" && (await port.permission()) === "granted";
-    if (!isOn && row === undefined) return;
+    if (!isOn && kept === undefined) return;
+    const isConversation = space.within !== undefined;
+    // A conversation comes together with its first words, and they are news.
+    const row = kept ?? (isConversation && !this.#old.has(space) ? nothingTold : undefined);
+    const isKnown = !isConversation || space.conversation.get() !== undefined;
     const isAway = isOn && row !== undefined && !onlookers.areThere;
     const shown = new Map(
       (await port.shown())
@@ -227,9 +236,10 @@ export class Notifier {
     }
     // What these were about was read, or deleted, or somebody is here.
     for (const old of shown.keys()) await port.close(old);
+    const told = isAway && !isKnown ? row.told : applied;
     // Who switches them on again later is not told of what came until then.
-    const after = isOn ? { seen: isAway ? row.seen : applied, told: applied } : undefined;
-    if (!sameValue(row, after)) await putTold(device.kv, leaderEpoch, tag, after);
+    const after = isOn ? { seen: isAway ? row.seen : applied, told } : undefined;
+    if (!sameValue(kept, after)) await putTold(device.kv, leaderEpoch, tag, after);
   }
 
   /** Somebody wants to come in, and this person may let them. */
