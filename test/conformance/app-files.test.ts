@@ -282,7 +282,9 @@ it("leaves no room taken by what was begun long ago, and never came or was never
   await vi.waitFor(async () => expect(await left()).toEqual(stays), eventually);
   const gone = begun.filter(({ object }) => !stays.includes(nameOfObject(object)));
   expect(gone.flatMap(({ object }) => object.chunks)).toHaveLength(2 + 8);
-  for (const { object } of gone) expect(await shelf.heldPieces(object)).toBe(0);
+  for (const id of gone.flatMap(({ object }) => object.chunks)) {
+    expect(await shelf.piece(id)).toBeUndefined();
+  }
 });
 
 it("stays with the draft until its message is sent, whatever becomes of the tab", async () => {
@@ -358,10 +360,13 @@ it("nobody takes somebody else's file away by a message of their own that names 
   const last = () => mine.messages.get().at(-1);
   await vi.waitFor(() => expect(last()?.text).toBe("Mine now"), eventually);
   const own = await here.files();
-  for (const object of [first, more]) {
+  for (const [object, end] of [
+    [first, { kind: "here" }],
+    [more, { kind: "away", transfer: { stands: "nowhere" } }],
+  ] as const) {
     const place = own.place(object);
     own.fetch(object);
-    await vi.waitFor(() => expect(place.get().kind).toBe("here"), eventually);
+    await vi.waitFor(() => expect(place.get()).toMatchObject(end), eventually);
     expect(await own.open(object, "")).toBeUndefined();
   }
   await looked(here, letter);
@@ -375,6 +380,42 @@ it("nobody takes somebody else's file away by a message of their own that names 
   here.syncNow();
   await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
   expect(await looked(there, file)).toBe(hashOf(bytes));
+});
+
+it("stays whole when a made-up one with its pieces is found lacking, or is given up", async () => {
+  const { ana, anas, tag } = await pair();
+  const here = spaceOf(anas, tag);
+  const bytes = film(3);
+  const file = await chosen(here, "film.mp4", bytes);
+  const receipt = await send(here, await openGeneral(here), "My film", [file]);
+  await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+  relay.stop();
+  const chunks = [blobId(new Uint8Array(32)), ...file.object.chunks];
+  const made = { key: file.object.key, size: 4 * pieceBytes, chunks };
+  const shelf = new FileShelf(here.core.device.kv, tag);
+  await shelf.keep({ object: made, as: "whole", atMs: Date.now() });
+  expect(await (await here.files()).open(made, "")).toBeUndefined();
+  expect(await looked(here, file)).toBe(hashOf(bytes));
+
+  await shelf.keep({ object: made, as: "coming", atMs: 0 });
+  anas.close();
+  const again = spaceOf(await ana.tab(), tag);
+  const kept = () => new FileShelf(again.core.device.kv, tag).kept(nameOfObject(made));
+  await vi.waitFor(async () => expect(await kept()).toBeUndefined(), eventually);
+  expect(await looked(again, file)).toBe(hashOf(bytes));
+});
+
+it("of which the disk has spoilt a piece comes anew", async () => {
+  const { anas, tag } = await pair();
+  const here = spaceOf(anas, tag);
+  const bytes = film(3);
+  const file = await chosen(here, "film.mp4", bytes);
+  const receipt = await send(here, await openGeneral(here), "My film", [file]);
+  await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+  const spoilt = file.object.chunks.slice(1).map((id) => ({ id, bytes: new Uint8Array(9) }));
+  await new FileShelf(here.core.device.kv, tag).put(spoilt);
+  expect(await (await here.files()).open(file.object, "")).toBeUndefined();
+  expect(await looked(here, file)).toBe(hashOf(bytes));
 });
 
 it("comes to whoever looks at it, also when the tab dies that fetched it", async () => {

@@ -232,17 +232,21 @@ export class SpaceFiles {
   async *read(
     object: ObjectRef,
   ): AsyncGenerator<Uint8Array, "whole" | "lacking" | "something else"> {
-    const { suite } = this.#core.device;
-    const open = await pieceOpener(suite, object);
+    const open = await pieceOpener(this.#core.device.suite, object);
     for (const [index, id] of object.chunks.entries()) {
-      const sealed = await this.#shelf.piece(id);
-      if (sealed === undefined || (await pieceIdOf(suite, sealed)) !== id) return "lacking";
+      const sealed = await this.#soundPiece(id);
+      if (sealed === undefined) return "lacking";
       const piece = await open(index, sealed);
       // Nobody has sealed this: it would be the same if it came again, and the pieces may be another file's.
       if (piece === undefined) return "something else";
       yield piece;
     }
     return "whole";
+  }
+
+  async #soundPiece(id: BlobId): Promise<Uint8Array | undefined> {
+    const sealed = await this.#shelf.piece(id);
+    return sealed && (await pieceIdOf(this.#core.device.suite, sealed)) === id ? sealed : undefined;
   }
 
   /** The disk has spoilt it, or let go of a part: it is fetched anew, unless there is nobody to have it from. */
@@ -252,7 +256,10 @@ export class SpaceFiles {
     const isOnlyHere = (await this.#shelf.outgoing()).some(
       (own) => outgoing.has(nameOfObject(own)) && own.chunks.some((id) => pieces.has(id)),
     );
-    if (!isOnlyHere) await this.#shelf.drop(object);
+    for (const id of isOnlyHere ? [] : pieces) {
+      if ((await this.#soundPiece(id)) !== undefined) continue;
+      await this.#shelf.spoilt(object, id, this.#core.device.env.clock.now());
+    }
     this.#cellOf(nameOfObject(object)).set(false);
   }
 

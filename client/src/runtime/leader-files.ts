@@ -16,7 +16,7 @@ import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { type ChannelFile, filesAfter } from "@skein/shared/device/file-rows.ts";
 import { DraftFiles } from "@skein/shared/device/draft-files.ts";
-import { FileShelf, isWhole } from "@skein/shared/device/file-shelf.ts";
+import { FileShelf, isWhole, type KeptFile } from "@skein/shared/device/file-shelf.ts";
 import { FileTransfers } from "@skein/shared/device/file-transfers.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
@@ -162,13 +162,19 @@ export class LeaderFiles implements Sleeper {
     const { device, tag } = this.#options.core;
     const now = device.env.clock.now();
     const drafted = await new DraftFiles(device.kv, tag).names();
-    for (const { object, as, atMs } of await this.shelf.all()) {
-      if (as !== "chosen" && as !== "coming") continue;
-      if (drafted.has(nameOfObject(object))) continue;
+    const isForgotten = ({ object, as, atMs }: KeptFile): boolean => {
+      if (as !== "chosen" && as !== "coming") return false;
+      const name = nameOfObject(object);
       // Somebody may just have asked for the rest.
-      const isComing = this.transfers.facts.has(nameOfObject(object));
-      if (!isComing && now - atMs > forgottenAfterMs[as]) await this.shelf.drop(object, as);
-    }
+      const isWanted = drafted.has(name) || this.transfers.facts.has(name);
+      return !isWanted && now - atMs > forgottenAfterMs[as];
+    };
+    const all = await this.shelf.all();
+    if (!all.some(isForgotten)) return;
+    // A member may have made one up of the pieces of others.
+    const others = new Set(all.flatMap((kept) => (isForgotten(kept) ? [] : kept.object.chunks)));
+    for (const kept of all)
+      if (isForgotten(kept)) await this.shelf.drop(kept.object, kept.as, others);
   }
 
   /** Nothing of it is to be read any more, and what was on its way need not arrive. */

@@ -88,16 +88,29 @@ export class FileShelf {
     return isWhole(await this.kept(nameOfObject({ chunks: pieces }))) ? [] : pieces;
   }
 
-  /** How many pieces of it are here, from the first one on. */
-  async heldPieces({ chunks }: Pick<ObjectRef, "chunks">): Promise<number> {
-    let [from, to] = [0, chunks.length];
-    while (from < to) {
-      const middle = (from + to) >> 1;
-      const id = chunks[middle];
-      if (id !== undefined && (await this.piece(id)) !== undefined) from = middle + 1;
-      else to = middle;
+  /**
+   * How many pieces of it are here, from the first one on. Each is looked for: later ones may be another file's.
+   * @param known so many were found before.
+   */
+  async heldPieces({ chunks }: Pick<ObjectRef, "chunks">, known: number): Promise<number> {
+    let held = known;
+    for (const id of chunks.slice(known)) {
+      if ((await this.piece(id)) === undefined) break;
+      held++;
     }
-    return from;
+    return held;
+  }
+
+  /** A piece is missing, or is not what it was: from there on it is to come again. The others may be another file's. */
+  async spoilt(object: ObjectRef, piece: BlobId, atMs: number): Promise<void> {
+    const name = [this.#space, nameOfObject(object)];
+    const scope = [stores.keptFiles, stores.outgoing, stores.pieces];
+    await this.#kv.write(scope, "relaxed", async (tx) => {
+      tx.delete(stores.pieces, [this.#space, piece]);
+      tx.delete(stores.outgoing, name);
+      if ((await tx.get(stores.keptFiles, name)) === undefined) return;
+      tx.put(stores.keptFiles, name, { object, as: "coming", atMs } satisfies KeptFile);
+    });
   }
 
   /** Strict, and with it all pieces that were put before. */
@@ -172,8 +185,13 @@ export class FileShelf {
   /**
    * Nothing of it is here any more.
    * @param only where it is kept as that.
+   * @param others pieces that stay, since other files have them too.
    */
-  async drop({ chunks }: Pick<ObjectRef, "chunks">, only?: KeptFile["as"]): Promise<void> {
+  async drop(
+    { chunks }: Pick<ObjectRef, "chunks">,
+    only?: KeptFile["as"],
+    others?: ReadonlySet<BlobId>,
+  ): Promise<void> {
     if (chunks.length === 0) return;
     const name = nameOfObject({ chunks });
     const scope = [stores.keptFiles, stores.outgoing, stores.pieces];
@@ -182,7 +200,8 @@ export class FileShelf {
       if (only !== undefined && kept?.as !== only) return;
       tx.delete(stores.keptFiles, [this.#space, name]);
       tx.delete(stores.outgoing, [this.#space, name]);
-      for (const id of chunks) tx.delete(stores.pieces, [this.#space, id]);
+      for (const id of chunks)
+        if (others?.has(id) !== true) tx.delete(stores.pieces, [this.#space, id]);
     });
   }
 }

@@ -336,7 +336,7 @@ export class FileTransfers {
     const { shelf, clock } = this.#options;
     const { object } = job;
     const { chunks } = object;
-    this.#has(job, await shelf.heldPieces(object));
+    this.#has(job, await shelf.heldPieces(object, job.pieces));
     if (job.pieces === 0) await shelf.keep({ object, as: "coming", atMs: clock.now() });
     while (job.pieces < chunks.length && !job.isLeft) {
       const next = chunks.slice(job.pieces, job.pieces + piecesAtOnce);
