@@ -354,6 +354,31 @@ it("what was written offline stays until others could read it, however long its 
   await shows(back, []);
 });
 
+it("what leaves just before it is due stays for a day, and no longer", async () => {
+  const [ana] = await talking(world, "Ana");
+  await setStays(ana, 1, []);
+  const { core } = ana.space;
+  await ana.tab.app.setOffline(true);
+  await ana.channel.post("from the mountains");
+  const next = () => nextExpiryMs(core.device.kv, core.tag);
+  await vi.waitFor(async () => expect(await next()).toBeDefined(), eventually);
+  const isThere = async (days: number) => {
+    daysLater(days, ana);
+    const nowMs = core.device.env.clock.now();
+    await vi.waitFor(
+      async () => expect((await next()) ?? Infinity).toBeGreaterThan(nowMs),
+      eventually,
+    );
+    return (await next()) !== undefined;
+  };
+  world.aheadMs += 0.95 * dayMs;
+  await ana.tab.app.setOffline(false);
+  await core.untilSent(core.head.get());
+  expect(await isThere(0.5)).toBe(true);
+  expect(await isThere(0.4)).toBe(true);
+  expect(await isThere(0.2)).toBe(false);
+});
+
 it("nobody reads in an answer what is over", async () => {
   const [ana] = await talking(world, "Ana");
   await setStays(ana, 1, []);

@@ -20,7 +20,7 @@ import {
   type Receipt,
   type Roster,
 } from "./receipt.ts";
-import { extendTrail, knownByMs, reachedBy, type Trail } from "./trail.ts";
+import { extendDayTrail, extendTrail, knownByMs, reachedBy, type Trail } from "./trail.ts";
 
 /** By the log of mine that they are about. */
 export type Trails = ReadonlyMap<ReplicaId, Trail>;
@@ -173,7 +173,9 @@ export class ReceiptLedger implements Evidence {
     // Nobody has what does not exist yet, whatever they claim.
     const claimed = author === this.#owner.log() ? Math.min(seq, this.#owner.head()) : seq;
     const before = trails.get(author) ?? [];
-    const after = extendTrail(before, claimed, atMs);
+    // Own messages that disappear go by when they left (`ownExpiresAtMs`).
+    const extend = trails === this.#stored ? extendDayTrail : extendTrail;
+    const after = extend(before, claimed, atMs);
     if (after === before) return;
     trails.set(author, after);
     this.#revision++;

@@ -3,7 +3,14 @@ import { describe, expect, it } from "vitest";
 import type { DocumentId, MemberId, ReplicaId } from "../id/id.ts";
 import { type LedgerOwner, type LedgerState, ReceiptLedger } from "./ledger.ts";
 import { type Inquiry, type Level, levels, type Roster } from "./receipt.ts";
-import { checkpointsMax, extendTrail, knownByMs, reachedBy, type Trail } from "./trail.ts";
+import {
+  checkpointsMax,
+  extendDayTrail,
+  extendTrail,
+  knownByMs,
+  reachedBy,
+  type Trail,
+} from "./trail.ts";
 
 const member = (letter: string) => letter.repeat(32) as MemberId;
 const replica = (name: string) => name.padEnd(32, "0") as ReplicaId;
@@ -176,6 +183,13 @@ describe("a receipt", () => {
     expect(ledger.receipt(roster, message(4))).toMatchObject({ level: "waiting", delivered: 0 });
   });
 
+  it("knows for a day when something was stored, however much is stored since", () => {
+    const ledger = new ReceiptLedger({ ...owner, head: () => 1_000 });
+    const minuteMs = 60_000;
+    for (let seq = 1; seq <= 720; seq++) ledger.noteStored(self, seq, 2 * seq * minuteMs);
+    expect(ledger.storedByMs(self, 1)).toBeLessThanOrEqual(62 * minuteMs);
+  });
+
   it("keeps nothing about the logs of others", () => {
     const ledger = ledgerOf();
     const before = ledger.state;
@@ -302,6 +316,28 @@ describe("a trail", () => {
         const tooEarly = [...learned].filter(([seq, at]) => (knownByMs(trail, seq) ?? -1) < at);
         expect(tooEarly).toEqual([]);
         expect(knownByMs(trail, reached + 1)).toBeUndefined();
+      }),
+    );
+  });
+
+  it("of a day is right to the hour for that long, and never makes younger what is older", () => {
+    const hourMs = 3_600_000;
+    const pauses = fc.array(fc.nat(hourMs), { minLength: 100, maxLength: 150 });
+    fc.assert(
+      fc.property(pauses, (all) => {
+        let trail: Trail = [];
+        const learned: number[] = [];
+        let now = 0;
+        for (const pauseMs of all) {
+          now += pauseMs;
+          trail = extendDayTrail(trail, learned.push(now), now);
+          expect(trail.length).toBeLessThanOrEqual(36);
+        }
+        const wrong = learned.filter((atMs, at) => {
+          const saidMs = knownByMs(trail, at + 1) ?? -1;
+          return saidMs < atMs || saidMs > Math.max(atMs + hourMs, now - 25 * hourMs);
+        });
+        expect(wrong).toEqual([]);
       }),
     );
   });

@@ -28,10 +28,11 @@ export const expiresAtMs = (expiry: Expiry, gotAtMs: number): number =>
   Math.min(gotAtMs + expiry.days * dayMs, Math.max(gotAtMs + dayMs, saidToExpireAtMs(expiry)));
 
 /**
- * Of an own one, which was due at `dueMs`. What had not left by then stays until others could read it for a day.
- * @param leftByMs undefined while nobody else has it.
+ * Of an own one, which is due at `dueMs`. What had not left half a day before stays until others could read it for
+ * a day.
+ * @param leftByMs undefined while nobody else has it. It may be an hour later than was true (`extendDayTrail`).
  */
 export const ownExpiresAtMs = (dueMs: number, leftByMs: number | undefined): number => {
   if (leftByMs === undefined) return Number.POSITIVE_INFINITY;
-  return leftByMs > dueMs ? leftByMs + dayMs : dueMs;
+  return leftByMs > dueMs - dayMs / 2 ? leftByMs + dayMs : dueMs;
 };
