@@ -24,7 +24,7 @@ import { SpaceContext, WaysContext, type Overlay, type Side, type Ways } from ".
 import { Announcer } from "./ui/announce.tsx";
 import { Failure } from "./ui/failure.tsx";
 import { afterFrames } from "./ui/frames.ts";
-import { hasMod, isInOverlay, isTyping } from "./ui/keys.ts";
+import { hasMod, isComposing, isInOverlay, isTyping } from "./ui/keys.ts";
 import { later, Meanwhile } from "./ui/later.tsx";
 import { Notices } from "./ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "./ui/observable.ts";
@@ -220,7 +220,7 @@ function useKeys(show: (overlay: Overlay) => void, ready: boolean): void {
   useEffect(() => {
     if (!ready) return;
     const press = (event: KeyboardEvent) => {
-      if (event.defaultPrevented || event.isComposing) return;
+      if (event.defaultPrevented || isComposing(event)) return;
       if (hasMod(event) && !event.shiftKey && event.key.toLowerCase() === "k") {
         event.preventDefault();
         show({ kind: "find" });

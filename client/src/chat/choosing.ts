@@ -63,9 +63,13 @@ export async function bringBackChosen(space: Space, channel: DocumentId): Promis
   }
 }
 
-/** Who copies from a document or a table copies a picture of it as well, and means the words. */
-export function pastedFiles({ files, types }: DataTransfer): FileList | undefined {
-  return files.length > 0 && !types.includes("text/html") ? files : undefined;
+/**
+ * Who copies from a document or a table copies a picture of it as well, and means the words. A picture from a page
+ * comes with HTML, too, but without any.
+ */
+export function pastedFiles(pasted: DataTransfer): FileList | undefined {
+  const hasWords = pasted.types.includes("text/html") && pasted.getData("text/plain").trim() !== "";
+  return pasted.files.length > 0 && !hasWords ? pasted.files : undefined;
 }
 
 export const bringsFiles = ({ types }: DataTransfer): boolean => types.includes("Files");

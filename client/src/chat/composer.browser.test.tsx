@@ -7,6 +7,8 @@ import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type LiveApp, openApp } from "../runtime/app.ts";
+import type { FilePlace } from "../runtime/files.ts";
+import { Cell } from "../runtime/observable.ts";
 import { browserPlatform } from "../runtime/platform.ts";
 import type { LiveSpace } from "../runtime/space.ts";
 import { SpaceContext, WaysContext } from "../ui/app-context.ts";
@@ -273,4 +275,50 @@ it("a file on its way can be tried again now, or stopped with its message", asyn
   expect(connectNow).toHaveBeenCalledOnce();
   await page.getByRole("button", { name: "Stop sending, and delete the message" }).click();
   await expect.element(message("Message deleted")).toBeVisible();
+});
+
+it("a name that was begun elsewhere in the text takes none of the words in between", async () => {
+  await composer.fill(" look at the plan");
+  await userEvent.keyboard("{Home}@An");
+  await expect.element(page.getByRole("option", { name: "Ana" })).toBeVisible();
+  await userEvent.keyboard("{End}");
+  await expect.element(page.getByRole("option")).not.toBeInTheDocument();
+  await userEvent.keyboard("{Enter}");
+  await expect.element(message("@An look at the plan"), eventually).toBeVisible();
+});
+
+it("the Enter that ends a word of an input method sends nothing, also as Safari tells of it", async () => {
+  await composer.fill("すもも");
+  const init = { key: "Enter", keyCode: 229, bubbles: true, cancelable: true };
+  const isLeftToField = composer.element().dispatchEvent(new KeyboardEvent("keydown", init));
+  expect(isLeftToField).toBe(true);
+});
+
+it("a picture that was copied from a page is pasted; of a table the words are", async () => {
+  const isTaken = (name: string, words?: string) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.items.add(new File(["bytes"], name));
+    clipboardData.setData("text/html", "<img src='https://example.org/bees.png'>");
+    if (words !== undefined) clipboardData.setData("text/plain", words);
+    const init = { clipboardData, bubbles: true, cancelable: true };
+    return !composer.element().dispatchEvent(new ClipboardEvent("paste", init));
+  };
+  expect([isTaken("table.bin", "Peas\t3"), isTaken("bees.bin")]).toEqual([false, true]);
+  await expect.element(page.getByText("bees.bin"), eventually).toBeVisible();
+});
+
+it("a file that has to be fetched first is saved when it has come, wherever one is by then", async () => {
+  const files = await space.files();
+  const place = new Cell<FilePlace>({ kind: "away", transfer: undefined });
+  (await chooseSlowFile())();
+  vi.spyOn(files, "place").mockReturnValue(place);
+  const click = vi.spyOn(HTMLAnchorElement.prototype, "click").mockReturnValue();
+  await composer.click();
+  await userEvent.keyboard("{Enter}");
+  await page.getByRole("button", { name: "Save letter.txt" }).dblClick();
+  await show(undefined);
+  place.set({ kind: "here" });
+  await expect
+    .poll(() => click.mock.contexts, eventually)
+    .toMatchObject([{ download: "letter.txt" }]);
 });

@@ -13,7 +13,7 @@ import { useApp, useSpace } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { BareButton } from "../ui/bare-button.tsx";
 import { IconButton } from "../ui/button.tsx";
-import { isPlain, isSending } from "../ui/keys.ts";
+import { isComposing, isPlain, isSending } from "../ui/keys.ts";
 import { bytesInWords } from "../ui/list-words.ts";
 import { Failure } from "../ui/failure.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
@@ -122,8 +122,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const choose = (index: number) => {
     const chosenName = completion?.names[index];
     if (completion === undefined || chosenName === undefined) return;
-    const caret = field.current?.selectionStart ?? text.length;
-    const next = completed(text, caret, completion, chosenName);
+    const next = completed(text, completion, chosenName);
     caretAfter.current = next.caret;
     change(next.text);
     setCompletion(undefined);
@@ -298,6 +297,9 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
             change(target.value);
             complete(target.selectionStart, target.value);
           }}
+          onSelect={({ currentTarget: { selectionStart } }) =>
+            setCompletion((open) => (open?.to === selectionStart ? open : undefined))
+          }
           onBlur={() => setCompletion(undefined)}
           onPaste={(event) => {
             const files = edited === undefined && pastedFiles(event.clipboardData);
@@ -306,7 +308,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
             take(files);
           }}
           onKeyDown={(event) => {
-            if (event.nativeEvent.isComposing) return;
+            if (isComposing(event.nativeEvent)) return;
             if (isPlain(event.nativeEvent) && press(event.key)) event.preventDefault();
             else if (isSending(event.nativeEvent)) {
               event.preventDefault();

@@ -26,11 +26,11 @@ describe("names behind an @", () => {
     const text = "hi @an, there";
     const completion = completionAt(text, 6, names);
     if (completion === undefined) throw new Error("nothing is offered");
-    expect(completed(text, 6, completion, "Ana Maria")).toEqual({
+    expect(completed(text, completion, "Ana Maria")).toEqual({
       text: "hi @Ana Maria , there",
       caret: 14,
     });
-    expect(completed("@b there", 2, { of: "members", from: 1, names }, "Ben")).toEqual({
+    expect(completed("@b there", { of: "members", from: 1, to: 2, names }, "Ben")).toEqual({
       text: "@Ben there",
       caret: 5,
     });
@@ -42,7 +42,7 @@ it("titles behind [[ are offered by any part of them, and closed", () => {
   const completion = completionAt(text, 8, names, () => ["Our plans", "Plums", "Beds"]);
   expect(completion?.names).toEqual(["Plums", "Our plans"]);
   if (completion === undefined) throw new Error("nothing is offered");
-  expect(completed(text, 8, completion, "Our plans")).toEqual({
+  expect(completed(text, completion, "Our plans")).toEqual({
     text: "see [[Our plans]] now",
     caret: 18,
   });

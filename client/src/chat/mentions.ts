@@ -5,6 +5,8 @@ export interface Completion {
   readonly of: "members" | "notes";
   /** Where in the text the name begins, behind the mark. */
   readonly from: number;
+  /** Where what is written of it ends. The caret stood there, and the list is for as long as it does. */
+  readonly to: number;
   readonly names: readonly string[];
 }
 
@@ -29,7 +31,9 @@ function notesAt(
     .filter((title) => placeOf(title) >= 0)
     .sort((a, b) => Math.min(placeOf(a), 1) - Math.min(placeOf(b), 1))
     .slice(0, shownMax);
-  return names.length === 0 ? undefined : { of: "notes", from: caret - part.length, names };
+  return names.length === 0
+    ? undefined
+    : { of: "notes", from: caret - part.length, to: caret, names };
 }
 
 /** Undefined where no name is being written, or where it stands there already. */
@@ -50,18 +54,22 @@ export function completionAt(
   );
   const isDone = fitting.length === 1 && fitting[0]?.toLowerCase() === lower;
   if (fitting.length === 0 || isDone) return undefined;
-  return { of: "members", from: caret - written.length, names: fitting.slice(0, shownMax) };
+  return {
+    of: "members",
+    from: caret - written.length,
+    to: caret,
+    names: fitting.slice(0, shownMax),
+  };
 }
 
 /** The text with a chosen name in it, and where the caret stands then. */
 export function completed(
   text: string,
-  caret: number,
-  { of, from }: Completion,
+  { of, from, to }: Completion,
   name: string,
 ): { readonly text: string; readonly caret: number } {
   const end = of === "notes" ? "]]" : "";
-  const rest = text.slice(text.startsWith(end, caret) ? caret + end.length : caret);
+  const rest = text.slice(text.startsWith(end, to) ? to + end.length : to);
   const before = `${text.slice(0, from)}${name}${end}`;
   const isApart = /^\s/u.test(rest);
   return { text: `${before}${isApart ? "" : " "}${rest}`, caret: before.length + 1 };

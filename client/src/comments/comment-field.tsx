@@ -6,7 +6,7 @@ import { MentionContext } from "../chat/message-words.tsx";
 import type { PostResult } from "../runtime/api.ts";
 import { troubleWords } from "../spaces/trouble-words.ts";
 import { Button } from "../ui/button.tsx";
-import { isPlain, isSending } from "../ui/keys.ts";
+import { isComposing, isPlain, isSending } from "../ui/keys.ts";
 import "../chat/composer.css";
 
 export interface CommentFieldProps {
@@ -53,7 +53,7 @@ export function CommentField({
   const choose = (index: number) => {
     const name = completion?.names[index];
     if (completion === undefined || name === undefined) return;
-    const next = completed(text, field.current?.selectionStart ?? text.length, completion, name);
+    const next = completed(text, completion, name);
     caretAfter.current = next.caret;
     setText(next.text);
     onText(next.text);
@@ -123,10 +123,13 @@ export function CommentField({
           setCompletion(completionAt(target.value, target.selectionStart, names));
           setChosen(0);
         }}
+        onSelect={({ currentTarget: { selectionStart } }) =>
+          setCompletion((open) => (open?.to === selectionStart ? open : undefined))
+        }
         onBlur={() => setCompletion(undefined)}
         onKeyDown={(event) => {
           const { nativeEvent: pressed } = event;
-          if (pressed.isComposing) return;
+          if (isComposing(pressed)) return;
           const isTaken = isPlain(pressed) && press(pressed.key);
           if (!isTaken && !isSending(pressed)) return;
           if (!isTaken) void send();

@@ -1,21 +1,19 @@
 /** The files of a message: pictures as small ones, everything else by its name. */
-import { useCallback, useEffect, useMemo, useRef, useState } from "react";
+import { useMemo, useState } from "react";
 import { Download, FileText, RotateCw, X } from "lucide-react";
 import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
 import type { Transfer } from "@skein/shared/device/file-transfers.ts";
 import type { SpaceFiles } from "../runtime/files.ts";
 import { useSpace } from "../ui/app-context.ts";
-import { attempt } from "../ui/attempt.ts";
 import { BareButton } from "../ui/bare-button.tsx";
 import { IconButton } from "../ui/button.tsx";
 import { bytesInWords } from "../ui/list-words.ts";
 import { Failure } from "../ui/failure.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
-import { tell } from "../ui/notices.tsx";
 import { useObservable } from "../ui/observable.ts";
 import { plainName, transferWords } from "./file-words.ts";
 import { previewPixelsMax } from "./picture-kind.ts";
-import { saveFile } from "./save-file.ts";
+import { saveFile, stopFetching } from "./save-file.ts";
 import { usePicture } from "./use-picture.ts";
 import { useSpaceFiles } from "./use-space-files.ts";
 import { useTryNow } from "./use-try-now.ts";
@@ -65,18 +63,20 @@ export interface PictureProps extends FileProps {
 
 export function Picture(props: PictureProps) {
   const { files, file, preview, isStop, isTile = false, onMessage } = props;
-  const { picture, isNone } = usePicture(files, preview.object, previewPixelsMax);
+  const { place, picture, isNone } = usePicture(files, preview.object, previewPixelsMax);
   const sending = useObservable(useMemo(() => files.sending(file), [files, file]));
   const [isOpen, setOpen] = useState(false);
   const name = plainName(file.name);
   const { width, height } = preview;
   const scale = Math.min(1, widthMax / width, heightMax / height);
+  const coming = place.kind === "away" ? place.transfer : undefined;
+  const why = coming?.stands && transferWords(coming);
   if (isNone) return <FileCard files={files} file={file} isStop={isStop} />;
   return (
     <>
       <BareButton
         className="file-picture"
-        aria-label={`Picture ${name}`}
+        aria-label={why ? `Picture ${name}. ${why}` : `Picture ${name}`}
         excludeFromTabOrder={!isStop}
         {...(!isTile && {
           style: {
@@ -87,6 +87,7 @@ export function Picture(props: PictureProps) {
         onPress={() => setOpen(true)}
       >
         {picture !== undefined && <img src={picture} alt="" />}
+        {why && <span className="file-state file-picture-why">{why}</span>}
       </BareButton>
       {sending && !isTile && <PictureState transfer={sending} {...{ name, isStop }} />}
       {isOpen && (
@@ -132,19 +133,7 @@ function TryNow({ transfer, name, isStop }: StateProps) {
 export function FileCard({ files, file, isStop }: FileProps) {
   const place = useObservable(useMemo(() => files.place(file.object), [files, file]));
   const sending = useObservable(useMemo(() => files.sending(file), [files, file]));
-  const isWanted = useRef(false);
   const name = plainName(file.name);
-  const isHere = place.kind === "here";
-  const save = useCallback(() => {
-    isWanted.current = false;
-    const saving = saveFile(files, file).then((isSaved) => {
-      if (!isSaved) tell(`“${name}” is damaged on this device. Please try again.`);
-    });
-    attempt(saving, "The file could not be read.");
-  }, [files, file, name]);
-  useEffect(() => {
-    if (isHere && isWanted.current) save();
-  }, [isHere, save]);
   const coming = place.kind === "away" ? place.transfer : undefined;
   const moving = sending ?? coming;
   return (
@@ -161,11 +150,7 @@ export function FileCard({ files, file, isStop }: FileProps) {
         <IconButton
           label={`Save ${name}`}
           excludeFromTabOrder={!isStop}
-          onPress={() => {
-            if (isHere) return save();
-            isWanted.current = true;
-            files.fetch(file.object);
-          }}
+          onPress={() => saveFile(files, file)}
         >
           <Download aria-hidden />
         </IconButton>
@@ -173,10 +158,7 @@ export function FileCard({ files, file, isStop }: FileProps) {
         <IconButton
           label={`Stop fetching ${name}`}
           excludeFromTabOrder={!isStop}
-          onPress={() => {
-            isWanted.current = false;
-            files.leave(file.object);
-          }}
+          onPress={() => stopFetching(files, file)}
         >
           <X aria-hidden />
         </IconButton>

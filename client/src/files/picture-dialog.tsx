@@ -2,7 +2,6 @@
 import { Download } from "lucide-react";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { SpaceFiles } from "../runtime/files.ts";
-import { attempt } from "../ui/attempt.ts";
 import { Button } from "../ui/button.tsx";
 import { bytesInWords } from "../ui/list-words.ts";
 import { Dialog } from "../ui/dialog.tsx";
@@ -54,7 +53,7 @@ export function PictureDialog({ files, file, onMessage, onClose }: PictureDialog
           <Button
             icon={<Download aria-hidden />}
             isDisabled={place.kind !== "here"}
-            onPress={() => attempt(saveFile(files, file), "The picture could not be read.")}
+            onPress={() => saveFile(files, file)}
           >
             Save
           </Button>

@@ -2,19 +2,50 @@
  * Hands a file over to the person's own disk. It is never opened here: whatever it is, a page of this origin
  * could read all that Skein keeps.
  */
-import type { AttachedFile } from "@skein/shared/chat/file.ts";
+import { type AttachedFile, nameOfObject } from "@skein/shared/chat/file.ts";
+import type { BlobId } from "@skein/shared/id/id.ts";
 import type { SpaceFiles } from "../runtime/files.ts";
+import { attempt } from "../ui/attempt.ts";
+import { tell } from "../ui/notices.tsx";
 import { plainName } from "./file-words.ts";
 
 /** Browsers take the address up a moment later. */
 const freeAfterMs = 60_000;
 
-/** False if it is not here, or damaged. */
-export async function saveFile(files: SpaceFiles, file: AttachedFile): Promise<boolean> {
+/** Files that are saved when they have come, and how to wait no longer: their rows may be gone by then. */
+const awaited = new Map<BlobId, () => void>();
+
+/** It is fetched first where it has to be. */
+export function saveFile(files: SpaceFiles, file: AttachedFile): void {
+  const { object } = file;
+  const place = files.place(object);
+  if (place.get().kind === "here") return attempt(save(files, file), "The file could not be read.");
+  stopAwaiting(file);
+  const stop = place.subscribe(() => {
+    if (place.get().kind !== "here") return;
+    stopAwaiting(file);
+    saveFile(files, file);
+  });
+  awaited.set(nameOfObject(object), stop);
+  files.fetch(object);
+}
+
+/** What has come of it stays. */
+export function stopFetching(files: SpaceFiles, file: AttachedFile): void {
+  stopAwaiting(file);
+  files.leave(file.object);
+}
+
+function stopAwaiting({ object }: AttachedFile): void {
+  awaited.get(nameOfObject(object))?.();
+  awaited.delete(nameOfObject(object));
+}
+
+async function save(files: SpaceFiles, file: AttachedFile): Promise<void> {
   const blob = await files.open(file.object, "application/octet-stream");
-  if (blob === undefined) return false;
-  saveBlob(blob, plainName(file.name));
-  return true;
+  const name = plainName(file.name);
+  if (blob === undefined) tell(`“${name}” is damaged on this device. Please try again.`);
+  else saveBlob(blob, name);
 }
 
 export function saveBlob(blob: Blob, name: string): void {

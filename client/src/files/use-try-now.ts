@@ -8,7 +8,8 @@ import { useObservable } from "../ui/observable.ts";
 export function useTryNow(stands: Standstill | undefined): (() => void) | undefined {
   const app = useApp();
   const isOff = useObservable(app.network).kind === "off";
-  if (stands === undefined || stands === "damaged" || isOff) return undefined;
+  if (stands === undefined || stands === "damaged" || stands === "refused" || isOff)
+    return undefined;
   return () => {
     app.connectNow();
     // The same answer may be back before anything else could be shown.

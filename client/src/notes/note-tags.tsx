@@ -6,6 +6,7 @@ import { tagOf } from "@skein/shared/space/catalog-view.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { BareButton } from "../ui/bare-button.tsx";
+import { isComposing } from "../ui/keys.ts";
 import { useObservable } from "../ui/observable.ts";
 import "./note-tags.css";
 
@@ -68,7 +69,7 @@ export function NoteTags({
                   setAdding(false);
                 }}
                 onKeyDown={(event) => {
-                  if (event.nativeEvent.isComposing) return;
+                  if (isComposing(event.nativeEvent)) return;
                   const field = event.currentTarget;
                   if (event.key === "Escape") field.value = "";
                   if (event.key === "Escape" || event.key === "Enter") field.blur();

@@ -26,6 +26,7 @@ import { attempt } from "../ui/attempt.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { BareButton } from "../ui/bare-button.tsx";
 import { Button, IconButton } from "../ui/button.tsx";
+import { isComposing } from "../ui/keys.ts";
 import { useMayWrite } from "../ui/may-write.ts";
 import { useMembers } from "../ui/members.ts";
 import { usePhone } from "../ui/media.ts";
@@ -501,7 +502,7 @@ function Title({ onReady, note, title, readOnly, onEnter, onLeave }: TitleProps)
         const { key, currentTarget } = event;
         const isAtEnd = currentTarget.selectionStart === currentTarget.value.length;
         if (key !== "Enter" && !(key === "ArrowDown" && isAtEnd)) return;
-        if (event.nativeEvent.isComposing) return;
+        if (isComposing(event.nativeEvent)) return;
         event.preventDefault();
         save();
         onEnter();

@@ -28,6 +28,7 @@ import {
 import { useSpace, useWays, type Overlay } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Avatar } from "../ui/avatar.tsx";
+import { isComposing } from "../ui/keys.ts";
 import { useMayWrite } from "../ui/may-write.ts";
 import { useNow, useObservable } from "../ui/observable.ts";
 import { Dialog } from "../ui/dialog.tsx";
@@ -109,7 +110,7 @@ export function FindDialog({ typed: begun = "", onClose }: FindDialogProps) {
           setIndex(0);
         }}
         onKeyDown={(event) => {
-          if (event.nativeEvent.isComposing) return;
+          if (isComposing(event.nativeEvent)) return;
           if (event.key === "Enter") run(found[active]);
           else if (event.key === "ArrowDown") setIndex(Math.min(active + 1, found.length - 1));
           else if (event.key === "ArrowUp") setIndex(Math.max(active - 1, 0));

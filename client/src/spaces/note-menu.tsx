@@ -20,6 +20,7 @@ import { trashedWords } from "../notes/publish-words.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { BareButton } from "../ui/bare-button.tsx";
+import { isComposing } from "../ui/keys.ts";
 import { Menu, type MenuEntry } from "../ui/menu.tsx";
 import { useMayWrite } from "../ui/may-write.ts";
 import { tell } from "../ui/notices.tsx";
@@ -188,7 +189,7 @@ export function RenameInput({ value, onDone }: RenameInputProps) {
       onChange={(event) => setText(event.target.value)}
       onBlur={() => onDone(text.trim())}
       onKeyDown={(event) => {
-        if (event.nativeEvent.isComposing) return;
+        if (isComposing(event.nativeEvent)) return;
         if (event.key === "Enter") onDone(text.trim());
         else if (event.key === "Escape") onDone(undefined);
       }}

@@ -17,6 +17,11 @@ export function isTyping(target: EventTarget | null): boolean {
 export const isInOverlay = (target: EventTarget | null): boolean =>
   target instanceof Element && target.closest('[role="dialog"], [role="menu"]') !== null;
 
+/** The key is an input method's. Safari ends the composition first, and tells of that key by its code alone. */
+export const isComposing = (event: KeyboardEvent): boolean =>
+  // oxlint-disable-next-line typescript/no-deprecated -- nothing else says it (WebKit bug 165004)
+  event.isComposing || event.keyCode === 229;
+
 const hasCommand = ({ metaKey, ctrlKey }: KeyboardEvent): boolean =>
   isMac ? metaKey && !ctrlKey : ctrlKey && !metaKey;
 

@@ -12,6 +12,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainTitle } from "../../chat/note-links.ts";
 import type { NoteRow } from "../../runtime/api.ts";
 import { attempt } from "../../ui/attempt.ts";
+import { isComposing } from "../../ui/keys.ts";
 import { blockKinds } from "./block-kinds.tsx";
 import { type Completing, completingIn, fitting } from "./completing.ts";
 import { emojiCalled } from "./emoji-names.ts";
@@ -77,7 +78,7 @@ export function Completions({ editor, ...known }: CompletionsProps) {
     if (!isOpen) return;
     const hear = (event: KeyboardEvent) => {
       const isPlain = !event.shiftKey && !event.altKey && !event.ctrlKey && !event.metaKey;
-      if (!isPlain || event.isComposing || !pressed.current(event)) return;
+      if (!isPlain || isComposing(event) || !pressed.current(event)) return;
       event.preventDefault();
       event.stopPropagation();
     };
