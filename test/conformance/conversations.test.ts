@@ -14,7 +14,7 @@ import { levelKey, levelValue } from "@skein/client/runtime/notify-settings.ts";
 import { SpaceCore } from "@skein/client/runtime/space-core.ts";
 import { SpaceRecords } from "@skein/client/runtime/space-records.ts";
 import { textQuery } from "@skein/client/search/text-query.ts";
-import { eventually, type Person, spaceOf, together } from "../support/app-people.ts";
+import { eventually, type Person, spaceOf, textsIn, together } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 
 let world: AppWorld;
@@ -403,6 +403,57 @@ it("one that cannot be opened is left with its space, as soon as it can be", asy
   const held = () => storesWith({ ...ana, space }, plums);
   await vi.waitFor(async () => expect(await held()).toEqual(["spaces"]), eventually);
   expect(again.app.troubles.get()).toEqual([]);
+});
+
+it("comes back with its space, where that was put away", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const { app } = ana.tab;
+  const tag = await app.converse(ana.space.tag, { kind: "direct", others: [idOf(ben)] });
+  await (await open(ana, tag)).post("Plums?");
+  await vi.waitFor(() => expect(names(ben)).toEqual(["Ana"]), eventually);
+  await app.putAway(ana.space.tag);
+  const held = () => [app.space(ana.space.tag), app.space(tag)];
+  await vi.waitFor(() => expect(held()).toEqual([undefined, undefined]), eventually);
+  await (await open(ben, tag)).post("Pears");
+  await app.bringBack(ana.space.tag);
+  const space = spaceOf(ana.tab, ana.space.tag);
+  await vi.waitFor(() => expect(names({ space })).toEqual(["Ben"]), eventually);
+  const channel = await open(ana, tag);
+  await vi.waitFor(() => expect(textsIn(channel)).toEqual(["Plums?", "Pears"]), eventually);
+});
+
+it("that somebody else has opened and left empty is one for whoever asks for it", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [idOf(ben)] });
+  const members = () => spaceOf(ben.tab, tag).members.get();
+  await vi.waitFor(() => expect(members()).toHaveLength(2), eventually);
+  expect(names(ben)).toEqual([]);
+  const others = [idOf(ana)];
+  expect(await ben.tab.app.converse(ben.space.tag, { kind: "direct", others })).toBe(tag);
+  expect(names(ben)).toEqual(["Ana"]);
+});
+
+it("that somebody was removed from is not where they are led when they begin anew", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [idOf(ben)] });
+  await (await open(ana, tag)).post("Plums?");
+  await vi.waitFor(() => expect(names(ben)).toEqual(["Ana"]), eventually);
+  await spaceOf(ana.tab, tag).removeMember(idOf(ben));
+  const { record } = spaceOf(ben.tab, tag).core;
+  await vi.waitFor(() => expect(record.get().removed).toBeDefined(), eventually);
+  const others = [idOf(ana)];
+  expect(await ben.tab.app.converse(ben.space.tag, { kind: "direct", others })).not.toBe(tag);
+});
+
+it("says who has not come in yet", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const others = [idOf(ben)];
+  ben.tab.close();
+  await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
+  const awaited = () => ana.space.conversations.get()[0]?.awaited;
+  expect(awaited()).toEqual(others);
+  await ben.browser.tab();
+  await vi.waitFor(() => expect(awaited()).toEqual([]), eventually);
 });
 
 it("who writes to somebody before all conversations are open comes to the one that they have", async () => {

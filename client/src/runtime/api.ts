@@ -413,6 +413,8 @@ export interface Space {
   /** What a conversation is; undefined for any other space. */
   readonly conversation: Observable<ConversationRow | undefined>;
   readonly members: Observable<readonly MemberRow[]>;
+  /** Everybody who is a member or ever was: what they wrote stays. */
+  authors(): readonly Pick<MemberRow, "id" | "name" | "isMe">[];
   /** Whom owners have removed, last one first. */
   readonly removedMembers: Observable<readonly RemovedMember[]>;
   /**
@@ -754,6 +756,8 @@ export interface ConversationRow {
   readonly others: readonly { readonly id: MemberId; readonly name: string }[];
   /** Who has left, and cannot be taken in again. */
   readonly gone: readonly MemberId[];
+  /** Those of the others who are in it with no device yet: somebody inside has to hand them its keys. */
+  readonly awaited: readonly MemberId[];
   readonly unread: number;
   /** As much of it as this person wants to be called for. */
   readonly wanted: number;

@@ -343,7 +343,13 @@ export class LiveApp implements App {
       kind === "direct"
         ? await this.#held.whole.then(() => parent.inner.directWith(others))
         : undefined;
-    if (known !== undefined) return known;
+    if (known !== undefined) {
+      const core = this.#held.core(known);
+      if (core?.record.get().isAskedFor !== true) {
+        await core?.changeRecord((record) => ({ ...record, isAskedFor: true }));
+      }
+      return known;
+    }
     const { relays } = parent.core.record.get();
     const admission = { kind: "founder", others: others.slice(0, namedAtOnceMax) } as const;
     const core = await this.#held.found(kind, name ?? "direct", this.#me, {
@@ -377,6 +383,8 @@ export class LiveApp implements App {
   }
 
   async join(link: string): Promise<SpaceTag | InviteRefusal> {
+    // Before the invite is used.
+    const identity = this.#me;
     const { findInvite, redeemInvite, refusal } = await loadInvites();
     const found = await findInvite(this.#device, this.#sharedCores, link);
     if (!("preview" in found)) return found;
@@ -386,7 +394,7 @@ export class LiveApp implements App {
     if ("kind" in entrance) return entrance;
     const { tag } = entrance;
     if (this.space(tag) !== undefined) return tag;
-    const isJoined = await this.#held.join(tag, entrance.record);
+    const isJoined = await this.#held.join(tag, entrance.record, identity);
     if (!isJoined) return refusal("damaged", "it leads to a personal space");
     return tag;
   }

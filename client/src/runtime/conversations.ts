@@ -73,7 +73,9 @@ export class Conversations {
     return direct()
       .filter(({ core }) => {
         const { here, gone } = othersIn(core);
-        const isWhole = core.record.get().left === undefined && gone.length === 0;
+        const { left, removed } = core.record.get();
+        const isIn = left === undefined && removed === undefined && !core.hasLeft;
+        const isWhole = isIn && gone.length === 0;
         return isWhole && here.toSorted().join() === wanted;
       })
       .map(({ tag }) => tag)
@@ -157,10 +159,11 @@ export function conversationOf(
 ): Observable<ConversationRow | undefined> {
   return derived(
     [core.record, core.membership, core.registersVersion, topic, own, hasWords],
-    ({ kind, left, admission }, membership, _registers, its, mine, isBegun) => {
+    ({ kind, left, admission, isAskedFor }, membership, _registers, its, mine, isBegun) => {
       if ((kind !== "private" && kind !== "direct") || left !== undefined) return undefined;
       // Until then it is an empty page that somebody else has opened.
-      if (kind === "direct" && !isBegun && admission.kind !== "founder") return undefined;
+      const isWanted = isBegun || admission.kind === "founder" || isAskedFor === true;
+      if (kind === "direct" && !isWanted) return undefined;
       // Whoever founds it knows already what the log is about to say. Nobody else reads along without being
       // seen by the others: those who were handed the keys and not named are in no conversation.
       const me = membership.members.get(core.me);
@@ -186,6 +189,7 @@ export function conversationOf(
         topic: its,
         others,
         gone,
+        awaited: here.filter((id) => (membership.members.get(id)?.replicas.length ?? 0) === 0),
         ...mine,
       };
     },

@@ -106,8 +106,8 @@ export class HeldSpaces {
   }
 
   /** By an invite. False where its keys are those of this person's personal space. */
-  async join(tag: SpaceTag, entrance: Entrance): Promise<boolean> {
-    const replica = await newReplica(this.#device.suite, this.#options.me(), tag);
+  async join(tag: SpaceTag, entrance: Entrance, identity: OwnIdentity): Promise<boolean> {
+    const replica = await newReplica(this.#device.suite, identity, tag);
     const record = await this.#records.add(tag, { ...entrance, replica });
     if (record.kind === "personal") return false;
     await this.#enter(tag, record);
@@ -122,13 +122,16 @@ export class HeldSpaces {
     if (itself === undefined) throw new Error(`no space ${tag}`);
     const part = (record: SpaceRecord) =>
       record.left === undefined ? { ...record, left } : record;
+    const parting: SpaceCore[] = [];
     for (const { key, value } of [...records.filter((each) => each.value.within === tag), itself]) {
       if (value.left !== undefined) continue;
       const core = await this.#opening.get(key)?.catch(() => undefined);
       await (core === undefined ? this.#records.change(key, part) : core.changeRecord(part));
       if (core === undefined) this.#device.tabs.post({ kind: "records" });
-      else this.#finishLeaving(core);
+      else parting.push(core);
     }
+    // Only now: a conversation that is away while its space is here would be brought back.
+    for (const core of parting) this.#finishLeaving(core);
     this.#summarise();
   }
 

@@ -144,6 +144,11 @@ export class OwnSpaces {
       const there = listed.get(tag);
       listed.delete(tag);
       if (record.kind === "personal" || there === "unknown") continue;
+      // A conversation comes back with its space.
+      const parent = records.find(({ key }) => key === record.within)?.value;
+      const isBack = record.left === "away" && parent !== undefined && parent.left === undefined;
+      if (isBack && there?.state === "in")
+        await this.#host.enter(tag, recordOf(this.#device, there));
       // It is on their other devices, and the person may want it here again.
       if (record.left === "putting away" || record.left === "away") continue;
       if (record.left !== undefined) {

@@ -42,6 +42,8 @@ export interface SpaceRecord {
   readonly within?: SpaceTag;
   /** Of a conversation that others began: who handed over its keys. */
   readonly handedBy?: MemberId;
+  /** Of a direct one: this person wanted it here, so it is shown also before its first word. */
+  readonly isAskedFor?: boolean;
   /**
    * This person has left it. `gone`: others know, and nothing is kept here but this, so that it is not entered again
    * by the same handover, or because another device of theirs has not heard yet. Or it was put away, on this device

@@ -649,6 +649,12 @@ export class LiveSpace implements Space {
     return this.#marks.mark(document);
   }
 
+  authors(): ReturnType<Space["authors"]> {
+    const { core } = this;
+    const ids = [...core.membership.get().members.keys()];
+    return ids.map((id) => ({ id, name: core.nameOf(id), isMe: id === core.me }));
+  }
+
   setFocus(document: DocumentId | undefined): void {
     this.#attention.setFocus(this.tag, document);
   }

@@ -40,6 +40,14 @@ it("filters stand anywhere, with names that are begun, quoted or one's own", () 
   expect(query("from:me")).toEqual({ ...nothing, from: [ana] });
 });
 
+it("me is oneself, and not whoever is called like it", () => {
+  const members = [
+    { id: ana, name: "Ana", isMe: true },
+    { id: "mehmet" as typeof ana, name: "Mehmet", isMe: false },
+  ];
+  expect(textQuery("from:me", { members, documents: [] }).from).toEqual([ana]);
+});
+
 it("a name that nobody has leaves nobody", () => {
   expect(query("from:zoe")).toEqual({ ...nothing, from: [] });
 });

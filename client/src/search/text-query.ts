@@ -54,7 +54,7 @@ export function textQuery(typed: string, { members, documents }: Names): TextQue
     switch (kind.toLowerCase()) {
       case "from":
         from = members
-          .filter(({ name, isMe }) => (isMe && value === "me") || isCalled(name, value))
+          .filter(({ name, isMe }) => (value === "me" ? isMe : isCalled(name, value)))
           .map(({ id }) => id);
         return "";
       case "in":

@@ -5,6 +5,7 @@ import { useSpace, useWays } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { useObservable } from "../ui/observable.ts";
+import { awaitedWords } from "./awaited-words.ts";
 import { MemberPicker } from "./member-picker.tsx";
 
 interface Closes {
@@ -95,6 +96,7 @@ export function LeaveDialog({
     space.conversations.get().find((each) => each.space === conversation),
   );
   const name = row?.name ?? "this conversation";
+  const awaited = row && awaitedWords([row]);
   return (
     <Dialog
       title={row?.kind === "direct" ? "Leave the conversation?" : `Leave ${name}?`}
@@ -106,6 +108,7 @@ export function LeaveDialog({
           deleted, as soon as the others can know that you left. What you wrote stays with them.
           {row?.kind === "private" && " You cannot be added to it again."}
         </p>
+        {awaited !== undefined && <p className="field-problem">{awaited}</p>}
         {failed && (
           <p className="field-problem">That could not be saved on this device. Please try again.</p>
         )}

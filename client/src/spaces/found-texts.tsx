@@ -43,7 +43,7 @@ export function useFoundTexts(typed: string): Answer | undefined {
 }
 
 const namesIn = (space: Space): Names => ({
-  members: space.members.get(),
+  members: space.authors(),
   documents: [
     ...space.channels.get(),
     ...space.conversations.get().map(({ channel, name }) => ({ id: channel, name })),

@@ -5,6 +5,7 @@ import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { tell } from "../ui/notices.tsx";
 import { useObservable } from "../ui/observable.ts";
+import { awaitedWords } from "./awaited-words.ts";
 import "./leave-space.css";
 
 export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) {
@@ -14,6 +15,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   const [name] = useState(() => space.name.get());
   const members = useObservable(space.members);
   const role = useObservable(space.myRole);
+  const awaited = awaitedWords(useObservable(space.conversations));
   const ending = useObservable(space.ending);
   const [busy, setBusy] = useState<"here" | "everywhere">();
   const [failed, setFailed] = useState(false);
@@ -76,6 +78,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
                 isLastOwner &&
                 " You are the only owner: whoever has been here longest becomes one."}
             </p>
+            {awaited !== undefined && <p className="field-problem">{awaited}</p>}
           </div>
           <Button
             look="danger"

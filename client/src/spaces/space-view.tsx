@@ -137,11 +137,20 @@ function SidePart({
   readonly children: ReactNode;
   readonly onClose?: () => void;
 }) {
+  const { app } = useWays();
   const space = useSpace();
+  const conversations = useObservable(space.conversations);
+  const spaceOfSide = (): Space => {
+    // How far everything has come is told of the whole space.
+    if (side.kind === "sync") return space;
+    if (!("channel" in side)) return open;
+    // It stays while somebody looks at a note.
+    const row = conversations.find(({ channel }) => channel === side.channel);
+    return (row && app.space(row.space)) ?? space;
+  };
   return (
     <Failure key={side.kind} what="This panel" {...(onClose && { onClose })}>
-      {/* How far everything has come is told of the whole space. */}
-      <SpaceContext value={side.kind === "sync" ? space : open}>
+      <SpaceContext value={spaceOfSide()}>
         <Meanwhile>{children}</Meanwhile>
       </SpaceContext>
     </Failure>
