@@ -728,6 +728,18 @@ describe("what a device keeps to itself", () => {
     await shows(ana, "");
   });
 
+  it("a draft, though a tab in the background is done with what it was sending", async () => {
+    const [ana] = await talking(world, "Ana");
+    const other = await another(ana);
+    ana.channel.changeDraft({ text: "with a large file" });
+    ana.tab.active.set(false);
+    other.channel.changeDraft({ text: "something else" });
+    other.tab.close();
+    ana.channel.changeDraft({ text: "" });
+    ana.tab.close();
+    expect((await another(ana)).channel.draft.get().text).toBe("something else");
+  });
+
   it("a draft, though the page goes before its database is done", async () => {
     const [ana] = await talking(world, "Ana");
     ana.channel.changeDraft({ text: "half a thought" });

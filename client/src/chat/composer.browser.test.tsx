@@ -7,6 +7,7 @@ import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type LiveApp, openApp } from "../runtime/app.ts";
+import { encodeDraft } from "../runtime/draft-form.ts";
 import type { FilePlace } from "../runtime/files.ts";
 import { Cell } from "../runtime/observable.ts";
 import { browserPlatform } from "../runtime/platform.ts";
@@ -30,6 +31,7 @@ let space: LiveSpace;
 let general: DocumentId;
 let root: Root;
 let aheadMs = 0;
+const active = new Cell(true);
 
 beforeEach(async () => {
   const real = browserPlatform();
@@ -38,6 +40,7 @@ beforeEach(async () => {
   app = await openApp({
     platform: {
       ...real,
+      page: { ...real.page, active },
       env: { ...real.env, clock: { now: () => real.env.clock.now() + aheadMs } },
       replica: crypto.randomUUID().slice(0, 8),
       openKv: () => Promise.resolve({ kind: "open", kv }),
@@ -321,4 +324,32 @@ it("a file that has to be fetched first is saved when it has come, wherever one 
   await expect
     .poll(() => click.mock.contexts, eventually)
     .toMatchObject([{ download: "letter.txt" }]);
+});
+
+it("an edit that was begun in another tab has the words of its message", async () => {
+  await say("Plums");
+  const other = await space.openChannel(general);
+  const message = other.nameOf(other.messages.get()[0]?.key ?? "") ?? "";
+  other.close();
+  await expect.poll(onDisk, eventually).toBe("");
+  active.set(false);
+  await space.core.device.models.putDraft(
+    space.tag,
+    general,
+    encodeDraft({ text: "", edit: { message } }),
+  );
+  active.set(true);
+  await expect.element(edited).toHaveValue("Plums");
+});
+
+it("a pinned file is called by its name", async () => {
+  (await chooseSlowFile())();
+  await composer.click();
+  await userEvent.keyboard("{Enter}");
+  await expect.element(waiting("letter.txt"), eventually).toBeInTheDocument();
+  const other = await space.openChannel(general);
+  await other.pin(other.messages.get()[0]?.key ?? "", true);
+  other.close();
+  await page.getByRole("button", { name: "Pinned messages (1)" }).click();
+  await expect.element(page.getByRole("dialog").getByText("letter.txt"), eventually).toBeVisible();
 });

@@ -61,7 +61,9 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const { edit: edited, answers: answered } = draft;
   const isAbout = edited !== undefined || answered !== undefined;
   const { notes } = spaceOfNotes(app, space);
-  const [before] = useState(() => edited && about && writtenNotes(about.text, notes.get()));
+  const [before, setBefore] = useState<string>();
+  // An edit that another tab has begun is here before its message is.
+  if (before === undefined && edited && about) setBefore(writtenNotes(about.text, notes.get()));
   const text = edited === undefined ? draft.text : (edited.text ?? before ?? "");
   const [completion, setCompletion] = useState<Completion>();
   const [chosen, setChosen] = useState(0);

@@ -11,6 +11,7 @@ import { counted, namesInWords } from "../ui/list-words.ts";
 import { useNow, useObservable } from "../ui/observable.ts";
 import { Shape } from "../ui/shape.tsx";
 import { byWords, momentWords, untilWords } from "../ui/time-words.ts";
+import { wordsOrFiles } from "./message-quote.tsx";
 import { withoutNoteLinks } from "./note-links.ts";
 import { openChannels } from "./open-channels.ts";
 import { tickOf } from "./tick.ts";
@@ -60,7 +61,7 @@ function Details({
     <>
       {shown !== undefined && (
         <blockquote className="info-quote" dir="auto">
-          {shown.isDeleted ? "Message deleted" : withoutNoteLinks(shown.text)}
+          {shown.isDeleted ? "Message deleted" : withoutNoteLinks(wordsOrFiles(shown))}
           <footer className="info-when">
             {momentWords(shown.atMs, nowMs)}
             {shown.expiresMs !== undefined && `. Disappears in ${timeLeft(shown.expiresMs, nowMs)}`}

@@ -6,7 +6,7 @@ import { IconButton } from "../ui/button.tsx";
 import { useNow, useObservable } from "../ui/observable.ts";
 import { Panel } from "../ui/menu.tsx";
 import { momentWords } from "../ui/time-words.ts";
-import { excerpt } from "./message-quote.tsx";
+import { excerpt, wordsOrFiles } from "./message-quote.tsx";
 import "./pinned-messages.css";
 
 export interface PinnedMessagesProps {
@@ -34,7 +34,7 @@ export function PinnedMessages({ channel, seek }: PinnedMessagesProps) {
                 <span className="pinned-head">
                   <bdi>{message.authorName}</bdi> {momentWords(message.atMs, nowMs)}
                 </span>
-                <bdi className="pinned-words">{excerpt(message.text)}</bdi>
+                <bdi className="pinned-words">{excerpt(wordsOrFiles(message))}</bdi>
               </BareButton>
             </li>
           ))}

@@ -2,7 +2,7 @@
 import { X } from "lucide-react";
 import type { Message } from "../runtime/api.ts";
 import { IconButton } from "../ui/button.tsx";
-import { excerpt } from "./message-quote.tsx";
+import { excerpt, wordsOrFiles } from "./message-quote.tsx";
 
 export interface WritingAboutProps {
   readonly isEdit: boolean;
@@ -13,7 +13,7 @@ export interface WritingAboutProps {
 function wordsOf(message: Message | undefined): string {
   if (message === undefined) return "A message that is not on this device";
   if (message.isDeleted) return "Message deleted";
-  return excerpt(message.text || (message.files[0]?.name ?? ""));
+  return excerpt(wordsOrFiles(message));
 }
 
 export function WritingAbout({ isEdit, message, onLeave }: WritingAboutProps) {

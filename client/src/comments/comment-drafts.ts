@@ -36,12 +36,15 @@ export class CommentDrafts {
   readonly places: Observable<readonly CommentPlace[]>;
   readonly #places = new Cell<readonly CommentPlace[]>([]);
   readonly #channel: Pick<OpenChannel, "draft" | "changeDraft">;
-  readonly #begun: Map<string, Begun>;
+  #begun: Map<string, Begun>;
+  /** The draft as it was read or written here last. */
+  #text: string;
 
   constructor(channel: Pick<OpenChannel, "draft" | "changeDraft">) {
     this.places = this.#places;
     this.#channel = channel;
-    this.#begun = read(channel.draft.get().text);
+    this.#text = channel.draft.get().text;
+    this.#begun = read(this.#text);
     this.#tellPlaces();
   }
 
@@ -51,6 +54,7 @@ export class CommentDrafts {
 
   /** @param place of those about words. */
   keep(name: DraftName, text: string, place?: CommentPlace): void {
+    this.#follow();
     const isNew = !this.#begun.has(name);
     this.#begun.set(name, { text, place });
     this.#write();
@@ -59,9 +63,19 @@ export class CommentDrafts {
 
   /** @param sent only if that is still all of it. */
   forget(name: DraftName, sent?: string): void {
+    this.#follow();
     if (sent !== undefined && this.of(name) !== sent) return;
     if (!this.#begun.delete(name)) return;
     this.#write();
+    this.#tellPlaces();
+  }
+
+  /** Another tab may have written in other fields since. */
+  #follow(): void {
+    const { text } = this.#channel.draft.get();
+    if (text === this.#text) return;
+    this.#text = text;
+    this.#begun = read(text);
     this.#tellPlaces();
   }
 
@@ -71,7 +85,8 @@ export class CommentDrafts {
       .filter(([, { text }]) => text.trim() !== "")
       .map(([name, { text, place }]) => [name, text, place?.quote ?? ""] as const);
     const kept: Kept = { form: 1, begun };
-    this.#channel.changeDraft({ text: begun.length === 0 ? "" : JSON.stringify(kept) });
+    this.#text = begun.length === 0 ? "" : JSON.stringify(kept);
+    this.#channel.changeDraft({ text: this.#text });
   }
 
   #tellPlaces(): void {

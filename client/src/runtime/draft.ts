@@ -140,10 +140,15 @@ export class KeptDraft {
 
   #write(): void {
     const { device, tag } = this.#core;
-    this.#kept = this.#text.get();
+    const [before, text] = [this.#kept, this.#text.get()];
+    this.#kept = text;
     this.#writing++;
-    device.models
-      .putDraft(tag, this.#channel, this.#kept)
+    // A message that waited for its files goes out while its author may be writing in another tab.
+    const isBehind = text === "" && before !== undefined && !device.platform.page.active.get();
+    const writing = isBehind
+      ? device.models.changeDraft(tag, this.#channel, (kept) => (kept === before ? "" : kept))
+      : device.models.putDraft(tag, this.#channel, text);
+    writing
       .then(
         () => {
           device.troubles.writing("drafts", undefined);
