@@ -374,6 +374,10 @@ it("what leaves just before it is due stays for a day, and no longer", async () 
   world.aheadMs += 0.95 * dayMs;
   await ana.tab.app.setOffline(false);
   await core.untilSent(core.head.get());
+  ana.channel.close();
+  const channel = await openGeneral(ana.space);
+  const leftMs = (channel.messages.get()[0]?.expiresMs ?? 0) - core.device.env.clock.now();
+  expect(leftMs / dayMs).toBeCloseTo(1, 1);
   expect(await isThere(0.5)).toBe(true);
   expect(await isThere(0.4)).toBe(true);
   expect(await isThere(0.2)).toBe(false);

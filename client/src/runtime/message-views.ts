@@ -184,11 +184,10 @@ export function expiresMs(
   const { appliedAtMs = message.timeMs }: Partial<KeptMessage> = message;
   const dueMs = expiry && expiresAtMs(expiry, appliedAtMs);
   const { replica, seq } = message.id;
-  if (dueMs === undefined || replica !== core.log || dueMs > core.device.env.clock.now()) {
-    return dueMs;
-  }
-  const goesAtMs = ownExpiresAtMs(dueMs, core.ledger.storedByMs(replica, seq));
-  return goesAtMs === Number.POSITIVE_INFINITY ? undefined : goesAtMs;
+  if (dueMs === undefined || replica !== core.log) return dueMs;
+  const leftByMs = core.ledger.storedByMs(replica, seq);
+  if (leftByMs !== undefined) return ownExpiresAtMs(dueMs, leftByMs);
+  return dueMs > core.device.env.clock.now() ? dueMs : undefined;
 }
 
 const noFiles: readonly FileOperation[] = [];
