@@ -405,6 +405,19 @@ it("stays whole when a made-up one with its pieces is found lacking, or is given
   expect(await looked(again, file)).toBe(hashOf(bytes));
 });
 
+it("stays whole when room is made of a made-up one with its pieces", async () => {
+  const { anas, tag } = await pair();
+  const here = spaceOf(anas, tag);
+  const file = await chosen(here, "film.mp4", film(3));
+  const receipt = await send(here, await openGeneral(here), "My film", [file]);
+  await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
+  const made = { ...file.object, size: pieceBytes, chunks: file.object.chunks.slice(1, 2) };
+  await new FileShelf(here.core.device.kv, tag).keep({ object: made, as: "whole", atMs: 0 });
+  const files = await here.files();
+  expect(await files.free([made])).toEqual([nameOfObject(made)]);
+  expect(await files.open(file.object, "")).toBeDefined();
+});
+
 it("of which the disk has spoilt a piece comes anew", async () => {
   const { anas, tag } = await pair();
   const here = spaceOf(anas, tag);

@@ -76,7 +76,7 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
       <div className="dialog-content">
         <p>
           {here === undefined || here.length === 0
-            ? "Files that you have sent or looked at stay on this device. There are none at the moment."
+            ? `Files that you have sent or looked at stay on this device.${here ? " There are none at the moment." : ""}`
             : `${counted(here.length, "file")} of ${name} with ${bytesInWords(roomOf(here))}. Whatever the relay has can be removed here: it is fetched again when you look at it.`}
         </p>
         <ul className="kept" aria-label="Files on this device">

@@ -171,8 +171,7 @@ export class LeaderFiles implements Sleeper {
     };
     const all = await this.shelf.all();
     if (!all.some(isForgotten)) return;
-    // A member may have made one up of the pieces of others.
-    const others = new Set(all.flatMap((kept) => (isForgotten(kept) ? [] : kept.object.chunks)));
+    const others = piecesBut(all, isForgotten);
     for (const kept of all)
       if (isForgotten(kept)) await this.shelf.drop(kept.object, kept.as, others);
   }
@@ -279,8 +278,12 @@ export class LeaderFiles implements Sleeper {
     const lacking = relay && (await lackingAt(relay, objects));
     if (lacking === undefined) return undefined;
     const freed = objects.filter(({ chunks }) => !chunks.some((id) => lacking.has(id)));
-    for (const object of freed) await this.shelf.drop(object);
-    return freed.map(nameOfObject);
+    const names = new Set(freed.map(nameOfObject));
+    const others = piecesBut(await this.shelf.all(), ({ object }) =>
+      names.has(nameOfObject(object)),
+    );
+    for (const object of freed) await this.shelf.drop(object, undefined, others);
+    return [...names];
   }
 
   /** False if the relay did not answer. */
@@ -313,6 +316,10 @@ export class LeaderFiles implements Sleeper {
     );
   }
 }
+
+/** Of the files that stay: a member may have made one that goes up of their pieces. */
+const piecesBut = (all: readonly KeptFile[], goes: (file: KeptFile) => boolean): Set<BlobId> =>
+  new Set(all.flatMap((file) => (goes(file) ? [] : file.object.chunks)));
 
 const objectsIn = ({ operations }: Pick<ReadyEntry, "operations">): readonly ObjectRef[] =>
   operations.flatMap((operation) => {
