@@ -265,7 +265,6 @@ export class LiveChannel implements OpenChannel {
     const appending = core.append(channel, () => operations, { disappears: days > 0 });
     // Right after whoever calls, so that it is drawn in one with what they do when they are told.
     queueMicrotask(() => this.#changed());
-    onTyping(false);
     // It stands there; where that cannot be read it is on its way all the same.
     this.toNewest().catch((error: unknown) =>
       core.device.troubles.storage(`channel ${channel}`, error),
@@ -279,6 +278,8 @@ export class LiveChannel implements OpenChannel {
       this.#changed();
       // Until now the draft was the only copy that would have survived.
       this.#draft.keep();
+      // After the message: others see it take the place of "is typing", and nothing is in its way.
+      onTyping(false);
       if (files.length > 0) this.#options.onFilesSent(files);
     });
     return Promise.resolve({ kind: "posted", message: key });

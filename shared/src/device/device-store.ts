@@ -96,9 +96,11 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
     const { replica } = first;
     const scope = [...appendingStores, stores.spares, stores.writers];
     return this.#kv.write(scope, "strict", async (tx) => {
-      const writer = await writerRow(tx, space, replica);
+      const [writer, head] = await Promise.all([
+        writerRow(tx, space, replica),
+        readHead(tx, space, replica),
+      ]);
       if (writer?.next !== undefined) return { kind: "branched", into: writer.next };
-      const head = await readHead(tx, space, replica);
       if (!isSameHead(head, base.head)) return { kind: "moved" };
       const outcomes = await appendRuns(tx, this.#suite, space, runs);
       const last = outcomes.at(-1);
