@@ -43,8 +43,10 @@ export function watchPaints(): void {
   IDBDatabase.prototype.transaction = function (stores: string | string[], ...rest: unknown[]) {
     const asked = ask.call(this, stores, ...rest);
     if (stores.includes("messages")) askedAt = performance.now();
-    const isLast = stores.length === 1 && stores[0] === "amendments";
-    if (isLast) asked.addEventListener("complete", () => readMs.push(performance.now() - askedAt));
+    const isLast = stores.length === 1 && stores[0] === "files";
+    // Not `complete`: nobody waits for that, and it comes after the list was drawn and another frame.
+    const answered = () => readMs.push(performance.now() - askedAt);
+    if (isLast) asked.addEventListener("success", answered, { capture: true, once: true });
     return asked;
   };
   let keyAt = 0;
