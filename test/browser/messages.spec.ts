@@ -133,4 +133,8 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await b.page.getByRole("button", { name: "Save" }).click();
   await expect(a.page.getByText("Ben set messages to disappear after 7 days")).toBeVisible();
   await expect(a.page.getByRole("button", { name: "Disappears after 7 days" })).toBeVisible();
+  // Its files stay its own while she looks at a note.
+  await a.page.getByRole("button", { name: "Files", exact: true }).click();
+  await a.openNote("Welcome");
+  await expect(a.page.getByRole("heading", { name: /^Files in/ })).toHaveText("Files in Ben");
 });

@@ -445,13 +445,15 @@ it("that somebody was removed from is not where they are led when they begin ane
   expect(await ben.tab.app.converse(ben.space.tag, { kind: "direct", others })).not.toBe(tag);
 });
 
-it("says who has not come in yet", async () => {
+it("says who has not come in yet, once there is something to miss", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const others = [idOf(ben)];
   ben.tab.close();
-  await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
+  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
   const awaited = () => ana.space.conversations.get()[0]?.awaited;
-  expect(awaited()).toEqual(others);
+  expect(awaited()).toEqual([]);
+  await (await open(ana, tag)).post("Plums?");
+  await vi.waitFor(() => expect(awaited()).toEqual(others), eventually);
   await ben.browser.tab();
   await vi.waitFor(() => expect(awaited()).toEqual([]), eventually);
 });

@@ -81,6 +81,65 @@ it("a space is put away on one device, and comes back with everything", async ()
   await vi.waitFor(() => expect(textsIn(channel)).toEqual(texts), eventually);
 });
 
+it("a space that two tabs are putting away is put away, and not left", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { tag } = ana.space;
+  ana.browser.online.set(false);
+  await ana.channel.post("Written on the train");
+  await ana.tab.app.putAway(tag);
+  const other = await ana.browser.tab();
+  // Each has heard that all is sent before it hears of the other one.
+  ana.browser.slowMs = 30;
+  ana.browser.online.set(true);
+  const held = () => [ana.tab, other].map(({ app }) => app.space(tag));
+  await vi.waitFor(() => expect(held()).toEqual([undefined, undefined]), eventually);
+  await new Promise((done) => setTimeout(done, 1_000));
+  ana.browser.slowMs = 0;
+  expect((await ana.browser.tab()).app.away.get()).toEqual([{ tag, name: "Garden" }]);
+});
+
+it("a space that is still being put away can be left", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const { app } = ben.tab;
+  ben.browser.online.set(false);
+  await ben.channel.post("Written on the train");
+  await app.putAway(ben.space.tag);
+  await app.leave(ben.space.tag);
+  ben.browser.online.set(true);
+  await vi.waitFor(() => expect(ana.space.members.get()).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(app.space(ana.space.tag)).toBeUndefined(), eventually);
+  expect([textsIn(ana.channel), app.away.get()]).toEqual([["Written on the train"], []]);
+});
+
+it("where a space is put away no conversation of it comes, and once it is left it can be joined anew", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const { tag } = ana.space;
+  const second = await linked(ben.tab, world.browser("Ben’s second"));
+  await vi.waitFor(() => expect(spaces(second)).toEqual(["Garden"]), eventually);
+  await second.app.putAway(tag);
+  await vi.waitFor(() => expect(second.app.space(tag)).toBeUndefined(), eventually);
+  const heard = async (name: string) => {
+    await ben.tab.app.createSpace(name);
+    await vi.waitFor(() => expect(spaces(second)).toContain(name), eventually);
+  };
+  const plums = await ben.tab.app.converse(tag, { kind: "private", name: "plums", others: [] });
+  await heard("Orchard");
+  await heard("Meadow");
+  expect(second.app.space(plums)).toBeUndefined();
+
+  await ben.tab.app.leave(tag);
+  await vi.waitFor(() => expect(ben.tab.app.space(tag)).toBeUndefined(), eventually);
+  await heard("Field");
+  const keys = () => ana.space.core.record.get();
+  await vi.waitFor(() => {
+    expect(keys()).toMatchObject({ undelivered: undefined, ahead: undefined });
+    expect(keys().certificates).toHaveLength(2);
+  }, eventually);
+  await joined(second, await inviteFrom(ana.space));
+  await vi.waitFor(() => expect(spaces(ben.tab)).toContain("Garden"), eventually);
+  expect(second.app.away.get()).toEqual([]);
+});
+
 it("where the only owner leaves, whoever was there for longest can do all that an owner does", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await ana.tab.app.leave(ana.space.tag);

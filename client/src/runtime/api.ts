@@ -756,7 +756,7 @@ export interface ConversationRow {
   readonly others: readonly { readonly id: MemberId; readonly name: string }[];
   /** Who has left, and cannot be taken in again. */
   readonly gone: readonly MemberId[];
-  /** Those of the others who are in it with no device yet: somebody inside has to hand them its keys. */
+  /** Those of the others who have not got what was said: they are in it with no device yet, and have its keys from here. */
   readonly awaited: readonly MemberId[];
   readonly unread: number;
   /** As much of it as this person wants to be called for. */

@@ -173,6 +173,10 @@ export function conversationOf(
       if (!isIn) return undefined;
       const { here, gone } = othersIn(core);
       const others = here.map((id) => ({ id, name: core.nameOf(id) }));
+      const isAwaited = (id: MemberId): boolean => {
+        const { replicas = [], namedBy } = membership.members.get(id) ?? {};
+        return replicas.length === 0 && (admission.kind === "founder" || namedBy === core.me);
+      };
       const named = [
         ...others.map(({ name }) => name),
         // They still have the keys.
@@ -189,7 +193,7 @@ export function conversationOf(
         topic: its,
         others,
         gone,
-        awaited: here.filter((id) => (membership.members.get(id)?.replicas.length ?? 0) === 0),
+        awaited: isBegun ? here.filter(isAwaited) : [],
         ...mine,
       };
     },

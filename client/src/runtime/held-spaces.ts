@@ -120,11 +120,12 @@ export class HeldSpaces {
     const records = await this.#records.all();
     const itself = records.find(({ key, value }) => key === tag && value.kind !== "personal");
     if (itself === undefined) throw new Error(`no space ${tag}`);
-    const part = (record: SpaceRecord) =>
-      record.left === undefined ? { ...record, left } : record;
+    const isNews = (record: SpaceRecord) =>
+      record.left === undefined || (record.left === "putting away" && left === "leaving");
+    const part = (record: SpaceRecord) => (isNews(record) ? { ...record, left } : record);
     const parting: SpaceCore[] = [];
     for (const { key, value } of [...records.filter((each) => each.value.within === tag), itself]) {
-      if (value.left !== undefined) continue;
+      if (!isNews(value)) continue;
       const core = await this.#opening.get(key)?.catch(() => undefined);
       await (core === undefined ? this.#records.change(key, part) : core.changeRecord(part));
       if (core === undefined) this.#device.tabs.post({ kind: "records" });
@@ -183,7 +184,6 @@ export class HeldSpaces {
   async enterOwn(tag: SpaceTag, entrance: Entrance): Promise<void> {
     const replica = await newReplica(this.#device.suite, this.#options.me(), tag);
     await this.#enter(tag, await this.#records.add(tag, { ...entrance, replica }));
-    this.#noteAway(await this.#records.all());
   }
 
   /** A tab may have been closed before it had deleted what it held of a conversation that was left. */
@@ -232,6 +232,7 @@ export class HeldSpaces {
     const core = await this.#openSpace(tag, record);
     await core.ready;
     this.#device.tabs.post({ kind: "records" });
+    this.#noteAway(await this.#records.all());
     return core;
   }
 

@@ -1,4 +1,5 @@
 /** Leaving a space, or putting it away: the others are to have all that this device has to tell before it forgets. */
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Observable } from "./api.ts";
 import { until } from "./observable.ts";
@@ -10,13 +11,14 @@ const registerGoesOutMs = 3_000;
 
 /**
  * Of a space whose record says that it is being left. Takes as long as the device is cut off. Resolves with true
- * once the record has no keys any more, with false if the tab was closed before.
+ * once the record has no keys any more, with false if the tab was closed before, or the record says otherwise by then.
  */
 export async function finishLeaving(
   core: SpaceCore,
   status: Observable<LeaderStatus>,
   isClosed: () => boolean,
 ): Promise<boolean> {
+  const { left, replica } = core.record.get();
   await core.ready;
   // Nobody listens to who was removed.
   if (core.record.get().removed === undefined) await tellOthers(core, status, isClosed);
@@ -26,12 +28,15 @@ export async function finishLeaving(
   // Nothing but the word that this is over.
   const seeds = { role: "reader", read: new Uint8Array() } as const;
   const nothing = { seeds, contentKeys: [], certificates: [], links: [] };
-  await core.changeRecord((record) =>
-    record.left === "putting away"
-      ? { ...record, ...nothing, left: "away" }
-      : { ...record, ...nothing, name: "", left: "gone" },
-  );
-  return true;
+  const over =
+    left === "putting away" ? ({ left: "away" } as const) : ({ name: "", left: "gone" } as const);
+  let isOver = false;
+  await core.changeRecord((record) => {
+    // Another tab may have been faster, and the person may want otherwise by now.
+    isOver = record.left === left && equalBytes(record.replica.certificate, replica.certificate);
+    return isOver ? { ...record, ...nothing, ...over } : record;
+  });
+  return isOver;
 }
 
 async function tellOthers(

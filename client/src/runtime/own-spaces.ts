@@ -139,16 +139,19 @@ export class OwnSpaces {
       listed.set(tag, isMalformed(space) ? "unknown" : space);
     }
     const records = await this.#records.all();
+    const recordByTag = new Map(records.map(({ key, value }) => [key, value]));
     for (const { key: tag, value: record } of records) {
       if (this.#closed) return;
       const there = listed.get(tag);
       listed.delete(tag);
       if (record.kind === "personal" || there === "unknown") continue;
       // A conversation comes back with its space.
-      const parent = records.find(({ key }) => key === record.within)?.value;
+      const parent = record.within && recordByTag.get(record.within);
       const isBack = record.left === "away" && parent !== undefined && parent.left === undefined;
       if (isBack && there?.state === "in")
         await this.#host.enter(tag, recordOf(this.#device, there));
+      if (record.left === "away" && there?.state === "left")
+        await this.#records.change(tag, leftMeanwhile);
       // It is on their other devices, and the person may want it here again.
       if (record.left === "putting away" || record.left === "away") continue;
       if (record.left !== undefined) {
@@ -175,6 +178,7 @@ export class OwnSpaces {
     for (const [tag, space] of listed) {
       if (this.#closed) return;
       if (space === "unknown" || space.state === "left") continue;
+      if (space.within && recordByTag.get(space.within)?.left !== undefined) continue;
       const { suite } = this.#device;
       const chain = await verifyCertificateChain(suite, space.keys.certificates);
       if (chain.kind === "refused" || chain.space !== tag) continue;
@@ -229,6 +233,10 @@ function ownSpaceOf(record: SpaceRecord): Extract<OwnSpace, { state: "in" }> | u
   if (kind === "personal") return undefined;
   return { state: "in", kind, name, sinceMs, within, keys: keysOf(record) };
 }
+
+/** It was put away here, and left on another device: from now on it can only be joined anew. */
+const leftMeanwhile = (record: SpaceRecord): SpaceRecord =>
+  record.left === "away" ? toldOfLeaving({ ...record, name: "", left: "gone" }) : record;
 
 const toldOfLeaving = (record: SpaceRecord): SpaceRecord => ({ ...record, isLeftTold: true });
 

@@ -96,7 +96,7 @@ export function LeaveDialog({
     space.conversations.get().find((each) => each.space === conversation),
   );
   const name = row?.name ?? "this conversation";
-  const awaited = row && awaitedWords([row]);
+  const awaited = awaitedWords(row ? [row] : [], useObservable(space.members));
   return (
     <Dialog
       title={row?.kind === "direct" ? "Leave the conversation?" : `Leave ${name}?`}

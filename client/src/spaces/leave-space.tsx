@@ -15,7 +15,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   const [name] = useState(() => space.name.get());
   const members = useObservable(space.members);
   const role = useObservable(space.myRole);
-  const awaited = awaitedWords(useObservable(space.conversations));
+  const awaited = awaitedWords(useObservable(space.conversations), members);
   const ending = useObservable(space.ending);
   const [busy, setBusy] = useState<"here" | "everywhere">();
   const [failed, setFailed] = useState(false);
@@ -50,6 +50,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   return (
     <Dialog title={`Part with ${name}`} size="wide" onClose={onClose}>
       <div className="dialog-content">
+        {awaited !== undefined && <p className="field-problem">{awaited}</p>}
         <section className="parting" aria-label="On this device">
           <div>
             <h3>Delete from this device</h3>
@@ -78,7 +79,6 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
                 isLastOwner &&
                 " You are the only owner: whoever has been here longest becomes one."}
             </p>
-            {awaited !== undefined && <p className="field-problem">{awaited}</p>}
           </div>
           <Button
             look="danger"

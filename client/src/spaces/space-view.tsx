@@ -141,8 +141,8 @@ function SidePart({
   const space = useSpace();
   const conversations = useObservable(space.conversations);
   const spaceOfSide = (): Space => {
-    // How far everything has come is told of the whole space.
-    if (side.kind === "sync") return space;
+    // How far everything has come is told of the whole space, and notes are the space's.
+    if (side.kind === "sync" || "note" in side) return space;
     if (!("channel" in side)) return open;
     // It stays while somebody looks at a note.
     const row = conversations.find(({ channel }) => channel === side.channel);
