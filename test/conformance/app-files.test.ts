@@ -638,3 +638,51 @@ it("that is refused says why, in the space too, and goes at once when somebody a
   });
   expect(ana.space.sync.get().filesStand).toBeUndefined();
 });
+
+it("that waits keeps its space from being put away, and so does what is written meanwhile", async () => {
+  const { ana, anas, bens, tag } = await pair();
+  const here = spaceOf(anas, tag);
+  const [mine, theirs] = [await openGeneral(here), await openGeneral(spaceOf(bens, tag))];
+  relay.store.putBlob = () => Promise.reject(new QuotaExceeded());
+  await send(here, mine, "My film", [await chosen(here, "film.mp4", film(1))]);
+  await fileIn(theirs);
+  await anas.app.putAway(tag);
+  await new Promise((done) => setTimeout(done, 1_000));
+  ana.online.set(false);
+  await mine.post("Never mind");
+  mine.remove(mine.messages.get()[0]?.key ?? "");
+  mine.close();
+  await vi.waitFor(() => expect(here.sync.get().sendsFiles).toBe(false), eventually);
+  await new Promise((done) => setTimeout(done, 1_500));
+  ana.online.set(true);
+  await vi.waitFor(() => expect(theirs.messages.get().at(-1)?.text).toBe("Never mind"), eventually);
+  await vi.waitFor(() => expect(anas.app.space(tag)).toBeUndefined(), eventually);
+});
+
+/** Resolves once Ben is gone, with what Ana has of the space. */
+async function leftWith(bytes: Uint8Array<ArrayBuffer>) {
+  const { anas, bens, tag } = await pair();
+  const [here, there] = [spaceOf(bens, tag), spaceOf(anas, tag)];
+  const file = await chosen(here, "film.mp4", bytes);
+  await send(here, await openGeneral(here), "My film", [file]);
+  await bens.app.leave(tag);
+  await vi.waitFor(() => expect(bens.app.space(tag)).toBeUndefined(), eventually);
+  return { there, file };
+}
+
+it("of who leaves goes out before they are shut out", async () => {
+  const put = relay.store.putBlob.bind(relay.store);
+  relay.store.putBlob = async (...blob) => {
+    await new Promise((done) => setTimeout(done, 500));
+    return put(...blob);
+  };
+  const bytes = film(16);
+  const { there, file } = await leftWith(bytes);
+  expect(await looked(there, file)).toBe(hashOf(bytes));
+});
+
+it("that no relay takes keeps nobody from leaving", async () => {
+  relay.store.putBlob = () => Promise.reject(new QuotaExceeded());
+  const { there } = await leftWith(film(1));
+  await vi.waitFor(() => expect(there.members.get()).toHaveLength(1), eventually);
+});

@@ -1,5 +1,6 @@
 /** Parting with a space: on all devices of a person, or on one. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import type { LiveSpace } from "@skein/client/runtime/space.ts";
 import {
   arrive,
   eventually,
@@ -20,6 +21,16 @@ beforeEach(() => {
   relay = world.relay();
 });
 afterEach(() => world.end());
+
+/** Longer than a device looks whether anything more is written before it lets go. */
+const pause = () => new Promise((done) => setTimeout(done, 1_500));
+
+/** Keys change when somebody has left, and sessions with them. */
+const untilNewKeys = ({ core }: LiveSpace, count: number) =>
+  vi.waitFor(() => {
+    const { certificates, undelivered, ahead } = core.record.get();
+    expect([certificates.length, undelivered, ahead]).toEqual([count, undefined, undefined]);
+  }, eventually);
 
 const spaces = ({ app }: Tab) => app.spaces.get().map(({ name }) => name);
 
@@ -93,22 +104,29 @@ it("a space that two tabs are putting away is put away, and not left", async () 
   ana.browser.online.set(true);
   const held = () => [ana.tab, other].map(({ app }) => app.space(tag));
   await vi.waitFor(() => expect(held()).toEqual([undefined, undefined]), eventually);
-  await new Promise((done) => setTimeout(done, 1_000));
+  await pause();
   ana.browser.slowMs = 0;
   expect((await ana.browser.tab()).app.away.get()).toEqual([{ tag, name: "Garden" }]);
 });
 
-it("a space that is still being put away can be left", async () => {
+it("a space that is still being put away can be left, with its conversations", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { app } = ben.tab;
+  const others = [ana.space.core.me];
+  await app.converse(ben.space.tag, { kind: "private", name: "plums", others });
+  const inPlums = () => ana.space.conversations.get()[0]?.others.map(({ name }) => name);
+  await vi.waitFor(() => expect(inPlums()).toEqual(["Ben"]), eventually);
+  await vi.waitFor(() => expect(ben.space.sync.get().waiting).toBe(0), eventually);
   ben.browser.online.set(false);
   await ben.channel.post("Written on the train");
   await app.putAway(ben.space.tag);
+  await pause();
   await app.leave(ben.space.tag);
   ben.browser.online.set(true);
   await vi.waitFor(() => expect(ana.space.members.get()).toHaveLength(1), eventually);
   await vi.waitFor(() => expect(app.space(ana.space.tag)).toBeUndefined(), eventually);
   expect([textsIn(ana.channel), app.away.get()]).toEqual([["Written on the train"], []]);
+  await vi.waitFor(() => expect(inPlums()).toEqual([]), eventually);
 });
 
 it("where a space is put away no conversation of it comes, and once it is left it can be joined anew", async () => {
@@ -130,14 +148,41 @@ it("where a space is put away no conversation of it comes, and once it is left i
   await ben.tab.app.leave(tag);
   await vi.waitFor(() => expect(ben.tab.app.space(tag)).toBeUndefined(), eventually);
   await heard("Field");
-  const keys = () => ana.space.core.record.get();
-  await vi.waitFor(() => {
-    expect(keys()).toMatchObject({ undelivered: undefined, ahead: undefined });
-    expect(keys().certificates).toHaveLength(2);
-  }, eventually);
+  await untilNewKeys(ana.space, 2);
   await joined(second, await inviteFrom(ana.space));
   await vi.waitFor(() => expect(spaces(ben.tab)).toContain("Garden"), eventually);
   expect(second.app.away.get()).toEqual([]);
+});
+
+it("a space that was left is joined on a device that never had it, and left again on all", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const { tag } = ana.space;
+  await ben.tab.app.leave(tag);
+  await untilNewKeys(ana.space, 2);
+  await ben.tab.app.createSpace("Orchard");
+  const second = await linked(ben.tab, world.browser("Ben’s second"));
+  const both = (names: readonly string[]) =>
+    vi.waitFor(
+      () => expect([ben.tab, second].map((tab) => spaces(tab).toSorted())).toEqual([names, names]),
+      eventually,
+    );
+  await both(["Orchard"]);
+  await joined(second, await inviteFrom(ana.space));
+  await both(["Garden", "Orchard"]);
+  await second.app.leave(tag);
+  await both(["Orchard"]);
+});
+
+it("a conversation that begins while its space is being left is not entered", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  ben.browser.online.set(false);
+  await ben.tab.app.leave(ben.space.tag);
+  const others = [ben.space.core.me];
+  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
+  await pause();
+  ben.browser.online.set(true);
+  await vi.waitFor(() => expect(ben.tab.app.space(ana.space.tag)).toBeUndefined(), eventually);
+  expect(ben.tab.app.space(tag)).toBeUndefined();
 });
 
 it("where the only owner leaves, whoever was there for longest can do all that an owner does", async () => {

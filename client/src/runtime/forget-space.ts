@@ -3,7 +3,7 @@ import { outgoingFiles } from "@skein/shared/device/file-shelf.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
-import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { BlobId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Device } from "./device.ts";
 import { forgetDrafts } from "./draft.ts";
 
@@ -11,9 +11,13 @@ const kept: readonly string[] = [stores.meta, stores.spaces, stores.leadership];
 
 const lookEveryMs = 1_000;
 
-/** What was said with a file is to reach the others with it. */
-export async function untilFilesAreSent(kv: Kv, tag: SpaceTag): Promise<void> {
-  while ((await outgoingFiles(kv, tag)).length > 0) {
+/** What was said with a file is to reach the others with it, unless that `isGivenUp`. */
+export async function untilFilesAreSent(
+  kv: Kv,
+  tag: SpaceTag,
+  isGivenUp: (file: BlobId) => boolean = () => false,
+): Promise<void> {
+  while (!(await outgoingFiles(kv, tag)).every(isGivenUp)) {
     await new Promise((done) => setTimeout(done, lookEveryMs));
   }
 }

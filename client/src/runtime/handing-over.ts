@@ -120,6 +120,8 @@ export class HandingOver {
   }
 
   #isSeen(core: SpaceCore, from: ReplicaId, { number }: HeldHandovers): boolean {
+    // Nothing new is entered in a space that is going; it may come back.
+    if (core.record.get().left !== undefined) return true;
     // Who is no member here is nobody's friend; they may become one.
     if (from === core.replica || core.memberOf(from) === undefined) return true;
     return (this.#seen.get(`${core.tag} ${from}`) ?? -1) >= number;

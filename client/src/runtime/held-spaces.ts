@@ -8,7 +8,7 @@ import type { Observable, SpacePutAway, SpaceSummary } from "./api.ts";
 import type { Device } from "./device.ts";
 import type { OwnIdentity } from "./identity.ts";
 import { finishLeaving } from "./leaving.ts";
-import { Cell, sameValue } from "./observable.ts";
+import { Cell, sameValue, until } from "./observable.ts";
 import { PersonalSettings } from "./settings.ts";
 import { SpaceCore } from "./space-core.ts";
 import { isLetGo, newReplica, type SpaceRecord, SpaceRecords } from "./space-records.ts";
@@ -108,7 +108,7 @@ export class HeldSpaces {
   /** By an invite. False where its keys are those of this person's personal space. */
   async join(tag: SpaceTag, entrance: Entrance, identity: OwnIdentity): Promise<boolean> {
     const replica = await newReplica(this.#device.suite, identity, tag);
-    const record = await this.#records.add(tag, { ...entrance, replica });
+    const record = await this.#records.add(tag, { ...entrance, replica, isAnew: true });
     if (record.kind === "personal") return false;
     await this.#enter(tag, record);
     return true;
@@ -237,13 +237,28 @@ export class HeldSpaces {
   }
 
   #finishLeaving(core: SpaceCore): void {
-    finishLeaving(core, this.#options.status, () => this.#closed)
+    this.#isToGo(core)
+      .then((goes) => goes && finishLeaving(core, this.#options.status, () => this.#closed))
       .then(async (isGone) => {
         if (!isGone) return;
         this.#noteAway(await this.#records.all());
         await this.#shut(core);
       })
       .catch((error: unknown) => this.#device.troubles.storage("leaving", error));
+  }
+
+  /**
+   * A conversation is put away after its space: until then the person may leave instead, which takes its keys. False
+   * if they did.
+   */
+  async #isToGo({ record }: SpaceCore): Promise<boolean> {
+    const { within, left } = record.get();
+    if (within === undefined || left !== "putting away") return true;
+    const parent = await this.#opening.get(within);
+    if (parent?.record.get().left !== undefined) {
+      await until(this.cores, () => !this.cores.get().includes(parent));
+    }
+    return record.get().left === left;
   }
 
   async #shut(core: SpaceCore): Promise<void> {

@@ -1,5 +1,7 @@
 /** Leaving a space, or putting it away: the others are to have all that this device has to tell before it forgets. */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import type { Standstill } from "@skein/shared/device/file-transfers.ts";
+import type { BlobId } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Observable } from "./api.ts";
 import { until } from "./observable.ts";
@@ -8,6 +10,8 @@ import type { LeaderStatus } from "./status.ts";
 import { untilWritten } from "./until-written.ts";
 
 const registerGoesOutMs = 3_000;
+/** Why a file may stand still and go out all the same, with nothing done about it. */
+const passing: ReadonlySet<Standstill> = new Set(["offline", "disk fails"]);
 
 /**
  * Of a space whose record says that it is being left. Takes as long as the device is cut off. Resolves with true
@@ -22,8 +26,6 @@ export async function finishLeaving(
   await core.ready;
   // Nobody listens to who was removed.
   if (core.record.get().removed === undefined) await tellOthers(core, status, isClosed);
-  const { untilFilesAreSent } = await import("./forget-space.ts");
-  await untilFilesAreSent(core.device.kv, core.tag);
   if (isClosed()) return false;
   // Nothing but the word that this is over.
   const seeds = { role: "reader", read: new Uint8Array() } as const;
@@ -45,6 +47,15 @@ async function tellOthers(
   isClosed: () => boolean,
 ): Promise<void> {
   const isLeaving = core.record.get().left === "leaving";
+  const { untilFilesAreSent } = await import("./forget-space.ts");
+  // Who puts it away still sees the space, and what stands in the way. Who has left does not, and would wait for ever.
+  const isGivenUp = (file: BlobId): boolean => {
+    const { stands } = status.get().spaces.get(core.tag)?.transfers.get(file) ?? {};
+    return isLeaving && (isShutOut(core, status) || (stands !== undefined && !passing.has(stands)));
+  };
+  const untilFilesAreOut = () => untilFilesAreSent(core.device.kv, core.tag, isGivenUp);
+  // Keys change as soon as an owner hears of the leaving.
+  if (isLeaving) await untilFilesAreOut();
   if (isLeaving && core.mayWrite) {
     const { leave } = await import("./key-change.ts");
     await leave(core);
@@ -60,17 +71,20 @@ async function tellOthers(
   for (let isOver = false; !isOver && !isClosed();) {
     const head = core.head.get();
     isOver = await Promise.race([core.untilSent(head).then(() => false), shutOut]);
+    await untilFilesAreOut();
     await untilWritten([core], Number.POSITIVE_INFINITY);
     isOver ||= core.head.get() === head;
   }
 }
 
-/** Resolves once the space's keys open it at its relay no more: nobody there will hear anything then. */
-const untilShutOut = ({ tag }: SpaceCore, status: Observable<LeaderStatus>): Promise<void> =>
-  until(status, () => {
-    const network = status.get().spaces.get(tag)?.network;
-    return network?.kind === "refused" && network.code === codes.unproven;
-  });
+/** The space's keys open it at its relay no more: nobody there will hear anything. */
+function isShutOut({ tag }: SpaceCore, status: Observable<LeaderStatus>): boolean {
+  const network = status.get().spaces.get(tag)?.network;
+  return network?.kind === "refused" && network.code === codes.unproven;
+}
+
+const untilShutOut = (core: SpaceCore, status: Observable<LeaderStatus>): Promise<void> =>
+  until(status, () => isShutOut(core, status));
 
 /** Others know who may only read by a register, which goes out a moment after it was written. */
 async function untilLeft(core: SpaceCore): Promise<void> {

@@ -168,11 +168,11 @@ export class OwnSpaces {
         if (here === undefined) continue;
         if (there === undefined || there.state === "left" || isAhead(here.keys, there.keys)) {
           await this.#list(personal, tag, here);
-          if (record.isAnew === true) {
-            const core = this.#cores.get().find((each) => each.tag === tag);
-            await core?.changeRecord((held) => ({ ...held, isAnew: undefined }));
-          }
         } else await this.#take(tag, there.keys);
+        if (record.isAnew === true) {
+          const core = this.#cores.get().find((each) => each.tag === tag);
+          await core?.changeRecord((held) => ({ ...held, isAnew: undefined }));
+        }
       }
     }
     for (const [tag, space] of listed) {

@@ -52,7 +52,7 @@ export interface SpaceRecord {
   readonly left?: "leaving" | "gone" | "putting away" | "away" | undefined;
   /** The person's other devices know that it was left: if it stands there again, somebody has joined it anew. */
   readonly isLeftTold?: boolean;
-  /** Joined again after it was left: the person's other devices are to hear of it. */
+  /** Joined here, and not yet listed for the person's other devices: that it was left before does not count. */
   readonly isAnew?: boolean | undefined;
   /** Devices of members that are no news here (further-devices.ts). */
   readonly knownDevices?: {
@@ -119,11 +119,9 @@ export class SpaceRecords {
    * is there again.
    */
   async add(tag: SpaceTag, record: SpaceRecord): Promise<SpaceRecord> {
-    const kept = await this.#records.update(tag, (held) => {
-      if (held === undefined) return record;
-      if (!isLetGo(held)) return held;
-      return held.left === "gone" ? { ...record, isAnew: true } : record;
-    });
+    const kept = await this.#records.update(tag, (held) =>
+      held === undefined || isLetGo(held) ? record : held,
+    );
     return kept ?? record;
   }
 
