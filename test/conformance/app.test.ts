@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import type { OpenNote, Space } from "@skein/client/runtime/api.ts";
+import { PersonalSettings } from "@skein/client/runtime/settings.ts";
 import { LiveSpace } from "@skein/client/runtime/space.ts";
 import { SpaceRecords } from "@skein/client/runtime/space-records.ts";
 import {
@@ -240,6 +241,13 @@ describe("tabs of one device", () => {
       () => expect(spaceOf(second, tag).members.get()[0]?.name).toBe("Anna"),
       eventually,
     );
+  });
+
+  it("do not write a first value over one that is on its way", async () => {
+    const [ana] = await talking(world, "Ana");
+    const personal = new PersonalSettings(ana.space.core);
+    await Promise.all([personal.set("name", "Anna"), personal.setFirst("name", "Ana")]);
+    expect(personal.get("name").get()).toBe("Anna");
   });
 
   it("show their person's new name before any register says it", async () => {

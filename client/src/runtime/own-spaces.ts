@@ -129,7 +129,7 @@ export class OwnSpaces {
     const name = personal.get(nameKey).get();
     if (name !== undefined) await this.#host.called(name);
     // A further device waits for what the first one says.
-    else if (!me.isFurther) await personal.set(nameKey, me.name);
+    else if (!me.isFurther) await personal.setFirst(nameKey, me.name);
     const listed = new Map<SpaceTag, OwnSpace | "unknown">();
     for (const [key, bytes] of personal.bytes) {
       const tag = tagOfOwnSpace(key);

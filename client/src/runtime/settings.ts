@@ -17,6 +17,8 @@ export class PersonalSettings {
   readonly #version = new Cell(0);
   readonly changed: Observable<unknown> = this.#version;
   readonly #byKey = new Map<string, Observable<string | undefined>>();
+  /** Keys that this tab has set, also if that is not committed yet. */
+  readonly #setHere = new Set<string>();
   readonly #undo: (() => void)[];
   readonly ready: Promise<void>;
   #loading = Promise.resolve();
@@ -71,6 +73,7 @@ export class PersonalSettings {
 
   /** Resolves once it is committed. An empty value unsets the key. */
   async set(key: string, value: string | Uint8Array): Promise<void> {
+    this.#setHere.add(key);
     const bytes = typeof value === "string" ? new TextEncoder().encode(value) : value;
     const op: SetSetting = { key, value: bytes };
     const operation = encodeSetting(op);
@@ -78,6 +81,11 @@ export class PersonalSettings {
     const { head, lamport, index } = await this.#core.append(documents.settings, () => [operation]);
     this.#take({ id: { replica, seq: head.to, index }, lamport }, operation);
     this.#changed();
+  }
+
+  /** Of a key that is not set: it does not take the place of a value that is still on its way to the disk. */
+  async setFirst(key: string, value: string): Promise<void> {
+    if (!this.#setHere.has(key)) await this.set(key, value);
   }
 
   close(): void {
