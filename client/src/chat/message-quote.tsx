@@ -1,4 +1,5 @@
 /** The message that another one answers, in a line above it; pressing it leads there. */
+import { plainName } from "../files/file-words.ts";
 import type { Message, Quote } from "../runtime/api.ts";
 import { plainWords } from "./markdown.ts";
 import { useConversing } from "./writing.ts";
@@ -43,7 +44,7 @@ function quotedWords({ state, text }: Quote): string {
 
 /** What a message says, or how its files are called where it has no words. */
 export const wordsOrFiles = ({ text, files }: Pick<Message, "text" | "files">): string =>
-  text || files.map(({ name }) => name).join(", ");
+  text || files.map(({ name }) => plainName(name)).join(", ");
 
 /** The first words of a message, in one line. */
 export const excerpt = (text: string): string => plainWords(text.slice(0, unitsMax).toWellFormed());
