@@ -21,7 +21,7 @@ import { bringsFiles, choose } from "./choosing.ts";
 import { StaysHint } from "./channel-stays.tsx";
 import { Composer } from "./composer.tsx";
 import { MessageList, type Sought } from "./message-list.tsx";
-import { type Mentionable, MentionContext } from "./message-words.tsx";
+import { MentionContext, useMentionable } from "./message-words.tsx";
 import { openChannels } from "./open-channels.ts";
 import { takeAhead } from "./opened-ahead.ts";
 import { soughtMessage } from "./sought-message.ts";
@@ -294,18 +294,6 @@ const Conversation = memo(function Conversation({
     </ConversingContext>
   );
 });
-
-function useMentionable(): Mentionable {
-  return useShown(useSpace().members, (members) => ({
-    names: members.map(({ name }) => name),
-    mine: members.find(({ isMe }) => isMe)?.name,
-    namesakes: Object.fromEntries(
-      members.flatMap(({ id, namesake, isVerified }) =>
-        namesake === undefined || isVerified ? [] : [[id, namesake]],
-      ),
-    ),
-  }));
-}
 
 function TypingLine({ channel }: { readonly channel: DocumentId }) {
   const names = useShown(useSpace().members, (members) =>

@@ -14,6 +14,8 @@ describe("addresses in a text", () => {
     ["https://example.org/a, and", "https://example.org/a"],
     ["https://example.org…", "https://example.org"],
     ["“https://example.org”", "https://example.org"],
+    ["https://example.org/abc_", "https://example.org/abc_"],
+    ["请看https://example.org/x，然后我们", "https://example.org/x"],
     ["write to mailto:ana@example.org!", "mailto:ana@example.org"],
   ])("of %j", (text, address) => {
     expect(links(text).map(([words]) => words)).toEqual([address]);
@@ -91,6 +93,15 @@ it.each([
     "https://bank.example@evil.example",
     "https://bank.example@evil.example/",
     "https://bank.example@evil.example (evil.example)",
+  ],
+  ["bank.\uFE0Fexample", "https://evil.example/", "bank.\uFE0Fexample (evil.example)"],
+  ["bank\u2024example", "https://evil.example/", "bank\u2024example (evil.example)"],
+  ["https://bank.example", "mailto:?to=e@evil.example", "https://bank.example (mail)"],
+  ["ana@a.example", "mailto:a@a.example", "ana@a.example (a@a.example)"],
+  [
+    "https://b\u0430nk.com/",
+    "https://xn--bnk-6cd.com/",
+    "https://b\u0430nk.com/ (xn--bnk-6cd.com)",
   ],
   ["https://a.example/#\u202Eknab", "https://a.example/", "https://a.example/#knab"],
 ])("a link that says %j and leads to %s does not pass for another", (text, href, shown) => {

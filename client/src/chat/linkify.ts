@@ -2,6 +2,7 @@
  * Finds web addresses in plain text. The text itself is never changed and never becomes HTML: the view
  * draws each segment as a text node, links inside an anchor whose address passed `safeAddress`.
  */
+import { isWordBefore } from "./word-edges.ts";
 
 export interface Segment {
   readonly text: string;
@@ -10,7 +11,7 @@ export interface Segment {
 }
 
 const beginning = /https?:\/\/|mailto:|www\./giu;
-const candidate = /(?:https?:\/\/|mailto:|www\.)[^\s<>"“”«»]+/iuy;
+const candidate = /(?:https?:\/\/|mailto:|www\.)[^\s<>"“”«»，。、；！？（）「」]+/iuy;
 /** More than any host has. Only the host can make an address none. */
 const headMax = 400;
 const protocols: ReadonlySet<string> = new Set(["http:", "https:", "mailto:"]);
@@ -38,18 +39,22 @@ export function segmentsOf(text: string): Segment[] {
   return segments;
 }
 
-/** The address that begins at `at`, if one does. */
+/**
+ * The address that begins at `at`, if one does.
+ * @param isUnderscored an underscore behind it closes an emphasis; otherwise it is the last of a key.
+ */
 export function linkAt(
   text: string,
   at: number,
+  isUnderscored = false,
 ): { readonly text: string; readonly href: string } | undefined {
   // A word that merely contains the letters, like "awww.".
-  if (/[\p{L}\p{N}]$/u.test(text.slice(Math.max(0, at - 2), at))) return undefined;
+  if (isWordBefore(text, at)) return undefined;
   if (!hasHost(text.slice(at, at + headMax))) return undefined;
   candidate.lastIndex = at;
   const match = candidate.exec(text);
   if (match === null) return undefined;
-  const address = withoutTail(match[0]);
+  const address = withoutTail(match[0], isUnderscored);
   const href = safeAddress(address);
   if (href === undefined || /^(?:www\.|mailto:|https?:\/\/)$/iu.test(address)) return undefined;
   return { text: address, href };
@@ -61,7 +66,7 @@ function hasHost(head: string): boolean {
   const [begun = ""] = candidate.exec(head) ?? [];
   const isEndless =
     begun.length === headMax && !/^(?:https?:\/\/|www\.)[^/?#]+[/?#]|^mailto:/iu.test(begun);
-  return !isEndless && safeAddress(withoutTail(begun)) !== undefined;
+  return !isEndless && safeAddress(withoutTail(begun, true)) !== undefined;
 }
 
 /**
@@ -70,15 +75,27 @@ function hasHost(head: string): boolean {
  */
 export function linkWords(text: string, href: string): string {
   const words = text.replaceAll(/\p{Bidi_Control}/gu, "");
-  const { hostname, pathname } = new URL(href);
-  const seen = words.replaceAll(/\p{Cf}/gu, "").trim();
-  if (!/[\p{L}\p{N}]\.\p{L}{2}|:\/\//u.test(seen)) return words;
+  const seen = words.normalize("NFKC").replaceAll(unseen, "").trim();
+  if (!/[\p{L}\p{N}]\.\p{L}{2}|:\/\//u.test(seen) || isOwnAddress(seen, new URL(href)))
+    return words;
+  return withHost(words, href);
+}
+
+const unseen = /[\p{Cf}\p{Default_Ignorable_Code_Point}]/gu;
+
+function isOwnAddress(seen: string, { href, hostname, pathname }: URL): boolean {
+  if (hostname === "") return seen === pathname || seen === href;
+  // Letters of other scripts can look like those of any host.
+  if (hostname.includes("xn--") && !seen.includes(hostname)) return false;
   const claimed = URL.parse(/^(?:https?|mailto):/iu.test(seen) ? seen : `https://${seen}`);
-  const isOwn =
-    hostname === ""
-      ? seen.endsWith(pathname) || seen === href
-      : claimed?.hostname === hostname && claimed.username === "";
-  return isOwn ? words : `${words} (${hostname || pathname})`;
+  return claimed?.hostname === hostname && claimed.username === "";
+}
+
+/** Once, also where it is asked for twice. */
+export function withHost(words: string, href: string): string {
+  const { hostname, pathname } = new URL(href);
+  const host = ` (${hostname || pathname || "mail"})`;
+  return words.endsWith(host) ? words : words + host;
 }
 
 function plain(text: string): Segment {
@@ -86,13 +103,13 @@ function plain(text: string): Segment {
 }
 
 /** Without the punctuation of the sentence around it; a bracket stays if it was opened inside. */
-function withoutTail(address: string): string {
+function withoutTail(address: string, isUnderscored: boolean): string {
   /** By closing bracket: how many more of it there are than were opened. */
   const unopened = new Map<string, number>();
   let end = address.length;
   for (; end > 0; end--) {
     const last = address.charAt(end - 1);
-    if (/[.,;:!?'’…*_~]/u.test(last)) continue;
+    if (/[.,;:!?'’…*~]/u.test(last) || (last === "_" && isUnderscored)) continue;
     const opening = brackets[last];
     if (opening === undefined) break;
     const count = unopened.get(last) ?? address.split(last).length - address.split(opening).length;

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type Block, blocksOf, type Inline, mentionsIn, plainWords } from "./markdown.ts";
+import type { Inline } from "./inlines.ts";
+import { type Block, blocksOf, mentionsIn, plainWords } from "./markdown.ts";
 
 /** Tokens as text that shows what they are. */
 const shownInline = (inline: Inline): string => {
@@ -55,11 +56,68 @@ describe("Markdown in messages", () => {
     expect(line(text)).toEqual([expected]);
   });
 
+  it.each([
+    "2*3*4",
+    "a**2 + b**2",
+    "Lehrer*innen und Schüler*innen",
+    "src/**/*.ts and *.log,*.txt",
+    "__init__.py",
+    "foo__bar__",
+    "¯\\_(ツ)_/¯",
+    "मेरे_दो_ x",
+    "𝒶_b_",
+    ">= 5 needed",
+    ">5 people",
+    "a ***** b *****",
+    "@channel-ops, npm i @channel/x, @Ana_bot, medium.com/@ana, @Ana\u0301",
+  ])("leaves %j as it was typed", (text) => {
+    expect(read(text)).toEqual([["paragraph", text]]);
+  });
+
+  it.each([
+    ["Use *args and `**kwargs`", "Use *args and <code **kwargs>"],
+    ["*see `a*b`*", "<emphasis see <code a*b>>"],
+    ["_foo and `bar_`", "_foo and <code bar_>"],
+    ["*.log at https://a.org/*/b", "*.log at <https://a.org/*/b https://a.org/*/b>"],
+    ["*a **b** c*", "<emphasis a <strong b> c>"],
+    ["**a *b***", "<strong a <emphasis b>>"],
+    ["(*a*), **b:** **(c)**.", "(<emphasis a>), <strong b:> <strong (c)>."],
+    ["这是**重点**内容, **굵게**를", "这是<strong 重点>内容, <strong 굵게>를"],
+    ["_at https://a.org/b_", "<emphasis at <https://a.org/b https://a.org/b>>"],
+    ["https://a.org/b_", "<https://a.org/b_ https://a.org/b_>"],
+    ["```foo()```", "<code foo()>"],
+    ["[x](https://a.org/A_(b))", "<https://a.org/A_(b) x>"],
+    ["你好@Anaさん, @Ana/@Zoë, _@Ana_", "你好<@Ana>さん, <@Ana>/<@Zoë>, <emphasis <@Ana>>"],
+  ])("finds where things end in %j", (text, expected) => {
+    expect(line(text)).toEqual([expected]);
+  });
+
+  it.each(["```js\nfoo()```\nhi @Ana", "``` js\nfoo()\n```\nhi @Ana"])(
+    "a code block ends where it was meant to in %j",
+    (text) => {
+      expect(read(text)).toEqual([
+        ["code", "js", "foo()"],
+        ["paragraph", "hi <@Ana>"],
+      ]);
+    },
+  );
+
+  it("links that are put together to look like an address say where they lead", () => {
+    const text = "[bank](https://evil.example/1)**[.example](https://evil.example/2)**";
+    expect(plainWords(text)).toBe("bank.example (evil.example)");
+  });
+
+  it("is never nested deeper than can be drawn", () => {
+    const text = `${"*a _b ".repeat(1_000)}c${"_ d*".repeat(1_000)}`;
+    expect(JSON.stringify(read(text))).not.toMatch(/(?:<emphasis [ab] ){20}/u);
+  });
+
   it("keeps the numbers that somebody wrote", () => {
     expect(read("2. yes\n3. too\n5. no")).toEqual([
       ["list", 2, "yes", "too"],
       ["list", 5, "no"],
     ]);
+    expect(plainWords("3. Oktober passt")).toBe("3. Oktober passt");
   });
 
   it.each([
@@ -84,7 +142,7 @@ describe("Markdown in messages", () => {
     ]);
     expect(read("```\nopen")).toEqual([["code", "", "open"]]);
     expect(read("```not one\n- ")).toEqual([["paragraph", "```not one\n- "]]);
-    expect(plainWords(text)).toBe("Look: const a = **1**; said twice one, two three end");
+    expect(plainWords(text)).toBe("Look: const a = **1**; said twice one, two 3. three end");
   });
 
   it("tells who is mentioned, wherever that is but in code", () => {

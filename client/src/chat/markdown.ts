@@ -5,16 +5,7 @@
  * the text, whatever somebody sends.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { linkAt, safeAddress } from "./linkify.ts";
-
-export type Inline =
-  | { readonly kind: "text"; readonly text: string }
-  | { readonly kind: "code"; readonly text: string }
-  | { readonly kind: "strong" | "emphasis"; readonly content: readonly Inline[] }
-  | { readonly kind: "link"; readonly href: string; readonly text: string }
-  /** `text`: its title when the message was written. */
-  | { readonly kind: "note"; readonly note: DocumentId; readonly text: string }
-  | { readonly kind: "mention"; readonly name: string };
+import { type Inline, inlinesOf } from "./inlines.ts";
 
 export type Block =
   | { readonly kind: "paragraph"; readonly content: readonly Inline[] }
@@ -27,10 +18,15 @@ export type Block =
       readonly items: readonly (readonly Inline[])[];
     };
 
-const fence = /^```([\w+#.-]{0,20})\s*$/u;
-/** Everybody in a channel. */
-export const everybody = "channel";
-const depthMax = 6;
+const fence = /^``` ?([\w+#.-]{0,20})\s*$/u;
+/** Not `>= 5`, nor a face. */
+const quoted = /^>(?: |$|(?=[\p{L}"“>]))/u;
+const bullet = /^[-*•] (?=\S)/u;
+const numbered = /^(\d{1,9})[.)] /u;
+const plainLine = new RegExp(
+  `^(?!${[fence, quoted, bullet, numbered].map(({ source }) => source).join("|")})`,
+  "u",
+);
 
 /** @param names whom `@` may mention, as they are called now. */
 export function blocksOf(text: string, names: readonly string[]): Block[] {
@@ -51,190 +47,39 @@ export function blocksOf(text: string, names: readonly string[]): Block[] {
   };
   while (at < lines.length) {
     const line = lines[at] ?? "";
-    const number = /^(\d{1,9})[.)] /u.exec(line)?.[1];
+    const number = numbered.exec(line)?.[1];
     const language = fence.exec(line)?.[1];
     if (language !== undefined) {
-      let last = at + 1;
-      while (last < lines.length && !/^```\s*$/u.test(lines[last] ?? "")) last++;
-      blocks.push({ kind: "code", language, text: lines.slice(at + 1, last).join("\n") });
-      at = last + 1;
-    } else if (/^> ?/u.test(line)) {
-      blocks.push({ kind: "quote", content: inline(take(/^> ?/u)) });
-    } else if (/^[-*•] \S/u.test(line)) {
-      const items = take(/^[-*•] (?=\S)/u).map((item) => inline([item]));
+      const code: string[] = [];
+      for (at++; at < lines.length;) {
+        const its = lines[at++] ?? "";
+        const isLast = its.trimEnd().endsWith("```");
+        // People close it behind their last line as well.
+        const said = isLast ? its.trimEnd().slice(0, -3) : its;
+        if (!isLast || said.trim() !== "") code.push(said);
+        if (isLast) break;
+      }
+      blocks.push({ kind: "code", language, text: code.join("\n") });
+    } else if (quoted.test(line)) {
+      blocks.push({ kind: "quote", content: inline(take(quoted)) });
+    } else if (bullet.test(line)) {
+      const items = take(bullet).map((item) => inline([item]));
       blocks.push({ kind: "list", start: undefined, items });
     } else if (number !== undefined) {
       // A list counts on by itself: where the numbers do not, another one begins.
       const items: Inline[][] = [];
       for (; at < lines.length; at++) {
-        const [, its, item = ""] = /^(\d{1,9})[.)] (.*)/su.exec(lines[at] ?? "") ?? [];
+        const item = lines[at] ?? "";
+        const [mark = "", its] = numbered.exec(item) ?? [];
         if (Number(its) !== Number(number) + items.length) break;
-        items.push(inline([item]));
+        items.push(inline([item.slice(mark.length)]));
       }
       blocks.push({ kind: "list", start: Number(number), items });
     } else {
-      const lead = take(/^(?!```[\w+#.-]{0,20}\s*$|> ?|[-*•] \S|\d{1,9}[.)] )/u);
-      blocks.push({ kind: "paragraph", content: inline(lead) });
+      blocks.push({ kind: "paragraph", content: inline(take(plainLine)) });
     }
   }
   return blocks;
-}
-
-/** Where markup may begin. */
-const opening = /[`*_[@]|https?:\/\/|mailto:|www\./giu;
-
-function inlinesOf(text: string, names: readonly string[], depth = 0): Inline[] {
-  const found: Inline[] = [];
-  /** Marks that do not close any more from here on. */
-  const open = new Set<string>();
-  let done = 0;
-  let at = 0;
-  while (at < text.length) {
-    opening.lastIndex = at;
-    const next = opening.exec(text);
-    if (next === null) break;
-    const read = readInline(text, next.index, names, depth, open);
-    if (read === undefined) {
-      at = next.index + 1;
-      continue;
-    }
-    if (next.index > done) found.push({ kind: "text", text: text.slice(done, next.index) });
-    found.push(read.inline);
-    done = at = read.end;
-  }
-  if (done < text.length) found.push({ kind: "text", text: text.slice(done) });
-  return found;
-}
-
-interface Read {
-  readonly inline: Inline;
-  readonly end: number;
-}
-
-function readInline(
-  text: string,
-  at: number,
-  names: readonly string[],
-  depth: number,
-  open: Set<string>,
-): Read | undefined {
-  switch (text.charAt(at)) {
-    case "`":
-      return readCode(text, at, open);
-    case "*":
-    case "_":
-      return depth < depthMax ? readEmphasis(text, at, names, depth, open) : undefined;
-    case "[":
-      return readLink(text, at);
-    case "@":
-      return readMention(text, at, names);
-    default: {
-      const link = linkAt(text, at);
-      if (link === undefined) return undefined;
-      return { inline: { kind: "link", ...link }, end: at + link.text.length };
-    }
-  }
-}
-
-function readCode(text: string, at: number, open: Set<string>): Read | undefined {
-  const mark = text.startsWith("``", at) ? "``" : "`";
-  const begin = at + mark.length;
-  const end = open.has(mark) ? -1 : text.indexOf(mark, begin);
-  if (end < 0) open.add(mark);
-  if (end <= begin) return undefined;
-  return { inline: { kind: "code", text: text.slice(begin, end) }, end: end + mark.length };
-}
-
-function readEmphasis(
-  text: string,
-  at: number,
-  names: readonly string[],
-  depth: number,
-  open: Set<string>,
-): Read | undefined {
-  const letter = text.charAt(at);
-  const mark = text.startsWith(letter + letter, at) ? letter + letter : letter;
-  const begin = at + mark.length;
-  // Like snake_case, and 2 * 3.
-  if (letter === "_" && isWord(text, at - 1)) return undefined;
-  if (open.has(mark) || isSpace(text, begin)) return undefined;
-  for (let end = text.indexOf(mark, begin); end >= 0; end = text.indexOf(mark, end + 1)) {
-    const after = end + mark.length;
-    if (end === begin || isSpace(text, end - 1)) continue;
-    if (letter === "_" && isWord(text, after)) continue;
-    // Of three the last two close the two that opened first.
-    if (mark.length === 2 && text.charAt(after) === letter) continue;
-    const content = inlinesOf(text.slice(begin, end), names, depth + 1);
-    return { inline: { kind: mark.length === 2 ? "strong" : "emphasis", content }, end: after };
-  }
-  open.add(mark);
-  return undefined;
-}
-
-const isSpace = (text: string, at: number): boolean => /^\s?$/u.test(text.charAt(at));
-const isWord = (text: string, at: number): boolean => /^[\p{L}\p{N}]/u.test(text.charAt(at));
-
-const link = /\[([^\][\n]{1,500})\]\(([^\s()]{1,2000})\)/uy;
-
-const noteAddress = /^note:([0-9a-f]{16})$/u;
-
-/** Any other address than one of the web, of mail or of a note leaves the text as it is. */
-function readLink(text: string, at: number): Read | undefined {
-  link.lastIndex = at;
-  const [whole, words, address] = link.exec(text) ?? [];
-  if (whole === undefined || words === undefined || address === undefined) return undefined;
-  const note = noteAddress.exec(address)?.[1] as DocumentId | undefined;
-  if (note !== undefined) {
-    return { inline: { kind: "note", note, text: words }, end: at + whole.length };
-  }
-  const href = safeAddress(address);
-  if (href === undefined) return undefined;
-  return { inline: { kind: "link", href, text: words }, end: at + whole.length };
-}
-
-/** The longest name that stands there, whatever its capitals. */
-function readMention(text: string, at: number, names: readonly string[]): Read | undefined {
-  if (isWord(text, at - 1)) return undefined;
-  let read: Read | undefined;
-  let here = lettersOf(names);
-  let end = at + 1;
-  while (end < text.length) {
-    const letter = String.fromCodePoint(text.codePointAt(end) ?? 0);
-    const next = here.next.get(letter.toLowerCase());
-    if (next === undefined) break;
-    here = next;
-    end += letter.length;
-    const { name } = here;
-    if (name !== undefined && !isWord(text, end)) read = { inline: { kind: "mention", name }, end };
-  }
-  return read;
-}
-
-/** Names, letter by letter: somebody may send thousands of `@` to thousands of members. */
-interface Letters {
-  readonly next: Map<string, Letters>;
-  /** That ends here. */
-  name?: string;
-}
-
-const lettersByNames = new WeakMap<readonly string[], Letters>();
-
-function lettersOf(names: readonly string[]): Letters {
-  const known = lettersByNames.get(names);
-  if (known !== undefined) return known;
-  const first: Letters = { next: new Map() };
-  for (const name of [everybody, ...names]) {
-    let here = first;
-    for (const letter of name) {
-      const key = letter.toLowerCase();
-      const next = here.next.get(key) ?? { next: new Map() };
-      here.next.set(key, next);
-      here = next;
-    }
-    here.name ??= name;
-  }
-  lettersByNames.set(names, first);
-  return first;
 }
 
 /** Who is mentioned, by their names in `names`, or `everybody`. */
@@ -269,7 +114,11 @@ export function plainWords(text: string): string {
   return blocksOf(text, [])
     .map((block) => {
       if (block.kind === "code") return block.text;
-      return block.kind === "list" ? block.items.map(wordsOf).join(", ") : wordsOf(block.content);
+      if (block.kind !== "list") return wordsOf(block.content);
+      const { start, items } = block;
+      if (start === undefined) return items.map(wordsOf).join(", ");
+      // A line that begins with a date is a list, too.
+      return items.map((item, at) => `${start + at}. ${wordsOf(item)}`).join(" ");
     })
     .join(" ")
     .replaceAll(/\s+/gu, " ")

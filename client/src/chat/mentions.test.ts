@@ -9,6 +9,7 @@ describe("names behind an @", () => {
     ["@", ["Ana", "Ana Maria", "Ben", "Çağla", "channel"]],
     ["hi @an", ["Ana", "Ana Maria"]],
     ["(@Ana M", ["Ana Maria"]],
+    ["你好@b", ["Ben"]],
     ["@ç", ["Çağla"]],
     ["@c", ["channel"]],
   ])("are offered for %j", (text, expected) => {

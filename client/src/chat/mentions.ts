@@ -1,5 +1,6 @@
 /** Completes the names of members behind an `@`, and the titles of notes behind `[[`. */
-import { everybody } from "./markdown.ts";
+import { everybody } from "./inlines.ts";
+import { isWordBefore } from "./word-edges.ts";
 
 export interface Completion {
   readonly of: "members" | "notes";
@@ -12,8 +13,8 @@ export interface Completion {
 
 /** As many as are looked at before somebody types on. */
 const shownMax = 6;
-/** `@` at the beginning of a word, and what may be a name behind it, up to the caret. */
-const begun = /(?:^|[^\p{L}\p{N}])@([^@\n]{0,60})$/u;
+/** `@` and what may be a name behind it, up to the caret. */
+const begun = /@([^@\n]{0,60})$/u;
 
 const begunNote = /\[\[([^\][\n]{0,60})$/u;
 
@@ -48,6 +49,7 @@ export function completionAt(
   const written = begun.exec(text.slice(Math.max(0, caret - 80), caret))?.[1];
   // Behind a space somebody goes on with the sentence.
   if (written === undefined || /\s$/u.test(written)) return undefined;
+  if (isWordBefore(text, caret - written.length - 1)) return undefined;
   const lower = written.toLowerCase();
   const fitting = [...new Set([...names, everybody])].filter((name) =>
     name.toLowerCase().startsWith(lower),

@@ -47,4 +47,4 @@ export const wordsOrFiles = ({ text, files }: Pick<Message, "text" | "files">): 
   text || files.map(({ name }) => plainName(name)).join(", ");
 
 /** The first words of a message, in one line. */
-export const excerpt = (text: string): string => plainWords(text.slice(0, unitsMax).toWellFormed());
+export const excerpt = (text: string): string => plainWords(text).slice(0, unitsMax).toWellFormed();

@@ -1,8 +1,10 @@
 /** What a message says: tokens of its Markdown as elements. Nothing of it is ever read as HTML. */
 import { createContext, memo, useContext, useMemo } from "react";
 import { useApp, useSpace } from "../ui/app-context.ts";
+import { useShown } from "../ui/observable.ts";
+import { everybody, type Inline } from "./inlines.ts";
 import { linkWords } from "./linkify.ts";
-import { type Block, blocksOf, everybody, type Inline } from "./markdown.ts";
+import { type Block, blocksOf } from "./markdown.ts";
 import { NoteLink } from "./note-link.tsx";
 import { noteAt, spaceOfNotes } from "./note-links.ts";
 import "./message-words.css";
@@ -20,6 +22,18 @@ export const MentionContext = createContext<Mentionable>({
   mine: undefined,
   namesakes: {},
 });
+
+export function useMentionable(): Mentionable {
+  return useShown(useSpace().members, (members) => ({
+    names: members.map(({ name }) => name),
+    mine: members.find(({ isMe }) => isMe)?.name,
+    namesakes: Object.fromEntries(
+      members.flatMap(({ id, namesake, isVerified }) =>
+        namesake === undefined || isVerified ? [] : [[id, namesake]],
+      ),
+    ),
+  }));
+}
 
 export const MessageWords = memo(function MessageWords({ text }: { readonly text: string }) {
   const { names } = useContext(MentionContext);

@@ -13,7 +13,7 @@ import { useNow, useObservable } from "../ui/observable.ts";
 import { momentWords } from "../ui/time-words.ts";
 import { useOpen } from "../ui/use-open.ts";
 import { Meanwhile } from "../ui/later.tsx";
-import { MessageWords } from "./message-words.tsx";
+import { MentionContext, MessageWords, useMentionable } from "./message-words.tsx";
 import { soughtMessage } from "./sought-message.ts";
 import { answerWanted } from "./writing.ts";
 import "./thread-panel.css";
@@ -32,8 +32,9 @@ export function ThreadPanel({ channel, message }: ThreadPanelProps) {
     [space, channel, message],
   );
   const thread = useOpen(open, close);
+  const mentionable = useMentionable();
   return (
-    <>
+    <MentionContext value={mentionable}>
       <div className="panel-head">
         <h2 className="panel-title">Thread</h2>
         <IconButton label="Close thread" onPress={() => setSide(undefined)}>
@@ -51,7 +52,7 @@ export function ThreadPanel({ channel, message }: ThreadPanelProps) {
             <Messages channel={channel} thread={thread.value} />
           ))}
       </div>
-    </>
+    </MentionContext>
   );
 }
 

@@ -1,5 +1,6 @@
 /** A channel as Markdown: who said what and when, with links to the files beside it. */
-import { type Block, blocksOf, type Inline } from "../chat/markdown.ts";
+import type { Inline } from "../chat/inlines.ts";
+import { type Block, blocksOf } from "../chat/markdown.ts";
 import { markdownOf } from "./note-markdown.ts";
 import type { SavedChannel, SavedFile, SavedMessage, SavedNode } from "./space-file.ts";
 

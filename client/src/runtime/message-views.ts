@@ -8,6 +8,7 @@ import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import { expiresAtMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
+import { plainName } from "../files/file-words.ts";
 import type { Message, Observable, Quote } from "./api.ts";
 import type { ChannelAmendments } from "./channel-amendments.ts";
 import type { WindowRow } from "./channel-window.ts";
@@ -88,7 +89,10 @@ export class MessageViews {
     const authorName = this.#nameOfAuthor(author);
     if (amended.isDeleted || this.#hidden.get().has(message))
       return { message, state: "deleted", authorName, text: "" };
-    return { message, state: "here", authorName, text: amended.versions.at(-1)?.text ?? "" };
+    const text = amended.versions.at(-1)?.text ?? "";
+    const standsIn = this.#amendments.filesOf(stored).some((file) => file.standsIn);
+    const isNames = standsIn && amended.versions.length === 1;
+    return { message, state: "here", authorName, text: isNames ? plainName(text) : text };
   }
 
   /** What has become of a message, as views show it. */

@@ -7,7 +7,8 @@ import { mergeVectors, type VersionVector } from "@skein/shared/clock/version-ve
 import { signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
-import { everybody, mentionsIn } from "../chat/markdown.ts";
+import { everybody } from "../chat/inlines.ts";
+import { mentionsIn } from "../chat/markdown.ts";
 import { amendedMessages, textOf } from "./amended-messages.ts";
 import { authorsIn } from "./channel-amendments.ts";
 import { nameOfStamp } from "./message-views.ts";
