@@ -42,6 +42,9 @@ export const authorsIn = (core: SpaceCore): Authors => ({
 /** Where a message is, as amendments name it. */
 const nameOfStamp = (stamp: Stamp): string => orderKey(stamp);
 
+/** Each is read from the database, and anybody can pin any number of messages, also such as never were. */
+export const pinsShownMax = 500;
+
 export class ChannelAmendments {
   /** Counts changes. */
   readonly version = new Cell(0);
@@ -56,6 +59,7 @@ export class ChannelAmendments {
   readonly #pins = new Map<string, Delivered<Amendment>>();
   readonly #authors: Authors;
   #pinned: readonly Stamp[] = [];
+  #pinnedNames: ReadonlySet<string> = new Set();
   /** Messages that were looked for by name; undefined for those that are not here. */
   readonly #named = new Map<string, Message | undefined>();
 
@@ -65,15 +69,14 @@ export class ChannelAmendments {
     this.#channel = channel;
   }
 
-  /** The newest pin first. */
+  /** The newest pin first, and `pinsShownMax` at most. */
   get pinned(): readonly Stamp[] {
     return this.#pinned;
   }
 
   isPinned(message: Message): boolean {
     if (this.#pinned.length === 0) return false;
-    const name = nameOfStamp(this.stampOf(message));
-    return this.#pinned.some((stamp) => nameOfStamp(stamp) === name);
+    return this.#pinnedNames.has(nameOfStamp(this.stampOf(message)));
   }
 
   /** How amendments name a message. */
@@ -118,8 +121,16 @@ export class ChannelAmendments {
     this.#named.set(nameOfStamp(this.stampOf(message)), message);
   }
 
+  /** It was applied just now: a pin of it may have come before. */
+  came(message: Message): void {
+    if (!this.isPinned(message)) return;
+    this.know(message);
+    this.#changed();
+  }
+
   /** Of applied entries, and of own ones as soon as they are committed. False if there is nothing new. */
   add(amendments: readonly Delivered<Amendment>[]): boolean {
+    const pins = this.#pins.size;
     let news = false;
     for (const amendment of amendments) {
       const { kind } = amendment.op;
@@ -139,7 +150,7 @@ export class ChannelAmendments {
       news = true;
     }
     if (!news) return false;
-    this.#pinned = pinnedIn([...this.#pins.values()]);
+    if (this.#pins.size !== pins) this.#foldPins();
     this.#changed();
     return true;
   }
@@ -184,6 +195,11 @@ export class ChannelAmendments {
     await this.readNamed(this.#pinned);
   }
 
+  /** The pinned messages that were not looked for yet. */
+  readNewPins(): Promise<void> {
+    return this.readNamed(this.#pinned.filter((stamp) => !this.#named.has(nameOfStamp(stamp))));
+  }
+
   /** Reads messages that may stand anywhere. Those that were not found are looked for again. */
   async readNamed(stamps: readonly Stamp[]): Promise<void> {
     const missing = stamps.filter((stamp) => this.named(stamp) === undefined);
@@ -191,10 +207,11 @@ export class ChannelAmendments {
       missing.map(async (stamp) => {
         const message = await this.find(stamp);
         if (message !== undefined) await this.#readTimes(message.lamport, message.lamport);
-        this.#named.set(nameOfStamp(stamp), message);
+        // It may have come meanwhile.
+        this.#named.set(nameOfStamp(stamp), message ?? this.named(stamp));
       }),
     );
-    if (missing.length > 0) this.#changed();
+    if (missing.some((stamp) => this.named(stamp) !== undefined)) this.#changed();
   }
 
   /** What an own entry said is taken back. */
@@ -208,7 +225,7 @@ export class ChannelAmendments {
     }
     for (const [name, message] of this.#named)
       if (message && isOf(message)) this.#named.delete(name);
-    this.#pinned = pinnedIn([...this.#pins.values()]);
+    this.#foldPins();
     this.#changed();
   }
 
@@ -219,7 +236,7 @@ export class ChannelAmendments {
     this.#answers.clear();
     this.#pins.clear();
     this.#named.clear();
-    this.#pinned = [];
+    this.#foldPins();
     this.#changed();
   }
 
@@ -242,6 +259,12 @@ export class ChannelAmendments {
     ]);
     this.add(amendments);
     this.addFiles(files);
+  }
+
+  #foldPins(): void {
+    const pinned = pinnedIn([...this.#pins.values()]);
+    this.#pinned = pinned.slice(0, pinsShownMax);
+    this.#pinnedNames = new Set(pinned.map(nameOfStamp));
   }
 
   #changed(): void {

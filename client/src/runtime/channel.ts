@@ -471,6 +471,7 @@ export class LiveChannel implements OpenChannel {
       if (entry.document !== this.id) continue;
       this.#amendments.addEntry(entry);
       for (const message of messagesOf(entry)) {
+        this.#amendments.came(message);
         named.push(this.#amendments.of(message).answers);
         const isHere = this.#window.add(message);
         if (isHere || this.#window.isOlder(message)) {
@@ -479,11 +480,11 @@ export class LiveChannel implements OpenChannel {
         news ||= isHere;
       }
     }
-    named.push(...this.#amendments.pinned);
     const { troubles } = this.#options.core.device;
-    this.#amendments
-      .readNamed(named.filter((stamp) => stamp !== undefined))
-      .catch((error: unknown) => troubles.storage(`channel ${this.id}`, error));
+    Promise.all([
+      this.#amendments.readNamed(named.filter((stamp) => stamp !== undefined)),
+      this.#amendments.readNewPins(),
+    ]).catch((error: unknown) => troubles.storage(`channel ${this.id}`, error));
     if (news) this.#changed();
   }
 
