@@ -111,6 +111,54 @@ it("notes are found by their words, also by those written since", async () => {
   await note.close();
 });
 
+/** A note of one paragraph. */
+async function noteOf(space: Space, ...children: readonly (Y.XmlElement | Y.XmlText)[]) {
+  const id = await space.createNote("Orchard");
+  const note = await space.openNote(id);
+  const paragraph = new Y.XmlElement("paragraph");
+  paragraph.insert(0, [...children]);
+  note.doc.getXmlFragment(note.fragment).push([paragraph]);
+  await note.close();
+  return id;
+}
+
+it("a note is found whatever others hold: many in the trash, or one that is made up", async () => {
+  const { space } = await founded();
+  for (let count = 0; count < 10; count++) {
+    await space.trashNote(await noteOf(space, new Y.XmlText("plums")), true);
+  }
+  const link = new Y.XmlElement<{ title: object }>("noteLink");
+  link.setAttribute("title", { toString: 1 });
+  await noteOf(space, link as unknown as Y.XmlElement);
+  // As a line stands there that was split and joined again.
+  await noteOf(space, new Y.XmlText("We dry plu"), new Y.XmlText("ms in the sun"));
+  await expect
+    .poll(() => excerpts(space, "plums"), eventually)
+    .toEqual(["We dry plums in the sun"]);
+});
+
+it("has:link finds all that is drawn as one, and a note is found by where it leads", async () => {
+  const { space } = await founded();
+  const words = new Y.XmlText();
+  words.insert(0, "the forecast", { link: { href: "https://weather.example/" } });
+  await noteOf(space, words);
+  await (await openGeneral(space)).post("www.plums.example");
+  await expect
+    .poll(() => excerpts(space, "has:link"), eventually)
+    .toEqual(["the forecast", "www.plums.example"]);
+  expect(await excerpts(space, "weather")).toEqual(["the forecast"]);
+});
+
+it("a conversation that could not be searched is said to be left out", async () => {
+  const { tab, space } = await founded();
+  await tab.app.converse(space.tag, { kind: "private", name: "plums", others: [] });
+  await expect.poll(() => space.conversations.get(), eventually).toHaveLength(1);
+  const found = { texts: [], isReading: false, partial: [] };
+  const { inner } = spaceOf(tab, space.tag);
+  const answer = await inner.search(Promise.resolve(found), () => Promise.resolve(undefined));
+  expect(answer?.failed).toEqual(space.conversations.get().map(({ channel }) => channel));
+});
+
 it("notes that speak of one are found, and their words become links that can be taken back", async () => {
   const { space, other } = await founded();
   const bees = await space.createNote("Bees");

@@ -1,9 +1,9 @@
 /** All comments on a note beside it: what they are about, who said what, and what is settled. */
-import { useCallback, useEffect, useMemo, useRef, useState } from "react";
+import { useCallback, useEffect, useRef, useState } from "react";
 import { Check, MoreHorizontal, Pencil, RotateCcw, Trash2, X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
-import { type Mentionable, MentionContext, MessageWords } from "../chat/message-words.tsx";
+import { MentionContext, MessageWords, useMentionable } from "../chat/message-words.tsx";
 import { ReadWatch } from "../chat/read-watch.ts";
 import type { Message } from "../runtime/api.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
@@ -38,15 +38,7 @@ export function CommentsPanel({ note }: { readonly note: DocumentId }) {
   const { setSide } = useWays();
   const open = useCallback(() => space.openComments(note), [space, note]);
   const comments = useOpen(open, close);
-  const members = useObservable(space.members);
-  const mentionable = useMemo(
-    (): Mentionable => ({
-      names: members.map(({ name }) => name),
-      mine: members.find(({ isMe }) => isMe)?.name,
-      namesakes: {},
-    }),
-    [members],
-  );
+  const mentionable = useMentionable();
   return (
     <MentionContext value={mentionable}>
       <div className="panel-head">
@@ -96,6 +88,13 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   const soughtName = sought?.note === note ? sought.name : undefined;
   const isSought = ({ name, messages }: CommentThread) =>
     name === soughtName || messages.some(({ key }) => channel.nameOf(key) === soughtName);
+  // Search leads to resolved ones, too. One that is resolved while it is looked at goes out of sight as any does.
+  const [ledTo, setLedTo] = useState<typeof sought>();
+  const soughtThread = soughtName === undefined ? undefined : threads.find(isSought);
+  if (soughtThread !== undefined && ledTo !== sought) {
+    setLedTo(sought);
+    if (soughtThread.mark.isResolved) setShowsResolved(true);
+  }
   // A thread goes into the other list, and its button with it: the keyboard follows as far as that is shown.
   const moving = useRef<string>(undefined);
   const toggle = useRef<HTMLDivElement>(null);

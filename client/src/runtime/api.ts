@@ -579,6 +579,8 @@ export interface FoundTexts {
   readonly isReading: boolean;
   /** Documents of which a part is still to come to this device. */
   readonly partial: readonly DocumentId[];
+  /** Channels of conversations that could not be searched this time. */
+  readonly failed?: readonly DocumentId[];
 }
 
 /** Which notes speak of one, see `NoteMentions`. */
@@ -969,7 +971,7 @@ export interface OpenChannel {
   loadNewer(): Promise<void>;
   /** Shows the end of the channel, if it is not there already. */
   toNewest(): Promise<void>;
-  /** Messages that somebody pinned, the newest pin first; deleted ones are none. */
+  /** Messages that somebody pinned, the newest 500 pins and the newest first; deleted ones are none. */
   readonly pinned: Observable<readonly Message[]>;
   /**
    * Refused with a reason when it is empty, too long or not text; the composer keeps it then.

@@ -32,6 +32,12 @@ export class CommentedNotes {
     return note && notes.find(({ id }) => id === note);
   }
 
+  /** Notes in the trash, and the channels of their comments. */
+  trashed(): ReadonlySet<DocumentId> {
+    const notes = this.#notes.get().filter(({ trashed }) => trashed);
+    return new Set(notes.flatMap(({ id }) => [id, this.channelOf(id)]));
+  }
+
   /** Without those on notes in the trash. */
   newsOf(news: readonly ChannelNews[]): readonly ChannelNews[] {
     return news.flatMap((each) => {

@@ -130,7 +130,8 @@ export class Conversations {
     own: Promise<FoundTexts | undefined>,
     find: (space: SpaceTag) => Promise<FoundTexts | undefined>,
   ): Promise<FoundTexts | undefined> {
-    const inner = this.rows.get().map(({ space }) => find(space));
+    const rows = this.rows.get();
+    const inner = rows.map(({ space }) => find(space));
     const [first, ...found] = await Promise.all([own, ...inner]);
     if (first === undefined || found.length === 0) return first;
     const all = [first, ...found.filter((one) => one !== undefined)];
@@ -143,6 +144,7 @@ export class Conversations {
       ],
       isReading: all.some(({ isReading }) => isReading),
       partial: all.flatMap(({ partial }) => partial),
+      failed: rows.flatMap(({ channel }, at) => (found[at] === undefined ? [channel] : [])),
     };
   }
 }

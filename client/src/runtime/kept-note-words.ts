@@ -5,7 +5,7 @@ import type { NoteWords } from "./note-words.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 /** Raised when `noteWords` makes something else of a note. */
-const form = 1;
+const form = 2;
 
 /** Without those of which a part is still to come. */
 export async function wordsOfNotes(
@@ -25,9 +25,9 @@ export async function wordsOfNotes(
     const { noteWords } = await import("./note-words.ts");
     const read = await noteWords(core, note);
     if (read === undefined) continue;
-    const { text, taken, upTo } = read;
-    wordsByNote.set(note, { text, taken });
-    made.set(note, { upTo, words: { form, text, taken } });
+    const { upTo, ...words } = read;
+    wordsByNote.set(note, words);
+    made.set(note, { upTo, words: { form, ...words } });
   }
   if (made.size > 0) await kept.keepNotes(made);
   return wordsByNote;

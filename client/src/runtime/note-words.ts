@@ -10,6 +10,8 @@ import type { SpaceCore } from "./space-core.ts";
 export interface NoteWords {
   /** Blocks stand on lines of their own. */
   readonly text: string;
+  /** Where its links to the web lead, each with a space behind it. */
+  readonly addresses: string;
   /** Stretches of it that can become no link to a note, in order: they are one, or another link, or code. */
   readonly taken: readonly Taken[];
 }
@@ -39,11 +41,13 @@ export async function noteWords(
   const reading = new Reading();
   reading.read(noteContent(session.doc));
   session.close();
-  return { text: reading.text, taken: reading.taken, upTo };
+  const { text, addresses, taken } = reading;
+  return { text, addresses, taken, upTo };
 }
 
 class Reading implements NoteWords {
   text = "";
+  addresses = "";
   readonly taken: Taken[] = [];
 
   read(node: unknown): void {
@@ -53,16 +57,20 @@ class Reading implements NoteWords {
     const name = node instanceof Y.XmlElement ? node.nodeName : "";
     const from = this.text.length;
     if (node instanceof Y.XmlElement && name === "noteLink") {
-      this.text += String(node.getAttribute("title"));
-      const note = String(node.getAttribute("note")) as DocumentId;
+      this.text += wordsOf(node.getAttribute("title"));
+      const note = wordsOf(node.getAttribute("note")) as DocumentId;
       this.taken.push({ from, to: this.text.length, note });
     } else if (node instanceof Y.XmlElement && name === "file") {
       const { name: file, caption, alt } = node.getAttributes() as Record<string, unknown>;
       this.text += [file, caption, alt].filter((words) => typeof words === "string").join(" ");
       this.taken.push({ from, to: this.text.length, note: undefined });
     } else {
-      for (const [at, child] of node.toArray().entries()) {
-        if (at > 0) this.text += "\n";
+      const children = node.toArray();
+      for (const [at, child] of children.entries()) {
+        // A line that was split and joined again stays two texts.
+        const areTexts = child instanceof Y.XmlText && children[at - 1] instanceof Y.XmlText;
+        const goesOn = areTexts && node instanceof Y.XmlElement;
+        if (at > 0 && !goesOn) this.text += "\n";
         this.read(child);
       }
       if (linklessBlocks.has(name)) {
@@ -74,13 +82,18 @@ class Reading implements NoteWords {
   #readText(text: Y.XmlText): void {
     const runs = text.toDelta() as readonly {
       readonly insert: unknown;
-      readonly attributes?: object;
+      readonly attributes?: { readonly link?: { readonly href?: unknown } | null };
     }[];
     for (const { insert, attributes = {} } of runs) {
       const from = this.text.length;
       this.text += typeof insert === "string" ? insert : " ";
+      const address = wordsOf(attributes.link?.href);
+      if (address !== "") this.addresses += `${address} `;
       if (!linklessMarks.some((mark) => mark in attributes)) continue;
       this.taken.push({ from, to: this.text.length, note: undefined });
     }
   }
 }
+
+/** An attribute is whatever somebody has sent, and `String` throws for some objects. */
+const wordsOf = (value: unknown): string => (typeof value === "string" ? value : "");

@@ -162,7 +162,7 @@ export class SpaceSearch {
       else this.#partialNotes.add(note);
     }
     for (const [note, words] of wordsByNote) this.#notes.set(note, words);
-    const texts = [...wordsByNote].map(([id, { text }]) => ({ id, text }));
+    const texts = [...wordsByNote].map(([id, { text, addresses }]) => ({ id, text, addresses }));
     // Waited for, or the worker would answer nobody before it has taken in all notes.
     await this.#index.ask("putNotes", texts);
   }

@@ -611,8 +611,9 @@ export class LiveSpace implements Space {
   }
 
   search(query: TextQuery): Promise<FoundTexts | undefined> {
-    const find = (space: SpaceTag) => this.#link.search(space, query);
-    return this.inner.search(find(this.tag), find);
+    const without = this.#commented.trashed();
+    const own = this.#link.search(this.tag, { ...query, without });
+    return this.inner.search(own, (space) => this.#link.search(space, query));
   }
 
   watchNews(): () => void {

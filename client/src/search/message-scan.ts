@@ -7,7 +7,7 @@ import { orderKey } from "@skein/shared/chat/order-key.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { writtenTags } from "../notes/written-tags.ts";
-import { saysLink, type TextQuery } from "./text-query.ts";
+import { isWhereSought, saysLink, type TextQuery } from "./text-query.ts";
 import { termsOf } from "./words.ts";
 
 /** A message as it is now. */
@@ -39,7 +39,7 @@ export interface Stretch {
 }
 
 /** Raised also when `termsOf` or `writtenTags` make something else of a text. */
-export const wordsForm = 1;
+export const wordsForm = 2;
 
 const messageNumbers = 5;
 /** No term begins like one of these, or like a tag. */
@@ -91,7 +91,7 @@ export class MessageScan {
    */
   find(query: TextQuery): string[] {
     const meant = [...this.#stretches.values()]
-      .filter(({ channel }) => query.in?.includes(channel) !== false)
+      .filter(({ channel }) => isWhereSought(channel, query))
       .sort((a, b) => (a.to < b.to ? 1 : a.to > b.to ? -1 : 0));
     const sought = soughtBy(query);
     let found: Found[] = [];

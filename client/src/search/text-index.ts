@@ -11,12 +11,14 @@ import {
   type Stretch,
   wordsOf,
 } from "./message-scan.ts";
-import { saysLink, saysTag, type TextQuery } from "./text-query.ts";
+import { isWhereSought, saysLink, saysTag, type TextQuery } from "./text-query.ts";
 import { naming, termsOf } from "./words.ts";
 
 export interface IndexedNote {
   readonly id: DocumentId;
   readonly text: string;
+  /** Where its links lead. */
+  readonly addresses?: string;
 }
 
 export class TextIndex {
@@ -24,7 +26,7 @@ export class TextIndex {
   /** MiniSearch removes a note only by its words. */
   readonly #notes = new Map<string, IndexedNote>();
   readonly #index = new MiniSearch<IndexedNote>({
-    fields: ["text"],
+    fields: ["text", "addresses"],
     tokenize: termsOf,
     // They come folded.
     processTerm: (term) => term,
@@ -35,7 +37,7 @@ export class TextIndex {
   putNotes(notes: readonly IndexedNote[]): void {
     for (const note of notes) {
       const before = this.#notes.get(note.id);
-      if (before?.text === note.text) continue;
+      if (before?.text === note.text && before.addresses === note.addresses) continue;
       if (before !== undefined) this.#index.remove(before);
       this.#index.add(note);
       this.#notes.set(note.id, note);
@@ -57,7 +59,7 @@ export class TextIndex {
 
   /** Ids of notes that are meant, then messages as the scan names them. None if there is nothing to go by. */
   find(query: TextQuery): string[] {
-    const { words, ...filters } = query;
+    const { words, without: _, ...filters } = query;
     const hasWords = termsOf(words).length > 0;
     const isFiltered = Object.values(filters).some((each) => each !== undefined && each !== false);
     if (!hasWords && !isFiltered) return [];
@@ -83,11 +85,11 @@ export class TextIndex {
 }
 
 /** By the query's filters, whatever its words. Authors, times and files are what messages have. */
-function isMeant({ id, text }: IndexedNote, query: TextQuery): boolean {
+function isMeant({ id, text, addresses = "" }: IndexedNote, query: TextQuery): boolean {
   if (query.from !== undefined || query.beforeMs !== undefined || query.hasFile) return false;
-  if (query.in?.includes(id) === false) return false;
+  if (!isWhereSought(id, query)) return false;
   const isTagged = query.tags?.every(({ tag, notes }) => notes.includes(id) || saysTag(text, tag));
-  return isTagged !== false && (!query.hasLink || saysLink(text));
+  return isTagged !== false && (!query.hasLink || addresses !== "" || saysLink(text));
 }
 
 /** More than these nobody reads; one more word helps better. */

@@ -10,6 +10,8 @@ export interface TextQuery {
   /** Messages of these; undefined: of everybody, and notes. */
   readonly from: readonly MemberId[] | undefined;
   readonly in: readonly DocumentId[] | undefined;
+  /** Not in these: they are in the trash, and would take the places of others. */
+  readonly without?: ReadonlySet<DocumentId>;
   /** Messages from before that moment. */
   readonly beforeMs: number | undefined;
   readonly hasLink: boolean;
@@ -94,7 +96,10 @@ export function saysTag(text: string, sought: string): boolean {
   return false;
 }
 
-export const saysLink = (text: string): boolean => /https?:\/\/\S/i.test(text);
+export const saysLink = (text: string): boolean => /\b(?:https?:\/\/|mailto:|www\.)\S/i.test(text);
+
+export const isWhereSought = (document: DocumentId, query: TextQuery): boolean =>
+  query.in?.includes(document) !== false && query.without?.has(document) !== true;
 
 /** The words of a name begin with those of `typed`, in order. */
 function isCalled(name: string, typed: string): boolean {

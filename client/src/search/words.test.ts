@@ -15,6 +15,15 @@ describe("the words of a text", () => {
     expect(termsOf("明日はtea")).toEqual(["明", "日", "は", "tea"]);
   });
 
+  it("begin behind a Japanese word that ends on a long vowel", () => {
+    expect(termsOf("エラー404")).toEqual(["エ", "ラ", "ー", "404"]);
+  });
+
+  it("are also without strokes and dots that are part of a letter", () => {
+    const terms = ["isik", "isik", "lodz", "soren", "duc", "strasse", "κοσ"];
+    expect(termsOf("Işık ışık Łódź Søren Đức Straße ΚΟΣ")).toEqual(terms);
+  });
+
   it("are found in whatever somebody sends", () => {
     expect(termsOf(`\uD800 ${"\u0301".repeat(3)} a`)).toEqual(["a"]);
   });

@@ -2,6 +2,8 @@
  * Words as search knows them: without case and accents. Scripts that put no spaces between words are taken
  * letter by letter, so that what stands in the middle of a sentence is found as well.
  */
+import { unspaced } from "../chat/word-edges.ts";
+
 export interface Word {
   readonly term: string;
   /** Where it stands, in UTF-16 units. */
@@ -9,7 +11,6 @@ export interface Word {
   readonly end: number;
 }
 
-const unspaced = String.raw`\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}`;
 const word = new RegExp(
   String.raw`[${unspaced}\p{Extended_Pictographic}]|[[\p{L}\p{N}\p{M}]--[${unspaced}]]+`,
   "gv",
@@ -38,7 +39,18 @@ export function termsOf(text: string): string[] {
 const folded = (text: string): string =>
   isPlain(text)
     ? text.toLowerCase()
-    : text.normalize("NFKD").replaceAll(/\p{M}/gu, "").toLowerCase();
+    : text
+        .normalize("NFKD")
+        .replaceAll(/\p{M}/gu, "")
+        .toLowerCase()
+        .replaceAll(unparted, plainLetter);
+
+/** Letters that Unicode does not take apart, and that people type without their strokes all the same. */
+const plainByLetter: Readonly<Record<string, string>> = {
+  ...{ ı: "i", ł: "l", ø: "o", đ: "d", ħ: "h", ß: "ss", æ: "ae", œ: "oe", ς: "σ" },
+};
+const unparted = new RegExp(`[${Object.keys(plainByLetter).join("")}]`, "gu");
+const plainLetter = (letter: string): string => plainByLetter[letter] ?? letter;
 
 /**
  * Finds a title wherever a text names it: as words of its own, in any case, in one line. Undefined for those that

@@ -1,5 +1,6 @@
 /** What the words that somebody types are found in, besides names: asked for while they type. */
 import { useEffect, useState } from "react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { FoundTexts, Space } from "../runtime/api.ts";
 import { type Names, textQuery } from "../search/text-query.ts";
 import { marked } from "../search/words.ts";
@@ -72,17 +73,24 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
   if (found === undefined) {
     return <span>Messages and notes cannot be searched just now. Type on to try again.</span>;
   }
-  const names = found.partial.flatMap((document) => {
+  const nameOf = (document: DocumentId): string[] => {
     const conversation = conversations.find((each) => each.channel === document);
     if (conversation !== undefined) return [conversation.name];
     const channel = channels.find(({ id }) => id === document);
     if (channel !== undefined) return [`#${channel.name}`];
     const note = notes.find(({ id, trashed }) => id === document && !trashed);
     return note === undefined ? [] : [note.title.trim() || "Untitled"];
-  });
+  };
+  const names = found.partial.flatMap(nameOf);
+  const failed = found.failed?.flatMap(nameOf) ?? [];
   return (
     <>
       {found.isReading && <span>Some messages and notes are still being looked through.</span>}
+      {failed.length > 0 && (
+        <span>
+          <bdi>{namesInWords(failed)}</bdi> cannot be searched just now. Type on to try again.
+        </span>
+      )}
       {names.length > 0 && (
         <span>
           A part of <bdi>{namesInWords(names)}</bdi> is still on its way to this device, and is not
