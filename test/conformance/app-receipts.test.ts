@@ -1,5 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import * as Y from "yjs";
 import { covers } from "@skein/shared/clock/version-vector.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -12,6 +13,7 @@ import {
   eventually,
   inviteFrom,
   joined,
+  openGeneral,
   spaceOf,
   talking,
   type Talker,
@@ -239,6 +241,71 @@ it("nobody learns what was read before somebody switched that off, however slow 
   await another(ben);
   await vi.waitFor(() => expect(one.get().sharing).toBe(0), eventually);
   expect(one.get()).toMatchObject({ level: "delivered", read: 0 });
+});
+
+it("what is read on a device that has not heard of the switch yet is shown to nobody", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const phone = await alsoOn(world, ben);
+  const one = await say(ana, "one");
+  await vi.waitFor(() => expect(textsIn(phone.channel)).toEqual(["one"]), eventually);
+  phone.browser.online.set(false);
+  await ben.space.setSharesReads(false);
+  await vi.waitFor(() => expect(one.get()).toMatchObject({ delivered: 1, sharing: 0 }), eventually);
+  await read(phone, "one");
+  const { replica } = phone.space.core;
+  const markAt = ({ space }: Talker) => space.core.board.readMark(ana.channel.id, replica).size;
+  await vi.waitFor(() => expect(markAt(phone)).toBe(1), eventually);
+  // It is faster than the news.
+  ana.space.core.heardReceipts(replica, [
+    { document: ana.channel.id, vector: phone.space.core.board.readMark(ana.channel.id, replica) },
+  ]);
+  phone.browser.online.set(true);
+  await vi.waitFor(() => expect(phone.space.sharesReads.get()).toBe(false), eventually);
+  expect(one.get()).toMatchObject({ level: "delivered", read: 0 });
+  await ben.space.setSharesReads(true);
+  await vi.waitFor(() => expect(one.get().level).toBe("read"), eventually);
+});
+
+it("who tells again tells what they read meanwhile, also if the tab closes at once", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ben.space.setSharesReads(false);
+  const one = await say(ana, "one");
+  await vi.waitFor(() => expect(one.get()).toMatchObject({ delivered: 1, sharing: 0 }), eventually);
+  await read(ben, "one");
+  const { privacy } = ben.space.core.device;
+  await vi.waitFor(() => expect(privacy.mark(ben.channel.id).size).toBe(1), eventually);
+  await ben.space.setSharesReads(true);
+  ben.tab.die();
+  await another(ben);
+  await vi.waitFor(() => expect(one.get().level).toBe("read"), eventually);
+});
+
+it("a reader who leaves stays among those who have read", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { tab } = await arrive(world, "Cleo");
+  const space = await joined(tab, await inviteFrom(ana.space, "reader"));
+  await untilMembers(ana.space, 2);
+  const one = await say(ana, "one");
+  await read({ ...ana, channel: await openGeneral(space) }, "one");
+  await vi.waitFor(() => expect(one.get().level).toBe("read"), eventually);
+  await tab.app.leave(space.tag);
+  await untilMembers(ana.space, 1);
+  expect(one.get()).toMatchObject({ level: "read", read: 1, of: 1 });
+});
+
+it("a note is not seen while something lies over it", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const id = await ana.space.createNote("Orchard");
+  await vi.waitFor(() => expect(ben.space.notes.get().at(-1)?.id).toBe(id), eventually);
+  const [hers, his] = [await ana.space.openNote(id), await ben.space.openNote(id)];
+  const uncover = his.cover();
+  hers.doc.getXmlFragment(hers.fragment).push([new Y.XmlText("Prune")]);
+  await vi.waitFor(() => expect(hers.level.get().otherDevices).toBe(1), eventually);
+  // Longer than it takes to be seen, and to be told.
+  await new Promise((done) => setTimeout(done, 1_500));
+  expect(hers.level.get().seenBy).toEqual([]);
+  uncover();
+  await vi.waitFor(() => expect(hers.level.get().seenBy).toHaveLength(1), eventually);
 });
 
 it("a message is seen before it is on the disk, and nobody hears so nor answers it until it is", async () => {

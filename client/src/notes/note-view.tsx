@@ -23,6 +23,7 @@ import { troubleWords } from "../spaces/trouble-words.ts";
 import { heldSteady } from "../sync/held-steady.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
+import { attention } from "../ui/attention.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { BareButton } from "../ui/bare-button.tsx";
 import { Button, IconButton } from "../ui/button.tsx";
@@ -56,6 +57,8 @@ export function NoteView({ id }: { readonly id: DocumentId }) {
   const open = useCallback(() => space.openNote(id), [space, id, mayWrite]);
   const opening = useOpen(open, close);
   const note = opening.kind === "open" ? opening.value : undefined;
+  const isLooking = useObservable(attention);
+  useEffect(() => (isLooking ? undefined : note?.cover()), [note, isLooking]);
   if (opening.kind === "failed") throw opening.error;
   return (
     <>

@@ -945,6 +945,8 @@ export interface OpenNote {
   readonly files: NoteFiles;
   /** Who changed it since this person last looked; nobody where they never did. */
   readonly changedBy: readonly MemberId[];
+  /** Something lies over this view of it: nothing counts as seen there until what is returned is called. */
+  cover(): () => void;
   /** Flushes and lets go. Idempotent. */
   close(): Promise<void>;
 }

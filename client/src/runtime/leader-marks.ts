@@ -74,10 +74,11 @@ export class LeaderMarks {
   }
 
   #honour(sharing: Sharing): Promise<void> {
-    const before = this.#honoured;
     this.#honoured = sharing;
+    // At once: taking back waits for the disk.
+    if (!sharing.shares) this.#options.desk.holdReads();
     const turn = this.#turn.then(() =>
-      sharing.shares ? this.#tell(sharing, before) : this.#takeBack(sharing),
+      sharing.shares ? this.#tell(sharing) : this.#takeBack(sharing),
     );
     // One that failed is in nobody's way: the next leader begins with it.
     this.#turn = turn.catch(() => {});
@@ -102,19 +103,19 @@ export class LeaderMarks {
     onChanged();
   }
 
-  /** Who tells again tells how far they have come by now. */
-  async #tell(sharing: Sharing, before: Sharing | undefined): Promise<void> {
+  /** Who tells again tells how far they have come by now; every leader does, for the last one may not have. */
+  async #tell(sharing: Sharing): Promise<void> {
+    if (sharing !== this.#honoured) return;
     const { core, desk, readBack, onChanged } = this.#options;
     const { privacy } = core.device;
     desk.setSharing(sharing);
-    if (before?.shares === false) {
-      const documents = await this.#documents();
-      await privacy.know(core.tag, documents);
-      for (const document of documents) {
-        const topic = { kind: "read", document } as const;
-        await readBack(topic);
-        desk.markRead(topic, privacy.mark(document));
-      }
+    const documents = sharing.since === 0 ? [] : await this.#documents();
+    await privacy.know(core.tag, documents);
+    for (const document of documents) {
+      const [topic, mark] = [{ kind: "read", document } as const, privacy.mark(document)];
+      if (mark.size === 0) continue;
+      await readBack(topic);
+      desk.markRead(topic, mark);
     }
     onChanged();
   }

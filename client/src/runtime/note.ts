@@ -41,7 +41,7 @@ export interface LiveNoteOptions {
   readonly onCursor: (update: Uint8Array) => void;
 }
 
-export class LiveNote implements Omit<OpenNote, "changedBy"> {
+export class LiveNote implements Omit<OpenNote, "changedBy" | "cover"> {
   readonly id: DocumentId;
   readonly fragment = "content";
   readonly doc: Y.Doc;

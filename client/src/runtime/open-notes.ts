@@ -65,11 +65,7 @@ export class OpenNotes {
     const changedBy = live.changedSince(seen);
     // Nothing stands out in what is new as a whole.
     this.#seenBefore.set(note, seen.size === 0 ? undefined : seen);
-    live.countViewers(1);
-    return handleOf(live, changedBy, () => {
-      live.countViewers(-1);
-      return leave();
-    });
+    return handleOf(live, changedBy, leave);
   }
 
   /** How far this person had read in it when they opened it last; undefined if they never had. */
@@ -185,6 +181,14 @@ function handleOf(
   leave: () => Promise<void>,
 ): OpenNote {
   let left: Promise<void> | undefined;
+  let [covers, isViewed] = [0, false];
+  const count = (by: number) => {
+    covers += by;
+    if (isViewed === (covers === 0)) return;
+    isViewed = !isViewed;
+    live.countViewers(isViewed ? 1 : -1);
+  };
+  count(0);
   const { id, fragment, doc, awareness, level, readOnly, trouble, files } = live;
   return {
     id,
@@ -196,7 +200,12 @@ function handleOf(
     trouble,
     files,
     changedBy,
+    cover() {
+      count(1);
+      return () => count(-1);
+    },
     close() {
+      if (left === undefined) count(1);
       left ??= leave();
       return left;
     },

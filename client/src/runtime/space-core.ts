@@ -611,7 +611,7 @@ export class SpaceCore {
       const vector = new Map([...told].filter(([log]) => isKnown(log)));
       if (!this.board.takePart(from, { document, vector })) continue;
       if (document === undefined) this.ledger.noteClock(from, vector, atMs);
-      else this.ledger.noteMark(document, from, vector, atMs);
+      else this.#noteMark(document, from, vector);
       this.#receiptsHeard.ask();
     }
   }
@@ -853,8 +853,21 @@ export class SpaceCore {
     if (topic.kind === "clock") this.ledger.noteClock(replica, this.board.clock(replica), atMs);
     else if (topic.kind === "read") {
       const { document } = topic;
-      this.ledger.noteMark(document, replica, this.board.readMark(document, replica), atMs);
+      this.#noteMark(document, replica, this.board.readMark(document, replica));
+    } else if (topic.kind === "receipts") {
+      // Marks may have come ahead of the word that they are told again.
+      const member = this.memberOf(replica);
+      const devices = member === undefined ? [] : this.roster.replicasOf(member);
+      const reads = [...this.#topics.values()].filter(({ kind }) => kind === "read");
+      for (const device of devices) for (const read of reads) this.#note(read, device);
     }
+  }
+
+  /** A device that was offline when its person switched receipts off may tell once more before it hears of that. */
+  #noteMark(document: DocumentId, replica: ReplicaId, mark: VersionVector): void {
+    const member = this.memberOf(replica);
+    if (mark.size === 0 || (member !== undefined && !this.roster.sharesReads(member))) return;
+    this.ledger.noteMark(document, replica, mark, this.device.env.clock.now());
   }
 
   /** What others said of another device of this person's counts from when it is known to be one. */

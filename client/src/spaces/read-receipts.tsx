@@ -17,7 +17,8 @@ export function ReadReceipts() {
       ))}
       <p className="field-hint">
         Where this is off, nobody sees what you have read, and you do not see what they have. When
-        you turn it on again they see how far you have read by then.
+        you turn it on again they see how far you have read by then. A device of yours that is
+        offline follows when it connects.
       </p>
     </fieldset>
   );

@@ -68,6 +68,21 @@ const tell = (...here: readonly ReplicaId[]): readonly Letter[] => post.take(() 
 describe("in a large space", () => {
   beforeEach(() => desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3])));
 
+  it("a mark leaves in no way from when reading is kept secret until it is taken back", async () => {
+    await commit(desk);
+    desk.takeHeldBack(true);
+    tell(anas);
+    desk.markRead(read, vector([anas, 6]));
+    await commit(desk);
+    desk.markRead(read, vector([anas, 7]));
+    desk.holdReads();
+    nowMs += 60_000;
+    expect([tell(anas), await commit(desk), desk.takeHeldBack(true)]).toEqual([[], [], []]);
+    expect(desk.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
+    desk.setSharing({ shares: true, since: 0 });
+    expect(await commit(desk)).toHaveLength(1);
+  });
+
   it("an author's devices are told at once how far theirs are here, and nobody else", () => {
     const parts = (log: ReplicaId, seq: number) => [
       { document: undefined, vector: vector([log, seq]) },

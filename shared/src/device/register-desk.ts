@@ -96,6 +96,7 @@ export class RegisterDesk {
   readonly #beganAtMs: number;
   #sealing = false;
   #tellsReads = true;
+  #holdsReads = false;
   #revision = 0;
 
   constructor(env: Env, sealer: EntrySealer, pace = registerPace) {
@@ -158,8 +159,19 @@ export class RegisterDesk {
     desk.dirty = true;
   }
 
+  /** No read mark leaves until `setSharing`, and none is taken back yet. */
+  holdReads(): void {
+    this.#holdsReads = true;
+    for (const desk of this.#desks.values()) {
+      if (desk.topic.kind !== "read" || desk.heldBack === undefined) continue;
+      desk.dirty = true;
+      desk.heldBack = undefined;
+    }
+  }
+
   /** Others are told what was read, or no longer: what stands in the space of it is taken back then. */
   setSharing(sharing: Sharing): void {
+    this.#holdsReads = false;
     const own = this.#desk({ kind: "receipts" });
     if (!isSame(own.value, sharing)) {
       own.value = sharing;
@@ -233,7 +245,7 @@ export class RegisterDesk {
 
   *vectors(): Iterable<OwnVector> {
     for (const { topic, value, given } of this.#desks.values()) {
-      if (!isVector(value) || this.#isKept(topic)) continue;
+      if (!isVector(value) || this.#isKept(topic) || this.#isHeld(topic)) continue;
       yield { document: topic.kind === "read" ? topic.document : undefined, vector: value, given };
     }
   }
@@ -241,6 +253,7 @@ export class RegisterDesk {
   wakeAtMs(): number {
     let wake = Number.POSITIVE_INFINITY;
     for (const desk of this.#desks.values()) {
+      if (this.#isHeld(desk.topic)) continue;
       if (desk.dirty) wake = Math.min(wake, desk.sealedAtMs + everyMs);
       if (desk.heldBack !== undefined) wake = Math.min(wake, this.#giveAtMs(desk, false));
     }
@@ -252,7 +265,8 @@ export class RegisterDesk {
     const now = this.#env.clock.now();
     if (this.#sealing) return [];
     const due = [...this.#desks.values()].filter(
-      ({ dirty, sealedAtMs }) => dirty && now >= sealedAtMs + everyMs,
+      ({ topic, dirty, sealedAtMs }) =>
+        dirty && !this.#isHeld(topic) && now >= sealedAtMs + everyMs,
     );
     if (due.length === 0) return [];
     this.#sealing = true;
@@ -267,6 +281,11 @@ export class RegisterDesk {
   holdBack(register: StoredRegister): boolean {
     const desk = this.#sealed.get(register)?.desk;
     if (desk === undefined) return false;
+    // It was on its way to the disk by then; another one is sealed afterwards.
+    if (this.#isHeld(desk.topic)) {
+      desk.dirty = true;
+      return true;
+    }
     if (this.#env.clock.now() < this.#giveAtMs(desk, false)) {
       desk.heldBack = register;
       return true;
@@ -333,6 +352,10 @@ export class RegisterDesk {
   /** It is a read mark, and others are not to know it. */
   #isKept({ kind }: RegisterTopic): boolean {
     return kind === "read" && !this.#tellsReads;
+  }
+
+  #isHeld({ kind }: RegisterTopic): boolean {
+    return kind === "read" && this.#holdsReads;
   }
 
   #desk(topic: RegisterTopic): Desk {

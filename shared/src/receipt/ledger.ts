@@ -36,14 +36,16 @@ export interface LedgerState {
 }
 
 /**
- * Up to where entries in a document were complete for all of their audience. One number per log is
- * enough: whoever is in the audience of an entry is in those of all later ones by the same author,
- * so what is complete for one was complete for those before.
+ * Up to where entries in a document were complete for all of their audience. Whoever is in the audience of an entry
+ * is in those of all later ones by the same author, so what is complete for one was complete for those before, if
+ * those were for anybody: a first member may come later, or the first who tells what they read.
  */
-export interface Shown {
-  readonly delivered: VersionVector;
-  readonly read: VersionVector;
+export interface Shown extends Readonly<Record<Complete, VersionVector>> {
+  /** The first entries that were seen to be complete. Earlier versions kept none: then all are. */
+  readonly from?: Readonly<Record<Complete, VersionVector>>;
 }
+
+type Complete = "delivered" | "read";
 
 const nothingShown: Shown = { delivered: new Map(), read: new Map() };
 
@@ -115,7 +117,7 @@ export class ReceiptLedger implements Evidence {
   receipt(roster: Roster, inquiry: Inquiry): Receipt {
     const derived = deriveReceipt(this, roster, inquiry);
     this.#remember(inquiry, derived.level);
-    return { ...derived, level: greaterLevel(derived.level, this.#shownLevel(inquiry)) };
+    return { ...derived, level: greaterLevel(derived.level, this.#shownLevel(inquiry, derived)) };
   }
 
   info(roster: Roster, inquiry: Inquiry): MessageInfo {
@@ -161,6 +163,8 @@ export class ReceiptLedger implements Evidence {
   ): void {
     const trails = trailsByReplica.get(replica) ?? new Map<ReplicaId, Trail>();
     for (const [author, seq] of vector) {
+      // Not cut down to what there is: a register is read at every start, and would cover more each time.
+      if (author === this.#owner.log() && seq > this.#owner.head()) continue;
       this.#extend(trails, author, seq, atMs);
       // Whose clock or mark covers it has committed it, and goes on having it when they leave.
       if (this.#owner.signerOf(author) !== replica) this.#extend(this.#stored, author, seq, atMs);
@@ -184,21 +188,34 @@ export class ReceiptLedger implements Evidence {
   #remember({ document, author, seq }: Inquiry, level: Level): void {
     if (level !== "delivered" && level !== "read") return;
     const before = this.#shown.get(document) ?? nothingShown;
-    const reached = new Map([[author, seq]]);
-    const after: Shown = {
-      delivered: mergeVectors(before.delivered, reached),
-      read: level === "read" ? mergeVectors(before.read, reached) : before.read,
-    };
-    if (after.delivered === before.delivered && after.read === before.read) return;
+    let after = withShown(before, "delivered", author, seq);
+    if (level === "read") after = withShown(after, "read", author, seq);
+    if (after === before) return;
     this.#shown.set(document, after);
     this.#revision++;
   }
 
-  #shownLevel({ document, author, seq }: Inquiry): Level {
-    const { delivered, read } = this.#shown.get(document) ?? nothingShown;
-    if (seqOf(read, author) >= seq) return "read";
-    return seqOf(delivered, author) >= seq ? "delivered" : "saving";
+  #shownLevel({ document, author, seq }: Inquiry, derived: Receipt): Level {
+    const shown = this.#shown.get(document) ?? nothingShown;
+    const was = (level: Complete) =>
+      seq <= seqOf(shown[level], author) &&
+      (derived[level] > 0 || seq >= firstOf(shown, level, author));
+    if (was("read")) return "read";
+    return was("delivered") ? "delivered" : "saving";
   }
+}
+
+const firstOf = ({ from }: Shown, level: Complete, author: ReplicaId): number =>
+  from?.[level].get(author) ?? 0;
+
+/** The same object if it says so already. */
+function withShown(shown: Shown, level: Complete, author: ReplicaId, seq: number): Shown {
+  const to = mergeVectors(shown[level], new Map([[author, seq]]));
+  const isFirst = !shown[level].has(author) || seq < firstOf(shown, level, author);
+  if (!isFirst) return to === shown[level] ? shown : { ...shown, [level]: to };
+  const { from = nothingShown } = shown;
+  const first = new Map(from[level]).set(author, seq);
+  return { ...shown, [level]: to, from: { ...from, [level]: first } };
 }
 
 const copyTrails = (trails: TrailsByReplica | undefined): Map<ReplicaId, Map<ReplicaId, Trail>> =>

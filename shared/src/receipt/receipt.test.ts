@@ -183,6 +183,26 @@ describe("a receipt", () => {
     expect(ledger.receipt(roster, message(4))).toMatchObject({ level: "waiting", delivered: 0 });
   });
 
+  it("nor when the claim is read again after more was written", () => {
+    const ledger = ledgerOf();
+    ledger.noteClock(bens, upTo(1_000), 1_000);
+    ledger.noteMark(general, bens, upTo(1_000), 1_000);
+    expect(ledger.receipt(roster, message(100))).toMatchObject({ level: "waiting", delivered: 0 });
+  });
+
+  it("does not call read or delivered what nobody has whom it was for", () => {
+    const ledger = ledgerOf();
+    ledger.noteClock(cleos, upTo(3), 1_000);
+    ledger.noteMark(general, bens, upTo(3), 1_000);
+    const levelOf = (seq: number, ...audience: MemberId[]) =>
+      ledger.receipt(withoutCleo, message(seq, { audience })).level;
+    expect([levelOf(3, cleo, ben), levelOf(2, cleo), levelOf(1)]).toEqual([
+      "read",
+      "delivered",
+      "sent",
+    ]);
+  });
+
   it("knows for a day when something was stored, however much is stored since", () => {
     const ledger = new ReceiptLedger({ ...owner, head: () => 1_000 });
     const minuteMs = 60_000;

@@ -1,6 +1,7 @@
 /** What is asked of members once the record is evaluated: how they are called, who was one when. */
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
+import type { MembershipEvent } from "./membership-events.ts";
 import type { Member, Membership } from "./membership.ts";
 
 /** The `profile` register of a replica: docs/protocol.md section 5. */
@@ -37,10 +38,34 @@ export function displayName(
  * included, and those who have left since. In the order in which messages are shown, so that a newcomer is in the audience of what
  * stands below their coming.
  */
-export function membersAt({ members }: Membership, stamp: Stamp): MemberId[] {
+export function membersAt({ members, events }: Membership, stamp: Stamp): MemberId[] {
+  const wasThereByReturner = returnersAt(events, stamp);
   const audience: MemberId[] = [];
-  for (const { id, since } of members.values()) {
-    if (compareStamps(since, stamp) < 0) audience.push(id);
+  for (const member of members.values()) {
+    const wasThere = wasThereByReturner.get(member.id) ?? compareStamps(member.since, stamp) < 0;
+    if (wasThere || hasLeftAsReader(member)) audience.push(member.id);
   }
   return audience;
 }
+
+/** Whether those were there who have come back at some time: `since` tells of one of their stays only. */
+function returnersAt(events: readonly MembershipEvent[], stamp: Stamp): Map<MemberId, boolean> {
+  const [parted, returned, there] = [new Set<MemberId>(), new Set<MemberId>(), new Set<MemberId>()];
+  for (const event of events) {
+    const { kind, member } = event;
+    const parts = kind === "left" || kind === "removed";
+    if (parts) parted.add(member);
+    else if (parted.has(member)) returned.add(member);
+    if (compareStamps(event, stamp) >= 0) continue;
+    if (parts) there.delete(member);
+    else there.add(member);
+  }
+  return new Map([...returned].map((member) => [member, there.has(member)]));
+}
+
+/**
+ * The register that says so has taken the place of the one that said when they came. Who has left counts only for
+ * what they had by then (receipt.ts).
+ */
+const hasLeftAsReader = ({ hasLeft, role, removedBy }: Member): boolean =>
+  hasLeft && role === "reader" && removedBy === undefined;

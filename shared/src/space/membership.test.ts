@@ -52,6 +52,23 @@ describe("the membership record", () => {
     expect(invites).toMatchObject([{ usesMade: 1, usesAllowed: undefined, revoked: false }]);
   });
 
+  it.each([
+    ["left", bens],
+    ["was removed", anas],
+  ])("has who %s and came back among those whom it was for while they were there", (_, by) => {
+    const story = founded();
+    story.invite(anas, invite("1"), "editor");
+    const times = [story.name(anas, "before")];
+    story.join(bens, ben, invite("1"));
+    times.push(story.name(anas, "there"));
+    story.remove(by, ben);
+    times.push(story.name(anas, "away"));
+    story.appoint(anas, ben, "editor");
+    times.push(story.name(anas, "back"));
+    const isFor = times.map((time) => membersAt(story.membership, time).includes(ben));
+    expect(isFor).toEqual([false, true, false, true]);
+  });
+
   it("admits whom an owner names, before anything of theirs is there, and nobody else's word", () => {
     const story = founded();
     const named = story.appoint(anas, ben, "owner");

@@ -54,6 +54,7 @@ const noteOf = (session: NoteSession<Peer>, awareness: Awareness): OpenNote => (
   level: new Cell({ level: "none", otherDevices: 0, seenBy: [] }),
   ...{ readOnly: new Cell(false), trouble: new Cell(undefined) },
   ...{ files: undefined as never, changedBy: [], close: () => Promise.resolve() },
+  cover: () => () => {},
 });
 
 interface Opened {

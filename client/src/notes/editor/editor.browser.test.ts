@@ -61,6 +61,7 @@ function bench(fill: (content: Y.XmlFragment) => void = () => {}, editable = tru
     trouble: new Cell(undefined),
     files: undefined as never,
     changedBy: [],
+    cover: () => () => {},
     close: () => Promise.resolve(),
   };
   const written: Uint8Array[] = [];

@@ -68,6 +68,7 @@ const notes: Notes = {
     const awareness = new Awareness(session.doc);
     const open: OpenNote = {
       ...{ id: idOf(note), doc: session.doc, fragment: "content", awareness, changedBy: [] },
+      cover: () => () => {},
       level: new Cell({ level: "none", otherDevices: 0, seenBy: [] }),
       ...{ readOnly: new Cell(false), trouble: new Cell(undefined) },
       ...{ files: undefined as never, close: () => Promise.resolve() },
