@@ -1,5 +1,6 @@
 /** Parting with a space: on all devices of a person, or on one. */
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { PersonalSettings } from "@skein/client/runtime/settings.ts";
 import type { LiveSpace } from "@skein/client/runtime/space.ts";
 import {
   arrive,
@@ -12,7 +13,7 @@ import {
   textsIn,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost, type Tab } from "../support/app-world.ts";
-import { linked } from "../support/second-device.ts";
+import { alsoOn, linked } from "../support/second-device.ts";
 
 let world: AppWorld;
 let relay: RelayHost;
@@ -152,6 +153,65 @@ it("where a space is put away no conversation of it comes, and once it is left i
   await joined(second, await inviteFrom(ana.space));
   await vi.waitFor(() => expect(spaces(ben.tab)).toContain("Garden"), eventually);
   expect(second.app.away.get()).toEqual([]);
+});
+
+it("a space that is put away as soon as it is founded keeps its keys", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { app } = ana.tab;
+  // The list of this person's spaces is not written meanwhile.
+  const listing = Promise.withResolvers<void>();
+  const { set } = PersonalSettings.prototype;
+  const slow = vi.spyOn(PersonalSettings.prototype, "set");
+  slow.mockImplementation(async function (this: PersonalSettings, ...setting) {
+    await listing.promise;
+    return set.apply(this, setting);
+  });
+  onTestFinished(() => slow.mockRestore());
+  const [first, tag] = [await app.createSpace("Meadow"), await app.createSpace("Orchard")];
+  await vi.waitFor(() => expect(slow).toHaveBeenCalled(), eventually);
+  await app.putAway(tag);
+  await pause();
+  listing.resolve();
+  await vi.waitFor(() => expect(app.away.get()).toEqual([{ tag, name: "Orchard" }]), eventually);
+  await vi.waitFor(async () => expect(await app.bringBack(tag)).toBe(true), eventually);
+  expect(app.spaces.get().map((each) => each.tag)).toEqual([ana.space.tag, first, tag]);
+});
+
+it("a space that is left on one device goes where it is put away, or is about to be", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const { tag } = ana.space;
+  const [second, third] = [await alsoOn(world, ben), await alsoOn(world, ben, "third")];
+  await second.tab.app.putAway(tag);
+  await vi.waitFor(() => expect(second.tab.app.away.get()).toHaveLength(1), eventually);
+  third.browser.online.set(false);
+  await third.channel.post("Written on the train");
+  await third.tab.app.putAway(tag);
+  await ben.tab.app.leave(tag);
+  await untilNewKeys(ana.space, 2);
+  await vi.waitFor(() => expect(second.tab.app.away.get()).toEqual([]), eventually);
+  third.browser.online.set(true);
+  await vi.waitFor(() => expect(third.tab.app.space(tag)).toBeUndefined(), eventually);
+  expect(third.tab.app.away.get()).toEqual([]);
+});
+
+it("a space comes back after its keys have changed, or says that the person was removed", async () => {
+  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  const { tag } = ana.space;
+  for (const { tab } of [ben, cleo]) await tab.app.putAway(tag);
+  for (const { tab } of [ben, cleo]) {
+    await vi.waitFor(() => expect(tab.app.space(tag)).toBeUndefined(), eventually);
+  }
+  await ana.space.removeMember(cleo.space.core.me);
+  await untilNewKeys(ana.space, 2);
+  await ana.channel.post("Under new keys");
+  for (const { tab } of [ben, cleo]) expect(await tab.app.bringBack(tag)).toBe(true);
+  const [his, hers] = [spaceOf(ben.tab, tag), spaceOf(cleo.tab, tag)];
+  await vi.waitFor(() => expect(his.channels.get()).toHaveLength(1), eventually);
+  const channel = await openGeneral(his);
+  await vi.waitFor(() => expect(textsIn(channel)).toEqual(["Under new keys"]), eventually);
+  await channel.post("Back");
+  await vi.waitFor(() => expect(textsIn(ana.channel)).toContain("Back"), eventually);
+  await vi.waitFor(() => expect(hers.core.record.get().removed).toBeDefined(), eventually);
 });
 
 it("a space that was left is joined on a device that never had it, and left again on all", async () => {

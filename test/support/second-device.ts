@@ -31,8 +31,12 @@ export async function linked(tab: Tab, browser: Browser): Promise<Tab> {
 }
 
 /** The same person at a second device, who has all that there is in the space. */
-export async function alsoOn(world: AppWorld, { tab, space }: Person): Promise<Talker> {
-  const browser = world.browser(`${tab.app.me.get()?.name}’s second`);
+export async function alsoOn(
+  world: AppWorld,
+  { tab, space }: Person,
+  which = "second",
+): Promise<Talker> {
+  const browser = world.browser(`${tab.app.me.get()?.name}’s ${which}`);
   const second = await linked(tab, browser);
   const there = await vi.waitFor(() => spaceOf(second, space.tag), eventually);
   await vi.waitFor(() => expect(there.channels.get()).not.toEqual([]), eventually);

@@ -360,16 +360,16 @@ export class LiveApp implements App {
   }
 
   leave(space: SpaceTag): Promise<void> {
-    return this.#held.part(space, "leaving");
+    return this.#held.part(space, "leave");
   }
 
   putAway(space: SpaceTag): Promise<void> {
-    return this.#held.part(space, "putting away");
+    return this.#held.part(space, "put away");
   }
 
   async bringBack(tag: SpaceTag): Promise<boolean> {
     const [{ recordOf }, { decodeOwnSpace, ownSpaceKey }] = await loadOwnSpaces();
-    const bytes = this.#personalSpace[1].bytes.get(ownSpaceKey(tag));
+    const bytes = this.#personalSpace[1].bytesOf(ownSpaceKey(tag));
     const space = bytes && decodeOwnSpace(bytes);
     if (space === undefined || isMalformed(space) || space.state === "left") return false;
     await this.#held.enterOwn(tag, recordOf(this.#device, space));

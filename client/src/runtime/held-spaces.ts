@@ -4,14 +4,15 @@
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
+import { after, isLetGo, type Parting } from "@skein/shared/space/parting.ts";
 import type { Observable, SpacePutAway, SpaceSummary } from "./api.ts";
 import type { Device } from "./device.ts";
 import type { OwnIdentity } from "./identity.ts";
-import { finishLeaving } from "./leaving.ts";
+import { finishLeaving, recordAfter } from "./leaving.ts";
 import { Cell, sameValue, until } from "./observable.ts";
 import { PersonalSettings } from "./settings.ts";
 import { SpaceCore } from "./space-core.ts";
-import { isLetGo, newReplica, type SpaceRecord, SpaceRecords } from "./space-records.ts";
+import { newReplica, type SpaceRecord, SpaceRecords } from "./space-records.ts";
 import type { LiveSpace } from "./space.ts";
 import type { LeaderStatus } from "./status.ts";
 
@@ -115,25 +116,28 @@ export class HeldSpaces {
   }
 
   /** With the conversations that belong to it. One that could not be opened goes as soon as it can be. */
-  async part(tag: SpaceTag, left: "leaving" | "putting away"): Promise<void> {
+  async part(tag: SpaceTag, event: Exclude<Parting, "over">): Promise<void> {
     await this.#whole;
     const records = await this.#records.all();
     const itself = records.find(({ key, value }) => key === tag && value.kind !== "personal");
     if (itself === undefined) throw new Error(`no space ${tag}`);
-    const isNews = (record: SpaceRecord) =>
-      record.left === undefined || (record.left === "putting away" && left === "leaving");
-    const part = (record: SpaceRecord) => (isNews(record) ? { ...record, left } : record);
+    const isNews = after(itself.value, event).left !== itself.value.left;
+    const inner = isNews ? records.filter(({ value }) => value.within === tag) : [];
     const parting: SpaceCore[] = [];
-    for (const { key, value } of [...records.filter((each) => each.value.within === tag), itself]) {
-      if (!isNews(value)) continue;
+    for (const { key, value } of [...inner, itself]) {
+      // The list has a line for each conversation, which may not say so yet.
+      const its = key !== tag && event === "listed as left" ? "leave" : event;
+      const part = (record: SpaceRecord) => recordAfter(record, its);
+      if (part(value) === value) continue;
       const core = await this.#opening.get(key)?.catch(() => undefined);
       await (core === undefined ? this.#records.change(key, part) : core.changeRecord(part));
       if (core === undefined) this.#device.tabs.post({ kind: "records" });
-      else parting.push(core);
+      else if (part(value).left !== value.left) parting.push(core);
     }
     // Only now: a conversation that is away while its space is here would be brought back.
     for (const core of parting) this.#finishLeaving(core);
     this.#summarise();
+    this.#noteAway(await this.#records.all());
   }
 
   /** Nothing more is begun: the database is gone. */
@@ -237,8 +241,10 @@ export class HeldSpaces {
   }
 
   #finishLeaving(core: SpaceCore): void {
+    const { status } = this.#options;
+    const around = { status, personal: this.personal, isClosed: () => this.#closed };
     this.#isToGo(core)
-      .then((goes) => goes && finishLeaving(core, this.#options.status, () => this.#closed))
+      .then((goes) => goes && finishLeaving(core, around))
       .then(async (isGone) => {
         if (!isGone) return;
         this.#noteAway(await this.#records.all());

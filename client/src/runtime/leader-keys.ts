@@ -35,6 +35,7 @@ import {
 } from "@skein/shared/space/rotation.ts";
 import { isSplit, joinedKeys, writingKey } from "@skein/shared/space/writing-key.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
+import { isLetGo } from "@skein/shared/space/parting.ts";
 import type { Network } from "./api.ts";
 import { changeMember, handBack, readEpochs } from "./key-change.ts";
 import {
@@ -54,7 +55,7 @@ import { answerPlea, sealPlea, unheardWords } from "./pleas.ts";
 import { renewInvites, withdrawInvites, withdrawOwnInvites } from "./renewed-invites.ts";
 import { SignedEpochs } from "./signed-epochs.ts";
 import type { SpaceCore } from "./space-core.ts";
-import { isLetGo, type SpaceRecord } from "./space-records.ts";
+import type { SpaceRecord } from "./space-records.ts";
 
 export interface LeaderKeysOptions extends LackingKeysOptions {
   /** Of a conversation: the space that it belongs to. */

@@ -3,9 +3,12 @@ import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { Standstill } from "@skein/shared/device/file-transfers.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
+import { after, isLetGo, type Parting } from "@skein/shared/space/parting.ts";
 import type { Observable } from "./api.ts";
-import { until } from "./observable.ts";
+import { derived, nested, until } from "./observable.ts";
+import type { PersonalSettings } from "./settings.ts";
 import type { SpaceCore } from "./space-core.ts";
+import type { SpaceRecord } from "./space-records.ts";
 import type { LeaderStatus } from "./status.ts";
 import { untilWritten } from "./until-written.ts";
 
@@ -13,39 +16,54 @@ const registerGoesOutMs = 3_000;
 /** Why a file may stand still and go out all the same, with nothing done about it. */
 const passing: ReadonlySet<Standstill> = new Set(["offline", "disk fails"]);
 
+/** What a tab has around the space. */
+export interface Around {
+  readonly status: Observable<LeaderStatus>;
+  readonly personal: Observable<PersonalSettings | undefined>;
+  isClosed(): boolean;
+}
+
+/** Of a space that is let go of nothing stays but the word that this is over, and the name of one that is away. */
+export function recordAfter(record: SpaceRecord, event: Parting): SpaceRecord {
+  const next = after(record, event);
+  if (next === record || !isLetGo(next)) return next;
+  const seeds = { role: "reader", read: new Uint8Array() } as const;
+  const name = next.left === "away" ? next.name : "";
+  return { ...next, name, seeds, contentKeys: [], certificates: [], links: [] };
+}
+
 /**
  * Of a space whose record says that it is being left. Takes as long as the device is cut off. Resolves with true
  * once the record has no keys any more, with false if the tab was closed before, or the record says otherwise by then.
  */
-export async function finishLeaving(
-  core: SpaceCore,
-  status: Observable<LeaderStatus>,
-  isClosed: () => boolean,
-): Promise<boolean> {
+export async function finishLeaving(core: SpaceCore, around: Around): Promise<boolean> {
   const { left, replica } = core.record.get();
   await core.ready;
   // Nobody listens to who was removed.
-  if (core.record.get().removed === undefined) await tellOthers(core, status, isClosed);
-  if (isClosed()) return false;
-  // Nothing but the word that this is over.
-  const seeds = { role: "reader", read: new Uint8Array() } as const;
-  const nothing = { seeds, contentKeys: [], certificates: [], links: [] };
-  const over =
-    left === "putting away" ? ({ left: "away" } as const) : ({ name: "", left: "gone" } as const);
+  if (core.record.get().removed === undefined) await tellOthers(core, around);
+  if (left === "putting away") await untilListed(core, around);
+  if (around.isClosed()) return false;
   let isOver = false;
   await core.changeRecord((record) => {
     // Another tab may have been faster, and the person may want otherwise by now.
     isOver = record.left === left && equalBytes(record.replica.certificate, replica.certificate);
-    return isOver ? { ...record, ...nothing, ...over } : record;
+    return isOver ? recordAfter(record, "over") : record;
   });
   return isOver;
 }
 
-async function tellOthers(
-  core: SpaceCore,
-  status: Observable<LeaderStatus>,
-  isClosed: () => boolean,
-): Promise<void> {
+/** It comes back by the keys in the person's list, which the tab that leads writes. */
+async function untilListed({ tag, record }: SpaceCore, { personal }: Around): Promise<void> {
+  const { isListed } = await import("./own-spaces.ts");
+  const sources = [record, nested(personal, (settings) => settings?.changed)] as const;
+  await until(
+    derived(sources, (held) => ({ held })),
+    () => record.get().left !== "putting away" || isListed(personal.get(), tag, record.get()),
+  );
+}
+
+async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
+  const { status } = around;
   const isLeaving = core.record.get().left === "leaving";
   const { untilFilesAreSent } = await import("./forget-space.ts");
   // Who puts it away still sees the space, and what stands in the way. Who has left does not, and would wait for ever.
@@ -68,7 +86,7 @@ async function tellOthers(
     ? untilShutOut(core, status).then(() => true)
     : new Promise<boolean>(() => {});
   // Somebody may go on writing meanwhile, in another tab.
-  for (let isOver = false; !isOver && !isClosed();) {
+  for (let isOver = false; !isOver && !around.isClosed();) {
     const head = core.head.get();
     isOver = await Promise.race([core.untilSent(head).then(() => false), shutOut]);
     await untilFilesAreOut();

@@ -1,7 +1,7 @@
 /**
  * The same spaces on all devices of a person, for the tab that leads: keys of those that this device is in go into
  * the personal space, sealed with everything there, and those that stand there are entered
- * (docs/decisions/2026-12-23-devices-of-one-person.md). What was left on one device is left on all. Everything
+ * (docs/decisions/2026-12-23-devices-of-one-person.md). What was left on one device is left on all (parting.ts has the table). Everything
  * follows from the records and the settings, so nothing of it is lost with a tab.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
@@ -17,6 +17,7 @@ import {
   ownSpaceKey,
   tagOfOwnSpace,
 } from "@skein/shared/space/own-space.ts";
+import { nextStep } from "@skein/shared/space/parting.ts";
 import { relayOrigin } from "../transport/address.ts";
 import type { Observable } from "./api.ts";
 import type { Device } from "./device.ts";
@@ -40,8 +41,8 @@ export interface OwnSpacesHost {
   me(): OwnIdentity;
   /** Another device of this person is in it. */
   enter(tag: SpaceTag, record: Omit<SpaceRecord, "replica">): Promise<void>;
-  /** The person has left it on another device. */
-  leave(tag: SpaceTag): Promise<void>;
+  /** The list says that the person has left it, here or on another device. */
+  follow(tag: SpaceTag): Promise<void>;
   /** The person has another name by now. */
   called(name: string): Promise<void>;
   readonly status: Observable<LeaderStatus>;
@@ -130,60 +131,49 @@ export class OwnSpaces {
     if (name !== undefined) await this.#host.called(name);
     // A further device waits for what the first one says.
     else if (!me.isFurther) await personal.setFirst(nameKey, me.name);
-    const listed = new Map<SpaceTag, OwnSpace | "unknown">();
-    for (const [key, bytes] of personal.bytes) {
-      const tag = tagOfOwnSpace(key);
-      if (tag === undefined) continue;
-      const space = decodeOwnSpace(bytes);
-      // What a newer version has written stays as it is.
-      listed.set(tag, isMalformed(space) ? "unknown" : space);
-    }
     const records = await this.#records.all();
     const recordByTag = new Map(records.map(({ key, value }) => [key, value]));
-    for (const { key: tag, value: record } of records) {
+    const listed = [...personal.bytes.keys()].flatMap((key) => tagOfOwnSpace(key) ?? []);
+    for (const tag of new Set([...recordByTag.keys(), ...listed])) {
       if (this.#closed) return;
-      const there = listed.get(tag);
-      listed.delete(tag);
-      if (record.kind === "personal" || there === "unknown") continue;
-      // A conversation comes back with its space.
-      const parent = record.within && recordByTag.get(record.within);
-      const isBack = record.left === "away" && parent !== undefined && parent.left === undefined;
-      if (isBack && there?.state === "in")
-        await this.#host.enter(tag, recordOf(this.#device, there));
-      if (record.left === "away" && there?.state === "left")
-        await this.#records.change(tag, leftMeanwhile);
-      // It is on their other devices, and the person may want it here again.
-      if (record.left === "putting away" || record.left === "away") continue;
-      if (record.left !== undefined) {
-        if (there?.state === "left") {
-          if (record.isLeftTold !== true) await this.#records.change(tag, toldOfLeaving);
-        } else if (record.isLeftTold !== true || there === undefined) {
-          await this.#list(personal, tag, { state: "left" });
-        } else if (record.left === "gone")
-          await this.#host.enter(tag, recordOf(this.#device, there));
-      } else if (there?.state === "left" && record.isAnew !== true) {
-        await this.#host.leave(tag);
-      } else {
-        const here = ownSpaceOf(record);
-        if (here === undefined) continue;
-        if (there === undefined || there.state === "left" || isAhead(here.keys, there.keys)) {
-          await this.#list(personal, tag, here);
-        } else await this.#take(tag, there.keys);
-        if (record.isAnew === true) {
-          const core = this.#cores.get().find((each) => each.tag === tag);
-          await core?.changeRecord((held) => ({ ...held, isAnew: undefined }));
-        }
-      }
+      const [record, there] = [recordByTag.get(tag), listedIn(personal, tag)];
+      // What a newer version has written stays as it is.
+      if (record?.kind === "personal" || there === "unknown") continue;
+      const within = record?.within ?? (there?.state === "in" ? there.within : undefined);
+      const step = nextStep(record, there?.state ?? "nothing", within && recordByTag.get(within));
+      if (step === "list as left") await this.#list(personal, tag, { state: "left" });
+      if (step === "list as left" || step === "follow") await this.#host.follow(tag);
+      else if (step === "enter" && there?.state === "in") await this.#enter(tag, there);
+      else if (step === "list" && record !== undefined)
+        await this.#level(personal, tag, record, there);
     }
-    for (const [tag, space] of listed) {
-      if (this.#closed) return;
-      if (space === "unknown" || space.state === "left") continue;
-      if (space.within && recordByTag.get(space.within)?.left !== undefined) continue;
-      const { suite } = this.#device;
-      const chain = await verifyCertificateChain(suite, space.keys.certificates);
-      if (chain.kind === "refused" || chain.space !== tag) continue;
+  }
+
+  async #enter(tag: SpaceTag, space: Extract<OwnSpace, { state: "in" }>): Promise<void> {
+    if (await this.#opens(space.keys, tag))
       await this.#host.enter(tag, recordOf(this.#device, space));
-    }
+  }
+
+  /** Whichever of the two has newer keys gives them to the other. */
+  async #level(
+    personal: PersonalSettings,
+    tag: SpaceTag,
+    record: SpaceRecord,
+    there: OwnSpace | undefined,
+  ): Promise<void> {
+    const here = ownSpaceOf(record);
+    if (here === undefined) return;
+    if (there?.state !== "in" || isAhead(here.keys, there.keys))
+      await this.#list(personal, tag, here);
+    else await this.#take(tag, there.keys);
+    if (record.isAnew !== true) return;
+    const core = this.#cores.get().find((each) => each.tag === tag);
+    await core?.changeRecord((held) => ({ ...held, isAnew: undefined }));
+  }
+
+  async #opens({ certificates }: InviteKeys, tag: SpaceTag): Promise<boolean> {
+    const chain = await verifyCertificateChain(this.#device.suite, certificates);
+    return chain.kind !== "refused" && chain.space === tag;
   }
 
   /** Keys have changed, and another device of this person was given the new ones. */
@@ -192,9 +182,7 @@ export class OwnSpaces {
     const isNewer = (record: SpaceRecord) =>
       record.ahead === undefined && record.undelivered === undefined && isAhead(keys, record);
     if (core === undefined || !isNewer(core.record.get())) return;
-    const { suite } = this.#device;
-    const chain = await verifyCertificateChain(suite, keys.certificates);
-    if (chain.kind === "refused" || chain.space !== tag) return;
+    if (!(await this.#opens(keys, tag))) return;
     await core.changeRecord((record) => (isNewer(record) ? withOwnKeys(record, keys) : record));
   }
 
@@ -234,11 +222,22 @@ function ownSpaceOf(record: SpaceRecord): Extract<OwnSpace, { state: "in" }> | u
   return { state: "in", kind, name, sinceMs, within, keys: keysOf(record) };
 }
 
-/** It was put away here, and left on another device: from now on it can only be joined anew. */
-const leftMeanwhile = (record: SpaceRecord): SpaceRecord =>
-  record.left === "away" ? toldOfLeaving({ ...record, name: "", left: "gone" }) : record;
+function listedIn(personal: PersonalSettings, tag: SpaceTag): OwnSpace | "unknown" | undefined {
+  const bytes = personal.bytesOf(ownSpaceKey(tag));
+  const space = bytes && decodeOwnSpace(bytes);
+  return isMalformed(space) ? "unknown" : space;
+}
 
-const toldOfLeaving = (record: SpaceRecord): SpaceRecord => ({ ...record, isLeftTold: true });
+/** The list has all the keys that the record has: the space can be opened again without it. */
+export function isListed(
+  personal: PersonalSettings | undefined,
+  tag: SpaceTag,
+  record: SpaceRecord,
+): boolean {
+  const there = personal && listedIn(personal, tag);
+  if (there === "unknown") return true;
+  return there?.state === "in" && record.isAnew !== true && !isAhead(keysOf(record), there.keys);
+}
 
 /** Of a space that stands among the person's own: how this device comes in. */
 export function recordOf(

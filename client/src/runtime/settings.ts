@@ -66,7 +66,13 @@ export class PersonalSettings {
     return written && { value: new TextDecoder().decode(written.value), lamport: written.lamport };
   }
 
-  /** Of those settings that are no text. */
+  /** Of a setting that is no text. */
+  bytesOf(key: string): Uint8Array | undefined {
+    const value = this.#settings.get(key)?.value;
+    return value?.length === 0 ? undefined : value;
+  }
+
+  /** Of all such; a copy. */
   get bytes(): ReadonlyMap<string, Uint8Array> {
     return this.#settings.value;
   }

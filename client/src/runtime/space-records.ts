@@ -9,11 +9,12 @@ import type { Kv } from "@skein/shared/device/kv.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
+import { isLetGo, type Stay } from "@skein/shared/space/parting.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import { type OwnIdentity, type StoredPair, storePair } from "./identity.ts";
 import type { WebSuite } from "./web-suite.ts";
 
-export interface SpaceRecord {
+export interface SpaceRecord extends Stay {
   readonly kind: SpaceKind;
   /** As last known: for the list before anything else is read. */
   readonly name: string;
@@ -44,16 +45,6 @@ export interface SpaceRecord {
   readonly handedBy?: MemberId;
   /** Of a direct one: this person wanted it here, so it is shown also before its first word. */
   readonly isAskedFor?: boolean;
-  /**
-   * This person has left it. `gone`: others know, and nothing is kept here but this, so that it is not entered again
-   * by the same handover, or because another device of theirs has not heard yet. Or it was put away, on this device
-   * alone: `away` keeps how it is called.
-   */
-  readonly left?: "leaving" | "gone" | "putting away" | "away" | undefined;
-  /** The person's other devices know that it was left: if it stands there again, somebody has joined it anew. */
-  readonly isLeftTold?: boolean;
-  /** Joined here, and not yet listed for the person's other devices: that it was left before does not count. */
-  readonly isAnew?: boolean | undefined;
   /** Devices of members that are no news here (further-devices.ts). */
   readonly knownDevices?: {
     /** Another one where this record has come by a backup. */
@@ -99,9 +90,6 @@ export const spaceRecords = (kv: Kv): Records<SpaceTag, SpaceRecord> =>
       throw new Error("the record of a space of a form before the first");
     },
   });
-
-/** Nothing of the space is on this device. */
-export const isLetGo = ({ left }: SpaceRecord): boolean => left === "gone" || left === "away";
 
 export class SpaceRecords {
   readonly #records: Records<SpaceTag, SpaceRecord>;

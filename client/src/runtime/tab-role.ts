@@ -95,7 +95,7 @@ export class TabRole {
         if (isOver || !isLevel || env.clock.now() < atMs) continue;
         const inner = this.#spaces.all.get().filter((each) => each.within === tag);
         for (const each of inner) await leader.end(each.tag);
-        if (await leader.end(tag)) await this.#spaces.part(tag, "leaving");
+        if (await leader.end(tag)) await this.#spaces.part(tag, "leave");
       }
       troubles.storage("deleting", undefined);
     } catch (error) {
@@ -140,7 +140,7 @@ export class TabRole {
         ...person,
         personal: this.#spaces.personal,
         enter: (tag, record) => this.#spaces.enterOwn(tag, record),
-        leave: (tag) => this.#spaces.part(tag, "leaving"),
+        follow: (tag) => this.#spaces.part(tag, "listed as left"),
         status: link.status,
       },
     });
