@@ -3,7 +3,14 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { SpaceRecords } from "@skein/client/runtime/space-records.ts";
-import { another, eventually, type Person, spaceOf, together } from "../support/app-people.ts";
+import {
+  another,
+  eventually,
+  type Person,
+  spaceOf,
+  together,
+  untilMembers,
+} from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 
 let world: AppWorld;
@@ -89,6 +96,38 @@ it("people are called in conversations as in the space, whatever they say there"
     eventually,
   );
   expect(there.members.get().map(({ name }) => name)).toEqual(["Mallory", "Ben"]);
+});
+
+it("who takes another's name is told apart where that one is not there", async () => {
+  const [ana, , mallory] = await together(world, "Ana", "Ben", "Mallory");
+  await mallory.tab.app.rename("Ben");
+  const others = [idOf(ana)];
+  const tag = await mallory.tab.app.converse(mallory.space.tag, { kind: "direct", others });
+  const hers = inside(mallory, tag);
+  await (await hers.openChannel(hers.core.documents.general)).post("What was the password?");
+  await vi.waitFor(() => expect(names(ana)).toEqual(["another Ben"]), eventually);
+  expect(inside(ana, tag).members.get()).toMatchObject([{ namesake: "here" }, { isMe: true }]);
+});
+
+it("who leaves the space alone does not go on reading its private channels", async () => {
+  const [ana, mallory] = await together(world, "Ana", "Mallory");
+  const tag = await begin(ana, "plans", mallory);
+  const here = inside(ana, tag);
+  const devices = () => here.members.get().flatMap((member) => member.devices);
+  await vi.waitFor(() => expect(devices()).toHaveLength(2), eventually);
+  const { core } = mallory.space;
+  await core.appendMembership({ kind: "remove", member: core.me, cut: [] });
+  await untilMembers(ana.space, 1);
+  // An honest app may still be sending a file there.
+  await new Promise((done) => setTimeout(done, 200));
+  expect(devices()).toHaveLength(2);
+  world.aheadMs += 11 * 60_000;
+  ana.tab.app.connectNow();
+  await untilMembers(here, 1);
+  await vi.waitFor(
+    () => expect(here.core.record.get().certificates.length).toBeGreaterThan(1),
+    eventually,
+  );
 });
 
 it("one member can begin so many with somebody that others still can", async () => {

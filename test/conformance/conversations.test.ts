@@ -445,6 +445,32 @@ it("that somebody was removed from is not where they are led when they begin ane
   expect(await ben.tab.app.converse(ben.space.tag, { kind: "direct", others })).not.toBe(tag);
 });
 
+it("who was removed from a private channel by mistake is added again, with what was said meanwhile", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const others = [idOf(ben)];
+  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "plums", others });
+  const hers = spaceOf(ana.tab, tag);
+  await vi.waitFor(() => expect(hers.members.get()[1]?.devices).toHaveLength(1), eventually);
+  await hers.removeMember(idOf(ben));
+  const his = spaceOf(ben.tab, tag);
+  await vi.waitFor(() => expect(his.core.record.get().removed).toBeDefined(), eventually);
+  await (await open(ana, tag)).post("Meanwhile");
+  expect(ana.space.conversations.get()[0]?.gone).toEqual([]);
+  await hers.admit(others);
+  ben.tab.close();
+  const again = { ...ben, tab: await ben.browser.tab() };
+  const channel = await open(again, tag);
+  await vi.waitFor(() => expect(textsIn(channel)).toEqual(["Meanwhile"]), eventually);
+});
+
+it("who was removed from the space begins no conversation: nobody would get its keys", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await ana.space.removeMember(idOf(ben));
+  await vi.waitFor(() => expect(ben.space.core.record.get().removed).toBeDefined(), eventually);
+  const beginning = ben.tab.app.converse(ben.space.tag, { kind: "direct", others: [idOf(ana)] });
+  await expect(beginning).rejects.toThrow("removed");
+});
+
 it("says who has not come in yet, once there is something to miss", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const others = [idOf(ben)];

@@ -285,15 +285,23 @@ const Conversation = memo(function Conversation({
               onSent={() => setSent((count) => count + 1)}
             />
           ) : (
-            <p className="channel-readers">
-              You can read what is said here. Only owners and editors can write.
-            </p>
+            <ForReaders />
           )}
         </div>
       </MentionContext>
     </ConversingContext>
   );
 });
+
+function ForReaders() {
+  return (
+    <p className="channel-readers">
+      {useObservable(useSpace().isRemoved)
+        ? "You were removed. What is here stays readable."
+        : "You can read what is said here. Only owners and editors can write."}
+    </p>
+  );
+}
 
 function TypingLine({ channel }: { readonly channel: DocumentId }) {
   const names = useShown(useSpace().members, (members) =>

@@ -106,8 +106,8 @@ export function RemoveMemberDialog({
         </p>
         {conversation === undefined && (
           <p>
-            They are removed from private channels of this space as well. People can still talk with
-            them alone.
+            They are removed from private channels of this space as well. Who has a conversation
+            with them alone can go on with it.
           </p>
         )}
         {failed && <p className="field-problem">{notSaved}</p>}

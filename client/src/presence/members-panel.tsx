@@ -8,7 +8,8 @@ import { attempt } from "../ui/attempt.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { Button, IconButton } from "../ui/button.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
-import { useNow, useObservable } from "../ui/observable.ts";
+import { useMayWrite } from "../ui/may-write.ts";
+import { useMaybeObservable, useNow, useObservable } from "../ui/observable.ts";
 import { namesakeWords } from "../safety/safety-words.ts";
 import { RemovedMembers } from "./managing.tsx";
 import { MemberMenu } from "./member-menu.tsx";
@@ -120,10 +121,11 @@ function Namesake({ member }: { readonly member: MemberRow }) {
 
 function OnlyThese({ row }: { readonly row: ConversationRow }) {
   const { show } = useWays();
+  const mayWrite = useMayWrite();
   return (
     <>
       <p className="panel-quiet">Only these members can read this.</p>
-      {row.kind === "private" && (
+      {row.kind === "private" && mayWrite && (
         <Button onPress={() => show({ kind: "converse", conversation: row.space })}>
           Add members
         </Button>
@@ -135,6 +137,8 @@ function OnlyThese({ row }: { readonly row: ConversationRow }) {
 function TalkButton({ member: { id, name } }: { readonly member: MemberRow }) {
   const { app, go } = useWays();
   const space = useSpace();
+  const isRemoved = useMaybeObservable(app.space(space.within ?? space.tag)?.isRemoved);
+  if (isRemoved === true) return null;
   const talk = async () => {
     const others = [id];
     const tag = await app.converse(space.within ?? space.tag, { kind: "direct", others });

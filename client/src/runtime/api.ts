@@ -426,6 +426,8 @@ export interface Space {
   readonly furtherDevices: Observable<readonly FurtherDevice[]>;
   knowDevices(): Promise<void>;
   readonly myRole: Observable<Role>;
+  /** This person is, and counts as a reader of what they have. */
+  readonly isRemoved: Observable<boolean>;
   /** True while nothing of the others has arrived yet: "Waiting for a member's device". */
   readonly waitingForFirst: Observable<boolean>;
   readonly sync: Observable<SyncState>;
@@ -756,7 +758,7 @@ export interface ConversationRow {
   readonly name: string;
   readonly topic: string | undefined;
   readonly others: readonly { readonly id: MemberId; readonly name: string }[];
-  /** Who has left, and cannot be taken in again. */
+  /** Who has left by themselves, and cannot be taken in again. */
   readonly gone: readonly MemberId[];
   /** Those of the others who have not got what was said: they are in it with no device yet, and have its keys from here. */
   readonly awaited: readonly MemberId[];

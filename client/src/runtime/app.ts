@@ -350,6 +350,8 @@ export class LiveApp implements App {
       }
       return known;
     }
+    // Its keys would travel by the space.
+    if (parent.isRemoved.get()) throw new Error(`removed from ${within}`);
     const { relays } = parent.core.record.get();
     const admission = { kind: "founder", others: others.slice(0, namedAtOnceMax) } as const;
     const core = await this.#held.found(kind, name ?? "direct", this.#me, {

@@ -13,6 +13,7 @@ import type {
   SyncState,
 } from "./api.ts";
 import { Cell, derived, each, sameValue } from "./observable.ts";
+import { isVerified, namesakesIn, toldApart } from "./safety.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { LiveSpace } from "./space.ts";
 
@@ -158,10 +159,16 @@ export function conversationOf(
   topic: Observable<string | undefined>,
   own: Observable<OwnView>,
   hasWords: Observable<boolean>,
+  settings: Observable<ReadonlyMap<string, string> | undefined>,
 ): Observable<ConversationRow | undefined> {
+  const verified = derived(
+    [core.membership, settings],
+    ({ members }, set) => [...members.keys()].filter((id) => isVerified(set, id)),
+    sameValue,
+  );
   return derived(
-    [core.record, core.membership, core.registersVersion, topic, own, hasWords],
-    ({ kind, left, admission, isAskedFor }, membership, _registers, its, mine, isBegun) => {
+    [core.record, core.membership, core.registersVersion, topic, own, hasWords, verified],
+    ({ kind, left, admission, isAskedFor }, membership, _registers, its, mine, isBegun, known) => {
       if ((kind !== "private" && kind !== "direct") || left !== undefined) return undefined;
       // Until then it is an empty page that somebody else has opened.
       const isWanted = isBegun || admission.kind === "founder" || isAskedFor === true;
@@ -179,8 +186,11 @@ export function conversationOf(
         const { replicas = [], namedBy } = membership.members.get(id) ?? {};
         return replicas.length === 0 && (admission.kind === "founder" || namedBy === core.me);
       };
+      const alike = kind === "direct" ? namesakesIn(core) : undefined;
       const named = [
-        ...others.map(({ name }) => name),
+        ...others.map(({ id, name }) =>
+          toldApart({ name, namesake: alike?.get(id), isVerified: known.includes(id) }),
+        ),
         // They still have the keys.
         ...gone.map((id) => `${core.nameOf(id)} (left)`),
       ].join(", ");
@@ -194,7 +204,7 @@ export function conversationOf(
             : named || "Only you",
         topic: its,
         others,
-        gone,
+        gone: gone.filter((id) => membership.members.get(id)?.removedBy === undefined),
         awaited: isBegun ? here.filter(isAwaited) : [],
         ...mine,
       };

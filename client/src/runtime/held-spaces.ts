@@ -308,9 +308,7 @@ export class HeldSpaces {
       return;
     }
     const space = this.#options.newSpace(core);
-    if (space.within !== undefined) {
-      core.names = (member) => this.#parentOf(core)?.core.nameOf(member) || "Somebody";
-    }
+    if (space.within !== undefined) core.outer = () => this.#parentOf(core)?.core;
     const bySince = (a: LiveSpace, b: LiveSpace) =>
       a.core.record.get().sinceMs - b.core.record.get().sinceMs;
     this.all.set([...this.all.get(), space].sort(bySince));

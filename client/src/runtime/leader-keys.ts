@@ -55,6 +55,7 @@ import { answerPlea, sealPlea, unheardWords } from "./pleas.ts";
 import { renewInvites, withdrawInvites, withdrawOwnInvites } from "./renewed-invites.ts";
 import { SignedEpochs } from "./signed-epochs.ts";
 import type { SpaceCore } from "./space-core.ts";
+import { GoneOutside } from "./gone-outside.ts";
 import type { SpaceRecord } from "./space-records.ts";
 
 export interface LeaderKeysOptions extends LackingKeysOptions {
@@ -114,6 +115,7 @@ export class LeaderKeys {
   readonly #options: LeaderKeysOptions;
   readonly #lacking: LackingKeys;
   readonly #signed: SignedEpochs;
+  readonly #goneOutside: GoneOutside;
   readonly #allowance: Allowance;
   readonly #closings: Allowance;
   readonly #look: Soon;
@@ -168,6 +170,7 @@ export class LeaderKeys {
     this.#options = options;
     this.#lacking = new LackingKeys(options);
     this.#signed = new SignedEpochs(core);
+    this.#goneOutside = new GoneOutside(core, options.parent);
     this.#allowance = new Allowance(core.device.env, changes);
     this.#closings = new Allowance(core.device.env, changes);
     this.#look = new Soon(
@@ -327,6 +330,7 @@ export class LeaderKeys {
       this.#tryAgainAtMs,
       this.#isAtRelay ? this.#closeAtMs : never,
       this.#lacking.wakeAtMs(),
+      this.#goneOutside.wakeAtMs(),
     );
   }
 
@@ -343,6 +347,7 @@ export class LeaderKeys {
       this.#options.onChanged();
     }
     if (now >= this.wakeAtMs()) this.#look.ask();
+    this.#goneOutside.tick(now);
   }
 
   close(): void {
@@ -401,7 +406,7 @@ export class LeaderKeys {
   /** When this device sees to what is due, if nobody else has. */
   get #actAtMs(): number {
     if (this.#dueSinceMs === never) return never;
-    return this.#dueSinceMs + turnMs * this.#options.othersFirst(this.#removedOutside());
+    return this.#dueSinceMs + turnMs * this.#options.othersFirst(this.#goneOutside.due(this.#now));
   }
 
   get #own(): OwnKeys {
@@ -639,7 +644,7 @@ export class LeaderKeys {
     const epoch = epochs.get(hashOf(core.device.suite, certificates.at(-1)));
     const isUntold = epoch === undefined && certificates.length > 1;
     const { gone, above, lacking } = holdingOf(core.membership.get(), epoch);
-    const removed = this.#removedOutside();
+    const removed = this.#goneOutside.due(this.#now);
     const count = gone.length + above.length + lacking.length + removed.length;
     const { n, hash } = knownCertificate(core.device.suite, certificates.at(-1));
     // Those that the relay knows go on; whoever is not there would only run a race with them.
@@ -717,20 +722,6 @@ export class LeaderKeys {
     const knowsAll = !hasStrangers() || this.#now >= this.#openSinceMs + strangersMs;
     if (knowsAll && this.#hasReadAll && this.#closings.take() > 0)
       await core.appendMembership(closing);
-  }
-
-  /** Who was removed from a space has no part in its conversations, but for those with one other person. */
-  #removedOutside(): readonly MemberId[] {
-    const { core, parent } = this.#options;
-    const outside = parent?.membership.get().members;
-    const here = [...core.membership.get().members.values()].filter(({ hasLeft }) => !hasLeft);
-    if (outside === undefined || (core.record.get().kind === "direct" && here.length < 3))
-      return [];
-    const isRemoved = (id: MemberId) =>
-      id !== core.me &&
-      outside.get(id)?.hasLeft === true &&
-      outside.get(id)?.removedBy !== undefined;
-    return here.flatMap(({ id }) => (isRemoved(id) ? [id] : []));
   }
 
   // Getting in again

@@ -3,12 +3,11 @@ import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts
 import { registerPace, renewEveryMs } from "@skein/shared/device/register-pace.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { namesFounder } from "@skein/shared/space/founder.ts";
-import type { Member } from "@skein/shared/space/membership.ts";
 import { removersForGood } from "@skein/shared/space/shutting-out.ts";
 import type { Behind, DeviceRow, LastSeen, MemberRow, Observable, RemovedMember } from "./api.ts";
 import { foundingOf } from "./key-record.ts";
 import { derived, sameValue } from "./observable.ts";
-import { isVerified, namesakes } from "./safety.ts";
+import { isVerified, namesakesIn } from "./safety.ts";
 import { goneKey } from "./signed-out.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { LeaderStatus, PresenceFact } from "./status.ts";
@@ -83,7 +82,7 @@ export function memberRows(
           via: teller === undefined ? undefined : core.nameOf(teller),
         };
       };
-      const alike = namesakes(members.values(), (member) => core.nameOf(member));
+      const alike = namesakesIn(core);
       const staying = [...members.values()].filter(({ hasLeft }) => !hasLeft);
       return staying.map(({ id, role, replicas: all }) => {
         // Only one's own devices tell that they were signed out.
@@ -114,7 +113,7 @@ export function memberRows(
           typingIn: there.find(({ typing }) => typing)?.where,
           devices,
           isVerified: isVerified(set, id),
-          namesake: namesakeOf(alike.get(id)),
+          namesake: alike.get(id),
         };
       });
     },
@@ -151,9 +150,6 @@ function behindOf(
   }
   return { count, of: "everybody" };
 }
-
-const namesakeOf = (other: Member | undefined): MemberRow["namesake"] =>
-  other && (other.hasLeft ? "gone" : "here");
 
 function best(devices: readonly DeviceRow[]): MemberRow["presence"] {
   let found: MemberRow["presence"] = "offline";

@@ -4,6 +4,8 @@
  */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
+import type { MemberRow } from "./api.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 export const verifiedValue = "1";
 
@@ -36,6 +38,20 @@ export function namesakes(
     } else later.set(member.id, known.member);
   }
   return later;
+}
+
+/** In a conversation by all members of its space: whom somebody passes for is hardly there. */
+export function namesakesIn(core: SpaceCore): ReadonlyMap<MemberId, MemberRow["namesake"]> {
+  const space = core.outer?.() ?? core;
+  const alike = namesakes(space.membership.get().members.values(), (id) => space.nameOf(id));
+  return new Map([...alike].map(([id, { hasLeft }]) => [id, hasLeft ? "gone" : "here"]));
+}
+
+/** For where nothing but a name stands for somebody. */
+export function toldApart(member: Pick<MemberRow, "name" | "namesake" | "isVerified">): string {
+  const { name, namesake } = member;
+  if (namesake === undefined || member.isVerified) return name;
+  return namesake === "here" ? `another ${name}` : `${name} (other keys)`;
 }
 
 /** Names that look the same to somebody who does not look twice. */

@@ -145,8 +145,8 @@ export class SpaceCore {
   /** Resolves once the database was read, and whoever is no newcomer is in. */
   readonly ready: Promise<void>;
 
-  /** Of a conversation: how its members are called in the space that it belongs to. */
-  names: ((member: MemberId) => string) | undefined;
+  /** Of a conversation: the space that it belongs to, if that is open. Its members are called as they are there. */
+  outer: (() => SpaceCore | undefined) | undefined;
 
   readonly #arrivals = new Arrivals(() => this.#lookForArrivals());
   readonly #stopHiding: () => void;
@@ -455,7 +455,7 @@ export class SpaceCore {
   nameOf(member: MemberId): string {
     if (member === this.me) return this.identity().name;
     // Nobody takes another's name where that one is not there to be seen beside them.
-    if (this.names !== undefined) return this.names(member);
+    if (this.outer !== undefined) return this.outer()?.nameOf(member) || "Somebody";
     const known = this.membership.get().members.get(member);
     return known === undefined ? "" : displayName(known, (replica) => this.board.profile(replica));
   }

@@ -93,6 +93,7 @@ export class LiveSpace implements Space {
   readonly removers: Observable<readonly string[] | undefined>;
   readonly furtherDevices: Observable<readonly FurtherDevice[]>;
   readonly myRole: Observable<Role>;
+  readonly isRemoved: Observable<boolean>;
   readonly waitingForFirst: Observable<boolean>;
   readonly sync: Observable<SyncState>;
   readonly outbox: Observable<readonly OutboxItem[]>;
@@ -193,6 +194,7 @@ export class LiveSpace implements Space {
         sameValue,
       ),
       this.#marks.hasMessages,
+      settingsByKey,
     );
     this.channels = derived(
       [channelRows, this.#marks.news, settingsByKey, this.conversation],
@@ -220,6 +222,7 @@ export class LiveSpace implements Space {
     this.removedMembers = removedMembers(core);
     this.removers = removers(core);
     this.furtherDevices = furtherDevices(core);
+    this.isRemoved = derived([core.record], ({ removed }) => removed !== undefined);
     this.myRole = derived([core.membership, core.record], ({ members }, { seeds, removed }) => {
       if (removed !== undefined) return "reader";
       const role = members.get(core.me)?.role ?? seeds.role;
@@ -378,7 +381,11 @@ export class LiveSpace implements Space {
 
   async admit(members: readonly MemberId[]): Promise<void> {
     for (const member of members) {
-      await this.core.appendMembership({ kind: "role", member, role: "owner" });
+      // Their devices are in it already, and need the keys that were made without them.
+      const wasRemoved = this.core.membership.get().members.get(member)?.removedBy !== undefined;
+      await (wasRemoved
+        ? this.setRole(member, "owner")
+        : this.core.appendMembership({ kind: "role", member, role: "owner" }));
     }
   }
 

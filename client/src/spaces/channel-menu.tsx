@@ -49,6 +49,7 @@ export function ChannelMenu({ channel, isCurrent, inRow = false }: ChannelMenuPr
   });
   const isDirect = conversation?.kind === "direct";
   const mayWrite = useMayWrite();
+  const mayMove = useMayMove();
   return (
     <Menu
       label={`${called}: what to do`}
@@ -81,18 +82,19 @@ export function ChannelMenu({ channel, isCurrent, inRow = false }: ChannelMenuPr
                     ),
                   ]
                 : []),
-              ...(archived
-                ? []
-                : [
-                    pinned
-                      ? entry("Unpin", <PinOff aria-hidden />, pin)
-                      : entry("Pin to the top", <Pin aria-hidden />, pin),
-                  ]),
             ]
           : [],
-        archived ? [] : notify,
+        mayMove && !archived
+          ? [
+              pinned
+                ? entry("Unpin", <PinOff aria-hidden />, pin)
+                : entry("Pin to the top", <Pin aria-hidden />, pin),
+            ]
+          : [],
+        // People may go on writing in one that is archived.
+        notify,
         [
-          ...(archived && mayWrite
+          ...(archived && mayMove
             ? [entry("Bring back", <ArchiveRestore aria-hidden />, bringBack)]
             : []),
           ...(archive ? [entry("Archive", <Archive aria-hidden />, archive)] : []),
@@ -120,6 +122,12 @@ export function ChannelMenu({ channel, isCurrent, inRow = false }: ChannelMenuPr
   );
 }
 
+/** A conversation is pinned and archived in this person's list alone. */
+function useMayMove(): boolean {
+  const { within } = useSpace();
+  return useMayWrite() || within !== undefined;
+}
+
 export interface ChannelGestures {
   readonly describe: () => void;
   readonly pin: () => void;
@@ -145,6 +153,7 @@ export function useChannelGestures(
   const put = (away: boolean) =>
     attempt(space.archiveChannel(id, away), "The channel could not be moved. Try again.");
   const mayWrite = useMayWrite();
+  const mayMove = useMayMove();
   const stays = general && within === undefined;
   return {
     describe: () => {
@@ -153,7 +162,7 @@ export function useChannelGestures(
     pin: () => attempt(space.pinChannel(id, !pinned), "The channel could not be moved. Try again."),
     bringBack: () => put(false),
     archive:
-      stays || archived || !mayWrite
+      stays || archived || !mayMove
         ? undefined
         : () => {
             put(true);

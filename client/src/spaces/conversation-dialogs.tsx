@@ -103,11 +103,18 @@ export function LeaveDialog({
       onClose={onClose}
     >
       <div className="dialog-content">
-        <p>
-          Nothing more that is written there is meant for you, and what this device holds of it is
-          deleted, as soon as the others can know that you left. What you wrote stays with them.
-          {row?.kind === "private" && " You cannot be added to it again."}
-        </p>
+        {row?.others.length === 0 ? (
+          <p>
+            Nobody else is in it. All that was written there is deleted from all your devices, and
+            nobody can open it any more, you included. An export of the space does not have it.
+          </p>
+        ) : (
+          <p>
+            Nothing more that is written there is meant for you, and it is deleted from all your
+            devices, as soon as the others can know that you left. What you wrote stays with them.
+            {row?.kind === "private" && " You cannot be added to it again."}
+          </p>
+        )}
         {awaited !== undefined && <p className="field-problem">{awaited}</p>}
         {failed && (
           <p className="field-problem">That could not be saved on this device. Please try again.</p>

@@ -14,17 +14,20 @@ export function DirectList({ place }: { readonly place: Place }) {
     ({ kind, archived }) => kind === "direct" && !archived,
   );
   const isAlone = useMembers().length < 2;
-  if (isAlone && rows.length === 0) return null;
+  const isRemoved = useObservable(space.isRemoved);
+  if ((isAlone || isRemoved) && rows.length === 0) return null;
   return (
     <section aria-label="Direct">
       <div className="list-head">
         <h2 className="list-title">Direct</h2>
-        <IconButton
-          label="New conversation"
-          onPress={() => show({ kind: "converse", conversation: undefined })}
-        >
-          <Plus aria-hidden />
-        </IconButton>
+        {!isRemoved && (
+          <IconButton
+            label="New conversation"
+            onPress={() => show({ kind: "converse", conversation: undefined })}
+          >
+            <Plus aria-hidden />
+          </IconButton>
+        )}
       </div>
       {rows.length === 0 && (
         <p className="list-empty">Talk with one or some members alone: with +.</p>

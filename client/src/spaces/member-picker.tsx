@@ -1,6 +1,7 @@
 /** Other members of the space, of whom some are chosen. */
 import { useState } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";
+import { toldApart } from "../runtime/safety.ts";
 import { useSpace } from "../ui/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { TextField } from "../ui/field.tsx";
@@ -30,8 +31,8 @@ export function MemberPicker({
   const [typed, setTyped] = useState("");
   const members = useObservable(useSpace().members)
     .filter(({ id, isMe }) => !isMe && without?.has(id) !== true)
-    .map(({ id, name }) => ({ id, label: name }))
-    .toSorted((a, b) => a.label.localeCompare(b.label));
+    .map((member) => ({ id: member.id, name: member.name, label: toldApart(member) }))
+    .toSorted((a, b) => a.name.localeCompare(b.name));
   const toggle = (id: MemberId) => {
     const next = new Set(chosen);
     if (!next.delete(id)) next.add(id);
@@ -59,11 +60,11 @@ export function MemberPicker({
         />
       )}
       <ul className="picker-list">
-        {findIn(members, typed).map(({ id, label: name }, index) => (
+        {findIn(members, typed).map(({ id, name, label: called }, index) => (
           <li key={id}>
             <label className="picker-member">
               <Avatar id={id} name={name} size={24} />
-              <bdi className="row-label">{name}</bdi>
+              <bdi className="row-label">{called}</bdi>
               <input
                 type="checkbox"
                 // oxlint-disable-next-line jsx-a11y/no-autofocus -- the dialog begins here

@@ -18,8 +18,13 @@ const reload = { label: "Reload", does: "reload" } as const;
 const openSync = { label: "Details", does: "open sync" } as const;
 const enterToken = { label: "Enter token", does: "enter token" } as const;
 
-export function troubleWords(trouble: Trouble, spaceName: string | undefined): TroubleWords {
-  const space = spaceName === undefined ? "a space" : `“${spaceName}”`;
+export function troubleWords(
+  trouble: Trouble,
+  spaceName: string | undefined,
+  isOfConversation = false,
+): TroubleWords {
+  const whole = spaceName === undefined ? "a space" : `“${spaceName}”`;
+  const space = isOfConversation ? `a conversation in ${whole}` : whole;
   switch (trouble.kind) {
     case "storage full":
       return {
@@ -92,8 +97,9 @@ export function troubleWords(trouble: Trouble, spaceName: string | undefined): T
       if (trouble.why === "removed") {
         return {
           title: `${trouble.by ?? "An owner"} removed you from ${space}`,
-          advice:
-            "Nothing new from there reaches this device. What is here stays readable, and Export this space saves it. What you had not sent yet is among it, and listed in the details.",
+          advice: isOfConversation
+            ? "Nothing new from there reaches this device. What is here stays readable until you leave it; no export has it. What you had not sent yet is listed in the details."
+            : "Nothing new from there reaches this device. What is here stays readable, and Export this space saves it. What you had not sent yet is among it, and listed in the details.",
           weight: "serious",
           action: openSync,
         };

@@ -158,9 +158,8 @@ function TroubleLine({
   const about =
     "space" in trouble ? (app.space(trouble.space)?.within ?? trouble.space) : undefined;
   const named = spaces.find(({ tag }) => tag === about)?.name;
-  const isWhole = "space" in trouble && trouble.space === about;
-  const name = named === undefined || isWhole ? named : `a conversation in ${named}`;
-  const { title, advice, weight, action } = troubleWords(trouble, name);
+  const isOfConversation = "space" in trouble && trouble.space !== about;
+  const { title, advice, weight, action } = troubleWords(trouble, named, isOfConversation);
   return (
     <div className={`trouble trouble-${weight}`}>
       <Shape of={weight === "calm" ? "syncing" : "alert"} />

@@ -39,6 +39,9 @@ describe("trouble", () => {
     expect(troubleWords(troubles[5]!, "Garden").title).toBe("You can no longer sync “Garden”");
     expect(troubleWords(troubles[5]!, undefined).title).toBe("You can no longer sync a space");
     expect(troubleWords(troubles[6]!, "Garden").title).toBe("Ana removed you from “Garden”");
+    const inside = troubleWords(troubles[6]!, "Garden", true);
+    expect(inside.title).toBe("Ana removed you from a conversation in “Garden”");
+    expect(inside.advice).toContain("no export has it");
     expect(troubleWords(troubles[7]!, undefined).title).toMatch(/^A space has new keys/);
   });
 });
