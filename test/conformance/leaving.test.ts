@@ -11,6 +11,7 @@ import {
   spaceOf,
   talking,
   textsIn,
+  untilMembers,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost, type Tab } from "../support/app-world.ts";
 import { alsoOn, linked } from "../support/second-device.ts";
@@ -193,6 +194,26 @@ it("a space that is left on one device goes where it is put away, or is about to
   await vi.waitFor(() => expect(third.tab.app.space(tag)).toBeUndefined(), eventually);
   expect(third.tab.app.away.get()).toEqual([]);
 });
+
+it.each(["leave", "putAway"] as const)(
+  "what was written offline goes out before %s ends, also where keys have changed meanwhile",
+  async (part) => {
+    const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+    const { tag } = ana.space;
+    ben.browser.online.set(false);
+    await ben.channel.post("Written on the train");
+    await ben.tab.app[part](tag);
+    await ana.space.removeMember(cleo.space.core.me);
+    await untilNewKeys(ana.space, 2);
+    ben.browser.online.set(true);
+    await vi.waitFor(() => expect(ben.tab.app.space(tag)).toBeUndefined(), eventually);
+    await vi.waitFor(
+      () => expect(textsIn(ana.channel)).toEqual(["Written on the train"]),
+      eventually,
+    );
+    await untilMembers(ana.space, part === "leave" ? 1 : 2);
+  },
+);
 
 it("a space comes back after its keys have changed, or says that the person was removed", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");

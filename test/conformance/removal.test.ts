@@ -484,6 +484,25 @@ it("who may do more has the keys for it, and who may do less has them no longer"
   await vi.waitFor(() => expect(textsIn(ben.channel)).toEqual(["Read this"]), eventually);
 });
 
+it("who came by somebody's link stays when that one is made a reader, and leaves", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const cleo = await arrive(world, "Cleo");
+  await joined(cleo.tab, await inviteFrom(ben.space));
+  await untilMembers(ana.space, 3);
+  const { membership } = ana.space.core;
+  const times = () => [...membership.get().members.values()].map(({ id, since }) => [id, since]);
+  const before = times();
+  await ana.space.setRole(idOf(ben), "reader");
+  await untilKeys(ben, 2);
+  // He says so in a register, as readers do: that stands at no place in his log.
+  await ben.tab.app.leave(ben.space.tag);
+  const names = () => ana.space.members.get().map(({ name }) => name);
+  await vi.waitFor(() => expect(names()).not.toContain("Ben"), eventually);
+  expect([names(), times()]).toEqual([["Ana", "Cleo"], before]);
+  const told = membership.get().events.map(({ kind }) => kind);
+  expect(told).toEqual(["founded", "joined", "joined", "given role", "left"]);
+});
+
 it("who was removed by mistake is let in again, with all that was written meanwhile", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.space.removeMember(idOf(ben));

@@ -229,8 +229,9 @@ export class LeaderKeys {
     if (network.kind === "connected") this.#outSinceMs = never;
     else if (this.#isShutOut) this.#outSinceMs = Math.min(this.#outSinceMs, this.#now);
     this.#isUntold = this.#isShutOut && this.#now < this.#tellAtMs;
-    const { removed, left } = this.#options.core.record.get();
-    const isComing = removed === undefined && left === undefined && this.#now < this.#tellAtMs;
+    // Also for who leaves: they give up what is unsent as soon as they are told (leaving.ts).
+    const { removed } = this.#options.core.record.get();
+    const isComing = removed === undefined && this.#now < this.#tellAtMs;
     return isShutOut && isComing ? { kind: "connecting", relay: network.relay } : network;
   }
 
@@ -395,8 +396,9 @@ export class LeaderKeys {
 
   /** Who was removed asks, in case it is no longer true, looks for an answer, and is silent then. */
   get #mayPlead(): boolean {
-    const { removed, left } = this.#options.core.record.get();
-    return left === undefined && (removed === undefined || this.#pleas < removedPleasMax);
+    const record = this.#options.core.record.get();
+    const { removed } = record;
+    return !isLetGo(record) && (removed === undefined || this.#pleas < removedPleasMax);
   }
 
   get #isUndelivered(): boolean {

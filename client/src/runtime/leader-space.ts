@@ -714,7 +714,8 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       deps: frontier.slice(0, dependenciesMax).map(({ replica: log, seq }) => ({
         ...{ replica: prefixOf(log), seq },
       })),
-      lamport,
+      // A role that was given at the same time would count as letting them in again.
+      lamport: leaves ? Math.max(lamport, core.membership.get().spokenAt) + 1 : lamport,
       document: core.documents.membership,
       operations,
     });

@@ -66,13 +66,17 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
   #heardOf(facts: readonly MembershipFact[]): readonly MembershipFact[] {
     this.#unheardFrom = Number.POSITIVE_INFINITY;
     const ends = new Map<ReplicaId, number>();
-    for (const { id, lamport } of facts) {
+    for (const fact of facts) {
+      const { id, lamport } = fact;
       if (lamport <= this.#heardTo) continue;
-      ends.set(id.replica, Math.min(id.seq, ends.get(id.replica) ?? id.seq));
       this.#unheardFrom = Math.min(lamport, this.#unheardFrom);
+      // Nothing stands behind a register: one would take back a whole log.
+      if (!isOfRegister(fact))
+        ends.set(id.replica, Math.min(id.seq, ends.get(id.replica) ?? id.seq));
     }
-    if (ends.size === 0) return facts;
-    return facts.filter(({ id }) => id.seq < (ends.get(id.replica) ?? Number.POSITIVE_INFINITY));
+    const isHeard = ({ id, lamport }: Stamp) =>
+      lamport <= this.#heardTo && id.seq < (ends.get(id.replica) ?? Number.POSITIVE_INFINITY);
+    return facts.filter(isHeard);
   }
 
   get #facts(): readonly MembershipFact[] {

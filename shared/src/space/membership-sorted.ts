@@ -31,13 +31,16 @@ export function sortFacts(facts: Iterable<MembershipFact>): SortedFacts {
   return sorted;
 }
 
-/** In a log time goes on: who dates something back has written it after their last word all the same. */
+/**
+ * In a log time goes on: who dates something back has written it after their last word all the same. A register stands
+ * at no place in it: who was made a reader writes one after all that they did.
+ */
 function inTime(facts: Iterable<MembershipFact>): MembershipFact[] {
   const inLogs = [...facts].sort((a, b) => compareIds(a.id, b.id));
   let before: Stamp | undefined;
   return inLogs.map((fact) => {
     const [last, { replica, seq }] = [before, fact.id];
-    const isSameLog = last?.id.replica === replica;
+    const isSameLog = last?.id.replica === replica && !isOfRegister(last);
     const lamportMin = isSameLog ? last.lamport + Number(seq > last.id.seq) : 0;
     const dated = fact.lamport >= lamportMin ? fact : { ...fact, lamport: lamportMin };
     before = dated;

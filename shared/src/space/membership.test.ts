@@ -69,6 +69,23 @@ describe("the membership record", () => {
     expect(isFor).toEqual([false, true, false, true]);
   });
 
+  it.each([100, 2 ** 40])(
+    "lets nobody take back or move their log by a register of time %d",
+    (lamport) => {
+      const story = founded();
+      story.invite(anas, invite("1"), "editor");
+      story.join(bens, ben, invite("1"));
+      const record = new MembershipRecord();
+      for (const fact of story.facts) record.apply(fact);
+      const before = record.value.members;
+      const introduced = story.facts
+        .slice(0, 1)
+        .map((fact) => ({ ...fact, id: { ...fact.id, seq: 0 }, lamport }));
+      record.applyReader(anas, 1, introduced);
+      expect(record.value.members).toEqual(before);
+    },
+  );
+
   it("admits whom an owner names, before anything of theirs is there, and nobody else's word", () => {
     const story = founded();
     const named = story.appoint(anas, ben, "owner");
