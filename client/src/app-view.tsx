@@ -24,7 +24,7 @@ import { SpaceContext, WaysContext, type Overlay, type Side, type Ways } from ".
 import { Announcer } from "./ui/announce.tsx";
 import { Failure } from "./ui/failure.tsx";
 import { afterFrames } from "./ui/frames.ts";
-import { hasMod, isComposing, isInOverlay, isTyping } from "./ui/keys.ts";
+import { hasMod, isComposing, isInOverlay, isTyping, letterOf } from "./ui/keys.ts";
 import { later, Meanwhile } from "./ui/later.tsx";
 import { Notices } from "./ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "./ui/observable.ts";
@@ -221,7 +221,7 @@ function useKeys(show: (overlay: Overlay) => void, ready: boolean): void {
     if (!ready) return;
     const press = (event: KeyboardEvent) => {
       if (event.defaultPrevented || isComposing(event)) return;
-      if (hasMod(event) && !event.shiftKey && event.key.toLowerCase() === "k") {
+      if (hasMod(event) && !event.shiftKey && letterOf(event) === "k") {
         event.preventDefault();
         show({ kind: "find" });
       } else if (event.key === "?" && !isTyping(event.target)) {

@@ -492,6 +492,12 @@ test("a conversation is led, and a note written, by keyboard alone", async ({ br
   await keyboard.press("Shift+V");
   const info = page.getByRole("complementary", { name: "Message info" });
   await expect(info).toContainText("fourth");
+  await expect(info).toBeFocused();
+  await keyboard.press("Escape");
+  await expect(info).toBeHidden();
+  await expect(answer).toBeFocused();
+  await keyboard.press("Shift+V");
+  await expect(info).toContainText("fourth");
 
   const seen = new Set<string | undefined>();
   for (let times = 0; times < 3; times++) {
@@ -508,6 +514,16 @@ test("a conversation is led, and a note written, by keyboard alone", async ({ br
   await keyboard.press("Escape");
   await expect(page.getByRole("dialog")).toBeHidden();
   await expect.poll(region).toBe("sidebar");
+
+  await keyboard.press("Control+k");
+  await keyboard.type("settings");
+  await keyboard.press("Enter");
+  await page.getByRole("switch", { name: "Quiet hours" }).press("Space");
+  const from = page.getByRole("dialog").getByLabel("From", { exact: true });
+  await from.pressSequentially("1145", { delay: 60 });
+  await expect(from).toHaveValue(/^(?:11|23):45$/u);
+  await keyboard.press("Escape");
+  await expect(page.getByRole("dialog")).toBeHidden();
 
   await keyboard.press("Control+k");
   await keyboard.type("new note");

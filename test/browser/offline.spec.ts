@@ -103,6 +103,17 @@ test("working offline by choice holds everything back until it is switched off",
   await outbox.getByRole("button", { name: "Do not send “thought better of”" }).press("Enter");
   await expect(ana.tab.message("thought better of")).toBeHidden();
   await expect(outbox).toContainText("Only on this device (1)");
+  await expect(outbox.getByRole("heading", { level: 3 })).toBeFocused();
+
+  // Where the outbox lies over everything else, its notice is within reach all the same.
+  await ana.tab.say("on second thoughts");
+  await ana.tab.page.setViewportSize({ width: 700, height: 800 });
+  const cancel = outbox.getByRole("button", { name: "Do not send “on second thoughts”" });
+  await ana.tab.page.getByRole("dialog").waitFor();
+  await cancel.click();
+  await expect(cancel).toBeHidden();
+  await ana.tab.page.getByRole("button", { name: "Undo" }).click({ timeout: 5_000 });
+  await expect(cancel).toBeVisible();
   await workOffline.press("Space");
   await expect(ben.tab.message("kept back")).toBeVisible();
   expect(await ben.tab.messages()).not.toContain("thought better of");

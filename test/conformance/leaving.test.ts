@@ -161,11 +161,11 @@ it("a space that is put away as soon as it is founded keeps its keys", async () 
   const { app } = ana.tab;
   // The list of this person's spaces is not written meanwhile.
   const listing = Promise.withResolvers<void>();
-  const { set } = PersonalSettings.prototype;
   const slow = vi.spyOn(PersonalSettings.prototype, "set");
   slow.mockImplementation(async function (this: PersonalSettings, ...setting) {
     await listing.promise;
-    return set.apply(this, setting);
+    slow.mockRestore();
+    return this.set(...setting);
   });
   onTestFinished(() => slow.mockRestore());
   const [first, tag] = [await app.createSpace("Meadow"), await app.createSpace("Orchard")];

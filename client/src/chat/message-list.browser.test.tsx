@@ -517,6 +517,35 @@ describe("the keyboard", () => {
     await expect.poll(focused).toBe("r:59:0");
   });
 
+  it("enters the list at the first unread message, which says so", async () => {
+    show(new FakeChannel(200, 160));
+    await still();
+    await userEvent.tab();
+    expect(document.activeElement).toBe(row("r:160:0"));
+    expect(document.activeElement?.ariaLabel).toMatch(/^First unread\. ana, /);
+  });
+
+  it("goes on from the message before when the one that it is at disappears", async () => {
+    const channel = new FakeChannel(200);
+    show(channel);
+    await still();
+    row("r:197:0")?.focus();
+    await frames();
+    channel.messages.set(channel.messages.get().filter(({ key }) => key !== "r:197:0"));
+    await expect.poll(() => document.activeElement).toBe(row("r:196:0"));
+  });
+
+  it("goes by where keys lie on a layout without Latin letters, and leaves Ctrl+Shift+V alone", async () => {
+    show(new FakeChannel(200));
+    await still();
+    const press = (more: KeyboardEventInit) => {
+      const init = { bubbles: true, code: "KeyV", shiftKey: true, ...more };
+      row("r:199:0")?.dispatchEvent(new KeyboardEvent("keydown", init));
+      return sides.length;
+    };
+    expect([press({ key: "V", ctrlKey: true }), press({ key: "М" })]).toEqual([0, 1]);
+  });
+
   it("is at the newest message after the button that leads there, which goes", async () => {
     const channel = new FakeChannel(2_000);
     channel.show(650, 750);

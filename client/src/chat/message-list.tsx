@@ -12,11 +12,13 @@ import { attention } from "../ui/attention.ts";
 import { attempt } from "../ui/attempt.ts";
 import { BareButton } from "../ui/bare-button.tsx";
 import { Button } from "../ui/button.tsx";
+import { isDelete, letterOf } from "../ui/keys.ts";
 import { counted, namesInWords } from "../ui/list-words.ts";
 import { useMayWrite } from "../ui/may-write.ts";
 import { useLate, useNow, useObservable } from "../ui/observable.ts";
 import { dayWords } from "../ui/time-words.ts";
 import { StaysLine, useStays } from "./channel-stays.tsx";
+import { useFocusKept } from "./focus-kept.ts";
 import { MessageRow } from "./message-row.tsx";
 import { ReadWatch } from "./read-watch.ts";
 import { rowsOf, type Row } from "./rows.ts";
@@ -197,8 +199,10 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   // From message to message
 
   const [active, setActive] = useState<string>();
-  const activeKey =
-    active !== undefined && rows.some(({ key }) => key === active) ? active : lastKey;
+  const isThere = (key: string | undefined) =>
+    key !== undefined && rows.some((row) => row.key === key);
+  // Who tabs into the list is not to be taken past what they have not read.
+  const activeKey = [active, away ? firstUnread : undefined].find(isThere) ?? lastKey;
   const activeIndex = rows.findIndex(({ key }) => key === activeKey);
   /** The message that takes the focus as soon as it is drawn; being active keeps it mounted. */
   const [wanted, setWanted] = useState<string>();
@@ -212,6 +216,11 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     },
     [rows],
   );
+  const onFocusGone = useCallback((key: string) => {
+    setActive(key);
+    setWanted(key);
+  }, []);
+  const focusWatch = useFocusKept(rows, active, onFocusGone);
   const toNewest = () => {
     // The button goes, and would take the focus along.
     const isByKeys = document.activeElement?.matches(":focus-visible") === true;
@@ -250,11 +259,12 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   const onKeyDown = (event: React.KeyboardEvent) => {
     // React also hands on the keys of what a row has opened over the page.
     if (!event.currentTarget.contains(event.target as Node)) return;
+    if (event.altKey || event.ctrlKey || event.metaKey) return;
     const step = { ArrowUp: -1, ArrowDown: 1, Home: -Infinity, End: Infinity }[event.key];
-    if (step !== undefined && !event.altKey && !event.ctrlKey && !event.metaKey) {
+    if (step !== undefined) {
       event.preventDefault();
       focusRow(nextMessage(rows, activeIndex, step));
-    } else if (event.key === "V" && event.shiftKey && activeKey !== undefined) {
+    } else if (letterOf(event.nativeEvent) === "v" && event.shiftKey && activeKey !== undefined) {
       event.preventDefault();
       setSide({ kind: "message", message: activeKey });
     } else if (event.target instanceof HTMLElement && event.target.matches("[data-message]")) {
@@ -265,13 +275,12 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   const onMessageKey = (event: React.KeyboardEvent) => {
     const message = messages.find(({ key }) => key === activeKey);
     if (message === undefined || message.isDeleted || message.pending) return;
-    if (event.altKey || event.ctrlKey || event.metaKey) return;
-    const key = event.key.toLowerCase();
+    const key = letterOf(event.nativeEvent);
     if (key === "u" && !message.isMine) markUnread(channel, message);
     else if (!mayWrite) return;
     else if (key === "r") write("answer", message);
     else if (key === "e" && mayChange(message)) write("edit", message);
-    else if (key === "delete" && mayChange(message)) removeMessage(channel, message);
+    else if (isDelete(event.nativeEvent) && mayChange(message)) removeMessage(channel, message);
     else return;
     event.preventDefault();
   };
@@ -290,6 +299,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
         aria-relevant="additions"
         onScroll={onScroll}
         onKeyDown={onKeyDown}
+        {...focusWatch}
       >
         <div className="log-fill">
           {(!hasOlder || olderComing) && (
@@ -347,6 +357,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
                     opensRun={row.opensRun}
                     isStop={row.key === activeKey}
                     isSought={row.key === sought?.message}
+                    isFirstUnread={row.key === firstUnread}
                     watch={watch}
                     onFocus={setActive}
                   />

@@ -30,6 +30,7 @@ export interface MessageRowProps {
   readonly isStop: boolean;
   /** Somebody was led here a moment ago. */
   readonly isSought: boolean;
+  readonly isFirstUnread: boolean;
   readonly watch: ReadWatch;
   readonly onFocus: (key: string) => void;
 }
@@ -40,6 +41,7 @@ export const MessageRow = memo(function MessageRow({
   opensRun,
   isStop,
   isSought,
+  isFirstUnread,
   watch,
   onFocus,
 }: MessageRowProps) {
@@ -72,7 +74,7 @@ export const MessageRow = memo(function MessageRow({
         isSought ? " message-sought" : ""
       }`}
       data-message={key}
-      aria-label={`${isMine ? "You" : authorName}, ${time}`}
+      aria-label={`${isFirstUnread ? "First unread. " : ""}${isMine ? "You" : authorName}, ${time}`}
       // A stop of the list, as the pattern for feeds has it.
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
       tabIndex={isStop ? 0 : -1}
@@ -96,7 +98,11 @@ export const MessageRow = memo(function MessageRow({
     >
       {opensRun && <Avatar id={author} name={authorName} size={36} />}
       {!opensRun && isNear && (
-        <time className="message-time message-time-aside" dateTime={new Date(atMs).toISOString()}>
+        <time
+          className="message-time message-time-aside"
+          aria-live="off"
+          dateTime={new Date(atMs).toISOString()}
+        >
           {time}
         </time>
       )}

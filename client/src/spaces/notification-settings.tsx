@@ -82,6 +82,8 @@ interface TimeProps {
 }
 
 function Time({ label, value, onChange }: TimeProps) {
+  // The setting follows when it is on the disk: put back meanwhile, the field would forget the digit before.
+  const [typed, setTyped] = useState<string>();
   return (
     <label>
       {label}
@@ -89,8 +91,10 @@ function Time({ label, value, onChange }: TimeProps) {
         className="input"
         type="time"
         required
-        value={value}
+        value={typed ?? value}
+        onBlur={() => setTyped(undefined)}
         onChange={(event) => {
+          setTyped(event.target.value);
           // Empty while only a part of it is typed.
           if (event.target.value !== "") onChange(event.target.value);
         }}

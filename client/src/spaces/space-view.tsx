@@ -22,7 +22,7 @@ import { InviteButton } from "./invite-button.tsx";
 import { NotesList } from "./notes-list.tsx";
 import { documentOf, pathOf, type List, type Place } from "./place.ts";
 import { FindButton, Sidebar, SidebarContent } from "./sidebar.tsx";
-import { sideTitle } from "./side-title.ts";
+import { SideBeside } from "./side-beside.tsx";
 import { SpaceSwitcher } from "./space-switcher.tsx";
 import { TroublesBar } from "./troubles-bar.tsx";
 import { UnreadLink } from "./unread-link.tsx";
@@ -65,11 +65,11 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
             <Content open={open} place={place} />
           </main>
           {!narrow && side !== undefined && (
-            <aside className="side" data-region="side" aria-label={sideTitle(side)}>
+            <SideBeside side={side}>
               <SidePart side={side} open={open}>
                 <SideContent side={side} />
               </SidePart>
-            </aside>
+            </SideBeside>
           )}
         </div>
       )}

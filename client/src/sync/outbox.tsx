@@ -2,6 +2,7 @@
  * What exists only on this device, by conversation and note, oldest first: why it is still here, when it is
  * tried again, and taking back what nobody can have yet.
  */
+import { useRef } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Standstill } from "@skein/shared/device/file-transfers.ts";
 import { standstillWords } from "../files/file-words.ts";
@@ -33,13 +34,16 @@ export function Outbox() {
   const storage = useObservable(app.storage);
   const caution = storageCaution(storage);
   const titleOf = useTitles(space);
+  const heading = useRef<HTMLHeadingElement>(null);
   const shown = linesOf(outbox).slice(0, shownMax);
   // More may wait than is listed. While nothing is, that is only what arrives at once.
   const count = outbox.length === 0 ? Number(sendsFiles) : Math.max(outbox.length, waiting);
   const more = shown.reduce((rest, line) => rest - line.count, count);
   return (
     <section className="panel-section" aria-label="Only on this device">
-      <h3 className="panel-heading">Only on this device ({count})</h3>
+      <h3 ref={heading} className="panel-heading" tabIndex={-1}>
+        Only on this device ({count})
+      </h3>
       {outbox.length === 0 ? (
         <p className="panel-quiet">
           {sendsFiles
@@ -61,6 +65,8 @@ export function Outbox() {
                     key={item.key}
                     item={item}
                     space={(item.conversation && app.space(item.conversation)) ?? space}
+                    // Its button goes with it.
+                    onGoing={() => heading.current?.focus({ preventScroll: true })}
                   />
                 ))}
               </ul>
@@ -115,7 +121,13 @@ function Reason() {
   );
 }
 
-function Item({ item, space }: { readonly item: Line; readonly space: Space }) {
+interface ItemProps {
+  readonly item: Line;
+  readonly space: Space;
+  readonly onGoing: () => void;
+}
+
+function Item({ item, space, onGoing }: ItemProps) {
   const nowMs = useNow(5_000);
   const label = item.count > 1 ? `${item.count} changes of this note` : labelOf(item);
   return (
@@ -130,7 +142,10 @@ function Item({ item, space }: { readonly item: Line; readonly space: Space }) {
           size="small"
           look="quiet"
           label={`Do not send “${label}”`}
-          onPress={() => void takeBack(space, item)}
+          onPress={() => {
+            onGoing();
+            void takeBack(space, item);
+          }}
         >
           Cancel
         </Button>

@@ -21,7 +21,8 @@ export function Announcer() {
     return () => clearTimeout(timer);
   }, [words]);
   return (
-    <p className="visually-hidden" aria-live="polite" data-announcer>
+    // React Aria leaves alone what is marked so when a dialog makes all else inert.
+    <p className="visually-hidden" aria-live="polite" data-announcer data-live-announcer="true">
       {words}
     </p>
   );

@@ -22,6 +22,16 @@ export const isComposing = (event: KeyboardEvent): boolean =>
   // oxlint-disable-next-line typescript/no-deprecated -- nothing else says it (WebKit bug 165004)
   event.isComposing || event.keyCode === 229;
 
+/** In lower case. On a layout without Latin letters the one that the key has on others, as browsers do for theirs. */
+export function letterOf({ key, code }: KeyboardEvent): string {
+  const isOtherScript = /^[\p{L}--\p{sc=Latin}]$/v.test(key);
+  return ((isOtherScript ? /^Key(.)$/u.exec(code)?.[1] : undefined) ?? key).toLowerCase();
+}
+
+/** What a Mac calls so is Backspace. */
+export const isDelete = ({ key }: KeyboardEvent): boolean =>
+  key === "Delete" || (isMac && key === "Backspace");
+
 const hasCommand = ({ metaKey, ctrlKey }: KeyboardEvent): boolean =>
   isMac ? metaKey && !ctrlKey : ctrlKey && !metaKey;
 

@@ -2,7 +2,7 @@
  * One short notice at a time, at the bottom: what was done, and how to undo it. Never the only place
  * where something is said that matters later.
  */
-import { useEffect } from "react";
+import { useEffect, useRef } from "react";
 import { X } from "lucide-react";
 import { Button, IconButton } from "./button.tsx";
 import { Cell } from "../runtime/observable.ts";
@@ -28,24 +28,37 @@ export function Notices() {
     const timer = setTimeout(() => current.set(undefined), noticeMs);
     return () => clearTimeout(timer);
   }, [notice]);
+  const before = useRef<HTMLElement>(undefined);
+  const close = () => {
+    // Its buttons go with it.
+    before.current?.focus({ preventScroll: true });
+    before.current = undefined;
+    current.set(undefined);
+  };
   return (
-    <output className="notices">
+    // React Aria leaves alone what is marked so when a dialog makes all else inert.
+    <output className="notices" data-react-aria-top-layer>
       {notice !== undefined && (
-        <div className="notice">
+        <div
+          className="notice"
+          onFocusCapture={({ currentTarget, relatedTarget: from }) => {
+            if (from instanceof HTMLElement && !currentTarget.contains(from)) before.current = from;
+          }}
+        >
           <span>{notice.words}</span>
           {notice.action !== undefined && (
             <Button
               size="small"
               look="quiet"
               onPress={() => {
-                current.set(undefined);
+                close();
                 notice.action?.run();
               }}
             >
               {notice.action.label}
             </Button>
           )}
-          <IconButton label="Close notice" onPress={() => current.set(undefined)}>
+          <IconButton label="Close notice" onPress={close}>
             <X aria-hidden />
           </IconButton>
         </div>

@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { agoWords, byWords, dayWords, expiryWords, sameDay, untilWords } from "./time-words.ts";
 
 /** A Wednesday, at noon where the test runs. */
@@ -68,4 +68,12 @@ describe("the end of an invite", () => {
   ])("%s: %s", (atMs, words) => {
     expect(expiryWords(atMs, now)).toBe(words);
   });
+});
+
+it("yesterday is the day before, also where that had 23 hours", () => {
+  vi.stubEnv("TZ", "Europe/Berlin");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const monday = new Date(2026, 2, 30, 0, 30).getTime();
+  const days = [28, 29].map((day) => dayWords(new Date(2026, 2, day, 12).getTime(), monday));
+  expect(days).toEqual(["Saturday", "Yesterday"]);
 });

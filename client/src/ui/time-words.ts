@@ -22,6 +22,12 @@ export function sameDay(aMs: number, bMs: number): boolean {
   return dayOf(aMs) === dayOf(bMs);
 }
 
+/** By the calendar: a day may have 23 hours, or 25. */
+function isYesterday(atMs: number, nowMs: number): boolean {
+  const now = new Date(nowMs);
+  return sameDay(atMs, now.setDate(now.getDate() - 1));
+}
+
 /** A number for each day; a list asks this of all its messages whenever one comes. */
 function dayOf(atMs: number): number {
   const at = new Date(atMs);
@@ -52,7 +58,7 @@ export function clockTime(atMs: number): string {
 /** "Today", "Yesterday", "Monday", "Monday 3 March", "3 March 2024". */
 export function dayWords(atMs: number, nowMs: number): string {
   if (sameDay(atMs, nowMs)) return "Today";
-  if (sameDay(atMs, nowMs - dayMs)) return "Yesterday";
+  if (isYesterday(atMs, nowMs)) return "Yesterday";
   const agoMs = nowMs - atMs;
   const at = new Date(atMs);
   const weekday = weekdays[at.getDay()] ?? "";
@@ -80,7 +86,7 @@ export function agoWords(atMs: number, nowMs: number): string {
   if (agoMs < minuteMs) return "just now";
   if (agoMs < hourMs) return `${Math.floor(agoMs / minuteMs)} min ago`;
   if (agoMs < dayMs) return `${Math.floor(agoMs / hourMs)} h ago`;
-  if (sameDay(atMs, nowMs - dayMs)) return "yesterday";
+  if (isYesterday(atMs, nowMs)) return "yesterday";
   const days = Math.floor(agoMs / dayMs);
   if (days < 7) return `${Math.max(2, days)} days ago`;
   const at = new Date(atMs);

@@ -16,6 +16,8 @@ export function Toolbar({ label, className, children }: ToolbarProps) {
     <div
       role="toolbar"
       aria-label={label}
+      // That it appears is no news, also within a log.
+      aria-live="off"
       className={className}
       onKeyDownCapture={(event) => {
         const { key, currentTarget, target } = event;

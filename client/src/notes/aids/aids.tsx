@@ -5,7 +5,7 @@ import type { Node } from "@tiptap/pm/model";
 import { spaceOfNotes } from "../../chat/note-links.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { OpenNote } from "../../runtime/api.ts";
-import { hasMod, hasModAlt } from "../../ui/keys.ts";
+import { hasMod, hasModAlt, letterOf } from "../../ui/keys.ts";
 import { useApp, useSpace, useWays } from "../../ui/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
@@ -135,7 +135,7 @@ function useNoteKeys(editor: Editor, onFind: () => void, onComment: () => void):
   useEffect(() => {
     const around = editor.view.dom.parentElement;
     const press = (event: KeyboardEvent) => {
-      const key = event.key.toLowerCase();
+      const key = letterOf(event);
       const isMoved = event.altKey && event.shiftKey && !event.ctrlKey && !event.metaKey;
       let isUsed = false;
       if (hasMod(event) && !event.shiftKey && key === "f") {
