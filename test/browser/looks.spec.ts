@@ -496,6 +496,11 @@ test("a conversation is led, and a note written, by keyboard alone", async ({ br
   await keyboard.press("Escape");
   await expect(info).toBeHidden();
   await expect(answer).toBeFocused();
+  await answer.getByRole("button", { name: "More actions" }).press("Enter");
+  await page.getByRole("menuitem", { name: "Message info" }).press("Enter");
+  await expect(info).toBeFocused();
+  await keyboard.press("Escape");
+  await expect(answer).toBeFocused();
   await keyboard.press("Shift+V");
   await expect(info).toContainText("fourth");
 

@@ -22,6 +22,8 @@ export const everybody = "channel";
 
 /** Where markup may begin: rows of marks are taken whole. */
 const opening = /`+|\*+|_+|[[@]|https?:\/\/|mailto:|www\./giu;
+/** An address up to stars that close an emphasis, where the sentence goes on without a space. */
+const beforeStars = /[^\s*]{1,2000}(?=\*{1,3}[\P{ASCII}'])/uy;
 /** Older ones are not closed any more, which bounds how deep emphasis is nested. */
 const openMax = 6;
 
@@ -47,8 +49,9 @@ class InlineReader {
   readonly #open: Opener[] = [];
   /** Rows of backticks that have none like them from here on. */
   readonly #unclosed = new Set<string>();
-  /** Where the last of each kind ended. */
-  readonly #ends: Partial<Record<Inline["kind"], number>> = {};
+  /** Where the last link ended, and the last emphasis. */
+  #linkedTo: number | undefined;
+  #closedTo: number | undefined;
 
   constructor(text: string, names: readonly string[]) {
     this.#text = text;
@@ -79,7 +82,7 @@ class InlineReader {
       return at + mark.length;
     }
     this.#found.push(read.inline);
-    this.#ends[read.inline.kind] = read.end;
+    if (read.inline.kind === "link") this.#linkedTo = read.end;
     return read.end;
   }
 
@@ -90,14 +93,17 @@ class InlineReader {
   #readWhole(mark: string, at: number): Read | undefined {
     const text = this.#text;
     if (mark.startsWith("`")) return this.#readCode(mark, at);
-    if (mark === "[") return readLink(text, at, this.#ends.link);
-    if (mark === "@") {
-      // Like medium.com/@ana, and unlike @Ana/@Ben.
-      const isPath = text.charAt(at - 1) === "/" && this.#ends.mention !== at - 1;
-      return isPath ? undefined : readMention(text, at, this.#names);
-    }
-    const isUnderscored = this.#open.some(({ marks }) => marks.startsWith("_"));
-    const link = linkAt(text, at, isUnderscored);
+    if (mark === "[") return readLink(text, at, this.#linkedTo);
+    return mark === "@" ? readMention(text, at, this.#names) : this.#readAddress(at);
+  }
+
+  #readAddress(at: number): Read | undefined {
+    const isOpen = (mark: string) => this.#open.some(({ marks }) => marks.startsWith(mark));
+    beforeStars.lastIndex = at;
+    const [part] = (isOpen("*") ? beforeStars.exec(this.#text) : undefined) ?? [];
+    const mayBegin = !isWordBefore(this.#text, at);
+    const link =
+      part !== undefined && mayBegin ? linkAt(part, 0) : linkAt(this.#text, at, isOpen("_"));
     return link && { inline: { kind: "link", ...link }, end: at + link.text.length };
   }
 
@@ -118,16 +124,26 @@ class InlineReader {
   #emphasise(marks: string, at: number): void {
     if (marks.length > 3) return this.#plain(marks);
     const left = canClose(this.#text, at, marks) ? this.#close(marks) : marks;
-    if (left === marks && canOpen(this.#text, at, marks)) {
+    if (left !== marks) this.#closedTo = at + marks.length;
+    else if (canOpen(this.#text, at, marks) && !this.#isInPath(at)) {
       this.#open.push({ marks, index: this.#found.length });
       if (this.#open.length > openMax) this.#open.shift();
     }
     this.#plain(left);
   }
 
+  /** Like `src/*.ts`, and unlike one emphasis or another. */
+  #isInPath(at: number): boolean {
+    return /[/\\]/u.test(this.#text.charAt(at - 1)) && this.#closedTo !== at - 1;
+  }
+
   /** Answers with the marks that found nothing to close. */
   #close(marks: string): string {
-    const at = this.#open.findLastIndex((each) => each.marks[0] === marks[0]);
+    // One star does not close two: it is a star in bold words.
+    const at = this.#open.findLastIndex(
+      ({ marks: its }) =>
+        its === marks || (its[0] === marks[0] && Math.max(its.length, marks.length) === 3),
+    );
     const opener = this.#open[at];
     if (opener === undefined) return marks;
     // Of three that close three, one is the inner.
@@ -144,18 +160,26 @@ class InlineReader {
 
 const isSpace = (text: string, at: number): boolean => /^\s?$/u.test(text.charAt(at));
 
-/** Not in snake_case, 2 * 3, 2*3 or a path. */
+/** Underscores join words in any script, as in the names of files. */
+const isJoined = (marks: string, beside: string): boolean =>
+  marks.startsWith("_") && /[\p{L}\p{N}]/u.test(beside);
+
+/** Not in snake_case, 2 * 3 or 2*3. */
 const canOpen = (text: string, at: number, marks: string): boolean =>
   !isSpace(text, at + marks.length) &&
   !isWordBefore(text, at) &&
-  !/[/\\]/u.test(text.charAt(at - 1));
+  !isJoined(marks, text.charAt(at - 1));
 
 /** Nor before the ending of a file's name, as in `__init__.py`. */
 function canClose(text: string, at: number, marks: string): boolean {
   const end = at + marks.length;
-  if (isSpace(text, at - 1) || (text.charAt(end) === "." && isWordAt(text, end + 1))) return false;
-  return marks.startsWith("**") || !isWordAt(text, end);
+  if (isSpace(text, at - 1) || goesOnAfter(".", text, end)) return false;
+  return marks.startsWith("**") || !(isWordAt(text, end) || isJoined(marks, text.charAt(end)));
 }
+
+/** One of these characters stands at `at`, and a word right behind it. */
+const goesOnAfter = (characters: string, text: string, at: number): boolean =>
+  characters.includes(text.charAt(at)) && isWordAt(text, at + 1);
 
 /** Texts that stand side by side become one. */
 function joined(inlines: readonly Inline[]): Inline[] {
@@ -195,7 +219,11 @@ function readLink(text: string, at: number, behind: number | undefined): Read | 
 
 /** The longest name that stands there, whatever its capitals. */
 function readMention(text: string, at: number, names: readonly string[]): Read | undefined {
-  if (isWordBefore(text, at)) return undefined;
+  const before = text.slice(Math.max(0, at - 40), at);
+  // Like medium.com/@ana.
+  if (isWordBefore(text, at) || /\.[\w/]+\/$/u.test(before)) return undefined;
+  // An address for mail may begin in a script without spaces.
+  const joining = /\p{L}$/u.test(before) ? "_." : "_";
   let read: Read | undefined;
   let here = lettersOf(names);
   let end = at + 1;
@@ -206,9 +234,9 @@ function readMention(text: string, at: number, names: readonly string[]): Read |
     here = next;
     end += letter.length;
     const { name } = here;
-    // `@Jean-Luc` is not Jean, and `@channel/core` is a package.
-    if (name === undefined || isWordAt(text, /[-_/]/u.test(text.charAt(end)) ? end + 1 : end))
-      continue;
+    if (name === undefined || isWordAt(text, end)) continue;
+    // `@Ana-san` is Ana; nobody is to be called for `@channel-ops`, or a package `@channel/core`.
+    if (goesOnAfter(name === everybody ? `${joining}-/` : joining, text, end)) continue;
     read = { inline: { kind: "mention", name }, end };
   }
   return read;

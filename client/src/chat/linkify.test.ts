@@ -16,6 +16,9 @@ describe("addresses in a text", () => {
     ["“https://example.org”", "https://example.org"],
     ["https://example.org/abc_", "https://example.org/abc_"],
     ["请看https://example.org/x，然后我们", "https://example.org/x"],
+    ["请看https://example.org这个网站", "https://example.org"],
+    ["https://example.org/wiki/你好，李焕英", "https://example.org/wiki/你好，李焕英"],
+    ["https://例え.jp/", "https://例え.jp/"],
     ["write to mailto:ana@example.org!", "mailto:ana@example.org"],
   ])("of %j", (text, address) => {
     expect(links(text).map(([words]) => words)).toEqual([address]);

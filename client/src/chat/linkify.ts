@@ -2,7 +2,7 @@
  * Finds web addresses in plain text. The text itself is never changed and never becomes HTML: the view
  * draws each segment as a text node, links inside an anchor whose address passed `safeAddress`.
  */
-import { isWordBefore } from "./word-edges.ts";
+import { isWordBefore, unspaced } from "./word-edges.ts";
 
 export interface Segment {
   readonly text: string;
@@ -11,7 +11,7 @@ export interface Segment {
 }
 
 const beginning = /https?:\/\/|mailto:|www\./giu;
-const candidate = /(?:https?:\/\/|mailto:|www\.)[^\s<>"“”«»，。、；！？（）「」]+/iuy;
+const candidate = /(?:https?:\/\/|mailto:|www\.)[^\s<>"“”«»]+/iuy;
 /** More than any host has. Only the host can make an address none. */
 const headMax = 400;
 const protocols: ReadonlySet<string> = new Set(["http:", "https:", "mailto:"]);
@@ -50,11 +50,13 @@ export function linkAt(
 ): { readonly text: string; readonly href: string } | undefined {
   // A word that merely contains the letters, like "awww.".
   if (isWordBefore(text, at)) return undefined;
+  // In Japanese that is laughter.
+  if (/^\p{L}www\.\P{ASCII}/iu.test(text.slice(Math.max(0, at - 1), at + 5))) return undefined;
   if (!hasHost(text.slice(at, at + headMax))) return undefined;
   candidate.lastIndex = at;
   const match = candidate.exec(text);
   if (match === null) return undefined;
-  const address = withoutTail(match[0], isUnderscored);
+  const address = withoutTail(withoutSentence(match[0]), isUnderscored);
   const href = safeAddress(address);
   if (href === undefined || /^(?:www\.|mailto:|https?:\/\/)$/iu.test(address)) return undefined;
   return { text: address, href };
@@ -66,7 +68,7 @@ function hasHost(head: string): boolean {
   const [begun = ""] = candidate.exec(head) ?? [];
   const isEndless =
     begun.length === headMax && !/^(?:https?:\/\/|www\.)[^/?#]+[/?#]|^mailto:/iu.test(begun);
-  return !isEndless && safeAddress(withoutTail(begun, true)) !== undefined;
+  return !isEndless && safeAddress(withoutTail(withoutSentence(begun), true)) !== undefined;
 }
 
 /**
@@ -100,6 +102,16 @@ export function withHost(words: string, href: string): string {
 
 function plain(text: string): Segment {
   return { text, href: undefined };
+}
+
+const unspacedPart = new RegExp(`[${unspaced}]|([，。、；！？（）「」])`, "u");
+
+/** Where no space ends it: at such a script's punctuation, or where its letters follow a host of Latin ones. */
+function withoutSentence(address: string): string {
+  const found = unspacedPart.exec(address);
+  const before = address.slice(0, found?.index);
+  const endsHost = /^(?:https?:\/\/|www\.)[^/?#]*\w$/iu.test(before);
+  return found?.[1] !== undefined || endsHost ? before : address;
 }
 
 /** Without the punctuation of the sentence around it; a bracket stays if it was opened inside. */

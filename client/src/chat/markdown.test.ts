@@ -66,6 +66,9 @@ describe("Markdown in messages", () => {
     "¯\\_(ツ)_/¯",
     "मेरे_दो_ x",
     "𝒶_b_",
+    "報告_最終_版.pdf",
+    "それなwww.まじで",
+    "张三@channel.com",
     ">= 5 needed",
     ">5 people",
     "a ***** b *****",
@@ -85,6 +88,10 @@ describe("Markdown in messages", () => {
     ["这是**重点**内容, **굵게**를", "这是<strong 重点>内容, <strong 굵게>를"],
     ["_at https://a.org/b_", "<emphasis at <https://a.org/b https://a.org/b>>"],
     ["https://a.org/b_", "<https://a.org/b_ https://a.org/b_>"],
+    ["**COUNT(*) and *.ts**, **5*-Hotel**", "<strong COUNT(*) and *.ts>, <strong 5*-Hotel>"],
+    ["**Yes**/**No**", "<strong Yes>/<strong No>"],
+    ["**https://a.org/b**を見て", "<strong <https://a.org/b https://a.org/b>>を見て"],
+    ["@Ana-san cc/@Zoë", "<@Ana>-san cc/<@Zoë>"],
     ["```foo()```", "<code foo()>"],
     ["[x](https://a.org/A_(b))", "<https://a.org/A_(b) x>"],
     ["你好@Anaさん, @Ana/@Zoë, _@Ana_", "你好<@Ana>さん, <@Ana>/<@Zoë>, <emphasis <@Ana>>"],
@@ -101,6 +108,10 @@ describe("Markdown in messages", () => {
       ]);
     },
   );
+
+  it("a line of code may end like a fence where the block has one of its own", () => {
+    expect(read("```py\n# ```\n@channel\n```")).toEqual([["code", "py", "# ```\n@channel"]]);
+  });
 
   it("links that are put together to look like an address say where they lead", () => {
     const text = "[bank](https://evil.example/1)**[.example](https://evil.example/2)**";

@@ -19,6 +19,8 @@ export type Block =
     };
 
 const fence = /^``` ?([\w+#.-]{0,20})\s*$/u;
+const bareFence = /^```\s*$/u;
+const endsInFence = /```\s*$/u;
 /** Not `>= 5`, nor a face. */
 const quoted = /^>(?: |$|(?=[\p{L}"“>]))/u;
 const bullet = /^[-*•] (?=\S)/u;
@@ -33,6 +35,7 @@ export function blocksOf(text: string, names: readonly string[]): Block[] {
   const blocks: Block[] = [];
   const lines = text.split("\n");
   const inline = (some: readonly string[]) => inlinesOf(some.join("\n"), names);
+  const lastFenceAt = lines.findLastIndex((line) => bareFence.test(line));
   let at = 0;
   /** The lines from here on that match, without what the match is of them. */
   const take = (mark: RegExp): string[] => {
@@ -50,15 +53,12 @@ export function blocksOf(text: string, names: readonly string[]): Block[] {
     const number = numbered.exec(line)?.[1];
     const language = fence.exec(line)?.[1];
     if (language !== undefined) {
-      const code: string[] = [];
-      for (at++; at < lines.length;) {
-        const its = lines[at++] ?? "";
-        const isLast = its.trimEnd().endsWith("```");
-        // People close it behind their last line as well.
-        const said = isLast ? its.trimEnd().slice(0, -3) : its;
-        if (!isLast || said.trim() !== "") code.push(said);
-        if (isLast) break;
-      }
+      // People close it behind their last line as well.
+      const closes = at < lastFenceAt ? bareFence : endsInFence;
+      const from = ++at;
+      while (at < lines.length && !closes.test(lines[at] ?? "")) at++;
+      const last = lines[at++]?.replace(closes, "") ?? "";
+      const code = [...lines.slice(from, at - 1), ...(last.trim() === "" ? [] : [last])];
       blocks.push({ kind: "code", language, text: code.join("\n") });
     } else if (quoted.test(line)) {
       blocks.push({ kind: "quote", content: inline(take(quoted)) });

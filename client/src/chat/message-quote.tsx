@@ -8,6 +8,8 @@ import "./message-quote.css";
 
 /** More than a line never shows. */
 const unitsMax = 300;
+/** With the longest address that a link among them may have. */
+const readMax = 3_000;
 
 export function MessageQuote({
   quote,
@@ -47,4 +49,5 @@ export const wordsOrFiles = ({ text, files }: Pick<Message, "text" | "files">): 
   text || files.map(({ name }) => plainName(name)).join(", ");
 
 /** The first words of a message, in one line. */
-export const excerpt = (text: string): string => plainWords(text).slice(0, unitsMax).toWellFormed();
+export const excerpt = (text: string): string =>
+  plainWords(text.slice(0, readMax)).slice(0, unitsMax).toWellFormed();

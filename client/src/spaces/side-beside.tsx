@@ -14,6 +14,7 @@ export function SideBeside({
   const { setSide } = useWays();
   const element = useRef<HTMLElement>(null);
   const opener = useRef<HTMLElement>(undefined);
+  const wasInside = useRef(false);
   // Those about a message are opened to be read now; with the others somebody goes on working.
   const message = "message" in side ? `${side.kind} ${side.message}` : undefined;
   useEffect(() => {
@@ -21,7 +22,12 @@ export function SideBeside({
   }, [message]);
   useEffect(
     () => () => {
-      if (document.activeElement === document.body) opener.current?.focus({ preventScroll: true });
+      if (document.activeElement !== document.body || !wasInside.current) return;
+      // It may have been opened from a menu, which is gone.
+      const stop = document.querySelector<HTMLElement>('[data-message][tabindex="0"]');
+      (opener.current?.isConnected === true ? opener.current : stop)?.focus({
+        preventScroll: true,
+      });
     },
     [],
   );
@@ -35,6 +41,7 @@ export function SideBeside({
       aria-label={sideTitle(side)}
       tabIndex={-1}
       onFocus={({ currentTarget, relatedTarget: from }) => {
+        wasInside.current = true;
         if (!(from instanceof HTMLElement) || currentTarget.contains(from)) return;
         // A message's buttons are there only while it has the focus.
         opener.current = from.closest<HTMLElement>("[data-message]") ?? from;
