@@ -280,6 +280,30 @@ it("who tells again tells what they read meanwhile, also if the tab closes at on
   await vi.waitFor(() => expect(one.get().level).toBe("read"), eventually);
 });
 
+it("the edit of an old message, which was for fewer people, says nothing of those since", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const first = await ana.channel.post("one");
+  if (first.kind !== "posted") throw new Error(first.kind);
+  await vi.waitFor(
+    () => expect(ana.channel.receipt(first.message).get().level).toBe("delivered"),
+    eventually,
+  );
+  const { tab } = await arrive(world, "Cleo");
+  await joined(tab, await inviteFrom(ana.space));
+  await untilMembers(ana.space, 3);
+  await untilKept(ana.space, ben.space);
+  tab.die();
+  const two = await say(ana, "two");
+  await ana.channel.edit(first.message, "one!");
+  const { ledger, log, head } = ana.space.core;
+  await vi.waitFor(
+    () => expect(ledger.deliveredTo(ben.space.core.replica, log)).toBe(head.get()),
+    eventually,
+  );
+  expect(ana.channel.receipt(first.message).get().level).toBe("delivered");
+  expect(two.get()).toMatchObject({ level: "sent", delivered: 1, of: 2 });
+});
+
 it("a reader who leaves stays among those who have read", async () => {
   const [ana] = await talking(world, "Ana");
   const { tab } = await arrive(world, "Cleo");

@@ -13,6 +13,7 @@ import {
   openGeneral,
   textsIn,
   together,
+  untilKept,
   untilMembers,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
@@ -128,4 +129,61 @@ it("who is made an editor writes from then on, and who is made a reader keeps wh
     eventually,
   );
   expect(textsIn(anas)).toEqual([...both, "Do you read me?"]);
+});
+
+async function withReader() {
+  const [ana] = await together(world, "Ana");
+  const { tab } = await arrive(world, "Cleo");
+  const link = await inviteFrom(ana.space, "reader");
+  const space = await joined(tab, link);
+  for (const each of [ana.space, space]) await untilMembers(each, 2);
+  return { ana, tab, space, link };
+}
+
+it("who leaves after their link was revoked has left, and keys change", async () => {
+  const { ana, tab, space } = await withReader();
+  await ana.space.revokeInvite(ana.space.invites.get()[0]?.id ?? "");
+  await untilKept(space, ana.space);
+  await tab.app.leave(space.tag);
+  await untilMembers(ana.space, 1);
+  expect(ana.space.core.membership.get().events.at(-1)?.kind).toBe("left");
+  const { record } = ana.space.core;
+  await vi.waitFor(() => expect(record.get().certificates).toHaveLength(2), eventually);
+});
+
+it("who leaves and comes back before anybody has written is a member", async () => {
+  const { ana, tab, space, link } = await withReader();
+  await untilKept(space, ana.space);
+  ana.tab.close();
+  await tab.app.leave(space.tag);
+  await vi.waitFor(() => expect(tab.app.space(space.tag)).toBeUndefined(), eventually);
+  const { core } = await joined(tab, link);
+  await vi.waitFor(() => expect(core.board.introductions.size).toBe(2), eventually);
+  await vi.waitFor(() => expect(core.roster.replicasOf(core.me)).toHaveLength(2), eventually);
+  expect(core.hasLeft).toBe(false);
+});
+
+it("a founder who was made a reader is told why their last words stay here, and can leave", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await ana.space.setRole(ben.space.core.me, "owner");
+  await vi.waitFor(() => expect(ben.space.myRole.get()).toBe("owner"), eventually);
+  ana.browser.online.set(false);
+  const channel = await openGeneral(ana.space);
+  const posted = await channel.post("Written on the train");
+  if (posted.kind !== "posted") throw new Error(posted.kind);
+  await ben.space.setRole(ana.space.core.me, "reader");
+  const { record } = ben.space.core;
+  await vi.waitFor(() => {
+    expect(record.get()).toMatchObject({ certificates: { length: 3 }, undelivered: undefined });
+  }, eventually);
+  ana.browser.online.set(true);
+  const failed = { level: "failed", reason: { kind: "read only" } };
+  await vi.waitFor(
+    () => expect(channel.receipt(posted.message).get()).toMatchObject(failed),
+    eventually,
+  );
+  expect(ana.space.sync.get()).toMatchObject({ waiting: 1, mayOnlyRead: true });
+  await ana.tab.app.leave(ana.space.tag);
+  await untilMembers(ben.space, 1);
+  await vi.waitFor(() => expect(ana.tab.app.space(ana.space.tag)).toBeUndefined(), eventually);
 });

@@ -860,6 +860,8 @@ export interface SyncState {
   readonly sendsFiles: boolean;
   /** Why one of those does not move. */
   readonly filesStand: Standstill | undefined;
+  /** Entries wait, and this person was made a reader: no relay takes them. */
+  readonly mayOnlyRead: boolean;
   /** Entries known to exist that are not here or not applied yet. */
   readonly missing: number;
   /** Equal digests with the relay, or with every party there is. */
@@ -1117,6 +1119,8 @@ export interface Receipt {
 export type SendingFault =
   /** The relay does not take the space, or not from this device. */
   | { readonly kind: "refused"; readonly code: number; readonly relay: string }
+  /** This person was made a reader before it went out. */
+  | { readonly kind: "read only" }
   /** This device's disk has spoilt it, or what comes before it. */
   | { readonly kind: "damaged" };
 

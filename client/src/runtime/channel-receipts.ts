@@ -3,7 +3,7 @@ import { type AttachedFile, nameOfObject, objectsOf } from "@skein/shared/chat/f
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { DeviceInfo, Inquiry } from "@skein/shared/receipt/receipt.ts";
+import { deriveReceipt, type DeviceInfo, type Inquiry } from "@skein/shared/receipt/receipt.ts";
 import { membersAt } from "@skein/shared/space/member.ts";
 import type { MessageInfo, Observable, Receipt } from "./api.ts";
 import { derived, sameValue } from "./observable.ts";
@@ -99,8 +99,9 @@ export class ChannelReceipts {
   #isChanged(message: StoredMessage): boolean {
     const { core, changes } = this.#options;
     return changes(message).some(({ replica: author, seq }) => {
+      // Not remembered: it is for the message's audience, and entries before it may be for more.
       const inquiry = { ...this.#inquiry(message), author, seq };
-      return core.ledger.receipt(core.roster, inquiry).level === "waiting";
+      return deriveReceipt(core.ledger, core.roster, inquiry).level === "waiting";
     });
   }
 

@@ -39,23 +39,23 @@ export class LeaderMarks {
   constructor(options: LeaderMarksOptions) {
     this.#options = options;
     const { core } = options;
-    const { privacy, troubles } = core.device;
+    const { privacy } = core.device;
     // Not only when the switch is moved: that may be before `begin` is done, or fail.
     this.#undo = privacy.version.subscribe(() => {
       const told = privacy.sharing(core.tag).get();
       if (this.#honoured === undefined || told === undefined || isSame(told, this.#honoured))
         return;
-      this.#honour(told).then(
-        () => troubles.storage(`receipts ${core.tag}`, undefined),
-        (error: unknown) => troubles.storage(`receipts ${core.tag}`, error),
-      );
+      this.#honourSoon(told);
     });
   }
 
   /** Before anybody else is connected. */
   async begin(): Promise<void> {
     const { core } = this.#options;
-    await this.#honour(await core.device.privacy.settled(core.tag));
+    const sharing = await core.device.privacy.settled(core.tag);
+    // Only taking back is waited for: telling goes through all notes.
+    if (sharing.shares) this.#honourSoon(sharing);
+    else await this.#honour(sharing);
   }
 
   async read(document: DocumentId, vector: VersionVector): Promise<void> {
@@ -71,6 +71,14 @@ export class LeaderMarks {
   close(): void {
     this.#closed = true;
     this.#undo();
+  }
+
+  #honourSoon(sharing: Sharing): void {
+    const { tag, device } = this.#options.core;
+    this.#honour(sharing).then(
+      () => device.troubles.storage(`receipts ${tag}`, undefined),
+      (error: unknown) => device.troubles.storage(`receipts ${tag}`, error),
+    );
   }
 
   #honour(sharing: Sharing): Promise<void> {
@@ -113,6 +121,7 @@ export class LeaderMarks {
     await privacy.know(core.tag, documents);
     for (const document of documents) {
       const [topic, mark] = [{ kind: "read", document } as const, privacy.mark(document)];
+      if (this.#closed) return;
       if (mark.size === 0) continue;
       await readBack(topic);
       desk.markRead(topic, mark);

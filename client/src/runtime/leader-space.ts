@@ -38,7 +38,10 @@ import { readReplicaBase, Replica, type ReplicaHost } from "@skein/shared/replic
 import { Effects } from "@skein/shared/sync/effects.ts";
 import type { Listed } from "@skein/shared/sync/comparison.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import { encodeMembershipOperation } from "@skein/shared/space/membership-operation.ts";
+import {
+  encodeMembershipOperation,
+  membershipKinds,
+} from "@skein/shared/space/membership-operation.ts";
 import type { Handover } from "@skein/shared/space/handover.ts";
 import { PassingOn } from "@skein/shared/sync/passing-on.ts";
 import type { Sleeper } from "../transport/alarm.ts";
@@ -683,7 +686,8 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#metAtMs = Math.min(this.#metAtMs, now);
     const { missing, unknownDevices } = this.#backlog();
     const hasAll = missing + unknownDevices === 0 && this.#isLevel;
-    if (!hasAll && now < this.#metAtMs + comesInAfterMs) return;
+    // Who was lowered is no newcomer, and never level while they hold what no relay takes.
+    if (!hasAll && !core.isIntroduced && now < this.#metAtMs + comesInAfterMs) return;
     this.#comesIn = true;
     const comes = core.mayWrite ? core.introduce() : this.#comeInToRead();
     this.#effects.start(comes, () => {
@@ -698,7 +702,11 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     const { left, removed } = core.record.get();
     if (left === "gone" || left === "away" || removed !== undefined) return true;
     if (core.mayWrite) return core.isIntroduced;
-    return this.#desk.introduction !== undefined && (left !== "leaving" || core.hasLeft);
+    // Not `hasLeft`: that may stand in their log, and not have gone out before they were lowered.
+    const said = this.#desk.introduction?.operations;
+    return (
+      said !== undefined && (left !== "leaving" || said.at(-1)?.kind === membershipKinds.remove)
+    );
   }
 
   /** A register says what the first entry of a log would (shared/space/membership.ts, rule 10). */
@@ -710,12 +718,15 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       ...(leaves ? [encodeMembershipOperation({ kind: "remove", member: core.me, cut: [] })] : []),
     ];
     const { frontier, lamport } = replica.applied;
+    const deps = frontier
+      .slice(0, dependenciesMax)
+      .map(({ replica: log, seq }) => ({ replica: prefixOf(log), seq }));
     this.#desk.introduce({
-      deps: frontier.slice(0, dependenciesMax).map(({ replica: log, seq }) => ({
-        ...{ replica: prefixOf(log), seq },
-      })),
-      // A role that was given at the same time would count as letting them in again.
-      lamport: leaves ? Math.max(lamport, core.membership.get().spokenAt) + 1 : lamport,
+      // Those of before: a joining is void that knows of its link's being revoked.
+      deps: this.#desk.introduction?.deps ?? deps,
+      // Leaving follows every role that they were given, and coming back their leaving.
+      lamport:
+        leaves || core.hasLeft ? Math.max(lamport, core.membership.get().spokenAt) + 1 : lamport,
       document: core.documents.membership,
       operations,
     });

@@ -39,9 +39,13 @@ export function recordAfter(record: SpaceRecord, event: Parting): SpaceRecord {
 export async function finishLeaving(core: SpaceCore, around: Around): Promise<boolean> {
   const { left, replica } = core.record.get();
   await core.ready;
-  // Nobody listens to who was removed.
-  if (core.record.get().removed === undefined) await tellOthers(core, around);
-  if (left === "putting away") await untilListed(core, around);
+  const isListed = left === "putting away" ? await listedCheck(core, around) : () => true;
+  // Sending comes last: somebody may write for as long as it is in sight. Keys may change meanwhile, too.
+  do {
+    await until(listChanges(core, around), isListed);
+    // Nobody listens to who was removed.
+    if (core.record.get().removed === undefined) await tellOthers(core, around);
+  } while (!around.isClosed() && !isListed());
   if (around.isClosed()) return false;
   let isOver = false;
   await core.changeRecord((record) => {
@@ -52,15 +56,17 @@ export async function finishLeaving(core: SpaceCore, around: Around): Promise<bo
   return isOver;
 }
 
-/** It comes back by the keys in the person's list, which the tab that leads writes. */
-async function untilListed({ tag, record }: SpaceCore, { personal }: Around): Promise<void> {
+/** What is put away comes back by the keys in the person's list, which the tab that leads writes. */
+async function listedCheck(
+  { tag, record }: SpaceCore,
+  { personal }: Around,
+): Promise<() => boolean> {
   const { isListed } = await import("./own-spaces.ts");
-  const sources = [record, nested(personal, (settings) => settings?.changed)] as const;
-  await until(
-    derived(sources, (held) => ({ held })),
-    () => record.get().left !== "putting away" || isListed(personal.get(), tag, record.get()),
-  );
+  return () => record.get().left !== "putting away" || isListed(personal.get(), tag, record.get());
 }
+
+const listChanges = ({ record }: SpaceCore, { personal }: Around): Observable<unknown> =>
+  derived([record, nested(personal, (settings) => settings?.changed)], (...both) => both);
 
 async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
   const { status } = around;
@@ -83,7 +89,7 @@ async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
   }
   // Who stays a member gets in again, and has everything sent then.
   const shutOut = isLeaving
-    ? untilShutOut(core, status).then(() => true)
+    ? Promise.race([untilShutOut(core, status), untilLowered(core)]).then(() => true)
     : new Promise<boolean>(() => {});
   // Somebody may go on writing meanwhile, in another tab.
   for (let isOver = false; !isOver && !around.isClosed();) {
@@ -103,6 +109,12 @@ function isShutOut({ tag }: SpaceCore, status: Observable<LeaderStatus>): boolea
 
 const untilShutOut = (core: SpaceCore, status: Observable<LeaderStatus>): Promise<void> =>
   until(status, () => isShutOut(core, status));
+
+/** No relay takes what they wrote before that; their leaving goes out in a register. */
+async function untilLowered(core: SpaceCore): Promise<void> {
+  await until(core.record, () => !core.mayWrite);
+  await untilLeft(core);
+}
 
 /** Others know who may only read by a register, which goes out a moment after it was written. */
 async function untilLeft(core: SpaceCore): Promise<void> {

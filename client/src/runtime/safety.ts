@@ -4,7 +4,8 @@
  */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
-import type { MemberRow } from "./api.ts";
+import type { MemberRow, Observable } from "./api.ts";
+import { derived } from "./observable.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 export const verifiedValue = "1";
@@ -40,11 +41,21 @@ export function namesakes(
   return later;
 }
 
+type Namesakes = ReadonlyMap<MemberId, MemberRow["namesake"]>;
+/** Every conversation asks, and a space may have a thousand members. */
+const namesakesBySpace = new WeakMap<SpaceCore, Observable<Namesakes>>();
+
 /** In a conversation by all members of its space: whom somebody passes for is hardly there. */
-export function namesakesIn(core: SpaceCore): ReadonlyMap<MemberId, MemberRow["namesake"]> {
+export function namesakesIn(core: SpaceCore): Namesakes {
   const space = core.outer?.() ?? core;
-  const alike = namesakes(space.membership.get().members.values(), (id) => space.nameOf(id));
-  return new Map([...alike].map(([id, { hasLeft }]) => [id, hasLeft ? "gone" : "here"]));
+  const known =
+    namesakesBySpace.get(space) ??
+    derived([space.membership, space.registersVersion], ({ members }): Namesakes => {
+      const alike = namesakes(members.values(), (id) => space.nameOf(id));
+      return new Map([...alike].map(([id, { hasLeft }]) => [id, hasLeft ? "gone" : "here"]));
+    });
+  namesakesBySpace.set(space, known);
+  return known.get();
 }
 
 /** For where nothing but a name stands for somebody. */

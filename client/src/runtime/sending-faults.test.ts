@@ -6,7 +6,13 @@ import { sendingFaultsOf } from "./sending-faults.ts";
 import type { HoleFact, LeaderStatus, SpaceStatus } from "./status.ts";
 
 const [tag, log, bens] = ["garden" as SpaceTag, "a1" as ReplicaId, "b1" as ReplicaId];
-const core = { tag, log, sent: new Cell({ sentTo: 5, storedTo: 5 }) };
+const core = {
+  tag,
+  log,
+  sent: new Cell({ sentTo: 5, storedTo: 5 }),
+  mayWrite: true,
+  record: new Cell(0),
+};
 
 function faultsWith(network: Network, holes: readonly HoleFact[] = []) {
   const status = { network, holes } as Partial<SpaceStatus> as SpaceStatus;

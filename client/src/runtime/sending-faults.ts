@@ -12,19 +12,22 @@ export interface SendingFaults {
 }
 
 export const sendingFaultsOf = (
-  core: Pick<SpaceCore, "tag" | "log" | "sent">,
+  core: Pick<SpaceCore, "tag" | "log" | "sent" | "mayWrite"> & {
+    readonly record: Observable<unknown>;
+  },
   status: Observable<Pick<LeaderStatus, "spaces">>,
 ): Observable<SendingFaults> =>
   derived(
-    [status, core.sent],
+    [status, core.sent, core.record],
     ({ spaces }, { sentTo }): SendingFaults => {
       const { network, holes = [] } = spaces.get(core.tag) ?? {};
       const lost = holes.filter(({ replica, last }) => replica === core.log && last > sentTo);
+      const lowered = core.mayWrite ? undefined : ({ kind: "read only" } as const);
       return {
         refused:
           network?.kind === "refused"
             ? { kind: "refused", code: network.code, relay: network.relay }
-            : undefined,
+            : lowered,
         damagedFrom: Math.min(...lost.map(({ first }) => first)),
       };
     },

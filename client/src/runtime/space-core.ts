@@ -783,7 +783,9 @@ export class SpaceCore {
         return operations;
       };
       try {
-        await this.#writer.append(this.documents.membership, build);
+        // Who comes back does so after their leaving, which may stand in a register that moved no clock.
+        const after = this.hasLeft ? this.membership.get().spokenAt : 0;
+        await this.#writer.append(this.documents.membership, build, { after });
         return;
       } catch (error) {
         if (error !== elsewhere) throw error;
@@ -812,7 +814,8 @@ export class SpaceCore {
       const signature = await signAdmission(suite, secret, "skein/join", admission);
       comes = { kind: "join", publicKey, name, signature };
     } else {
-      if (seeds.role !== "owner") throw new Error("a founder who owns no space");
+      // They were lowered since: their log says how they came.
+      if (seeds.role !== "owner") return [encodeMembershipOperation(introduce)];
       const { secret } = await suite.signingPairFromSeed(seeds.admin);
       const signature = await signAdmission(suite, secret, "skein/genesis", admission);
       const { kind: spaceKind, name: spaceName } = record;

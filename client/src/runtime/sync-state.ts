@@ -12,7 +12,7 @@ export function syncStateOf(
   outbox: Observable<Pick<Waiting, "silent">>,
 ): Observable<SyncState> {
   return derived(
-    [status, core.head, core.sent, outbox, core.outgoing],
+    [status, core.head, core.sent, outbox, core.outgoing, core.record],
     ({ network: ofDevice, spaces }, head, { storedTo }, { silent }, files) => {
       const space = spaces.get(core.tag);
       const network = space?.network ?? notYet(ofDevice);
@@ -24,6 +24,7 @@ export function syncStateOf(
         waiting: Math.max(sendsFiles ? 1 : 0, unsent - silent),
         sendsFiles,
         filesStand: [...files].map((name) => space?.transfers.get(name)?.stands).find(Boolean),
+        mayOnlyRead: unsent > silent && !core.mayWrite,
         missing: space?.missing ?? 0,
         equal: space !== undefined && space.equal && unsent === 0 && !sendsFiles,
         devicesOnline: online.length,

@@ -4,7 +4,7 @@ import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
-import { useObservable } from "../ui/observable.ts";
+import { useMaybeObservable, useObservable } from "../ui/observable.ts";
 import { awaitedWords } from "./awaited-words.ts";
 import { MemberPicker } from "./member-picker.tsx";
 
@@ -23,6 +23,8 @@ export function ConverseDialog({
   const [busy, setBusy] = useState(false);
   const [failed, setFailed] = useState(false);
   const known = useObservable(space.conversations).find((row) => row.space === conversation);
+  const removed = useMaybeObservable(known && app.space(known.space)?.removedMembers);
+  const hasRemoved = removed?.some(({ id }) => chosen.has(id)) === true;
   const submit = async () => {
     const others = [...chosen];
     if (known === undefined) {
@@ -66,6 +68,8 @@ export function ConverseDialog({
           {known === undefined
             ? "Only those whom you choose can read it. The relay cannot, and other members do not see it."
             : "They will see everything that was ever written there."}
+          {hasRemoved &&
+            " Who was removed gets in when they open Skein next, unless they have left it since."}
           {known !== undefined &&
             known.gone.length > 0 &&
             " Who has left cannot be added again: begin a new channel with them."}

@@ -204,6 +204,9 @@ export function faultWords(fault: SendingFault): string {
   if (fault.kind === "damaged") {
     return "This device’s disk has spoilt what was to be sent: copy what matters, and write it from another device.";
   }
+  if (fault.kind === "read only") {
+    return "You may only read here now. It stays on this device, and is sent if an owner lets you write again.";
+  }
   if (fault.code === codes.unknownSpace) {
     return `${fault.relay} takes new spaces only with its operator’s token. Enter it, and this is sent.`;
   }

@@ -121,7 +121,12 @@ export async function fillDevice(kv: Kv): Promise<void> {
   await words.keep(documents.channel, "one", { from: 0, to: 5, words: wordsOf([said]) });
   await words.lease(documents.channel, "two");
   const { upTo } = await models.document(space, documents.note);
-  const noteWords = { form: 1, text: "one, two", taken: [{ from: 0, to: 3, note: undefined }] };
+  const noteWords = {
+    form: 2,
+    text: "one, two",
+    addresses: "",
+    taken: [{ from: 0, to: 3, note: undefined }],
+  };
   await words.keepNotes(new Map([[documents.note, { upTo, words: noteWords }]]));
   await models.putDraft(space, documents.channel, "half a sen");
   await new DraftFiles(kv, space).put(documents.channel, drafted, 7_000);
@@ -243,7 +248,7 @@ export async function readDevice(kv: Kv, version: number): Promise<unknown> {
       kept: await keptVersions(kv, space, documents.note),
       text: await versionText(kv, space, documents.note, 1),
     },
-    words: version >= 10 && {
+    words: version >= 11 && {
       messages: await new KeptWords(kv, space).stretches(documents.channel, 9, 9),
       notes: await new KeptWords(kv, space).notes([documents.note]),
     },

@@ -25,6 +25,7 @@ import version7 from "./fixtures/version-7.json";
 import version8 from "./fixtures/version-8.json";
 import version9 from "./fixtures/version-9.json";
 import version10 from "./fixtures/version-10.json";
+import version11 from "./fixtures/version-11.json";
 import { openIdbKv } from "./idb-kv.ts";
 import { type Migration, migrations } from "./schema.ts";
 
@@ -40,6 +41,7 @@ const fixtures: readonly unknown[] = [
   version8,
   version9,
   version10,
+  version11,
 ];
 
 const name = "schema-test";
@@ -114,6 +116,11 @@ describe("the schema", () => {
       expect(await readDevice(await opened(), version)).toEqual(expected);
       await renew();
     }
+  });
+
+  test("of version 10 loses what search had kept", async () => {
+    await leave(10);
+    expect(((await dump(await opened())) as Rows)["words"]).toEqual([]);
   });
 
   test("of the next version keeps every row, in the form that it wants", async () => {

@@ -96,6 +96,13 @@ export const migrations: readonly Migration[] = [
       database.createObjectStore("words");
     },
   },
+  {
+    // Search makes other words of the same texts; the next one keeps them anew.
+    version: 11,
+    async migrate(_, transaction) {
+      await transaction.objectStore("words").clear();
+    },
+  },
 ];
 
 const version1 = [

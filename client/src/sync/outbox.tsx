@@ -8,7 +8,7 @@ import type { Standstill } from "@skein/shared/device/file-transfers.ts";
 import { standstillWords } from "../files/file-words.ts";
 import { useTryNow } from "../files/use-try-now.ts";
 import type { OutboxItem, Space, TakenBack } from "../runtime/api.ts";
-import { storageCaution } from "../spaces/trouble-words.ts";
+import { faultWords, storageCaution } from "../spaces/trouble-words.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Button } from "../ui/button.tsx";
@@ -101,11 +101,15 @@ function FileReason({ stands }: { readonly stands: Standstill }) {
 function Reason() {
   const { app } = useWays();
   const space = useSpace();
-  const { network } = useObservable(space.sync);
+  const { network, mayOnlyRead } = useObservable(space.sync);
   const nowMs = useNow(network.kind === "waiting" ? 500 : 60_000);
   return (
     <p className="sync-line">
-      <span className="sync-words">{reasonWords(network, nowMs)}</span>
+      <span className="sync-words">
+        {mayOnlyRead && network.kind !== "refused"
+          ? faultWords({ kind: "read only" })
+          : reasonWords(network, nowMs)}
+      </span>
       {network.kind === "waiting" && (
         <Button
           size="small"

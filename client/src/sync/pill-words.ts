@@ -22,7 +22,7 @@ export function pillState(
     SyncState,
     "network" | "waiting" | "missing" | "equal" | "devicesOnline" | "devicesDirect" | "coming"
   > &
-    Partial<Pick<SyncState, "filesStand">>,
+    Partial<Pick<SyncState, "filesStand" | "mayOnlyRead">>,
   troubles: readonly Trouble[],
   /** What the browser says of the machine's network. */
   online: boolean,
@@ -39,6 +39,7 @@ export function pillState(
     const retryAtMs = network.kind === "waiting" ? network.retryAtMs : undefined;
     return { kind: "retrying", retryAtMs, waiting };
   }
+  if (sync.mayOnlyRead === true) return { kind: "trouble", what: "changes cannot be sent" };
   // It is not "syncing" while a file stands, unless that is only for want of a connection.
   if (sync.filesStand !== undefined && sync.filesStand !== "offline") {
     return { kind: "trouble", what: "a file cannot be sent" };

@@ -4,9 +4,8 @@
  */
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import type { Role } from "../crypto/access-keys.ts";
-import type { MemberId } from "../id/id.ts";
+import type { MemberId, ReplicaId } from "../id/id.ts";
 import type { InviteId } from "./membership-operation.ts";
-import { isOfRegister } from "./membership-sorted.ts";
 
 export type MembershipEvent = Stamp & {
   /** Whom it is about. */
@@ -30,13 +29,17 @@ export type MembershipEvent = Stamp & {
 /** In order. @param events those by which somebody was given a role all as `given role`. */
 export function inOrder(events: readonly MembershipEvent[]): readonly MembershipEvent[] {
   const here = new Set<MemberId>();
+  const joinedBy = new Set<ReplicaId>();
   return events.toSorted(compareStamps).flatMap((event) => {
     const { kind, member } = event;
     const wasHere = here.has(member);
     if (kind === "removed" || kind === "left") here.delete(member);
     else here.add(member);
-    // Who was made a reader says once more how they came.
-    if (kind === "joined" && wasHere && isOfRegister(event)) return [];
+    if (kind === "joined") {
+      // Whose role changes says it twice: in their log, and in a register.
+      if (wasHere && joinedBy.has(event.id.replica)) return [];
+      joinedBy.add(event.id.replica);
+    }
     return kind === "given role" && !wasHere ? { ...event, kind: "let in" } : event;
   });
 }

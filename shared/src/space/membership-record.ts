@@ -168,6 +168,9 @@ export function evaluateMembership(
   });
   const memberByReplica = new Map(logs.filter(([, member]) => members.has(member)));
   const strangers = new Map(logs.filter(([, member]) => !members.has(member)));
+  const devicesSince = [...members.values()].flatMap(({ replicas }) =>
+    replicas.map(({ since }) => since),
+  );
   return {
     founding: foundingOf(sorted.founded),
     spaceName: spaceNameOf([...sorted.founded, ...counting(done.named)]),
@@ -183,7 +186,7 @@ export function evaluateMembership(
       isSilent,
     ),
     words: lastOf(words),
-    spokenAt: [...said, ...judgement.reasons.map(({ since }) => since)].reduce(
+    spokenAt: [...said, ...judgement.reasons.map(({ since }) => since), ...devicesSince].reduce(
       (latest, { lamport }) => Math.max(latest, lamport),
       0,
     ),
@@ -331,10 +334,10 @@ const leavingsOf = (removed: readonly FactOf<"removed">[], authorOf: AuthorOf): 
 
 /** Whether who left did that afterwards: a leaving names how far their logs went, on all of their devices. */
 function isAfter(act: Stamp, leaving: FactOf<"removed">, knows: Case["knows"]): boolean {
-  if (knows(leaving, act)) return false;
-  // Who may only read has no log that a register could follow, and the first leavings named none.
-  const saysNothing = isOfRegister(leaving) || leaving.op.logs.length === 0;
-  return !saysNothing || compareStamps(leaving, act) < 0;
+  // A register is written by who may only read, at whatever time they choose: it would take back all that they ever did.
+  if (isOfRegister(leaving) || knows(leaving, act)) return false;
+  // The first leavings named no logs.
+  return leaving.op.logs.length > 0 || compareStamps(leaving, act) < 0;
 }
 
 /** A space is never without an owner: where all have left, the most senior of who was still there is one. */
@@ -405,7 +408,7 @@ function membersOf(
       id,
       keys,
       role: roleOfRank(rank),
-      name: newestOf((everSaid.get(id) ?? []).filter((said) => said.name !== ""))?.name ?? "",
+      name: nameAtComing(everSaid.get(id) ?? []),
       since,
       hasLeft: rank === 0 || leftAt(id, judgement, leavings) !== undefined,
       removedBy: judgement.removalOf(id)?.by,
@@ -415,6 +418,12 @@ function membersOf(
     });
   }
   return new Map([...members].sort(([, a], [, b]) => compareStamps(a.since, b.since)));
+}
+
+/** A register can be written anew at any time, and so counts only for who has said nothing in a log. */
+function nameAtComing(admissions: readonly Admission[]): string {
+  const named = admissions.filter(({ name }) => name !== "");
+  return (newestOf(named.filter(({ said }) => !isOfRegister(said))) ?? newestOf(named))?.name ?? "";
 }
 
 const newestOf = (admissions: readonly Admission[]): Admission | undefined =>
@@ -507,7 +516,8 @@ function invitesOf(
   const uses = Map.groupBy(judgement.reasons, ({ join }) => join?.offer);
   return offers.map((offer) => {
     const { invite, role, codeHash, expiresMs, uses: usesAllowed } = offer.op;
-    const usesMade = uses.get(offer)?.length ?? 0;
+    // Whose role changes says it twice: in their log, and in a register.
+    const usesMade = new Set(uses.get(offer)?.map(({ said }) => said.id.replica)).size;
     const closed = closings.has(invite);
     const revoked = closed || revocations.has(offer);
     const terms = { invite, by: offer.by, role, codeHash, expiresMs, usesAllowed };

@@ -299,6 +299,49 @@ describe("who has left", () => {
   });
 });
 
+describe("a register", () => {
+  /** What stands in the first entry of a log, said once more. */
+  const again = (story: Story, log: ReplicaId, lamport: number) =>
+    story.facts
+      .filter(
+        ({ id, op }) => id.replica === log && (op.kind === "introduced" || op.kind === "joined"),
+      )
+      .map((fact, index) => ({ ...fact, id: { replica: log, seq: 0, index }, lamport }));
+
+  it("that says its author left long ago takes back nothing that they did", () => {
+    const story = space("owner", "editor");
+    story.appoint(bens, ana, "reader");
+    const op = { kind: "removed", member: ana, logs: [] } as const;
+    const leaving = { id: { replica: anas, seq: 0, index: 1 }, lamport: 3, op };
+    const membership = evaluateMembership([...story.facts, leaving]);
+    expect(here(membership)).toMatchObject({ b: "owner", c: "editor", d: "editor" });
+  });
+
+  it("uses no link once more, and gives nobody another first name", () => {
+    const story = space("editor");
+    const renamed = again(story, bens, 100).map((fact) =>
+      fact.op.kind === "joined" ? { ...fact, op: { ...fact.op, name: "Cleo" } } : fact,
+    );
+    const { invites, members } = evaluateMembership([...story.facts, ...renamed]);
+    expect([invites[0]?.usesMade, members.get(ben)?.name]).toEqual([1, "member b on b1"]);
+  });
+
+  it("of who was made an editor since is their only coming", () => {
+    const story = space("editor");
+    const { events } = evaluateMembership([...story.facts, ...again(story, bens, 3)]);
+    expect(events.filter(({ member: who }) => who === ben)).toHaveLength(1);
+  });
+
+  it("that is dated ahead is overtaken by the next keys, or they would change for ever", () => {
+    const story = space("editor");
+    story.introduce(replica("b2"), ben);
+    const facts = story.facts.filter(({ id }) => id.replica !== replica("b2"));
+    expect(evaluateMembership([...facts, ...again(story, replica("b2"), 30_000)]).spokenAt).toBe(
+      30_000,
+    );
+  });
+});
+
 describe("a role", () => {
   it("is given and taken by owners, of others", () => {
     const story = space("editor");

@@ -61,7 +61,7 @@ export interface Membership {
   /** The last entry of each log with a word that counts about somebody's role or removal: what whoever writes another has seen. */
   readonly words: ReadonlyMap<ReplicaId, number>;
   /**
-   * The greatest Lamport time of these, and of all by which somebody came in: whoever names them, or is an owner by
+   * The greatest Lamport time of these, and of all by which somebody or a device of theirs came in: whoever names them, or is an owner by
    * them, writes a later one, though their device may not have applied it yet.
    */
   readonly spokenAt: number;
