@@ -353,8 +353,9 @@ async function comments(ana: DeviceTab, ben: DeviceTab, screen: Screens): Promis
   await screen.check("a comment with its answer");
   await open(ana).getByRole("button", { name: "Resolve" }).press("Enter");
   await expect(page.getByRole("button", { name: "1 comment resolved" })).toBeFocused();
+  await page.getByRole("button", { name: "Close comments" }).click();
   await page.keyboard.press("ControlOrMeta+k");
-  await page.keyboard.type("twice");
+  await page.getByRole("combobox").fill("twice");
   await page.getByRole("option", { name: /Or twice/u }).click();
   await expect(page.getByRole("list", { name: "Resolved comments" })).toContainText("Or twice?");
   await ben.page.getByRole("button", { name: "1 comment resolved" }).click();

@@ -194,6 +194,22 @@ it.each([0, 1])("no message is told of twice, or forgotten, whatever happens", a
   expect(new Set(tray.newest).size).toBe(tray.newest.length);
 });
 
+it("a mention that is edited in calls who wants to be called for those alone", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const { documents, tag } = ana.space.core;
+  await ana.tab.app.setSetting(levelKey(tag, documents.general), levelValue("mentions"));
+  await wantNotifications(ana);
+  const channel = await say(ben, "Can somebody look?");
+  await pause();
+  const key = channel.messages.get()[0]?.key ?? "";
+  await channel.edit(key, "Can @Ana look?");
+  const { tray } = ana.browser;
+  await vi.waitFor(() => expect(tray.heard).toHaveLength(1), eventually);
+  await channel.edit(key, "Can @Ana look, please?");
+  await pause();
+  expect(tray.heard).toHaveLength(1);
+});
+
 it("a space that was put away and brought back calls again", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { app } = ana.tab;

@@ -353,13 +353,50 @@ it("finds messages as they were edited, also where that comes after somebody beg
   store.blob = async (tag, id) => (hidden.includes(id) ? undefined : blob(tag, id));
   const ben = await joined("Ben", url);
   const found = async (typed: string) => (await ben.space.search(wordsAlone(typed)))?.texts;
-  await expect.poll(() => found("plums"), eventually).toHaveLength(1);
-  await vi.waitFor(() => expect(ben.space.sync.get().equal).toBe(true), eventually);
+  await vi.waitFor(
+    () => expect(ben.space.sync.get()).toMatchObject({ equal: true, coming: 2 }),
+    eventually,
+  );
+  // What was said otherwise since, or deleted, is never seen; nor is it news to who came later.
+  const his = await ben.space.openChannel(general.id);
+  expect([await found("plums"), his.messages.get(), his.olderComing.get()]).toEqual([[], [], true]);
   const partial = async () => (await ben.space.search(wordsAlone("plums")))?.partial;
   expect(await partial()).toEqual([general.id]);
   hidden = [];
   await expect.poll(() => found("pears"), eventually).toHaveLength(1);
   expect(await partial()).toEqual([]);
+  await expect.poll(() => his.messages.get().at(-1)?.text, eventually).toBe("message 59");
+}, 90_000);
+
+it("leaves no gap in a channel that is open when its space begins anew", async () => {
+  const ana = await world.browser("Ana").tab();
+  await ana.app.introduce("Ana");
+  const space = spaceOf(ana, await ana.app.createSpace("Garden"));
+  const ben = await joined("Ben", await link(space));
+  const general = await space.openChannel(space.core.documents.general);
+  await general.post("first");
+  const his = await ben.space.openChannel(general.id);
+  const texts = () => his.messages.get().map(({ text }) => text);
+  await expect.poll(texts, eventually).toEqual(["first"]);
+  await untilKept(space, ben.space);
+  ben.browser.online.set(false);
+  const said = Array.from({ length: 2_500 }, (_, at) => `message ${at}`);
+  for (const some of Map.groupBy(said, (_, at) => Math.floor(at / 40)).values()) {
+    const posts = some.map((text) => draftPost(text, Date.now()));
+    await space.core.append(general.id, () =>
+      posts.flatMap((post) => (post.kind === "refused" ? [] : [post.operation])),
+    );
+  }
+  await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(space.sync.get().equal).toBe(true), eventually);
+  const relay = world.relayAt("http://relay.test");
+  relay?.stop();
+  await relay?.store.begin(space.tag, (await manifestOf(space)).logs);
+  relay?.start();
+  ben.browser.online.set(true);
+  await expect.poll(() => texts().at(-1), eventually).toBe(said.at(-1));
+  expect(texts()).toEqual(said.slice(-texts().length));
+  expect(his.hasOlder.get()).toBe(true);
 }, 90_000);
 
 it("does not tell to have what is still to come, also when it begins anew", async () => {

@@ -163,6 +163,22 @@ it("who leaves and comes back before anybody has written is a member", async () 
   expect(core.hasLeft).toBe(false);
 });
 
+it("who left offline, and was made a reader meanwhile, has left for everybody", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  ben.browser.online.set(false);
+  await ben.tab.app.leave(ben.space.tag);
+  const channel = await openGeneral(ana.space);
+  for (let at = 0; at < 5; at++) await channel.post("Plums");
+  await ana.space.setRole(ben.space.core.me, "reader");
+  const { record } = ana.space.core;
+  await vi.waitFor(() => {
+    expect(record.get()).toMatchObject({ certificates: { length: 2 }, undelivered: undefined });
+  }, eventually);
+  ben.browser.online.set(true);
+  await vi.waitFor(() => expect(ben.tab.app.space(ana.space.tag)).toBeUndefined(), eventually);
+  await untilMembers(ana.space, 1);
+});
+
 it("a founder who was made a reader is told why their last words stay here, and can leave", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await ana.space.setRole(ben.space.core.me, "owner");

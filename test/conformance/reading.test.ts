@@ -182,6 +182,29 @@ describe("a message that is marked unread", () => {
   });
 });
 
+it("a message that is marked unread elsewhere stays so where the channel is open meanwhile", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const [there, here] = [await openGeneral(ben.space), await openGeneral(ana.space)];
+  for (const text of ["one", "two"]) await there.post(text);
+  await untilThere(here, "two");
+  here.markRead(keyOf(here, "two"));
+  await untilNone(ana.space);
+  const elsewhere = await openGeneral(ana.space);
+  await elsewhere.markUnread(keyOf(elsewhere, "one"));
+  await there.post("three");
+  await untilThere(here, "three");
+  here.markRead(keyOf(here, "three"));
+  const receipt = there.receipt(keyOf(there, "three"));
+  await vi.waitFor(() => expect(receipt.get().level).toBe("read"), eventually);
+  await untilNews(ana.space, { count: 3 });
+});
+
+it("who is called like another but for capitals is mentioned as well", async () => {
+  const [ana, , alex] = await together(world, "Ana", "Alex", "alex");
+  await (await openGeneral(ana.space)).post("@alex plums?");
+  await untilNews(alex.space, { mentions: [expect.anything()] });
+});
+
 describe("the line before new messages", () => {
   it("is drawn anew for what comes while nobody looks", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");

@@ -20,6 +20,10 @@ export type Inline =
 /** Everybody in a channel. */
 export const everybody = "channel";
 
+/** Whether a mention is of somebody who is called `mine`: capitals tell no names apart. */
+export const calls = (mentioned: string, mine: string | undefined): boolean =>
+  mentioned === everybody || mentioned.toLowerCase() === mine?.toLowerCase();
+
 /** Where markup may begin: rows of marks are taken whole. */
 const opening = /`+|\*+|_+|[[@]|https?:\/\/|mailto:|www\./giu;
 /** An address up to stars that close an emphasis, where the sentence goes on without a space. */

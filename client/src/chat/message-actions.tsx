@@ -15,6 +15,7 @@ import {
   Reply,
   Trash2,
 } from "lucide-react";
+import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message, OpenChannel } from "../runtime/api.ts";
 import { useApp, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
@@ -43,7 +44,9 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
   const mayWrite = useMayWrite();
   const frequent = frequentEmoji(useObservable(useMemo(() => emojiSetting(app), [app])));
   const react = (emoji: string) => {
-    const isGiven = message.reactions.some((each) => each.emoji === emoji && each.isMine);
+    const isGiven = message.reactions.some(
+      (each) => bareEmoji(each.emoji) === bareEmoji(emoji) && each.isMine,
+    );
     attempt(channel.react(message.key, emoji, !isGiven), "The reaction could not be saved.");
     attempt(rememberEmoji(app, emoji), "The emoji could not be remembered.");
   };

@@ -14,16 +14,16 @@ export interface MessageReactionsProps {
 }
 
 /** More than anybody means; message info has the rest. */
-const shownMax = 24;
+export const reactionsMax = 24;
 
 export function MessageReactions({ channel, message, isStop }: MessageReactionsProps) {
   const { setSide } = useWays();
   const mayWrite = useMayWrite();
   const info = () => setSide({ kind: "message", message: message.key });
-  const others = message.reactions.length - shownMax;
+  const others = message.reactions.length - reactionsMax;
   return (
     <ul className="reactions" aria-label="Reactions">
-      {message.reactions.slice(0, shownMax).map((reaction) => (
+      {message.reactions.slice(0, reactionsMax).map((reaction) => (
         <li key={reaction.emoji}>
           <BareButton
             className={`reaction${reaction.isMine ? " reaction-mine" : ""}`}

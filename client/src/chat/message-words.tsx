@@ -2,7 +2,7 @@
 import { createContext, memo, useContext, useMemo } from "react";
 import { useApp, useSpace } from "../ui/app-context.ts";
 import { useShown } from "../ui/observable.ts";
-import { everybody, type Inline } from "./inlines.ts";
+import { calls, type Inline } from "./inlines.ts";
 import { linkWords } from "./linkify.ts";
 import { type Block, blocksOf } from "./markdown.ts";
 import { NoteLink } from "./note-link.tsx";
@@ -107,7 +107,7 @@ function InlineOf({ inline }: { readonly inline: Inline }) {
     case "note":
       return <NoteLink {...inline} />;
     case "mention": {
-      const isMe = inline.name === mine || inline.name === everybody;
+      const isMe = calls(inline.name, mine);
       return (
         <bdi className={`mention${isMe ? " mention-me" : ""}`}>
           {"@"}

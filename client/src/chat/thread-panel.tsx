@@ -13,6 +13,7 @@ import { useNow, useObservable } from "../ui/observable.ts";
 import { momentWords } from "../ui/time-words.ts";
 import { useOpen } from "../ui/use-open.ts";
 import { Meanwhile } from "../ui/later.tsx";
+import { reactionsMax } from "./message-reactions.tsx";
 import { MentionContext, MessageWords, useMentionable } from "./message-words.tsx";
 import { soughtMessage } from "./sought-message.ts";
 import { answerWanted } from "./writing.ts";
@@ -141,7 +142,11 @@ function ThreadMessage({
         )}
         {reactions.length > 0 && (
           <p className="thread-head">
-            {reactions.map(({ emoji, names }) => `${emoji} ${names.length}`).join("  ")}
+            {reactions
+              .slice(0, reactionsMax)
+              .map(({ emoji, names }) => `${emoji} ${names.length}`)
+              .join("  ")}
+            {reactions.length > reactionsMax && ` and ${reactions.length - reactionsMax} more`}
           </p>
         )}
       </div>

@@ -1,7 +1,9 @@
 import { expect, it } from "vitest";
+import { type OrderKey, timeKey } from "@skein/shared/chat/order-key.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { insertMessages } from "@skein/shared/device/message-rows.ts";
 import { ReadModels } from "@skein/shared/device/read-models.ts";
+import { putPending } from "@skein/shared/device/snapshot/pending-rows.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { messageSince } from "./channel-dates.ts";
@@ -26,4 +28,18 @@ it("a moment is found among a thousand messages that share a Lamport time", asyn
     expect((await messageSince(core, channel, beginMs + at))?.text).toBe(String(at));
   }
   expect((await messageSince(core, channel, beginMs + 5_000))?.text).toBe("2999");
+
+  // All but the last thousand are still on their way.
+  const [first, before] = [timeKey(1), timeKey(3)] as [OrderKey, OrderKey];
+  const stored = {
+    digest: new Uint8Array(),
+    object: { key: new Uint8Array(), size: 1, chunks: [] },
+  };
+  const late = { ...messages[0]!, lamport: 4, timeMs: beginMs + 9_000, text: "late" };
+  await kv.write(deviceStores, "relaxed", async (tx) => {
+    putPending(tx, tag, channel, { kind: "segment", ...stored, first, before, count: 2_000 });
+    await insertMessages(tx, tag, channel, [late]);
+  });
+  expect((await messageSince(core, channel, beginMs + 9_000))?.text).toBe("late");
+  expect(await messageSince(core, channel, beginMs)).toBeUndefined();
 });

@@ -35,9 +35,11 @@ export async function messageSince(
   let high = stampOfKey(counts.newest).lamport + 1;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    const { messages: some } = await from(middle, asked);
+    const { messages: some, pending } = await from(middle, asked);
     const [first] = some;
-    if (first === undefined || first.lamport >= high || areSince(some)) high = middle;
+    // What is still to come is older than what is here.
+    if (first === undefined && pending !== undefined) low = middle + 1;
+    else if (first === undefined || first.lamport >= high || areSince(some)) high = middle;
     else low = first.lamport + 1;
   }
   for (let key = timeKey(Math.max(0, low - 1)) as OrderKey; ;) {

@@ -66,10 +66,11 @@ export class ChannelPages {
     });
   }
 
-  newest(): Promise<void> {
+  /** @param isAnew also where the window is at the end: it is not what stands there any more. */
+  newest(isAnew = false): Promise<void> {
     const { window } = this.#options;
     return this.#inTurn(async () => {
-      if (!window.hasNewer) return;
+      if (!window.hasNewer && !isAnew) return;
       const page = await this.#before(undefined, firstPage);
       await this.#amended(page.messages);
       this.#show(page.messages, page.hasMore, false);

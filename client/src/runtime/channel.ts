@@ -204,7 +204,10 @@ export class LiveChannel implements OpenChannel {
     const here = this.#keyHere(message);
     if (here !== undefined) return here;
     const stored = await this.#stored(message);
-    if (stored === undefined) return undefined;
+    if (stored === undefined) {
+      this.#options.onWanted();
+      return undefined;
+    }
     await this.#pages.around(orderKey(stored));
     return this.#keyHere(message);
   }
@@ -442,17 +445,29 @@ export class LiveChannel implements OpenChannel {
     this.#readAmendments();
     if (this.#window.rows.length > 0) return;
     const { troubles } = this.#options.core.device;
-    this.loadOlder().catch((error: unknown) => troubles.storage(`channel ${this.id}`, error));
+    this.#showAnew().catch((error: unknown) => troubles.storage(`channel ${this.id}`, error));
   }
 
-  /** A leader that died told nobody of its last application: no more than that is missed. */
+  /** A leader that died told nobody of its last application, or a snapshot has brought any number. */
   async #readNewest(): Promise<void> {
     const { core, channel } = this.#options;
     const page = await core.device.models.messagesBefore(core.tag, channel, undefined, applyMax);
+    const [first] = page.messages;
+    const reaches =
+      first !== undefined &&
+      (this.#window.isOlder(first) || this.#keyHere(this.#views.nameOf(first)) !== undefined);
+    if (page.hasMore && !reaches && !this.#window.hasNewer) return this.#showAnew();
     await this.#amendments.read(page.messages);
     const news = page.messages.filter((message) => this.#window.add(message));
     if (news.length > 0) this.#changed();
     this.#readAmendments();
+  }
+
+  async #showAnew(): Promise<void> {
+    await Promise.all([this.#pages.newest(true), this.#amendments.readPins()]);
+    if (this.firstUnread.get() !== undefined) return;
+    const [first] = await this.#unread.find();
+    if (first !== undefined) this.#unread.begin(first);
   }
 
   /** Of all that is shown: more of it may have come than was told of. */

@@ -64,6 +64,8 @@ export class SpaceFiles {
     core.onApplied.on((entries) => {
       if (entries.some(changesFiles)) changed();
     });
+    core.onFilled.on(changed);
+    core.onMissed.on(changed);
     core.onHollow.on(({ objects }) => {
       if (objects.length > 0) changed();
     });

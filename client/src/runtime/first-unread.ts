@@ -32,6 +32,8 @@ export class FirstUnread {
   readonly #reading: Reading;
   /** It was set or taken away while the channel was open, and is left alone until the next time. */
   #isFlagDone = false;
+  /** As it was when the line was drawn. One that was set elsewhere since has led nobody here to its message. */
+  #flagFound: OrderKey | undefined;
 
   constructor(core: SpaceCore, channel: DocumentId, reading: Reading) {
     this.#core = core;
@@ -41,6 +43,7 @@ export class FirstUnread {
 
   /** What the channel is to be opened at, oldest first; nothing if that is too much to begin with. */
   async find(): Promise<readonly StoredMessage[]> {
+    this.#flagFound = this.#reading.flag();
     const found = await this.#read(unreadMax);
     if (found === undefined) return [];
     const { messages, far } = found;
@@ -80,7 +83,9 @@ export class FirstUnread {
   read(message: StoredMessage): boolean {
     if (this.#isMine(message)) return false;
     const from = this.#reading.flag();
-    if (from !== undefined && orderKey(message) >= from && !this.#isFlagDone) {
+    const key = orderKey(message);
+    const isReached = from !== undefined && (from === this.#flagFound ? key >= from : key === from);
+    if (isReached && !this.#isFlagDone) {
       this.#setFlag(undefined).catch((error: unknown) =>
         this.#core.device.troubles.writing(`unread ${this.#channel}`, error),
       );

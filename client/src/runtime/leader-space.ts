@@ -38,10 +38,7 @@ import { readReplicaBase, Replica, type ReplicaHost } from "@skein/shared/replic
 import { Effects } from "@skein/shared/sync/effects.ts";
 import type { Listed } from "@skein/shared/sync/comparison.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import {
-  encodeMembershipOperation,
-  membershipKinds,
-} from "@skein/shared/space/membership-operation.ts";
+import { encodeMembershipOperation } from "@skein/shared/space/membership-operation.ts";
 import type { Handover } from "@skein/shared/space/handover.ts";
 import { PassingOn } from "@skein/shared/sync/passing-on.ts";
 import type { Sleeper } from "../transport/alarm.ts";
@@ -63,6 +60,7 @@ import { LeaderSnapshots, noticeNameOf } from "./leader-snapshots.ts";
 import { Soon, until } from "./observable.ts";
 import { changeKind, updateKind } from "./operation-kinds.ts";
 import { putReceiptRow } from "./receipt-rows.ts";
+import { hasLeftBy } from "./leaving.ts";
 import { deviceTopics, type SpaceCore } from "./space-core.ts";
 import { type StateComparison, stateComparisonOf } from "./state-comparison.ts";
 import type { HoleFact, PeerFacts, SpaceStatus } from "./status.ts";
@@ -702,11 +700,8 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     const { left, removed } = core.record.get();
     if (left === "gone" || left === "away" || removed !== undefined) return true;
     if (core.mayWrite) return core.isIntroduced;
-    // Not `hasLeft`: that may stand in their log, and not have gone out before they were lowered.
-    const said = this.#desk.introduction?.operations;
-    return (
-      said !== undefined && (left !== "leaving" || said.at(-1)?.kind === membershipKinds.remove)
-    );
+    const said = this.#desk.introduction;
+    return said !== undefined && (left !== "leaving" || hasLeftBy(core, said));
   }
 
   /** A register says what the first entry of a log would (shared/space/membership.ts, rule 10). */

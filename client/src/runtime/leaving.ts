@@ -2,7 +2,9 @@
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { Standstill } from "@skein/shared/device/file-transfers.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
+import type { Plain } from "@skein/shared/log/plain.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
+import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import { after, isLetGo, type Parting } from "@skein/shared/space/parting.ts";
 import type { Observable } from "./api.ts";
 import { derived, nested, until } from "./observable.ts";
@@ -80,17 +82,16 @@ async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
   const untilFilesAreOut = () => untilFilesAreSent(core.device.kv, core.tag, isGivenUp);
   // Keys change as soon as an owner hears of the leaving.
   if (isLeaving) await untilFilesAreOut();
+  // Who stays a member gets in again, and has everything sent then. No relay takes what a reader has not sent.
+  const shutOut = isLeaving
+    ? Promise.race([untilShutOut(core, status), untilLeftAsReader(core, around)]).then(() => true)
+    : new Promise<boolean>(() => {});
+  // Who may only read says so in a register, which the leading tab writes.
+  if (isLeaving) await Promise.race([shutOut, until(core.record, () => core.mayWrite)]);
   if (isLeaving && core.mayWrite) {
     const { leave } = await import("./key-change.ts");
     await leave(core);
-  } else if (isLeaving && !core.hasLeft) {
-    // Who may only read says so in a register, which the leading tab writes.
-    await Promise.race([untilLeft(core), untilShutOut(core, status)]);
   }
-  // Who stays a member gets in again, and has everything sent then.
-  const shutOut = isLeaving
-    ? Promise.race([untilShutOut(core, status), untilLowered(core)]).then(() => true)
-    : new Promise<boolean>(() => {});
   // Somebody may go on writing meanwhile, in another tab.
   for (let isOver = false; !isOver && !around.isClosed();) {
     const head = core.head.get();
@@ -110,14 +111,27 @@ function isShutOut({ tag }: SpaceCore, status: Observable<LeaderStatus>): boolea
 const untilShutOut = (core: SpaceCore, status: Observable<LeaderStatus>): Promise<void> =>
   until(status, () => isShutOut(core, status));
 
-/** No relay takes what they wrote before that; their leaving goes out in a register. */
-async function untilLowered(core: SpaceCore): Promise<void> {
-  await until(core.record, () => !core.mayWrite);
-  await untilLeft(core);
-}
+/**
+ * Of who may only read, by what their register says. `hasLeft` alone may rest on an entry that had not gone out when
+ * they were lowered; the register alone may be older than a role that they were given.
+ */
+export const hasLeftBy = (core: SpaceCore, introduction: Plain | undefined): boolean =>
+  introduction?.operations.at(-1)?.kind === membershipKinds.remove && core.hasLeft;
 
-/** Others know who may only read by a register, which goes out a moment after it was written. */
-async function untilLeft(core: SpaceCore): Promise<void> {
-  await until(core.membership, () => core.hasLeft);
-  await new Promise((done) => setTimeout(done, registerGoesOutMs));
+/** A register goes out a moment after it was written, if somebody is there. */
+async function untilLeftAsReader(core: SpaceCore, { status }: Around): Promise<void> {
+  const isTold = (): boolean => {
+    const space = status.get().spaces.get(core.tag);
+    const isMet = space?.network.kind === "connected" || (space?.peers.direct.length ?? 0) > 0;
+    const said = core.board.introductions.get(core.replica)?.plain;
+    return isMet && !core.mayWrite && hasLeftBy(core, said);
+  };
+  const changes = derived(
+    [status, core.record, core.membership, core.registersVersion],
+    (...all) => all,
+  );
+  do {
+    await until(changes, isTold);
+    await new Promise((done) => setTimeout(done, registerGoesOutMs));
+  } while (!isTold());
 }

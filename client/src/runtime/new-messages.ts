@@ -4,10 +4,11 @@
  * of what was read, or of what was told already.
  */
 import { mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
+import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
-import { everybody } from "../chat/inlines.ts";
+import { calls } from "../chat/inlines.ts";
 import { mentionsIn } from "../chat/markdown.ts";
 import { amendedMessages, textOf } from "./amended-messages.ts";
 import { authorsIn } from "./channel-amendments.ts";
@@ -25,6 +26,8 @@ export interface NewMessage {
   readonly text: string;
   /** It mentions this person, or everybody in the channel. */
   readonly namesMe: boolean;
+  /** The edit by which it first did, if it did not from the beginning. */
+  readonly namedBy: OpId | undefined;
 }
 
 export interface News {
@@ -54,18 +57,27 @@ export async function newsIn(
   const members = amended.length === 0 ? [] : [...core.membership.get().members.keys()];
   const names = members.map((member) => core.nameOf(member));
   const mine = core.nameOf(core.me);
+  const namesMe = (text: string) => mentionsIn(text, names).some((name) => calls(name, mine));
   const messages = amended
     .filter(({ isDeleted }) => !isDeleted)
     .map((each): NewMessage => {
       const stored = each.message as KeptMessage;
       const { id, lamport } = stored;
       const text = textOf(each);
+      const isNamed = namesMe(text);
+      const edit =
+        isNamed && !namesMe(stored.text)
+          ? each.amendments.find(
+              (one) => one.op.kind === "edit" && each.mayChange(one) && namesMe(one.op.text),
+            )
+          : undefined;
       return {
         stored,
         message: nameOfStamp({ id: signedId(authors, id), lamport }),
         author: core.memberOf(id.replica),
         text,
-        namesMe: mentionsIn(text, names).some((name) => name === mine || name === everybody),
+        namesMe: isNamed,
+        namedBy: edit?.id,
       };
     });
   return { messages, coming: found.coming, before: mergeVectors(found.before, far.before) };

@@ -317,7 +317,7 @@ export class Notifier {
       address: this.#addressOf(path),
       newest: newest.message,
     };
-    return { notification, ids: messages.map(({ stored }) => stored.id) };
+    return { notification, ids: messages.map(({ stored, namedBy }) => namedBy ?? stored.id) };
   }
 
   /** Whole devices may stand side by side in one browser. */

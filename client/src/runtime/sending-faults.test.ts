@@ -10,7 +10,7 @@ const core = {
   tag,
   log,
   sent: new Cell({ sentTo: 5, storedTo: 5 }),
-  mayWrite: true,
+  mayOnlyRead: false,
   record: new Cell(0),
 };
 

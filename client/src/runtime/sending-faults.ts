@@ -12,7 +12,7 @@ export interface SendingFaults {
 }
 
 export const sendingFaultsOf = (
-  core: Pick<SpaceCore, "tag" | "log" | "sent" | "mayWrite"> & {
+  core: Pick<SpaceCore, "tag" | "log" | "sent" | "mayOnlyRead"> & {
     readonly record: Observable<unknown>;
   },
   status: Observable<Pick<LeaderStatus, "spaces">>,
@@ -22,7 +22,7 @@ export const sendingFaultsOf = (
     ({ spaces }, { sentTo }): SendingFaults => {
       const { network, holes = [] } = spaces.get(core.tag) ?? {};
       const lost = holes.filter(({ replica, last }) => replica === core.log && last > sentTo);
-      const lowered = core.mayWrite ? undefined : ({ kind: "read only" } as const);
+      const lowered = core.mayOnlyRead ? ({ kind: "read only" } as const) : undefined;
       return {
         refused:
           network?.kind === "refused"

@@ -292,6 +292,11 @@ export class SpaceCore {
     return seeds.role !== "reader" && removed === undefined;
   }
 
+  /** Who was removed may not write either, and is told something else. */
+  get mayOnlyRead(): boolean {
+    return !this.mayWrite && this.record.get().removed === undefined;
+  }
+
   /** By their own word, or by an owner's. */
   get hasLeft(): boolean {
     return this.membership.get().members.get(this.me)?.hasLeft === true;

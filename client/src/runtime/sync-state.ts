@@ -24,7 +24,7 @@ export function syncStateOf(
         waiting: Math.max(sendsFiles ? 1 : 0, unsent - silent),
         sendsFiles,
         filesStand: [...files].map((name) => space?.transfers.get(name)?.stands).find(Boolean),
-        mayOnlyRead: unsent > silent && !core.mayWrite,
+        mayOnlyRead: unsent > silent && core.mayOnlyRead,
         missing: space?.missing ?? 0,
         equal: space !== undefined && space.equal && unsent === 0 && !sendsFiles,
         devicesOnline: online.length,

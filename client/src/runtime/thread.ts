@@ -58,6 +58,12 @@ export class LiveThread implements OpenThread {
       [this.#rows, core.membership, core.registersVersion, this.#amendments.version],
       (rows) => views.standing(rows.map((row) => views.of(row))),
     );
+    const readAgain = () => {
+      const { troubles } = core.device;
+      this.#beginAgain(message).catch((error: unknown) =>
+        troubles.storage(`channel ${channel}`, error),
+      );
+    };
     const undo = [
       core.onApplied.on((entries) => {
         const ours = entries.filter(({ document }) => document === channel);
@@ -75,11 +81,9 @@ export class LiveThread implements OpenThread {
         this.#rows.set([]);
         this.#amendments.beginAnew();
       }),
-      core.onMissed.on(() => {
-        const { troubles } = core.device;
-        this.#beginAgain(message).catch((error: unknown) =>
-          troubles.storage(`channel ${channel}`, error),
-        );
+      core.onMissed.on(readAgain),
+      core.onFilled.on((document) => {
+        if (document === channel) readAgain();
       }),
     ];
     this.#undo = () => undo.forEach((each) => each());

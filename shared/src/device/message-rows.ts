@@ -276,12 +276,14 @@ export async function unreadMessages(
   ]);
   const floor = hole === undefined ? firstKey : hole.before;
   const begin = from !== undefined && from < since ? from : since;
+  const isHoleMeant = hole !== undefined && (hole.before ?? `${counts?.newest}\0`) > begin;
+  const coming = () => found({ coming: isHoleMeant ? sumOf(left.values()) : 0 });
   let segments = 0;
   for await (const segment of newest) {
     for (const message of segment.toReversed()) {
       const key = orderKey(message);
       // Further back nobody can look before it has come.
-      if (floor === undefined || key < floor) return found({ coming: sumOf(left.values()) });
+      if (floor === undefined || key < floor) return coming();
       if (key < begin) return found({ before: lastBefore(counts, left.keys(), newestFirst) });
       const { replica, seq } = message.id;
       // An author's messages stand in the order of their seqs: below a read one all are read.
@@ -297,16 +299,18 @@ export async function unreadMessages(
     }
     if (++segments === lookedThroughMax) break;
   }
-  if (hole !== undefined) return found({ coming: sumOf(left.values()) });
+  if (hole !== undefined) return coming();
   const far: Pick<OpId, "replica" | "seq">[] = [];
-  const untold: ReplicaId[] = [];
+  const untold = [...left].flatMap(([replica, rest]) => (Number.isFinite(rest) ? [] : [replica]));
+  const before = new Map(lastBefore(counts, untold, newestFirst));
   for (const [replica, rest] of left) {
-    if (!Number.isFinite(rest)) untold.push(replica);
     const seqs = counts?.authors.get(replica)?.seqs ?? [];
-    const unread = seqs.filter((seq) => seq > seqOf(mark, replica)).slice(0, rest);
-    if (Number.isFinite(rest)) far.push(...[...new Set(unread)].map((seq) => ({ replica, seq })));
+    const last = before.get(replica) ?? Number.POSITIVE_INFINITY;
+    const unread = seqs.filter((seq) => seq > seqOf(mark, replica) && seq <= last).slice(0, rest);
+    far.push(...[...new Set(unread)].map((seq) => ({ replica, seq })));
+    if (before.has(replica) && unread[0] !== undefined) before.set(replica, unread[0] - 1);
   }
-  return found({ far, before: lastBefore(counts, untold, newestFirst) });
+  return found({ far, before });
 }
 
 /** Of those that can be told. */

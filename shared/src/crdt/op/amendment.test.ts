@@ -48,6 +48,18 @@ describe("a message that was amended", () => {
     expect(after(seen, unseen).additionsOf(anaMember, "👍")).toEqual([seen.id, unseen.id]);
   });
 
+  it("counts an emoji once, with or without the sign that asks for colour", () => {
+    const [plain, coloured] = [by(ben, 5, react("👍")), by(phone, 6, react("👍\uFE0F"))];
+    expect(after(plain, coloured).reactions).toEqual([
+      { emoji: "👍", members: [benMember, anaMember] },
+    ]);
+    const observed = after(plain, coloured).additionsOf(anaMember, "👍");
+    const removal = by(phone, 7, { kind: "unreact", message, emoji: "👍", observed });
+    expect(after(plain, coloured, removal).reactions).toEqual([
+      { emoji: "👍", members: [benMember] },
+    ]);
+  });
+
   it("lists reactions in the order they were first given, and members once each", () => {
     const reactions = [by(ben, 9, react("👍")), by(ben, 5, react("❤️")), by(phone, 7, react("👍"))];
     expect(after(...reactions, by(phone, 8, react("👍"))).reactions).toEqual([

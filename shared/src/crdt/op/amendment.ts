@@ -6,7 +6,7 @@
  *  1. Of several edits the newest stamp counts, and the earlier texts stay to be looked at.
  *  2. Who deletes wins over who edits, whenever that was.
  *  3. A reaction is there while one of its additions is not named by a removal: of an addition and a removal
- *     at the same time the addition wins, for each member and emoji.
+ *     at the same time the addition wins, for each member and emoji (`bareEmoji`).
  *  4. An answer keeps its place and what it answers, also when that is deleted or was never said.
  *  5. Only the person who wrote a message edits or deletes it, from any device; and only who reacted
  *     takes that back. What others try does nothing.
@@ -129,18 +129,17 @@ export class AmendedMessage {
 
   /** In the order in which they were first given. Rule 3. */
   get reactions(): readonly Reaction[] {
-    const members = new Map<string, Set<MemberId>>();
-    for (const { emoji, member } of this.#additions()) {
-      const those = members.get(emoji) ?? new Set();
-      members.set(emoji, those.add(member));
-    }
-    return [...members].map(([emoji, those]) => ({ emoji, members: [...those] }));
+    const byEmoji = Map.groupBy(this.#additions(), ({ emoji }) => bareEmoji(emoji));
+    return [...byEmoji].map(([bare, given]) => ({
+      emoji: given[0]?.emoji ?? bare,
+      members: [...new Set(given.map(({ member }) => member))],
+    }));
   }
 
   /** What `member` names who takes this reaction back. */
   additionsOf(member: MemberId, emoji: string): readonly OpId[] {
     return this.#additions()
-      .filter((each) => each.member === member && each.emoji === emoji)
+      .filter((each) => each.member === member && bareEmoji(each.emoji) === bareEmoji(emoji))
       .map(({ id }) => id);
   }
 
@@ -167,17 +166,21 @@ export class AmendedMessage {
     for (const { id, op } of this.amendments) {
       if (op.kind !== "unreact") continue;
       const member = this.#authors.memberOf(id.replica);
-      for (const tag of op.observed) removed.add(`${member} ${op.emoji} ${keyOfId(tag)}`);
+      for (const tag of op.observed)
+        removed.add(`${member} ${bareEmoji(op.emoji)} ${keyOfId(tag)}`);
     }
     return this.amendments.flatMap(({ id, op }) => {
       const member = this.#authors.memberOf(id.replica);
       if (op.kind !== "react" || member === undefined) return [];
       const signed = signedId(this.#authors, id);
-      if (removed.has(`${member} ${op.emoji} ${keyOfId(signed)}`)) return [];
+      if (removed.has(`${member} ${bareEmoji(op.emoji)} ${keyOfId(signed)}`)) return [];
       return [{ emoji: op.emoji, member, id: signed }];
     });
   }
 }
+
+/** What tells emoji apart: keyboards and lists differ in whether they add the sign that asks for colour. */
+export const bareEmoji = (emoji: string): string => emoji.replaceAll("\uFE0F", "");
 
 const isOfEntry = (id: OpId, other: OpId): boolean =>
   id.replica === other.replica && id.seq === other.seq;

@@ -1,7 +1,8 @@
 /**
  * The parts of a snapshot that are still to come, brought in a few at a time: first what somebody waits
  * for, then notes, then messages from the newest back. What cannot be had holds up nothing else, and is
- * asked for again when some time has passed or somebody waits for it.
+ * asked for again when some time has passed or somebody waits for it. But messages wait for what became of
+ * them, which stands among their channel's parked operations: nobody is to see one that was deleted.
  */
 import type { Clock } from "../../env.ts";
 import type { DocumentId } from "../../id/id.ts";
@@ -72,7 +73,13 @@ export class Filling {
     const isDue = (part: PendingPart) =>
       !isWanted(part) &&
       now >= (this.#triedAtMs.get(part) ?? Number.NEGATIVE_INFINITY) + againAfterMs;
-    return [...parts.filter(isWanted), ...parts.filter(isDue)];
+    const amended = new Set(
+      parts.flatMap(({ document, row }) => (row.kind === "parked" ? [document] : [])),
+    );
+    const free = parts.filter(
+      ({ document, row }) => row.kind !== "segment" || !amended.has(document),
+    );
+    return [...free.filter(isWanted), ...free.filter(isDue)];
   }
 
   #missed(part: PendingPart): void {

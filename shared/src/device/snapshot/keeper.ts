@@ -344,8 +344,12 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
   async #gather(manifest: Manifest): Promise<Map<Stored, Uint8Array> | undefined> {
     const catalog = catalogIn(manifest, this.#known("catalog"));
     const needed = [...essentialsOf(manifest), ...catalog];
-    const given = await this.#fetch([...needed, ...newestIn(manifest)]);
+    const newest = newestIn(manifest);
+    const given = await this.#fetch([...new Set([...needed, ...newest.flat()])]);
     if (given === undefined || !needed.every((stored) => given.has(stored))) return undefined;
+    for (const [segment, ...amendments] of newest) {
+      if (!amendments.every((stored) => given.has(stored))) given.delete(segment);
+    }
     for (const part of manifest.parts) {
       const plain = part.kind === "engine" ? given.get(part) : undefined;
       if (part.kind !== "engine" || plain === undefined) continue;
@@ -510,11 +514,19 @@ const channelsAtOnce = 32;
 const catalogIn = ({ parts }: Manifest, catalog: DocumentId): Stored[] =>
   parts.flatMap((part) => (part.kind === "engine" && part.document === catalog ? [part] : []));
 
-/** What a person sees first, beside members, settings and the list of notes. */
-const newestIn = ({ parts }: Manifest): Stored[] =>
+/** What a person sees first, beside members, settings and the list of notes: messages, and what became of them. */
+const newestIn = ({ parts }: Manifest): (readonly [Stored, ...Stored[]])[] =>
   parts
-    .flatMap((part) => (part.kind === "channel" ? part.segments.slice(-1) : []))
-    .slice(0, channelsAtOnce);
+    .flatMap((part) =>
+      part.kind === "channel" ? part.segments.slice(-1).map((segment) => ({ part, segment })) : [],
+    )
+    .slice(0, channelsAtOnce)
+    .map(({ part, segment }) => [
+      segment,
+      ...parts.flatMap((each) =>
+        each.kind === "parked" && each.document === part.document ? [each] : [],
+      ),
+    ]);
 
 /** Whether nothing is missing between it and what is held of other logs. */
 function isFoundation(manifest: Manifest, { replica }: Split, heads: readonly LogHead[]): boolean {
