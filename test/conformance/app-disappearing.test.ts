@@ -4,6 +4,8 @@ import { exportSpace } from "@skein/client/export/export-space.ts";
 import { textQuery } from "@skein/client/search/text-query.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { nextExpiryMs } from "@skein/shared/device/expiry-rows.ts";
+import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
+import { draftPost } from "@skein/shared/chat/post.ts";
 import { nameOfObject } from "@skein/shared/chat/file.ts";
 import { FileShelf } from "@skein/shared/device/file-shelf.ts";
 import { newestSeqsMax } from "@skein/shared/device/message-rows.ts";
@@ -398,4 +400,18 @@ it("nobody reads in an answer what is over", async () => {
   const messages = () => back.channel.messages.get();
   await vi.waitFor(() => expect(messages()).toHaveLength(1), eventually);
   expect(messages().map(({ answers }) => answers?.text)).toEqual([""]);
+});
+
+it("an author whose clock is years ahead leaves nothing lying about", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const writtenMs = Date.now() + 3_000 * dayMs;
+  const post = draftPost("From the future", writtenMs);
+  if (post.kind === "refused") throw new Error(post.reason);
+  const operations = [post.operation, encodeAmendment({ kind: "expire", writtenMs, days: 7 })];
+  await ana.space.core.append(ana.channel.id, () => operations, { disappears: true });
+  await shows(ben, ["From the future"]);
+  await untilKept(ben.space, ana.space);
+  world.aheadMs += 8 * dayMs;
+  ben.tab.app.connectNow();
+  await expect.poll(async () => (await bodiesOf(ben)).hollow, eventually).toBe(1);
 });

@@ -360,12 +360,21 @@ it("finds messages as they were edited, also where that comes after somebody beg
   // What was said otherwise since, or deleted, is never seen; nor is it news to who came later.
   const his = await ben.space.openChannel(general.id);
   expect([await found("plums"), his.messages.get(), his.olderComing.get()]).toEqual([[], [], true]);
+  // What is said since needs nothing of that.
+  await general.post("quinces");
+  await untilKept(ben.space, space);
+  const anew = await ben.space.openChannel(general.id);
+  await expect
+    .poll(() => anew.messages.get().map(({ text }) => text), eventually)
+    .toEqual(["quinces"]);
   const partial = async () => (await ben.space.search(wordsAlone("plums")))?.partial;
   expect(await partial()).toEqual([general.id]);
   hidden = [];
   await expect.poll(() => found("pears"), eventually).toHaveLength(1);
   expect(await partial()).toEqual([]);
-  await expect.poll(() => his.messages.get().at(-1)?.text, eventually).toBe("message 59");
+  await expect.poll(() => his.olderComing.get(), eventually).toBe(false);
+  await his.loadOlder();
+  expect(his.messages.get().at(-2)?.text).toBe("message 59");
 }, 90_000);
 
 it("leaves no gap in a channel that is open when its space begins anew", async () => {
@@ -394,7 +403,10 @@ it("leaves no gap in a channel that is open when its space begins anew", async (
   await relay?.store.begin(space.tag, (await manifestOf(space)).logs);
   relay?.start();
   ben.browser.online.set(true);
-  await expect.poll(() => texts().at(-1), eventually).toBe(said.at(-1));
+  // He stays where he was, and is not taken to have read the rest.
+  await expect.poll(() => his.hasNewer.get(), eventually).toBe(true);
+  expect(texts()).toEqual(["first"]);
+  await his.toNewest();
   expect(texts()).toEqual(said.slice(-texts().length));
   expect(his.hasOlder.get()).toBe(true);
 }, 90_000);

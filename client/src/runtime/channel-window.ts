@@ -149,6 +149,14 @@ export class ChannelWindow {
     this.#hasNewer = true;
   }
 
+  /** Any number have come between `last` and what stands behind it: the window ends there. */
+  endAt(last: OrderKey): void {
+    const isBehind = ({ stored }: WindowRow) => stored !== undefined && orderKey(stored) > last;
+    const count = this.#rows.filter(isBehind).length;
+    if (count > 0) this.dropNewest(count);
+    this.#hasNewer = true;
+  }
+
   /** Applied on this device. False if it lies before or after what is here, or was here. */
   add(message: StoredMessage): boolean {
     if (!this.#loaded || this.#isReading) this.#early.push(message);

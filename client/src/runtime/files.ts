@@ -22,8 +22,8 @@ import { pieceIdOf } from "@skein/shared/log/blob.ts";
 import type { Observable } from "./api.ts";
 import { changesFiles, type FilePage, filesIn, filesWhere, type ListedFile } from "./file-lists.ts";
 import type { LeaderLink } from "./leader-link.ts";
-import { Cell, derived, sameValue } from "./observable.ts";
-import type { SpaceCore } from "./space-core.ts";
+import { Cell, derived, sameValue, Soon } from "./observable.ts";
+import { partsEveryMs, type SpaceCore } from "./space-core.ts";
 
 /** Of a file that somebody looks at. */
 export type FilePlace =
@@ -64,7 +64,8 @@ export class SpaceFiles {
     core.onApplied.on((entries) => {
       if (entries.some(changesFiles)) changed();
     });
-    core.onFilled.on(changed);
+    const afterParts = new Soon(changed, (run) => setTimeout(run, partsEveryMs));
+    core.onFilled.on(() => afterParts.ask());
     core.onMissed.on(changed);
     core.onHollow.on(({ objects }) => {
       if (objects.length > 0) changed();

@@ -98,8 +98,9 @@ export class LeaderExpiry implements Sleeper {
     const { kv, store } = core.device;
     const { tellHollow } = await import("./hollow-entries.ts");
     const mayOrder = (log: ReplicaId) => mayOrderDrops(core, log);
+    // Those of others are due by this device's clock, too (`expiresAtMs`), whatever their authors' said.
     const goesAtMs: ExpiringOptions["goesAtMs"] = (log, seq, dueMs) =>
-      log === core.log ? ownExpiresAtMs(dueMs, core.ledger.storedByMs(log, seq)) : dueMs;
+      log === core.log ? ownExpiresAtMs(dueMs, core.ledger.storedByMs(log, seq)) : 0;
     const options = {
       ...{ kv, store, keyring: core.keyring, mayOrder, goesAtMs },
       beforeGoing: async (entries: readonly OpenedEntry[]) => {

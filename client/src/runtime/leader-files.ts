@@ -265,10 +265,12 @@ export class LeaderFiles implements Sleeper {
     if (clock.now() - ((await this.#renewals.get(name)) ?? 0) < renewEveryMs) return;
     const relay = [...sessions()].find(({ withRelay, isClosed }) => withRelay && !isClosed);
     if (relay === undefined) return;
+    // Files in parts of a snapshot that are still to come are seen to at the next connection.
+    const knowsAll = (await core.device.models.pending(core.tag)).length === 0;
     for await (const files of this.#allFiles()) {
       if (!(await this.#renewAll(relay, files))) return;
     }
-    if (this.#closed) return;
+    if (this.#closed || !knowsAll) return;
     await this.#renewals.update(name, () => clock.now());
   }
 

@@ -83,8 +83,13 @@ async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
   // Keys change as soon as an owner hears of the leaving.
   if (isLeaving) await untilFilesAreOut();
   // Who stays a member gets in again, and has everything sent then. No relay takes what a reader has not sent.
+  const isRemoved = () => core.record.get().removed !== undefined;
   const shutOut = isLeaving
-    ? Promise.race([untilShutOut(core, status), untilLeftAsReader(core, around)]).then(() => true)
+    ? Promise.race([
+        untilShutOut(core, status),
+        until(core.record, isRemoved),
+        untilLeftAsReader(core, around),
+      ]).then(() => true)
     : new Promise<boolean>(() => {});
   // Who may only read says so in a register, which the leading tab writes.
   if (isLeaving) await Promise.race([shutOut, until(core.record, () => core.mayWrite)]);

@@ -90,6 +90,9 @@ export interface HollowEntry {
   readonly objects: readonly ObjectRef[];
 }
 
+/** Parts of a snapshot come by the hundred (`onFilled`): who reads all anew for them does so at most that often. */
+export const partsEveryMs = 1_000;
+
 export class SpaceCore {
   readonly device: Device;
   readonly tag: SpaceTag;

@@ -13,8 +13,8 @@ import { messagesOf } from "./channel.ts";
 import { ChannelAmendments } from "./channel-amendments.ts";
 import type { WindowRow } from "./channel-window.ts";
 import { MessageViews, nameOfStamp, stampOfName } from "./message-views.ts";
-import { Cell, derived } from "./observable.ts";
-import type { SpaceCore } from "./space-core.ts";
+import { Cell, derived, Soon } from "./observable.ts";
+import { partsEveryMs, type SpaceCore } from "./space-core.ts";
 
 const readAtOnce = 1_000;
 /** Reactions and the like that are gone through for answers: a fifth of a second. */
@@ -58,13 +58,17 @@ export class LiveThread implements OpenThread {
       [this.#rows, core.membership, core.registersVersion, this.#amendments.version],
       (rows) => views.standing(rows.map((row) => views.of(row))),
     );
+    let isOpen = true;
     const readAgain = () => {
+      if (!isOpen) return;
       const { troubles } = core.device;
       this.#beginAgain(message).catch((error: unknown) =>
         troubles.storage(`channel ${channel}`, error),
       );
     };
+    const afterParts = new Soon(readAgain, (run) => setTimeout(run, partsEveryMs));
     const undo = [
+      () => (isOpen = false),
       core.onApplied.on((entries) => {
         const ours = entries.filter(({ document }) => document === channel);
         if (this.#early === undefined) this.#applied(ours);
@@ -83,7 +87,7 @@ export class LiveThread implements OpenThread {
       }),
       core.onMissed.on(readAgain),
       core.onFilled.on((document) => {
-        if (document === channel) readAgain();
+        if (document === channel) afterParts.ask();
       }),
     ];
     this.#undo = () => undo.forEach((each) => each());

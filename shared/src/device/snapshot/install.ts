@@ -6,7 +6,7 @@
  */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../../bytes/malformed.ts";
-import { orderKey } from "../../chat/order-key.ts";
+import { type OrderKey, orderKey } from "../../chat/order-key.ts";
 import type { Message } from "../../crdt/op/channel.ts";
 import type { BlobId, DocumentId, ReplicaId, SpaceTag } from "../../id/id.ts";
 import { leftSince } from "../../log/branch.ts";
@@ -134,11 +134,13 @@ export function prepare(suite: VerifyingSuite, installation: Installation): Prep
   return { ...installation, sessions, contents };
 }
 
-function segmentRow({ segments }: ChannelPart, at: number): PendingSegment {
+function segmentRow({ segments, newest }: ChannelPart, at: number): PendingSegment {
   const segment = segments[at];
   if (segment === undefined) throw new Error(`no segment ${at} of ${segments.length}`);
   const { digest, object, first, count } = segment;
-  return { kind: "segment", digest, object, first, count, before: segments[at + 1]?.first };
+  // What is said after the snapshot does not wait for it.
+  const before = segments[at + 1]?.first ?? (`${newest}\0` as OrderKey);
+  return { kind: "segment", digest, object, first, count, before };
 }
 
 function contentOf(

@@ -345,10 +345,13 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     const catalog = catalogIn(manifest, this.#known("catalog"));
     const needed = [...essentialsOf(manifest), ...catalog];
     const newest = newestIn(manifest);
-    const given = await this.#fetch([...new Set([...needed, ...newest.flat()])]);
+    const given = await this.#fetch([...needed, ...newest.map(([segment]) => segment)]);
     if (given === undefined || !needed.every((stored) => given.has(stored))) return undefined;
-    for (const [segment, ...amendments] of newest) {
-      if (!amendments.every((stored) => given.has(stored))) given.delete(segment);
+    // Nobody is kept out for want of these.
+    const amendments = (await this.#fetch(newest.flatMap(([, ...parked]) => parked))) ?? [];
+    for (const [stored, plain] of amendments) given.set(stored, plain);
+    for (const [segment, ...parked] of newest) {
+      if (!parked.every((stored) => given.has(stored))) given.delete(segment);
     }
     for (const part of manifest.parts) {
       const plain = part.kind === "engine" ? given.get(part) : undefined;

@@ -17,7 +17,7 @@ export type PendingRow =
       readonly kind: "segment";
       readonly first: OrderKey;
       readonly count: number;
-      /** Where the next segment begins; undefined if it is the newest. */
+      /** Where the next segment begins, or right behind the newest; earlier versions have left that open. */
       readonly before: OrderKey | undefined;
     })
   | (Stored & { readonly kind: "engine"; readonly vector: VersionVector })
