@@ -7,6 +7,7 @@ import {
   eventually,
   talking,
   type Talker,
+  spaceOf,
   textsIn,
   untilAlone,
 } from "../support/app-people.ts";
@@ -267,6 +268,23 @@ it("a profile that was put back from a copy shows again what it took back too la
   expect(await again.space.takeBack(later)).toEqual({ kind: "too late" });
   again.tab.die();
   await shows(await another(again), ["one", "two", "three"]);
+});
+
+it("what is in a backup counts as gone, and is in it also while its space is being put away", async () => {
+  const [ana] = await talking(world, "Ana", "Ben");
+  await ana.space.core.untilSent(ana.space.core.head.get());
+  relay.stop();
+  await untilAlone(ana);
+  await ana.channel.post("one");
+  await waitsFor(ana, ["one"]);
+  await ana.tab.app.putAway(ana.space.tag);
+  const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
+  const file = await ana.tab.app.backUp(cheap);
+  const found = await world.browser("a new one").tab();
+  await found.app.restore(file, cheap);
+  const space = spaceOf(found, ana.space.tag);
+  expect(textsIn(await space.openChannel(ana.channel.id))).toEqual(["one"]);
+  expect(await ana.space.takeBack(itemOf(ana, "one").key)).toEqual({ kind: "too late" });
 });
 
 it("what a snapshot is made of counts as gone: it has the words in it", async () => {

@@ -266,6 +266,16 @@ it("what is read on a device that has not heard of the switch yet is shown to no
   await vi.waitFor(() => expect(one.get().level).toBe("read"), eventually);
 });
 
+it("what is read in secret on one device is read on another that has never read there", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const phone = await alsoOn(world, ben);
+  await say(ana, "one");
+  await vi.waitFor(() => expect(unread(phone)).toBe(1), eventually);
+  await ben.space.setSharesReads(false);
+  await read(ben, "one");
+  await vi.waitFor(() => expect(unread(phone)).toBe(0), eventually);
+});
+
 it("who tells again tells what they read meanwhile, also if the tab closes at once", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ben.space.setSharesReads(false);

@@ -6,12 +6,14 @@
  */
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
+import { countAsHanded } from "@skein/shared/device/hollowing.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
 import type { Key, Kv, Reading, Writing } from "@skein/shared/device/kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { decodeKeys, encodeKeys } from "@skein/shared/space/invite-bundle.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
+import { isLetGo } from "@skein/shared/space/parting.ts";
 import { newPerson } from "../runtime/beginnings.ts";
 import type { Device } from "../runtime/device.ts";
 import { identityRecords, type OwnIdentity, restoreIdentity } from "../runtime/identity.ts";
@@ -68,7 +70,8 @@ export async function makeBackup(
   if (seed === undefined) throw new Error("a backup of somebody without a seed");
   const { kv, suite, env } = device;
   const records = await spaceRecords(kv).all();
-  const kept = records.filter(({ value }) => value.left === undefined);
+  // What is being left or put away may hold words that are nowhere else.
+  const kept = records.filter(({ value }) => !isLetGo(value));
   const file = await SealingFile.begin(suite, env.random, passphrase, cost);
   const head: Head = {
     ...{ database: databaseVersion, madeAtMs: env.clock.now(), name, seed },
@@ -80,7 +83,10 @@ export async function makeBackup(
   await file.add(bytesOf([head]));
   for (const { key: tag, value } of kept) {
     if (value.kind !== "personal") onSpace(value.name);
-    for (const piece of await rowsOf(kv, tag)) {
+    const pieces = await rowsOf(kv, tag);
+    // The device that is made of it sends what waits here. But who makes one because the disk is full is to get it.
+    await countAsHanded(kv, tag).catch(() => {});
+    for (const piece of pieces) {
       await file.add(new Uint8Array(await piece.arrayBuffer()));
     }
     for (const store of large) {

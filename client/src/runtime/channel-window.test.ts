@@ -29,6 +29,18 @@ describe("a channel's window", () => {
     expect(texts(window)).toEqual(["m1", "m2", "m3", "m4"]);
   });
 
+  it("ends before a gap that nobody has told of, whatever was added behind that (2)", () => {
+    const after = (newest: ReturnType<typeof page>, pending?: string) => {
+      const window = new ChannelWindow();
+      window.prepend(page(1, 2, false));
+      window.add(message(9));
+      return [window.endBefore({ ...newest, pending }), ...texts(window)];
+    };
+    expect(after(page(7, 9, true))).toEqual([true, "m1", "m2"]);
+    expect(after(page(9, 9, true), "3 to 8")).toEqual([true, "m1", "m2"]);
+    expect(after(page(2, 9, true))).toEqual([false, "m1", "m2", "m9"]);
+  });
+
   it("leaves out what lies before its oldest message until it is read (2)", () => {
     const window = new ChannelWindow();
     window.prepend(page(5, 6, true));

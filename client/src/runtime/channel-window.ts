@@ -149,12 +149,23 @@ export class ChannelWindow {
     this.#hasNewer = true;
   }
 
-  /** Any number have come between `last` and what stands behind it: the window ends there. */
-  endAt(last: OrderKey): void {
-    const isBehind = ({ stored }: WindowRow) => stored !== undefined && orderKey(stored) > last;
-    const count = this.#rows.filter(isBehind).length;
-    if (count > 0) this.dropNewest(count);
+  /**
+   * Where others stand between what is here and the newest ones, of which nobody has told: the window ends before
+   * them, also if some of the newest have been added since. False if there is no such gap.
+   */
+  endBefore({
+    messages: [first],
+    hasMore,
+    pending,
+  }: Page & { readonly pending: unknown }): boolean {
+    if (!hasMore || this.#hasNewer || (first !== undefined && this.isOlder(first))) return false;
+    const order = ({ stored }: WindowRow) => (stored && first ? compareStamps(stored, first) : -1);
+    const behind = this.#rows.filter((row) => order(row) >= 0);
+    const isFirstHere = behind[0] !== undefined && order(behind[0]) === 0;
+    if (isFirstHere && (pending === undefined || behind.length === this.#rows.length)) return false;
+    if (behind.length > 0) this.dropNewest(behind.length);
     this.#hasNewer = true;
+    return true;
   }
 
   /** Applied on this device. False if it lies before or after what is here, or was here. */

@@ -451,16 +451,10 @@ export class LiveChannel implements OpenChannel {
   /** A leader that died told nobody of its last application, or a snapshot has brought any number. */
   async #readNewest(): Promise<void> {
     const { core, channel } = this.#options;
-    const last = this.#window.newest;
     const page = await core.device.models.messagesBefore(core.tag, channel, undefined, applyMax);
-    const [first] = page.messages;
-    const reaches =
-      first !== undefined &&
-      (this.#window.isOlder(first) || this.#keyHere(this.#views.nameOf(first)) !== undefined);
-    if (page.hasMore && !reaches && !this.#window.hasNewer) {
-      if (last === undefined) return this.#showAnew();
+    if (this.#window.endBefore(page)) {
+      if (this.#window.length === 0) return this.#showAnew();
       // Who reads there keeps their place.
-      this.#window.endAt(last);
       this.#changed();
       return this.#readAmendments();
     }

@@ -70,6 +70,10 @@ export class ReadMarks {
       core.onFilled.on((document) => this.#recount(document)),
       core.registersVersion.subscribe(() => this.#compareRegisters()),
       core.device.privacy.version.subscribe(() => this.#compareRegisters()),
+      // From then on marks stand in the personal space, and have to be looked for there.
+      core.device.privacy.sharing(core.tag).subscribe(() => {
+        if ((core.device.privacy.sharing(core.tag).get()?.since ?? 0) > 0) recount();
+      }),
       core.membership.subscribe(recount),
       core.device.tabs.on("wish", ({ wish }) => {
         if (wish.kind === "read" && wish.space === core.tag) this.saw(wish.document, wish.vector);

@@ -24,6 +24,8 @@ export interface SigningOut {
 }
 
 const lookEveryMs = 250;
+/** Timers of a hidden tab run once a second. */
+const stepMsMax = 2_000;
 /** So long what was written here may take to reach the others, while there is a connection: then it is lost. */
 const sendsForMs = 60_000;
 
@@ -53,7 +55,9 @@ async function untilSent(
     const there = status.get().spaces.get(core.tag);
     if (leftMs <= 0 || (there?.equal === true && (await areSent(device, cores())))) return true;
     await new Promise((done) => setTimeout(done, lookEveryMs));
-    if (there?.network.kind === "connected") leftMs -= Math.max(0, clock.now() - beganAtMs);
+    // A device that slept had no connection meanwhile.
+    const awakeMs = Math.min(stepMsMax, Math.max(0, clock.now() - beganAtMs));
+    if (there?.network.kind === "connected") leftMs -= awakeMs;
   }
   return false;
 }

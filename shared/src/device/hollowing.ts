@@ -95,10 +95,20 @@ export const beginHanding = (kv: Kv, space: SpaceTag, heldTo: number): Promise<v
 /** Nobody can be given anything: what is written from now on stays here until `beginHanding`. */
 export const endHanding = (kv: Kv, space: SpaceTag, log: ReplicaId): Promise<void> =>
   kv.write([stores.leadership, stores.heads], "strict", async (tx) => {
-    if ((await unhandedIn(tx, space))?.log === log) return;
-    const row: Unhanded = { log, from: ((await headRow(tx, space, log))?.to ?? 0) + 1 };
-    tx.put(stores.leadership, keyOf(space), row);
+    if ((await unhandedIn(tx, space))?.log !== log) await beginUnhanded(tx, space, log);
   });
+
+/** A copy was made of all that is written: nothing of it can be taken back any more. */
+export const countAsHanded = (kv: Kv, space: SpaceTag): Promise<void> =>
+  kv.write([stores.leadership, stores.heads], "strict", async (tx) => {
+    const { log } = (await unhandedIn(tx, space)) ?? {};
+    if (log !== undefined) await beginUnhanded(tx, space, log);
+  });
+
+async function beginUnhanded(tx: Writing, space: SpaceTag, log: ReplicaId): Promise<void> {
+  const row: Unhanded = { log, from: ((await headRow(tx, space, log))?.to ?? 0) + 1 };
+  tx.put(stores.leadership, keyOf(space), row);
+}
 
 /** Whether an entry does nothing that others could miss, as far as its content goes. */
 export function canBeHollow({ plain }: Pick<OpenedEntry, "plain">): boolean {
