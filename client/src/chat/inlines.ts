@@ -129,16 +129,18 @@ class InlineReader {
     if (marks.length > 3) return this.#plain(marks);
     const left = canClose(this.#text, at, marks) ? this.#close(marks) : marks;
     if (left !== marks) this.#closedTo = at + marks.length;
-    else if (canOpen(this.#text, at, marks) && !this.#isInPath(at)) {
+    else if (canOpen(this.#text, at, marks) && !this.#isInTerm(marks, at)) {
       this.#open.push({ marks, index: this.#found.length });
       if (this.#open.length > openMax) this.#open.shift();
     }
     this.#plain(left);
   }
 
-  /** Like `src/*.ts`, and unlike one emphasis or another. */
-  #isInPath(at: number): boolean {
-    return /[/\\]/u.test(this.#text.charAt(at - 1)) && this.#closedTo !== at - 1;
+  /** Like `src/*.ts` or `(a+b)*c`, and unlike one emphasis or another. */
+  #isInTerm(marks: string, at: number): boolean {
+    const before = this.#text.charAt(at - 1);
+    if (before === ")") return marks.length === 1 && this.#linkedTo !== at;
+    return /[/\\]/u.test(before) && this.#closedTo !== at - 1;
   }
 
   /** Answers with the marks that found nothing to close. */

@@ -66,6 +66,7 @@ describe("Markdown in messages", () => {
     "¯\\_(ツ)_/¯",
     "मेरे_दो_ x",
     "𝒶_b_",
+    "¯\\_(ツ)_/¯ and ¯\\_(ツ)_/¯, (a+b)*c and d*",
     "報告_最終_版.pdf",
     "それなwww.まじで",
     "张三@channel.com",

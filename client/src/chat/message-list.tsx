@@ -392,7 +392,7 @@ function Beginning({
   conversation,
 }: Pick<MessageListProps, "name" | "conversation"> & { readonly empty: boolean }) {
   const mayWrite = useMayWrite();
-  const others = conversation?.others.map((other) => other.name || "somebody who is new here");
+  const others = conversation?.others.map((other) => other.called || "somebody who is new here");
   return (
     <div className="log-beginning">
       <p className="log-beginning-title">

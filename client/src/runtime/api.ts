@@ -757,7 +757,12 @@ export interface ConversationRow {
   /** A direct one is called after the others in it. */
   readonly name: string;
   readonly topic: string | undefined;
-  readonly others: readonly { readonly id: MemberId; readonly name: string }[];
+  /** `called`: the name, told apart from that of a namesake in the space. */
+  readonly others: readonly {
+    readonly id: MemberId;
+    readonly name: string;
+    readonly called: string;
+  }[];
   /** Who has left by themselves, and cannot be taken in again. */
   readonly gone: readonly MemberId[];
   /** Those of the others who have not got what was said: they are in it with no device yet, and have its keys from here. */

@@ -181,16 +181,18 @@ export function conversationOf(
       const isIn = me === undefined ? admission.kind === "founder" : !isOver;
       if (!isIn) return undefined;
       const { here, gone } = othersIn(core);
-      const others = here.map((id) => ({ id, name: core.nameOf(id) }));
+      const alike = namesakesIn(core);
+      const others = here.map((id) => {
+        const name = core.nameOf(id);
+        const called = toldApart({ name, namesake: alike.get(id), isVerified: known.includes(id) });
+        return { id, name, called };
+      });
       const isAwaited = (id: MemberId): boolean => {
         const { replicas = [], namedBy } = membership.members.get(id) ?? {};
         return replicas.length === 0 && (admission.kind === "founder" || namedBy === core.me);
       };
-      const alike = kind === "direct" ? namesakesIn(core) : undefined;
       const named = [
-        ...others.map(({ id, name }) =>
-          toldApart({ name, namesake: alike?.get(id), isVerified: known.includes(id) }),
-        ),
+        ...others.map(({ called }) => called),
         // They still have the keys.
         ...gone.map((id) => `${core.nameOf(id)} (left)`),
       ].join(", ");
