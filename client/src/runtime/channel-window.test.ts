@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
@@ -30,14 +31,18 @@ describe("a channel's window", () => {
   });
 
   it("ends before a gap that nobody has told of, whatever was added behind that (2)", () => {
-    const after = (newest: ReturnType<typeof page>, pending?: string) => {
+    const after = (newest: ReturnType<typeof page>, holeTo?: OrderKey) => {
       const window = new ChannelWindow();
       window.prepend(page(1, 2, false));
       window.add(message(9));
-      return [window.endBefore({ ...newest, pending }), ...texts(window)];
+      return [window.endBefore(newest, holeTo), ...texts(window)];
     };
+    const behind = (lamport: number) => `${orderKey(message(lamport))}\0` as OrderKey;
     expect(after(page(7, 9, true))).toEqual([true, "m1", "m2"]);
-    expect(after(page(9, 9, true), "3 to 8")).toEqual([true, "m1", "m2"]);
+    expect(after(page(9, 9, true), behind(8))).toEqual([true, "m1", "m2"]);
+    // What is still to come ends where the window goes on.
+    expect(after(page(9, 9, true), behind(2))).toEqual([false, "m1", "m2", "m9"]);
+    expect(after(page(2, 9, true), orderKey(message(2)))).toEqual([false, "m1", "m2", "m9"]);
     expect(after(page(2, 9, true))).toEqual([false, "m1", "m2", "m9"]);
   });
 

@@ -152,17 +152,18 @@ export class ChannelWindow {
   /**
    * Where others stand between what is here and the newest ones, of which nobody has told: the window ends before
    * them, also if some of the newest have been added since. False if there is no such gap.
+   * @param holeTo where the part of a snapshot ends that is still to come before them.
    */
-  endBefore({
-    messages: [first],
-    hasMore,
-    pending,
-  }: Page & { readonly pending: unknown }): boolean {
+  endBefore({ messages: [first], hasMore }: Page, holeTo: OrderKey | undefined): boolean {
     if (!hasMore || this.#hasNewer || (first !== undefined && this.isOlder(first))) return false;
-    const order = ({ stored }: WindowRow) => (stored && first ? compareStamps(stored, first) : -1);
-    const behind = this.#rows.filter((row) => order(row) >= 0);
-    const isFirstHere = behind[0] !== undefined && order(behind[0]) === 0;
-    if (isFirstHere && (pending === undefined || behind.length === this.#rows.length)) return false;
+    const keys = this.#rows.flatMap(({ stored }) => (stored ? [orderKey(stored)] : []));
+    const from = first && orderKey(first);
+    const behind = keys.filter((key) => from !== undefined && key >= from);
+    const last = keys.at(-behind.length - 1);
+    // What the snapshot holds was here before, and with it all that led up to it.
+    const isJoined =
+      holeTo === undefined || holeTo === from || last === undefined || `${last}\0` === holeTo;
+    if (from !== undefined && behind[0] === from && isJoined) return false;
     if (behind.length > 0) this.dropNewest(behind.length);
     this.#hasNewer = true;
     return true;

@@ -24,7 +24,7 @@ export interface SigningOut {
 }
 
 const lookEveryMs = 250;
-/** Timers of a hidden tab run once a second. */
+/** Timers of a hidden tab run once a second, and after some minutes once a minute. */
 const stepMsMax = 2_000;
 /** So long what was written here may take to reach the others, while there is a connection: then it is lost. */
 const sendsForMs = 60_000;
@@ -49,15 +49,17 @@ async function untilSent(
   cores: () => readonly SpaceCore[],
 ): Promise<boolean> {
   const { clock } = device.env;
-  let leftMs = sendsForMs;
+  let [leftMs, beforeMs] = [sendsForMs, 0];
   while (!isClosed() && isSignedOut(personal.all.get(), me)) {
     const beganAtMs = clock.now();
     const there = status.get().spaces.get(core.tag);
     if (leftMs <= 0 || (there?.equal === true && (await areSent(device, cores())))) return true;
     await new Promise((done) => setTimeout(done, lookEveryMs));
-    // A device that slept had no connection meanwhile.
-    const awakeMs = Math.min(stepMsMax, Math.max(0, clock.now() - beganAtMs));
-    if (there?.network.kind === "connected") leftMs -= awakeMs;
+    const stepMs = Math.max(0, clock.now() - beganAtMs);
+    // A device that slept had no connection meanwhile. One long step after another is a hidden tab's timer.
+    const hasSlept = stepMs > stepMsMax && beforeMs <= stepMsMax;
+    if (there?.network.kind === "connected" && !hasSlept) leftMs -= stepMs;
+    beforeMs = stepMs;
   }
   return false;
 }
