@@ -34,6 +34,7 @@ import { Records } from "@skein/shared/device/records.ts";
 import { dump, story, testSuite } from "@skein/shared/device/store.contract.ts";
 import { encodeSessions } from "@skein/shared/device/snapshot/contents.ts";
 import { type Manifest, partDigest, type Stored } from "@skein/shared/device/snapshot/manifest.ts";
+import type { PendingPart } from "@skein/shared/device/snapshot/pending-rows.ts";
 import { SnapshotShelf } from "@skein/shared/device/snapshot/shelf.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import { blobId, epochId, registerName, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
@@ -217,7 +218,9 @@ export async function readDevice(kv: Kv, version: number): Promise<unknown> {
     leader: await store.takeLeadership(),
     snapshot: version >= 2 && {
       applied: await store.applied(snapshotSpace),
-      pending: await models.pending(snapshotSpace),
+      pending: (await models.pending(snapshotSpace)).map((part) =>
+        version >= 11 ? part : openEnded(part),
+      ),
       page: await models.messagesBefore(snapshotSpace, documents.channel, undefined, 9),
       note: await models.document(snapshotSpace, documents.note),
       piece: await new SnapshotShelf(kv, snapshotSpace).get(blobId(filled(32, 0x72))),
@@ -280,6 +283,13 @@ function entry(seq: number, kind: "opens" | "continues" | "hollow"): Entry {
         ? { kind: "hollow", hash: filled(32, seq), length: 100 }
         : { kind: "sealed", sealed: filled(20 + seq, seq) },
   };
+}
+
+/** As versions before 11 have left the newest segment of a channel: nothing is shown behind it until it has come. */
+function openEnded(part: PendingPart): PendingPart {
+  const { row } = part;
+  const isNewest = row.kind === "segment" && row.before?.endsWith("\0") === true;
+  return isNewest ? { ...part, row: { ...row, before: undefined } } : part;
 }
 
 // Rows as text

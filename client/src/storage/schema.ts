@@ -97,7 +97,8 @@ export const migrations: readonly Migration[] = [
     },
   },
   {
-    // Search makes other words of the same texts; the next one keeps them anew.
+    // Search makes other words of the same texts; the next one keeps them anew. A channel's newest pending segment
+    // says where it ends, which those of before do without.
     version: 11,
     async migrate(_, transaction) {
       await transaction.objectStore("words").clear();
