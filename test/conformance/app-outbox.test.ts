@@ -276,7 +276,9 @@ it("what is in a backup counts as gone, and is in it also while its space is bei
   relay.stop();
   await untilAlone(ana);
   await ana.channel.post("one");
-  await waitsFor(ana, ["one"]);
+  const other = await another(ana);
+  for (const each of [ana, other]) await waitsFor(each, ["one"]);
+  expect([ana, other].map((each) => itemOf(each, "one").canTakeBack)).toEqual([true, true]);
   await ana.tab.app.putAway(ana.space.tag);
   const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
   const file = await ana.tab.app.backUp(cheap);
@@ -285,6 +287,10 @@ it("what is in a backup counts as gone, and is in it also while its space is bei
   const space = spaceOf(found, ana.space.tag);
   expect(textsIn(await space.openChannel(ana.channel.id))).toEqual(["one"]);
   expect(await ana.space.takeBack(itemOf(ana, "one").key)).toEqual({ kind: "too late" });
+  // Nor is it offered any more, in any tab.
+  for (const each of [ana, other]) {
+    await vi.waitFor(() => expect(itemOf(each, "one").canTakeBack).toBe(false), eventually);
+  }
 });
 
 it("what a snapshot is made of counts as gone: it has the words in it", async () => {

@@ -287,7 +287,14 @@ export class LiveApp implements App {
 
   async backUp(options: BackupOptions): Promise<Blob> {
     const { makeBackup } = await import("../backup/backup.ts");
-    return makeBackup(this.#device, this.#me, options);
+    const file = await makeBackup(this.#device, this.#me, options);
+    this.#device.tabs.post({ kind: "backed up" });
+    this.#backedUp();
+    return file;
+  }
+
+  #backedUp(): void {
+    for (const core of this.#held.cores.get()) core.onBackedUp.emit();
   }
 
   async restore(file: Blob, options: BackupOptions): Promise<void> {
@@ -555,6 +562,7 @@ export class LiveApp implements App {
         if (wish.kind === "relay only") this.relayOnly.set(wish.relayOnly);
         if (wish.kind === "send files") core(wish.space)?.filesGoOut(wish.files);
       }),
+      tabs.on("backed up", () => this.#backedUp()),
       tabs.on("records", () => this.#recordsChanged()),
       this.#link.status.subscribe(() => this.#heard(this.#link.status.get())),
     );

@@ -57,6 +57,10 @@ export class Outbox {
     this.#undo = [
       core.head.subscribe(ask),
       core.sent.subscribe(ask),
+      core.onBackedUp.on(() => {
+        this.#known.clear();
+        this.#look.ask();
+      }),
       core.onHollow.on(({ replica, seq }) => {
         if (replica !== core.log || !this.#known.has(seq)) return;
         this.#known.set(seq, undefined);

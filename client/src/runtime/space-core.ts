@@ -121,6 +121,8 @@ export class SpaceCore {
 
   /** The next entry of this tab takes an owner's keys away. */
   readonly onNewKeys = new Events<void>();
+  /** What is written by now is in a backup, and cannot be taken back. */
+  readonly onBackedUp = new Events<void>();
   /** This tab has committed an entry. */
   readonly onWritten = new Events<WrittenEntry>();
   /** A message is on its way to the disk, and shown already. */

@@ -27,6 +27,8 @@ export type TabMessage =
   | { readonly kind: "status"; readonly status: LeaderStatus }
   /** The identity, or the record of a space, was written: read it again. */
   | { readonly kind: "records" }
+  /** What is written by now is in a backup, and cannot be taken back. */
+  | { readonly kind: "backed up" }
   /** The next own entry takes an owner's keys away. */
   | { readonly kind: "new keys"; readonly space: SpaceTag }
   /** An own entry is committed. */
