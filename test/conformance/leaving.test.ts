@@ -1,7 +1,6 @@
 /** Parting with a space: on all devices of a person, or on one. */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { PersonalSettings } from "@skein/client/runtime/settings.ts";
-import type { LiveSpace } from "@skein/client/runtime/space.ts";
 import {
   arrive,
   eventually,
@@ -12,6 +11,7 @@ import {
   talking,
   textsIn,
   untilMembers,
+  untilNewKeys,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost, type Tab } from "../support/app-world.ts";
 import { alsoOn, linked } from "../support/second-device.ts";
@@ -26,13 +26,6 @@ afterEach(() => world.end());
 
 /** Longer than a device looks whether anything more is written before it lets go. */
 const pause = () => new Promise((done) => setTimeout(done, 1_500));
-
-/** Keys change when somebody has left, and sessions with them. */
-const untilNewKeys = ({ core }: LiveSpace, count: number) =>
-  vi.waitFor(() => {
-    const { certificates, undelivered, ahead } = core.record.get();
-    expect([certificates.length, undelivered, ahead]).toEqual([count, undefined, undefined]);
-  }, eventually);
 
 const spaces = ({ app }: Tab) => app.spaces.get().map(({ name }) => name);
 

@@ -15,6 +15,7 @@ import {
   together,
   untilKept,
   untilMembers,
+  untilNewKeys,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 
@@ -170,10 +171,7 @@ it("who left offline, and was made a reader meanwhile, has left for everybody", 
   const channel = await openGeneral(ana.space);
   for (let at = 0; at < 5; at++) await channel.post("Plums");
   await ana.space.setRole(ben.space.core.me, "reader");
-  const { record } = ana.space.core;
-  await vi.waitFor(() => {
-    expect(record.get()).toMatchObject({ certificates: { length: 2 }, undelivered: undefined });
-  }, eventually);
+  await untilNewKeys(ana.space, 2);
   ben.browser.online.set(true);
   await vi.waitFor(() => expect(ben.tab.app.space(ana.space.tag)).toBeUndefined(), eventually);
   await untilMembers(ana.space, 1);
@@ -188,10 +186,7 @@ it("a founder who was made a reader is told why their last words stay here, and 
   const posted = await channel.post("Written on the train");
   if (posted.kind !== "posted") throw new Error(posted.kind);
   await ben.space.setRole(ana.space.core.me, "reader");
-  const { record } = ben.space.core;
-  await vi.waitFor(() => {
-    expect(record.get()).toMatchObject({ certificates: { length: 3 }, undelivered: undefined });
-  }, eventually);
+  await untilNewKeys(ben.space, 3);
   ana.browser.online.set(true);
   const failed = { level: "failed", reason: { kind: "read only" } };
   await vi.waitFor(

@@ -94,6 +94,13 @@ export async function joined(tab: Tab, link: string): Promise<LiveSpace> {
 }
 
 /** What is written from then on is for all of them. */
+/** So many certificates are there, and the relay has them: sessions change with them. */
+export const untilNewKeys = ({ core }: LiveSpace, count: number) =>
+  vi.waitFor(() => {
+    const { certificates, undelivered, ahead } = core.record.get();
+    expect([certificates.length, undelivered, ahead]).toEqual([count, undefined, undefined]);
+  }, eventually);
+
 export const untilMembers = (space: Space, count: number) =>
   vi.waitFor(() => expect(space.members.get()).toHaveLength(count), eventually);
 

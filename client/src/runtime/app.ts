@@ -5,7 +5,6 @@
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { KvDeviceStore } from "@skein/shared/device/device-store.ts";
-import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { ReadModels } from "@skein/shared/device/read-models.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
@@ -377,10 +376,9 @@ export class LiveApp implements App {
   }
 
   async bringBack(tag: SpaceTag): Promise<boolean> {
-    const [{ recordOf }, { decodeOwnSpace, ownSpaceKey }] = await loadOwnSpaces();
-    const bytes = this.#personalSpace[1].bytesOf(ownSpaceKey(tag));
-    const space = bytes && decodeOwnSpace(bytes);
-    if (space === undefined || isMalformed(space) || space.state === "left") return false;
+    const { listedIn, recordOf } = await import("./own-spaces.ts");
+    const space = listedIn(this.#personalSpace[1], tag);
+    if (space === "unknown" || space?.state !== "in") return false;
     await this.#held.enterOwn(tag, recordOf(this.#device, space));
     return true;
   }
@@ -627,8 +625,6 @@ const isOfNobody = ({ kind }: Trouble): boolean =>
 const namedAtOnceMax = 200;
 
 const loadInvites = () => import("./invites.ts");
-const loadOwnSpaces = () =>
-  Promise.all([import("./own-spaces.ts"), import("@skein/shared/space/own-space.ts")]);
 const loadAsked = () => import("./asked.ts");
 
 /** What the browser says of room changes slowly. */

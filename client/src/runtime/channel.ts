@@ -15,9 +15,7 @@ import { orderKey } from "@skein/shared/chat/order-key.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import { messageOf } from "@skein/shared/crdt/op/channel.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
-import { pendingFrom } from "@skein/shared/device/snapshot/pending-rows.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
-import { stores } from "@skein/shared/device/stores.ts";
 import { keyOfId, type OpId, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { applyMax } from "@skein/shared/device/projection.ts";
@@ -454,13 +452,9 @@ export class LiveChannel implements OpenChannel {
   async #readNewest(): Promise<void> {
     const { core, channel } = this.#options;
     const page = await core.device.models.messagesBefore(core.tag, channel, undefined, applyMax);
-    const { pending } = page;
-    const hole =
-      pending &&
-      (await core.device.kv.read([stores.pending], (tx) =>
-        pendingFrom(tx, core.tag, channel, pending),
-      ));
-    if (this.#window.endBefore(page, hole?.before)) {
+    const holeTo =
+      page.pending && (await core.device.models.pendingTo(core.tag, channel, page.pending));
+    if (this.#window.endBefore(page, holeTo)) {
       if (this.#window.length === 0) return this.#showAnew();
       // Who reads there keeps their place.
       this.#changed();

@@ -222,7 +222,11 @@ function ownSpaceOf(record: SpaceRecord): Extract<OwnSpace, { state: "in" }> | u
   return { state: "in", kind, name, sinceMs, within, keys: keysOf(record) };
 }
 
-function listedIn(personal: PersonalSettings, tag: SpaceTag): OwnSpace | "unknown" | undefined {
+/** What the person's list says of a space; `unknown` where a newer version has written it. */
+export function listedIn(
+  personal: PersonalSettings,
+  tag: SpaceTag,
+): OwnSpace | "unknown" | undefined {
   const bytes = personal.bytesOf(ownSpaceKey(tag));
   const space = bytes && decodeOwnSpace(bytes);
   return isMalformed(space) ? "unknown" : space;

@@ -31,7 +31,7 @@ import {
   parkedOperations,
 } from "./operation-rows.ts";
 import { allClocks } from "./projection.ts";
-import { allPending, type PendingPart } from "./snapshot/pending-rows.ts";
+import { allPending, pendingFrom, type PendingPart } from "./snapshot/pending-rows.ts";
 import { stores } from "./stores.ts";
 import {
   documentState,
@@ -189,6 +189,16 @@ export class ReadModels {
   /** What of an installed snapshot is still to come. */
   async pending(space: SpaceTag): Promise<readonly PendingPart[]> {
     return this.#read([stores.pending], (tx) => allPending(tx, space));
+  }
+
+  /** Where the segment ends that is still to come, and begins at `first` (`MessagePage.pending`). */
+  async pendingTo(
+    space: SpaceTag,
+    channel: DocumentId,
+    first: OrderKey,
+  ): Promise<OrderKey | undefined> {
+    return (await this.#read([stores.pending], (tx) => pendingFrom(tx, space, channel, first)))
+      ?.before;
   }
 
   /** Of a document that is evaluated whole (membership, settings), in the total order. */
