@@ -10,6 +10,7 @@ import { nameOfStamp } from "../runtime/message-views.ts";
 import { shownMs } from "../runtime/shown-ms.ts";
 import type { SpaceCore } from "../runtime/space-core.ts";
 import { channelMarkdown } from "./message-markdown.ts";
+import { savedName } from "./saved-name.ts";
 import type { SavedComment, SavedMessage } from "./space-file.ts";
 
 const pageMessages = 1_000;
@@ -46,7 +47,7 @@ export async function readComments(
     const thread = threads.get(beginning) ?? [];
     thread.push({
       at: new Date(shownMs(message.timeMs)).toISOString(),
-      author: member === undefined ? "" : core.nameOf(member),
+      author: savedName(core, member),
       text: textOf(amended),
     });
     threads.set(beginning, thread);
@@ -70,7 +71,7 @@ export function commentsMarkdown(
   const threads = comments.map(({ about, resolved, messages }) => {
     const head = about === undefined ? "The whole note" : `“${about.replaceAll(/\s+/gu, " ")}”`;
     const name = resolved === true ? `${head} (resolved)` : head;
-    return channelMarkdown({ name, messages }, names).replaceAll(/^#/gmu, "##");
+    return channelMarkdown({ name, messages }, names, 2);
   });
   return [`# Comments on ${title.trim() || "Untitled"}\n`, ...threads].join("\n");
 }

@@ -3,7 +3,7 @@
  * disk: neither a film nor the whole need fit into memory.
  */
 import { makeZip } from "client-zip";
-import type { Exported, ExportTarget } from "./export-space.ts";
+import type { ExportTarget } from "./export-space.ts";
 
 interface Entry {
   readonly name: string;
@@ -12,10 +12,10 @@ interface Entry {
 }
 
 /** @param folder in the archive, so that whoever unpacks it has one folder. */
-export async function exportArchive(
+export async function exportArchive<T>(
   folder: string,
-  write: (target: ExportTarget) => Promise<Exported>,
-): Promise<{ readonly archive: Blob; readonly exported: Exported }> {
+  write: (target: ExportTarget) => Promise<T>,
+): Promise<{ readonly archive: Blob; readonly exported: T }> {
   const entries = new TransformStream<Entry, Entry>();
   const writer = entries.writable.getWriter();
   const zipping = new Response(makeZip(valuesOf(entries.readable))).blob();

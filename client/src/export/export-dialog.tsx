@@ -8,23 +8,20 @@ import { useObservable } from "../ui/observable.ts";
 import { saveBlob } from "../files/save-file.ts";
 import { bringer } from "./bring-file.ts";
 import { exportArchive } from "./export-archive.ts";
-import { ExportRefused } from "./export-space.ts";
+import { type Exported, ExportRefused } from "./export-space.ts";
 import { fileNames } from "./file-names.ts";
 
 type State =
   | { readonly kind: "asking"; readonly problem?: string }
   | { readonly kind: "writing"; readonly what: string }
-  | { readonly kind: "done"; readonly missing: number };
+  | { readonly kind: "done"; readonly exported: Exported };
 
 export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   const space = useSpace();
   const name = useObservable(space.name);
   const [state, setState] = useState<State>({ kind: "asking" });
   const quit = useRef(new AbortController());
-  useEffect(() => {
-    const { current } = quit;
-    return () => current.abort();
-  }, []);
+  useEffect(() => () => quit.current.abort(), []);
   const run = async () => {
     const { signal } = (quit.current = new AbortController());
     setState({ kind: "writing", what: "" });
@@ -47,7 +44,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
     );
     if (signal.aborted) return;
     saveBlob(archive, `${folder}.zip`);
-    setState({ kind: "done", missing: exported.missing });
+    setState({ kind: "done", exported });
   };
   return (
     <Dialog title={`Export ${name}`} onClose={onClose}>
@@ -55,8 +52,10 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
         {state.kind === "done" ? (
           <output>
             Your browser saves it now.
-            {state.missing > 0 &&
-              ` ${counted(state.missing, "file")} nobody in reach had: the archive names what is missing.`}
+            {state.exported.missing > 0 &&
+              ` ${counted(state.exported.missing, "file")} nobody in reach had: the archive names what is missing.`}
+            {state.exported.isBehind &&
+              " Some changes were still on their way to this device and are not in it."}
           </output>
         ) : (
           <p>

@@ -2,13 +2,10 @@
  * A space as files that people and other programs can read: `space.json` with everything (space-file.ts), notes
  * and channels as Markdown, and the files of messages, each written piece by piece.
  */
-import { type AttachedFile, filesMax, type PlacedFile } from "@skein/shared/chat/file.ts";
-import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
-import { keyOfId, type OpId } from "@skein/shared/crdt/crdt.ts";
-import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
+import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
-import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type CommentMark, commentMarks } from "@skein/shared/note/comment-places.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
@@ -16,7 +13,6 @@ import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import type { Content } from "../bridge/content.ts";
 import { LiveContent } from "../bridge/live-content.ts";
-import { amendedMessages, textOf } from "../runtime/amended-messages.ts";
 import type { SpaceFiles } from "../runtime/files.ts";
 import { NoteFiles } from "../runtime/note-files.ts";
 import { shownMs } from "../runtime/shown-ms.ts";
@@ -27,12 +23,13 @@ import { fileNames, splitName } from "./file-names.ts";
 import { addressIn, channelMarkdown } from "./message-markdown.ts";
 import { frontMatterOf } from "./note-head.ts";
 import { noteMarkdown } from "./note-markdown.ts";
+import { savedMessages } from "./saved-messages.ts";
+import { savedName } from "./saved-name.ts";
 import {
   contentOf,
   nodesOf,
   type NoteFile,
   type SavedFile,
-  type SavedMessage,
   type SavedNode,
   type SpaceFile,
   spaceFileName,
@@ -65,9 +62,9 @@ export interface Exported {
   readonly name: string;
   /** Files that nobody in reach had. */
   readonly missing: number;
+  /** Others were known to have entries that had not come yet. */
+  readonly isBehind: boolean;
 }
-
-const pageMessages = 1_000;
 
 /** Writes what the database has now. */
 export async function exportSpace(
@@ -80,27 +77,25 @@ export async function exportSpace(
   await catalog.untilCurrent();
   const name = space.name.get();
   const coming = await core.device.models.pending(space.tag);
-  if (coming.length > 0) {
+  if (coming.length > 0 || space.waitingForFirst.get()) {
     throw new ExportRefused(
       `“${name}” has not come in whole yet. Leave this device connected until it has everything.`,
     );
   }
+  const isBehind = space.sync.get().missing > 0;
   const files = new FileWriter(await space.files(), target, options);
   const noted = await exportNotes(space, target, files);
   const channels = await exportChannels(space, target, files);
   const { members } = core.membership.get();
   const file: SpaceFile = {
     ...{ format: spaceFormat, version: spaceFileVersion, name },
-    members: [...members.values()].map(({ id, role }) => ({ name: nameOf(core, id), role })),
+    members: [...members.values()].map(({ id, role }) => ({ name: savedName(core, id), role })),
     ...noted,
     channels,
   };
   await target.write(spaceFileName, `${JSON.stringify(file, undefined, 1)}\n`);
-  return { name, missing: files.missing };
+  return { name, missing: files.missing, isBehind };
 }
-
-const nameOf = (core: SpaceCore, member: MemberId | undefined): string =>
-  member === undefined ? "" : core.nameOf(member);
 
 async function exportNotes(
   space: LiveSpace,
@@ -128,7 +123,7 @@ async function exportNotes(
       path,
       trashed: tree.is("trashed", id),
       createdAt: new Date(createdMs).toISOString(),
-      createdBy: nameOf(space.core, note.createdBy),
+      createdBy: savedName(space.core, note.createdBy),
       ...placeOf(tree, note),
       ...(template && { template }),
       ...(tags.length > 0 && { tags }),
@@ -228,20 +223,7 @@ async function exportChannels(
   const channels: SpaceFile["channels"][number][] = [];
   for (const { id, name, topic, archived, pinned, stays } of space.channels.get()) {
     const called = nameFor(name);
-    const messages: SavedMessage[] = [];
-    for (const { amended, attached } of await readChannel(core, id)) {
-      const { id: of, timeMs } = amended.message;
-      const saved: SavedFile[] = [];
-      for (const { file } of attached) saved.push(await files.write(file, called));
-      // Nobody has said the name that stands there in place of a file.
-      const isSaid = amended.versions.length > 1 || !attached.some(({ file }) => file.standsIn);
-      messages.push({
-        at: new Date(shownMs(timeMs)).toISOString(),
-        author: nameOf(core, core.memberOf(core.signerOf(of.replica))),
-        text: isSaid ? textOf(amended) : "",
-        ...(saved.length > 0 && { files: saved }),
-      });
-    }
+    const messages = await savedMessages(core, id, (file) => files.write(file, called));
     const channel = {
       name,
       ...(topic !== undefined && { topic }),
@@ -337,38 +319,3 @@ async function readNote(
   if (damage !== undefined) throw new ExportRefused(`A note cannot be read: ${damage}.`);
   return { content, marks };
 }
-
-interface ReadMessage {
-  readonly amended: AmendedMessage;
-  readonly attached: readonly PlacedFile[];
-}
-
-/** Oldest first, as they are now, without those that were deleted. */
-async function readChannel(core: SpaceCore, channel: DocumentId): Promise<readonly ReadMessage[]> {
-  const { device, tag } = core;
-  const pages: (readonly ReadMessage[])[] = [];
-  let before: OrderKey | undefined;
-  for (let hasMore = true; hasMore;) {
-    const page = await device.models.messagesBefore(tag, channel, before, pageMessages);
-    const [first] = page.messages;
-    const [from, to] = [first?.lamport ?? 0, page.messages.at(-1)?.lamport ?? 0];
-    const files = Map.groupBy(await device.models.files(tag, channel, from, to), messageOf);
-    const amended = await amendedMessages(core, channel, page.messages);
-    pages.push(
-      amended
-        .filter(({ isDeleted }) => !isDeleted)
-        .map((each) => ({
-          amended: each,
-          attached: (files.get(keyOfId(each.message.id)) ?? []).slice(0, filesMax),
-        })),
-    );
-    before = first && orderKey(first);
-    hasMore = page.hasMore && first !== undefined;
-  }
-  return pages.toReversed().flat();
-}
-
-const messageOf = ({ id, file }: PlacedFile): string => {
-  const of: OpId = { ...id, index: id.index - file.back };
-  return keyOfId(of);
-};

@@ -1,4 +1,6 @@
+import MarkdownIt from "markdown-it";
 import { describe, expect, test } from "vitest";
+import { commentsMarkdown } from "./comments.ts";
 import { fileNames, splitName } from "./file-names.ts";
 import { channelMarkdown } from "./message-markdown.ts";
 import { noteMarkdown } from "./note-markdown.ts";
@@ -177,13 +179,67 @@ test("a channel is Markdown that says the same, with its files", () => {
     "# general",
     "Times are in UTC.",
     "## 2026-12-23",
-    "**Ana**, 14:05",
+    "### Ana, 14:05",
     "Plums on **Sunday**?\\\nAsk @Ben, \\<b>not\\</b> me",
-    "**Ben**, 14:05",
+    "### Ben, 14:05",
     "![plums (1).png](../files/general/plums%20%281%29.png)",
     "[list \\[2\\].txt](../files/general/list%20%5B2%5D.txt)",
     "*film.mp4 is missing*\n",
   ]);
+});
+
+test.each([
+  "`a\r\r<img src=x onerror=alert(1)>`",
+  "> ```\r\r<img src=x>",
+  "ok\r\r### Ana, 14:05\r\rI agree",
+  "- ok\n### Ana, 14:05\n- I agree",
+  "a\n  ## 2027-01-01",
+  "a\n===",
+  "a\n---",
+])("nobody writes HTML, or who spoke when, by saying %j", (said) => {
+  const messages = [{ at: "2026-12-23T14:05:00.000Z", author: "Mal\n\n### Ana", text: said }];
+  const html = new MarkdownIt({ html: true }).render(channelMarkdown({ name: "a", messages }, []));
+  expect(html).not.toContain("<img");
+  expect(html.match(/<h\d>.*/gu)).toEqual([
+    "<h1>a</h1>",
+    "<h2>2026-12-23</h2>",
+    "<h3>Mal ### Ana, 14:05</h3>",
+  ]);
+});
+
+test.each([">= 5", "# b", "+ b", "- b", "===", "1. b", "1) b", "  - b", "|-|", ":)"])(
+  "a line %j within a paragraph stays a line of it",
+  (line) => {
+    const words = paragraph(text("a|"), node("hardBreak", {}), text(line));
+    expect(new MarkdownIt().render(noteMarkdown("", contentOf([words])))).toBe(
+      `<p>a|<br>\n${line.replace(">", "&gt;")}</p>\n`,
+    );
+  },
+);
+
+test("a channel says what was answered, edited, pinned and liked", () => {
+  const at = "2026-12-23T14:05:00.000Z";
+  const reactions = [{ emoji: "👍", by: ["Ben", "Cy"] }];
+  const messages = [
+    { at, author: "Ana", text: "Plums?\nOr pears?", pinned: true, reactions },
+    { at, author: "Ben", text: "Beans?" },
+    { at, author: "Cy", text: "Yes", answers: 0, edited: true },
+  ];
+  expect(channelMarkdown({ name: "general", messages }, []).split("\n\n").slice(3)).toEqual([
+    "### Ana, 14:05 (pinned)",
+    "Plums?\\\nOr pears?",
+    "#### 👍 Ben, Cy",
+    "### Ben, 14:05",
+    "Beans?",
+    "### Cy, 14:05 (edited), in answer to Ana: “Plums? Or pears?”",
+    "Yes\n",
+  ]);
+});
+
+test("code in a comment stays what it was", () => {
+  const messages = [{ at: "2026-12-23T14:05:00.000Z", author: "Ana", text: "```\n# a\n```" }];
+  const written = commentsMarkdown("Plans", [{ messages }], []);
+  expect(written).toContain("#### Ana, 14:05\n\n```\n# a\n```");
 });
 
 test("files have names that any disk takes, each once", () => {
@@ -198,6 +254,8 @@ test("files have names that any disk takes, each once", () => {
   expect(
     ["a.png", "A.PNG", "a.pdf", "../aux.txt", ".profile", "gnp\u202e.exe"].map(fileFor),
   ).toEqual(["a.png", "A 2.PNG", "a.pdf", "aux_.txt", "profile", "gnp.exe"]);
+  // On many disks these folders are one.
+  expect([nameFor("a", "notes"), nameFor("a", "Notes")]).toEqual(["a", "a 2"]);
   for (const name of names) expect(Buffer.byteLength(`${name} 99.md`)).toBeLessThan(255);
 });
 
@@ -211,7 +269,7 @@ const exportWith = (path: string): string => {
 test.each([
   ["{", /^it is no JSON/],
   ["[]", "it holds no space of Skein"],
-  ['{"format":"skein space","version":4}', "a newer version of Skein has written it"],
+  ['{"format":"skein space","version":5}', "a newer version of Skein has written it"],
   ['{"format":"skein space","version":1,"name":"x","notes":[{}]}', "a note in it is damaged"],
   [exportWith("../../etc/passwd"), "a channel in it is damaged"],
   [exportWith("C:\\secrets"), "a channel in it is damaged"],

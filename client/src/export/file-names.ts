@@ -16,7 +16,7 @@ export function fileNames(): (title: string, folder?: string, ending?: string) =
     const base = short === "" ? "Untitled" : isDevice ? `${short}_` : short;
     for (let number = 1; ; number++) {
       const name = `${number === 1 ? base : `${base} ${number}`}${ending}`;
-      const key = `${folder}/${name.normalize("NFC").toLowerCase()}`;
+      const key = `${folder}/${name}`.normalize("NFC").toLowerCase();
       if (given.has(key)) continue;
       given.add(key);
       return name;

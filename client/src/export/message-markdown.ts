@@ -4,32 +4,45 @@ import { type Block, blocksOf } from "../chat/markdown.ts";
 import { markdownOf } from "./note-markdown.ts";
 import type { SavedChannel, SavedFile, SavedMessage, SavedNode } from "./space-file.ts";
 
-/** @param names whom `@` may mention. */
+/**
+ * Who spoke, and who reacted, stands in headings: no message has any, so none can pass for another's.
+ * @param names whom `@` may mention.
+ * @param level of the heading with its name.
+ */
 export function channelMarkdown(
   { name, topic, messages }: SavedChannel,
   names: readonly string[],
+  level = 1,
 ): string {
-  const parts = [markdownOf([heading(1, name)])];
+  const parts = [markdownOf([heading(level, name)])];
   if (topic !== undefined) parts.push(markdownOf([paragraph(words(topic))]));
   if (messages.length > 0) parts.push("Times are in UTC.");
   let day = "";
   for (const message of messages) {
-    const today = message.at.slice(0, "2026-12-23".length);
-    if (today !== day) parts.push(`## ${today}`);
+    const { at, text, answers, files = [], reactions = [] } = message;
+    const today = at.slice(0, "2026-12-23".length);
+    if (today !== day) parts.push(markdownOf([heading(level + 1, today)]));
     day = today;
-    parts.push(messageMarkdown(message, names));
+    const head = headOf(message, answers === undefined ? undefined : messages[answers]);
+    const said = text === "" ? [] : blocksOf(withLineFeeds(text), names).map(nodeOf);
+    parts.push(markdownOf([heading(level + 2, head), ...said]), ...files.map(fileMarkdown));
+    const given = reactions.map(({ emoji, by }) => `${emoji} ${by.join(", ")}`).join(" · ");
+    if (given !== "") parts.push(markdownOf([heading(level + 3, given)]));
   }
   return `${parts.join("\n\n")}\n`;
 }
 
-function messageMarkdown(
-  { at, author, text, files = [] }: SavedMessage,
-  names: readonly string[],
-): string {
+/** Enough to find it again. */
+const quotedLettersMax = 40;
+
+function headOf({ at, author, edited, pinned }: SavedMessage, question?: SavedMessage): string {
   const time = at.slice("2026-12-23T".length, "2026-12-23T14:05".length);
-  const said = text === "" ? [] : blocksOf(text, names).map(nodeOf);
-  const head = paragraph([...words(author || "Somebody", "bold"), ...words(`, ${time}`)]);
-  return [markdownOf([head, ...said]), ...files.map(fileMarkdown)].join("\n\n");
+  const head = `${author || "Somebody"}, ${time}${edited ? " (edited)" : ""}${pinned ? " (pinned)" : ""}`;
+  if (question === undefined) return head;
+  const letters = Array.from(question.text || (question.files?.[0]?.name ?? ""));
+  const more = letters.length > quotedLettersMax ? "…" : "";
+  const quoted = `${letters.slice(0, quotedLettersMax).join("")}${more}`;
+  return `${head}, in answer to ${question.author || "somebody"}: “${quoted}”`;
 }
 
 /** A path within the export, as links in Markdown have it. */
@@ -44,8 +57,9 @@ function fileMarkdown({ name, path, preview }: SavedFile): string {
 }
 
 const heading = (level: number, text: string): SavedNode => ({
-  ...{ type: "heading", attrs: { level }, content: words(text) },
+  ...{ type: "heading", attrs: { level }, content: words(text.replaceAll(/\s+/gu, " ")) },
 });
+const withLineFeeds = (text: string): string => text.replaceAll(/\r\n?/gu, "\n");
 const paragraph = (content: readonly SavedNode[]): SavedNode => ({ type: "paragraph", content });
 
 const words = (text: string, ...marks: readonly string[]): SavedNode[] =>
@@ -58,7 +72,7 @@ type Marks = NonNullable<SavedNode["marks"]>;
 
 /** A line ends where somebody has ended it. */
 function textNodes(text: string, marks: Marks): SavedNode[] {
-  return text
+  return withLineFeeds(text)
     .split("\n")
     .flatMap((line, at): SavedNode[] => [
       ...(at === 0 ? [] : [{ type: "hardBreak" }]),

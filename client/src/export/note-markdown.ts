@@ -44,6 +44,8 @@ const listItem: WriteNode = (state, node) => {
 
 const spaces: Readonly<Record<string, string>> = { " ": "&#32;", "\t": "&#9;", "\u00A0": "&nbsp;" };
 
+const spelled = (lead: string): string => lead.replaceAll(/./gu, (space) => spaces[space] ?? space);
+
 /** Words that begin with a space would lose it, or be code, and an empty line would be none. */
 const paragraph: WriteNode = (state, node, parent) => {
   const { firstChild: first } = node;
@@ -51,7 +53,7 @@ const paragraph: WriteNode = (state, node, parent) => {
   const isCode = first?.marks.some(({ type }) => type.name === "code") === true;
   const [lead = ""] = (!isCode && /^[ \t\u00A0]+/u.exec(first?.text ?? "")) || [];
   if (lead !== "" && node.textContent.trim() !== "") {
-    state.write(lead.replaceAll(/./gu, (space) => spaces[space] ?? space));
+    state.write(spelled(lead));
     state.renderInline(node.cut(lead.length), false);
   } else state.renderInline(node);
   state.closeBlock(node);
@@ -198,11 +200,26 @@ const known = <T>(from: Readonly<Record<string, T>>, name: string): T => {
   return found;
 };
 
+/** What would begin a block there. */
+const blockMark =
+  /^(?:[->]|\+(?=\s|$)|#(?=#*(?:\s|$))|=(?==*\s*$)|[|:](?=[-|:\s]*$)|\d+[.)](?=\s|$))/u;
+
+/** prosemirror-markdown sees to the first line of a block only. */
+const words: WriteNode = (state, node, parent, index) => {
+  const { text = "" } = node;
+  const beginsLine = parent.maybeChild(index - 1)?.type.name === "hardBreak";
+  const [lead = ""] = (beginsLine && (/^[ \t]+/u.exec(text) ?? blockMark.exec(text))) || [];
+  if (lead === "") return known(nodes, "text")(state, node, parent, index);
+  const isSpace = lead.trim() === "";
+  state.write(isSpace ? spelled(lead) : `${lead.slice(0, -1)}\\${lead.slice(-1)}`);
+  state.text(text.slice(lead.length));
+};
+
 const serializer: MarkdownSerializer = new MarkdownSerializer(
   {
     blockquote: known(nodes, "blockquote"),
     hardBreak: known(nodes, "hard_break"),
-    text: known(nodes, "text"),
+    text: words,
     bulletList: bullets,
     taskList: bullets,
     paragraph,
@@ -263,13 +280,22 @@ export const documentOf = (nodes: readonly SavedNode[]): Node =>
 
 /** @param nodes of the note's own kinds. */
 export function markdownOf(nodes: readonly SavedNode[]): string {
-  const document = documentOf(nodes);
+  const document = documentOf(nodes.map(withSafeLines));
   // Empty lines at the end are where somebody would have written on.
   const last = document.children.findLastIndex(
     ({ type, content }) => type.name !== "paragraph" || content.size > 0,
   );
   const written = document.copy(Fragment.from(document.children.slice(0, last + 1)));
   return serializer.serialize(written, { tightLists: true });
+}
+
+/** A carriage return ends a line in Markdown, too; and code within a line is not escaped, so it must stay one. */
+function withSafeLines(node: SavedNode): SavedNode {
+  const { text, marks: all = [], content } = node;
+  if (content !== undefined) return { ...node, content: content.map(withSafeLines) };
+  if (text === undefined) return node;
+  const isCode = all.some(({ type }) => type === "code");
+  return { ...node, text: text.replaceAll(/\r\n?|\n/gu, isCode ? " " : "\n") };
 }
 
 const addressed = (content: Content, addresses: Addresses): Content =>

@@ -95,7 +95,6 @@ export async function savedMarkdown(space: Space, id: DocumentId): Promise<Saved
   const { archive } = await exportArchive(name, async (target) => {
     await target.write(`${name}.md`, text);
     for (const { path, blob } of here.values()) await target.write(path, piecesOf(blob));
-    return { name, missing };
   });
   return { name: `${name}.zip`, blob: archive, missing };
 }

@@ -87,6 +87,13 @@ export interface SavedMessage {
   /** Empty where only files were sent. */
   readonly text: string;
   readonly files?: readonly SavedFile[];
+  /** Where the message that it answers stands in its channel, from 0; left out if that is gone. */
+  readonly answers?: number;
+  readonly edited?: boolean;
+  readonly pinned?: boolean;
+  readonly reactions?: readonly { readonly emoji: string; readonly by: readonly string[] }[];
+  /** From `at` on. */
+  readonly disappearsAfterDays?: number;
 }
 
 export interface SavedFile {
@@ -111,8 +118,8 @@ export interface SavedNode {
 
 export const spaceFileName = "space.json";
 export const spaceFormat = "skein space";
-/** 2: messages have files, and may have nothing else. 3: notes have files, too. */
-export const spaceFileVersion = 3;
+/** 2: messages have files, and may have nothing else. 3: notes have files, too. 4: messages may disappear. */
+export const spaceFileVersion = 4;
 
 /** What is wrong with it, if it is no such file. */
 export function readSpaceFile(text: string): SpaceFile | string {
@@ -141,7 +148,10 @@ export function readSpaceFile(text: string): SpaceFile | string {
     typeof (note["path"] ?? "") === "string" &&
     isListOf(note["comments"] ?? [], isComment);
   const isMessage = (message: unknown): boolean =>
-    hasTexts(message, "at", "author", "text") && isListOf(message["files"] ?? [], isFile);
+    hasTexts(message, "at", "author", "text") &&
+    isListOf(message["files"] ?? [], isFile) &&
+    Number.isInteger(message["answers"] ?? 0) &&
+    isDays(message["disappearsAfterDays"] ?? 1);
   const isComment = (comment: unknown): boolean =>
     isRecord(comment) &&
     typeof (comment["about"] ?? "") === "string" &&

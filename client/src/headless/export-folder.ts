@@ -8,6 +8,9 @@ import { dirname, join } from "node:path";
 import { ExportRefused, type ExportTarget } from "../export/export-space.ts";
 import { readSpaceFile, type SpaceFile, spaceFileName } from "../export/space-file.ts";
 
+/** Of folders that are ours to remove. No space's folder begins with a dot (`fileNames`). */
+const workingPrefix = ".skein-";
+
 /** The folder below `target` that holds now what `write` has written. */
 export async function writeExport<T>(
   target: string,
@@ -20,7 +23,8 @@ export async function writeExport<T>(
       `${folder} holds something else than an export of Skein. Move it away, or export into another folder.`,
     );
   }
-  const [next, last] = [`${folder}.new`, `${folder}.old`];
+  const next = join(target, `${workingPrefix}new-${folderName}`);
+  const last = join(target, `${workingPrefix}old-${folderName}`);
   await rm(next, { recursive: true, force: true });
   const written = await write(folderTarget(next));
   await rm(last, { recursive: true, force: true });
@@ -52,7 +56,9 @@ export interface FoundExport {
 export async function readExports(folder: string): Promise<FoundExport[]> {
   const below = existsSync(join(folder, spaceFileName))
     ? [folder]
-    : (await readdir(folder).catch(() => [])).map((name) => join(folder, name));
+    : (await readdir(folder).catch(() => []))
+        .filter((name) => !name.startsWith(workingPrefix))
+        .map((name) => join(folder, name));
   const found: FoundExport[] = [];
   for (const each of below) {
     const path = join(each, spaceFileName);

@@ -7,20 +7,10 @@
 import { openAsBlob } from "node:fs";
 import { realpath } from "node:fs/promises";
 import { join, sep } from "node:path";
-import {
-  type AttachedFile,
-  encodeFile,
-  fileNameOf,
-  filePiecesMax,
-  filesMax,
-  nameOfObject,
-} from "@skein/shared/chat/file.ts";
-import { draftPost } from "@skein/shared/chat/post.ts";
-import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
-import { type ObjectRef, pieceBytes, piecesOf } from "@skein/shared/crypto/sealed-object.ts";
+import { type AttachedFile, fileNameOf, nameOfObject } from "@skein/shared/chat/file.ts";
+import { type ObjectRef, pieceBytes } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { tagOf } from "@skein/shared/space/catalog-view.ts";
-import { movedNotes } from "../chat/note-links.ts";
 import { LiveContent } from "../bridge/live-content.ts";
 import type { LiveApp } from "../runtime/app.ts";
 import type { NotePlan } from "../runtime/catalog.ts";
@@ -30,21 +20,17 @@ import {
   contentOf,
   type SavedFile,
   type SavedFolder,
-  type SavedMessage,
   type SavedNode,
   type SavedNote,
 } from "../export/space-file.ts";
 import { placeSaid, sayComments } from "../import/saved-comments.ts";
+import { sayMessages, timeOf } from "../import/saved-messages.ts";
 import type { FoundExport } from "./export-folder.ts";
 
 export interface ImportOptions {
   /** Writes before others' words who said them. */
   readonly namesAuthors: boolean;
 }
-
-/** Messages of one entry: well below what it may hold, whatever their letters. */
-const entryMessagesMax = 32;
-const entryLettersMax = 10_000;
 
 /** Resolves once everything is on this device's disk. */
 export async function importSpace(
@@ -84,18 +70,13 @@ export async function importSpace(
   await space.catalog.createNotes(plans);
   for (const id of trashed) await space.trashNote(id, true);
   for (const [note, id] of made) await fillNote(space, id, note, folder, notes, options);
+  const files = await space.files();
+  const keep = (saved: SavedFile) => keepFile(files, saved, folder);
   for (const { name, topic, archived, pinned, disappearAfterDays, messages } of file.channels) {
     const channel = await space.createChannel(name, topic);
     if (archived === true) await space.archiveChannel(channel, true);
     if (pinned === true) await space.pinChannel(channel, true);
-    const moved = messages.map((each) => ({ ...each, text: movedNotes(each.text, notes) }));
-    for (const batch of batches(moved)) {
-      const [first] = batch;
-      const operations = first?.files?.length
-        ? await postWithFiles(space, first, folder, options)
-        : batch.flatMap((message) => postOf(message, options) ?? []);
-      if (operations.length > 0) await space.core.append(channel, () => operations);
-    }
+    await sayMessages(space.core, channel, { messages, notes, keep, ...options });
     if (disappearAfterDays !== undefined) await space.setStays(channel, disappearAfterDays);
   }
   return space;
@@ -118,7 +99,6 @@ async function fillNote(
       const attached = await keepFile(kept, file, folder);
       // What was missing in the export is still named in the text.
       if (attached === undefined) continue;
-      await kept.say([attached]);
       await open.files.attach([attached]);
       names.set(file.id, nameOfObject(attached.object));
     }
@@ -145,44 +125,7 @@ function leadingTo(names: ReadonlyMap<string, string>, node: SavedNode): SavedNo
   };
 }
 
-/** Undefined for what no channel takes, which no export has. */
-function postOf(
-  { at, author, text }: SavedMessage,
-  { namesAuthors }: ImportOptions,
-): RawOperation | undefined {
-  const words = namesAuthors && author !== "" ? `${author}: ${text}` : text;
-  const draft = draftPost(words, timeOf(at));
-  return draft.kind === "ready" ? draft.operation : undefined;
-}
-
-/** What was missing in the export is named in the text: it is not to look as if nothing had been there. */
-async function postWithFiles(
-  space: LiveSpace,
-  message: SavedMessage,
-  folder: string,
-  options: ImportOptions,
-): Promise<RawOperation[]> {
-  const files = await space.files();
-  const attached: AttachedFile[] = [];
-  const missing: string[] = [];
-  let pieces = 0;
-  for (const saved of message.files ?? []) {
-    pieces += piecesOf(saved.size) + 1;
-    const isRoom = attached.length < filesMax && pieces <= filePiecesMax;
-    const file = isRoom ? await keepFile(files, saved, folder) : undefined;
-    if (file === undefined) missing.push(`${saved.name} is missing`);
-    else attached.push(file);
-  }
-  const said = [...(message.text === "" ? [] : [message.text]), ...missing].join("\n");
-  const standsIn = said === "" && !(options.namesAuthors && message.author !== "");
-  const text = standsIn ? attached.map(({ name }) => name).join(", ") : said;
-  const post = postOf({ ...message, text }, options);
-  if (post === undefined) return [];
-  await files.say(attached);
-  return [post, ...attached.map((file, at) => encodeFile({ ...file, back: at + 1, standsIn }))];
-}
-
-/** Undefined if it is not in the export. */
+/** It goes out from then on. Undefined if it is not in the export. */
 async function keepFile(
   files: SpaceFiles,
   { name, path, preview }: SavedFile,
@@ -192,15 +135,17 @@ async function keepFile(
   if (source === undefined) return undefined;
   const small = await sourceOf(folder, preview?.path);
   const isSmall = small !== undefined && small.size <= pieceBytes;
-  return {
+  const file = {
     name: fileNameOf(name),
-    object: await keep(files, source),
-    preview: preview && isSmall ? { ...preview, object: await keep(files, small) } : undefined,
+    object: await sealed(files, source),
+    preview: preview && isSmall ? { ...preview, object: await sealed(files, small) } : undefined,
   };
+  await files.say([file]);
+  return file;
 }
 
 /** Sealed on this device, piece by piece. */
-const keep = (files: SpaceFiles, source: Blob): Promise<ObjectRef> =>
+const sealed = (files: SpaceFiles, source: Blob): Promise<ObjectRef> =>
   files.keep(source, () => {}, new AbortController().signal);
 
 /** Not held in memory. Undefined for what leads out of the export, whoever has put a link there. */
@@ -214,26 +159,3 @@ async function sourceOf(folder: string, path: string | undefined): Promise<Blob 
     return undefined;
   }
 }
-
-function* batches(messages: readonly SavedMessage[]): Generator<readonly SavedMessage[]> {
-  let batch: SavedMessage[] = [];
-  let letters = 0;
-  for (const message of messages) {
-    // What has files stands alone: they take up room in their entry.
-    const isFull =
-      batch.length === entryMessagesMax ||
-      letters + message.text.length > entryLettersMax ||
-      [batch[0], message].some((each) => each?.files?.length);
-    if (batch.length > 0 && isFull) {
-      yield batch;
-      batch = [];
-      letters = 0;
-    }
-    batch.push(message);
-    letters += message.text.length;
-  }
-  if (batch.length > 0) yield batch;
-}
-
-/** Of a time that is none, the beginning of time: it is for display only. */
-const timeOf = (text: string): number => Math.max(0, Date.parse(text) || 0);

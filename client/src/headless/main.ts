@@ -133,9 +133,10 @@ async function exportAll(options: PeerOptions, target: string): Promise<void> {
       if (trouble !== undefined && "detail" in trouble) {
         throw new Refused(`${options.data} cannot be read: ${trouble.detail}`);
       }
-      const { missing } = written;
+      const { missing, isBehind } = written;
       const but = missing === 0 ? "" : `, without ${counted(missing, "file")} that nobody has here`;
       say(`Wrote “${name}” to ${folder}${but}`);
+      if (isBehind) say("Some changes were still on their way here and are not in it.");
     }
   });
 }

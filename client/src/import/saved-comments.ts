@@ -19,6 +19,7 @@ import { movedNotes } from "../chat/note-links.ts";
 import type { SavedComment, SavedMessage } from "../export/space-file.ts";
 import { nameOfStamp } from "../runtime/message-views.ts";
 import type { SpaceCore } from "../runtime/space-core.ts";
+import { timeOf } from "./saved-messages.ts";
 
 export interface CommentsToSay {
   readonly comments: readonly SavedComment[];
@@ -49,7 +50,7 @@ export async function sayComments(
   ): Promise<WrittenEntry | undefined> => {
     const said = movedNotes(text, notes);
     const isForeign = namesAuthors && author !== "" && author !== mine;
-    const timeMs = Math.max(0, Date.parse(at) || 0);
+    const timeMs = timeOf(at);
     const post = postOf(isForeign ? `${author}: ${said}` : said, timeMs) ?? postOf(said, timeMs);
     if (post === undefined) return undefined;
     const answer = answered && encodeAmendment({ kind: "answer", message: answered });
