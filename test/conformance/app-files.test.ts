@@ -6,6 +6,7 @@ import { FileShelf, type KeptFile } from "@skein/shared/device/file-shelf.ts";
 import { blobId } from "@skein/shared/id/id.ts";
 import { bringer } from "@skein/client/export/bring-file.ts";
 import { ChosenFiles } from "@skein/client/files/chosen-files.ts";
+import { Records } from "@skein/shared/device/records.ts";
 import { exportSpace, type ExportTarget } from "@skein/client/export/export-space.ts";
 import type { OpenChannel, Space } from "@skein/client/runtime/api.ts";
 import { textQuery } from "@skein/client/search/text-query.ts";
@@ -493,6 +494,34 @@ it("goes from device to device while the relay is down, and to the relay when it
     (id) => async () => expect(await relay.store.blob(tag, id)).toBeDefined(),
   );
   for (const look of isThere) await vi.waitFor(look, eventually);
+});
+
+it("is brought to the relay by who had it from its author's device, once that has gone", async () => {
+  world.peers = new PeerHub();
+  const { anas, bens, tag } = await pair();
+  const [here, there] = [spaceOf(anas, tag), spaceOf(bens, tag)];
+  await vi.waitFor(() => expect(here.sync.get().devicesDirect).toBe(1), eventually);
+  // Ben's device has just looked whether the relay has all files.
+  await new Records<string, number>(there.core.device.kv, "meta", {
+    form: 1,
+    upgrade: () => 0,
+  }).update(`files/${tag}`, () => Date.now());
+  relay.stop();
+  const bytes = film(1);
+  await send(here, await openGeneral(here), "", [await chosen(here, "film.mp4", bytes)]);
+  const file = await fileIn(await openGeneral(there));
+  expect(await looked(there, file)).toBe(hashOf(bytes));
+  anas.close();
+  relay.start();
+  await vi.waitFor(() => expect(there.sync.get().network.kind).toBe("connected"), eventually);
+  const [piece = blobId(new Uint8Array(32))] = file.object.chunks;
+  // In steps that no connection takes for silence.
+  const isThere = async () => {
+    world.aheadMs += 10_000;
+    there.syncNow();
+    expect(await relay.store.blob(tag, piece)).toBeDefined();
+  };
+  await vi.waitFor(isThere, { timeout: 10_000, interval: 100 });
 });
 
 it("is in an export, fetched for it where it has to be, and named there if nobody has it", async () => {

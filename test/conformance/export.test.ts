@@ -91,7 +91,7 @@ it("threads, pins and how long a message stays come through an export", async ()
     expect(messagesIn(await exported(again))).toEqual([
       { ...said, text: "Ana: Plums?", pinned: true },
       { ...said, text: "Ana: Beans?" },
-      { ...said, text: "Ana: Yes", answers: 0 },
+      { ...said, text: "Ana: Yes", answers: 0, edited: true },
       { ...said, text: "Ana: The code is 1234", disappearsAfterDays: 7 },
     ]);
   }, eventually);

@@ -98,6 +98,31 @@ describe("a device that is new to a space of many authors", () => {
   });
 });
 
+describe("a device that proves a key to write with", () => {
+  it.each([
+    ["is nobody's that is known, and has the newest keys", undefined, true, 1],
+    ["is nobody's that is known, and has keys of before", undefined, false, 0],
+    ["is of somebody who may write, and has keys of before", true, false, 1],
+    ["is of somebody who may write no more", false, true, 0],
+  ] as const)("%s", async (_, mayWrite, isNewest, taken) => {
+    const { world, space, peers } = await room(3);
+    const [a, b, c] = [at(peers, first), at(peers, second), at(peers, third)];
+    const newest = isNewest ? space.certificate : (await world.newSpace()).certificate;
+    const standing = { mayWrite: () => mayWrite, newestCertificate: () => newest };
+    await c.tab.writer.append(general, say("passed on"));
+    world.connect(c, b);
+    const { offerer, answerer } = world.connect(a, b, { standing });
+    await a.tab.writer.append(general, say("for all"));
+    await b.tab.writer.append(general, say("its own"));
+    await world.settle(40);
+    const { vector } = a.tab.replica?.applied ?? {};
+    expect([b, c].map(({ tab }) => vector?.get(tab.replicaId) ?? 0)).toEqual([taken, taken]);
+    // It is sent everything, and stays.
+    expect(b.tab.applied).toHaveLength(3);
+    expect([...offerer.endings, ...answerer.endings, ...world.bugs]).toEqual([]);
+  });
+});
+
 describe("a device that may only read", () => {
   it("is sent everything, is asked for nothing, and stays", async () => {
     const { world, space, peers } = await room(3);

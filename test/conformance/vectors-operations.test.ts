@@ -220,7 +220,7 @@ it("a founder's first entry makes them a member", async () => {
     document: knownDocument(suite, space, "membership"),
     operations: [operationOf("introduce"), operationOf("genesis of a shared space")],
   };
-  await gate.examine([{ replica, seq: 1, plain }]);
+  await gate.examine([{ replica, seq: 1, hash: new Uint8Array(32), plain }]);
   expect(gate.unfounded).toEqual([]);
   expect(gate.admitted(replica)).toBe(true);
   expect(gate.membership.spaceName).toBe("Gärtchen");

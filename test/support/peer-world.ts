@@ -4,7 +4,7 @@
  */
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import type { SpaceAccess } from "@skein/shared/device/link.ts";
-import { newFrameAllowance, PeerLink } from "@skein/shared/device/peer-link.ts";
+import { newFrameAllowance, PeerLink, type Standing } from "@skein/shared/device/peer-link.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { Env } from "@skein/shared/env.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
@@ -34,6 +34,8 @@ export interface PeerWire {
 /** What one end says of itself and of the other, where it is not the truth. */
 export interface PeerLie {
   readonly access?: Partial<SpaceAccess>;
+  /** No lie: what it knows of the other one. */
+  readonly standing?: Standing;
   readonly expects?: ReplicaId;
   readonly channel?: string;
 }
@@ -88,6 +90,7 @@ export class PeerWorld {
         env: this.env,
         suite: this.suite,
         access: { ...own.access, ...lie.access },
+        standing: lie.standing,
         peer: lie.expects ?? other.tab.replicaId,
         hasOffered,
         channel: lie.channel ?? "peer:aa:bb",

@@ -2,9 +2,9 @@
  * Says the messages of an export again, with their times, threads and pins, and for as long as they were to stay.
  * Reactions are left out: all of them would be by whoever imports.
  */
-import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
+import { draftEdit, encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { type AttachedFile, encodeFile, filePiecesMax, filesMax } from "@skein/shared/chat/file.ts";
-import { draftPost } from "@skein/shared/chat/post.ts";
+import { draftPost, postOf } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type Expiry, saidToExpireAtMs } from "@skein/shared/crdt/op/expiry.ts";
 import { piecesOf } from "@skein/shared/crypto/sealed-object.ts";
@@ -60,10 +60,24 @@ export async function sayMessages(
     for (const [place, offset] of indexes) {
       const id = { replica: core.signerOf(head.replica), seq: head.to, index: index + offset };
       said.set(place, { id, lamport });
-      if (toSay.messages[place]?.pinned !== true) continue;
-      await append([encodeAmendment({ kind: "pin", message: { id, lamport } })], expiry);
+      const marks = marksOf(toSay.messages[place], operations[offset], { id, lamport });
+      if (marks.length > 0) await append(marks, expiry);
     }
   }
+}
+
+/** That it is pinned, and that it was edited: of its earlier texts an export has none. */
+function marksOf(
+  saved: SavedMessage | undefined,
+  said: RawOperation | undefined,
+  message: Stamp,
+): readonly RawOperation[] {
+  const post = saved?.edited === true && said !== undefined ? postOf(said) : undefined;
+  const edit = post && draftEdit(message, post.text, post.timeMs);
+  return [
+    ...(edit?.kind === "ready" ? [edit.operation] : []),
+    ...(saved?.pinned === true ? [encodeAmendment({ kind: "pin", message })] : []),
+  ];
 }
 
 /**

@@ -42,7 +42,11 @@ export class HandedKeys {
   }
 
   /** @param membership the document that tells of keys. */
-  hear(entries: readonly ExaminedEntry[], membership: DocumentId, device: DeviceId): void {
+  hear(
+    entries: readonly Omit<ExaminedEntry, "hash">[],
+    membership: DocumentId,
+    device: DeviceId,
+  ): void {
     for (const { replica, seq, plain } of entries) {
       if (plain?.document !== membership) continue;
       for (const [index, { kind, payload }] of plain.operations.entries()) {

@@ -40,9 +40,14 @@ const forgottenAfterMs = { chosen: dayMs, coming: 30 * dayMs } as const;
 /** Kind `0x32`. */
 const deleteKind = 0x32;
 
+/** Under which it is kept when all files were last looked for at a relay. */
+const renewalOf = ({ tag }: SpaceCore): string => `files/${tag}`;
+
 export interface LeaderFilesOptions {
   readonly core: SpaceCore;
   readonly sessions: () => Iterable<Session>;
+  /** Whether what it has is safe without this device. */
+  readonly keeps: (session: Session) => boolean;
   readonly onChanged: () => void;
 }
 
@@ -57,7 +62,7 @@ export class LeaderFiles implements Sleeper {
   #closed = false;
 
   constructor(options: LeaderFilesOptions) {
-    const { core, sessions, onChanged } = options;
+    const { core, sessions, keeps, onChanged } = options;
     const { device, tag } = core;
     this.#options = options;
     this.shelf = new FileShelf(device.kv, tag);
@@ -67,7 +72,10 @@ export class LeaderFiles implements Sleeper {
       suite: device.suite,
       shelf: this.shelf,
       sessions,
-      onDone: (object, way) => {
+      keepers: () => [...sessions()].filter(keeps),
+      onDone: (object, way, source) => {
+        // Its author takes it for sent now, and may never bring it to a relay.
+        if (source?.withRelay === false) this.#try(this.#renewals.update(renewalOf(core), () => 0));
         if (way === "in") this.#tell(object, way);
         else this.#try(this.shelf.sent(object).then(() => this.#tell(object, way)));
       },
@@ -261,7 +269,7 @@ export class LeaderFiles implements Sleeper {
   async #renew(): Promise<void> {
     const { core, sessions } = this.#options;
     const { clock } = core.device.env;
-    const name = `files/${core.tag}`;
+    const name = renewalOf(core);
     if (clock.now() - ((await this.#renewals.get(name)) ?? 0) < renewEveryMs) return;
     const relay = [...sessions()].find(({ withRelay, isClosed }) => withRelay && !isClosed);
     if (relay === undefined) return;

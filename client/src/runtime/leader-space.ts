@@ -39,6 +39,7 @@ import { Effects } from "@skein/shared/sync/effects.ts";
 import type { Listed } from "@skein/shared/sync/comparison.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { encodeMembershipOperation } from "@skein/shared/space/membership-operation.ts";
+import type { Member } from "@skein/shared/space/membership.ts";
 import type { Handover } from "@skein/shared/space/handover.ts";
 import { PassingOn } from "@skein/shared/sync/passing-on.ts";
 import type { Sleeper } from "../transport/alarm.ts";
@@ -289,6 +290,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#files = new LeaderFiles({
       core,
       sessions: () => this.replica.exchange.sessions,
+      keeps: (session) => this.#keeps(session),
       onChanged: () => host.onChanged(),
     });
     this.#expiry = new LeaderExpiry({
@@ -376,6 +378,13 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   async peerSpace(): Promise<PeerSpace> {
     return {
       access: await this.access(true),
+      standing: {
+        mayWrite: (replica) => {
+          const member = this.#memberAt(replica);
+          return member && member.role !== "reader" && !member.hasLeft;
+        },
+        newestCertificate: () => this.core.record.get().certificates.at(-1),
+      },
       isWelcome: (replica) => this.#isWelcome(replica),
       memberOf: (replica) => this.core.memberOf(replica),
       present: () => this.#present().filter((replica) => this.#isWelcome(replica)),
@@ -439,9 +448,17 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
 
   /** Who has gone is connected with no more. */
   #isWelcome(replica: ReplicaId): boolean {
-    const { core } = this;
-    const member = core.memberOf(replica);
-    return member === undefined || core.membership.get().members.get(member)?.hasLeft !== true;
+    return this.#memberAt(replica)?.hasLeft !== true;
+  }
+
+  #memberAt(replica: ReplicaId): Member | undefined {
+    const member = this.core.memberOf(replica);
+    return member && this.core.membership.get().members.get(member);
+  }
+
+  /** What it has is safe without this device. No relay ever gets it from a reader's. */
+  #keeps(session: Session): boolean {
+    return session.durable && (session.isSource || this.core.record.get().relays.length === 0);
   }
 
   /** Owners' devices that are here and come before this one. */
@@ -455,9 +472,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   }
 
   #isOwners(replica: ReplicaId): boolean {
-    const { core } = this;
-    const member = core.memberOf(replica);
-    const { role, hasLeft } = (member && core.membership.get().members.get(member)) ?? {};
+    const { role, hasLeft } = this.#memberAt(replica) ?? {};
     return role === "owner" && hasLeft === false;
   }
 
@@ -647,7 +662,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   onOwnStored(): void {
     const { core } = this;
     const durable = [...this.replica.exchange.sessions].filter(
-      (session) => session.durable && session.isFollowing,
+      (session) => this.#keeps(session) && session.isFollowing,
     );
     if (durable.length === 0) return;
     const storedTo = Math.max(...durable.map((session) => session.storedTo(core.log)));

@@ -253,9 +253,9 @@ export class SpaceCore {
     this.ledger = new ReceiptLedger(this.#ledgerOwner);
     this.membership.subscribe(() => this.#noteOwn());
     // What somebody said who turns out to be removed by then stays for nobody.
-    this.membership.subscribe(() =>
-      this.#takeBack(this.#arrivals.drop((entry) => this.#members.passes(entry) !== "through")),
-    );
+    const isCut = (entry: ReadyEntry) =>
+      !["through", "alone"].includes(this.#members.passes(entry));
+    this.membership.subscribe(() => this.#takeBack(this.#arrivals.drop(isCut)));
     this.#stopHiding = device.platform.page.onHide(() => this.#arrivals.hurry());
     this.#writer = new Writer({
       env,
@@ -936,9 +936,10 @@ function keyringOf(device: Device, tag: SpaceTag, { contentKeys }: SpaceRecord):
   return keyring;
 }
 
-const keptOperations = ({ replica, seq, lamport, deps, named, operations }: ReadyEntry) =>
+const keptOperations = ({ replica, seq, hash, lamport, deps, named, operations }: ReadyEntry) =>
   operations.map(({ kind, payload }, index) => ({
     id: { replica, seq, index },
+    hash,
     lamport,
     kind,
     payload,

@@ -14,7 +14,7 @@ import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { SpaceAccess } from "@skein/shared/device/link.ts";
-import { PeerLink } from "@skein/shared/device/peer-link.ts";
+import { PeerLink, type Standing } from "@skein/shared/device/peer-link.ts";
 import type { Env } from "@skein/shared/env.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { type Code, codeOfFault, codes } from "@skein/shared/protocol/codes.ts";
@@ -45,6 +45,7 @@ export interface PeerCallOptions {
   readonly suite: Suite;
   readonly effects: Effects;
   readonly access: SpaceAccess;
+  readonly standing: Standing | undefined;
   /** Undefined while it is not known who answers: an offer that a person carries. */
   readonly peer: ReplicaId | undefined;
   readonly attempt: Uint8Array;
@@ -126,6 +127,13 @@ export class PeerCall {
 
   get session(): Session | undefined {
     return this.#link?.session;
+  }
+
+  /** Who may write has changed since, so that entries which would be taken now do not come by it. */
+  isOutdated({ mode }: SpaceAccess): boolean {
+    const { session } = this;
+    if (session === undefined) return false;
+    return mode !== this.#options.access.mode || (session.hasPassedOver && session.isSource);
   }
 
   /** Signals of this attempt. */
@@ -241,7 +249,7 @@ export class PeerCall {
   }
 
   #opened(): void {
-    const { env, suite, effects, access, hasOffered, durable, host } = this.#options;
+    const { env, suite, effects, access, standing, hasOffered, durable, host } = this.#options;
     const [ours, theirs, peer] = [this.#ours, this.#theirs, this.#peer];
     if (ours === undefined || theirs === undefined || peer === undefined) {
       return this.end(codes.outOfTurn, "a channel without a description");
@@ -252,6 +260,7 @@ export class PeerCall {
       suite,
       effects,
       access,
+      standing,
       peer,
       hasOffered,
       durable,

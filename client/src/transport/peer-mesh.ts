@@ -14,7 +14,7 @@
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { SpaceAccess } from "@skein/shared/device/link.ts";
-import { newFrameAllowance } from "@skein/shared/device/peer-link.ts";
+import { newFrameAllowance, type Standing } from "@skein/shared/device/peer-link.ts";
 import type { Env } from "@skein/shared/env.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { type Code, codes, returnAfter } from "@skein/shared/protocol/codes.ts";
@@ -30,6 +30,7 @@ import type { NewPeerSocket } from "./peer-socket.ts";
 /** What the mesh needs of a space. */
 export interface PeerSpace {
   access: SpaceAccess;
+  readonly standing?: Standing;
   /** Whether that device may be connected with: somebody unknown may become a member, who has gone is none. */
   isWelcome?(replica: ReplicaId): boolean;
   /** Whose device it is; undefined where it is not known, and then it is somebody else's than all others. */
@@ -79,6 +80,8 @@ const callAfterMs = 1_000;
 const offeredWithinMs = 8_000;
 /** New connections with one device: each costs something to set up. */
 const betweenOffersMs = 500;
+/** In the place of one that is outdated. */
+const betweenRenewalsMs = 2_000;
 /** Of each device: where it says that it can be reached, packets are sent, whoever is there. */
 const addresses = { atOnce: 64, perSecond: 1 };
 const droppedMax = 16;
@@ -97,6 +100,7 @@ interface Neighbour {
   wantedAtMs: number | undefined;
   calledAtMs: number | undefined;
   beganAtMs: number;
+  renewedAtMs: number;
   call: PeerCall | undefined;
   link: PeerCall | undefined;
 }
@@ -212,7 +216,9 @@ export class PeerMesh {
   wakeAtMs(): number {
     if (this.#closed) return Number.POSITIVE_INFINITY;
     let wakeAtMs = this.#byHand?.wakeAtMs() ?? Number.POSITIVE_INFINITY;
-    for (const { call, link, retry, wantedAtMs, calledAtMs } of this.#neighbours.values()) {
+    for (const neighbour of this.#neighbours.values()) {
+      const { call, link, retry, wantedAtMs, calledAtMs } = neighbour;
+      wakeAtMs = Math.min(wakeAtMs, this.#replaceAtMs(neighbour));
       const callMs = call?.wakeAtMs() ?? Number.POSITIVE_INFINITY;
       wakeAtMs = Math.min(wakeAtMs, callMs, link?.wakeAtMs() ?? Number.POSITIVE_INFINITY);
       if (wantedAtMs === undefined || call !== undefined || link !== undefined) continue;
@@ -241,6 +247,9 @@ export class PeerMesh {
       if (this.#options.space.isWelcome?.(replica) !== false) continue;
       call?.end(codes.unproven, "its person has gone");
       link?.end(codes.unproven, "its person has gone");
+    }
+    for (const neighbour of this.#neighbours.values()) {
+      if (now >= this.#replaceAtMs(neighbour)) this.#replace(neighbour, now);
     }
     const wanted = new Set(present.length <= allMax ? present : this.#someOf(present));
     for (const [replica, neighbour] of [...this.#neighbours]) {
@@ -322,6 +331,20 @@ export class PeerMesh {
     this.#options.space.whisper(replica, { kind: "call", attempt: this.#newAttempt() });
   }
 
+  #replaceAtMs({ call, link, renewedAtMs }: Neighbour): number {
+    const isDue = call === undefined && link?.isOutdated(this.#options.space.access) === true;
+    return isDue ? renewedAtMs + betweenRenewalsMs : Number.POSITIVE_INFINITY;
+  }
+
+  /** The old link stands until the new one does: it may be the only way for their signals. */
+  #replace(neighbour: Neighbour, now: number): void {
+    const { replica } = neighbour;
+    const attempt = this.#newAttempt();
+    neighbour.renewedAtMs = now;
+    if (this.#self < replica) this.#begin(neighbour, attempt, true);
+    else this.#options.space.whisper(replica, { kind: "call", attempt });
+  }
+
   #newAttempt(): Uint8Array {
     return this.#options.env.random.bytes(attemptBytes);
   }
@@ -382,7 +405,16 @@ export class PeerMesh {
   #newCall({ peer, attempt, hasOffered, isByHand, onSignal, onEnded }: NewCall): PeerCall {
     const { env, suite, effects, space, durable, newSocket, servers, onChanged } = this.#options;
     return new PeerCall({
-      ...{ env, suite, effects, access: space.access, durable, newSocket, servers: servers() },
+      ...{
+        env,
+        suite,
+        effects,
+        access: space.access,
+        standing: space.standing,
+        durable,
+        newSocket,
+        servers: servers(),
+      },
       ...{ peer, attempt, hasOffered, isByHand },
       host: {
         framesOf: (other) => this.#neighbour(other).frames,
@@ -462,6 +494,7 @@ export class PeerMesh {
         keptOutUntilMs: Number.NEGATIVE_INFINITY,
         ...{ wantedAtMs: undefined, calledAtMs: undefined, call: undefined, link: undefined },
         beganAtMs: Number.NEGATIVE_INFINITY,
+        renewedAtMs: Number.NEGATIVE_INFINITY,
       };
       this.#neighbours.set(replica, neighbour);
     }

@@ -45,10 +45,12 @@ export class PeerTransport implements Sleeper {
     this.#open(space);
   }
 
-  /** Of connections that are made from now on. */
+  /** Of connections that are made from now on; those that stand are made anew if it is another role's. */
   renewAccess(access: SpaceAccess): void {
     const space = this.#spaces.get(access.tag);
-    if (space !== undefined) space.access = access;
+    if (space === undefined) return;
+    space.access = access;
+    this.#options.onChanged();
   }
 
   remove(tag: SpaceTag): void {

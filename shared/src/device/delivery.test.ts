@@ -167,6 +167,22 @@ describe("an entry whose time nobody can have counted to", () => {
   });
 });
 
+it("who may not write brings nothing out by building on it, until somebody who may builds on them", () => {
+  const passages = new Map([
+    [log, "built on"],
+    [branch, "alone"],
+  ] as const);
+  const delivery = new Delivery(nothing, ({ replica }) => passages.get(replica) ?? "through");
+  const taken = () => delivery.take(100).map((each) => each.entry.replica);
+  delivery.add(entry(log, 1, 1));
+  delivery.add(entry(branch, 1, 2, [log, 1]));
+  expect(taken()).toEqual([]);
+  // Nobody is to wait for it.
+  expect(delivery.isHeldBack(branch)).toBe(true);
+  delivery.add(entry(other, 1, 3, [branch, 1]));
+  expect(taken()).toEqual([log, branch, other]);
+});
+
 describe("what is foreseen", () => {
   it("is what comes out next of a log, once all is in front of people that it builds on", () => {
     const delivery = begun();

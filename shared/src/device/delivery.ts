@@ -12,7 +12,7 @@
  *     that has forked may have seen either of two: any branch that has come that far will do.
  *  4. Nothing is skipped: an entry that can do nothing (void, hollow) comes out without operations.
  *  5. What the gate holds back (of strangers, and beyond where somebody was removed) waits, and its log with
- *     it; unless something that comes out builds on it.
+ *     it; unless something that the gate lets through builds on it, directly or not.
  *  6. An entry waits whose Lamport time nobody can have counted to by then (`lamportAfter`), and so does what
  *     builds on it. The more has come out the more may: so the same comes out everywhere, in whatever order.
  */
@@ -108,7 +108,10 @@ export class Delivery {
   /** Whether what waits of this log is held back by the gate, and not by its past. */
   isHeldBack(replica: ReplicaId): boolean {
     const next = this.#queues.get(replica)?.[0];
-    return next !== undefined && (!this.#passes(next) || !this.#isTimely(next));
+    if (next === undefined) return false;
+    // Nobody who may write has had it, and its past may be held back for good.
+    const isInVain = !this.#callsOut(next) && typeof this.#resolve(next, () => {}) !== "object";
+    return isInVain || !this.#passes(next) || !this.#isTimely(next);
   }
 
   /** Bytes of what waits of one log, or of all. */
@@ -179,7 +182,9 @@ export class Delivery {
     while (delivered.length < countMax) {
       const entry = queue[0];
       if (entry === undefined || !this.#passes(entry)) break;
-      const resolved = this.#resolve(entry, (log, seq) => this.#buildOn(log, seq));
+      const resolved = this.#resolve(entry, (log, seq) => {
+        if (this.#callsOut(entry)) this.#buildOn(log, seq);
+      });
       if (typeof resolved !== "object") return resolved;
       // What it builds on has come out, and counts.
       if (!this.#isTimely(entry)) break;
@@ -197,8 +202,16 @@ export class Delivery {
 
   #passes(entry: OpenedEntry): boolean {
     const passage = this.#passageOf(entry);
-    if (passage !== "built on") return passage === "through";
-    return (this.#builtOn.get(entry.replica) ?? 0) >= entry.seq;
+    return passage === "built on" ? this.#isBuiltOn(entry) : passage !== "held back";
+  }
+
+  /** Whether what it builds on comes out for its sake. */
+  #callsOut(entry: OpenedEntry): boolean {
+    return this.#passageOf(entry) === "through" || this.#isBuiltOn(entry);
+  }
+
+  #isBuiltOn({ replica, seq }: OpenedEntry): boolean {
+    return (this.#builtOn.get(replica) ?? 0) >= seq;
   }
 
   #buildOn(replica: ReplicaId, seq: number): void {

@@ -8,7 +8,7 @@
  *   0x30 post                             messages of a channel
  *   0x31–0x37, 0x39 amendments            what becomes of those
  *   0x38 file                             files of those messages
- *   0x01, 0x10–0x19 membership, 0x50 set  kept whole
+ *   0x01, 0x10–0x19, 0x1b membership, 0x50 set  kept whole
  *   0x41, 0x42 versions of notes and their names  kept whole
  *   all others                            parked, until a version knows them
  *
@@ -47,7 +47,8 @@ export function modelOf(kind: number): Model {
   if (kind === postKind) return "channel";
   if (isAmendment(kind)) return "amendment";
   if (kind === fileKind) return "file";
-  if (kind === 0x01 || (kind >= 0x10 && kind <= 0x19) || kind === 0x50) return "whole";
+  if (kind === 0x01 || (kind >= 0x10 && kind <= 0x19) || kind === 0x1b || kind === 0x50)
+    return "whole";
   if (kind === namedVersionKind || kind === versionNameKind) return "whole";
   return "parked";
 }
@@ -58,7 +59,8 @@ export function modelOf(kind: number): Model {
  * after an update.
  */
 export const manifestModelOf: ModelOf = (kind) =>
-  isAmendment(kind) || [fileKind, 0x18, 0x19, namedVersionKind, versionNameKind].includes(kind)
+  isAmendment(kind) ||
+  [fileKind, 0x18, 0x19, 0x1b, namedVersionKind, versionNameKind].includes(kind)
     ? "parked"
     : modelOf(kind);
 

@@ -8,9 +8,10 @@ import type { KeptOperation } from "./operation-rows.ts";
 
 /**
  * Whether an entry comes out once its past has. `built on`: only if one that is let through builds on it, so
- * that nobody waits for ever for what its author had.
+ * that nobody waits for ever for what its author had. `alone`: it does, and has no such effect on others, unless
+ * it is built on itself: who may not write would bring out all that they have written by one new log.
  */
-export type Passage = "through" | "built on" | "held back";
+export type Passage = "through" | "alone" | "built on" | "held back";
 
 export interface Gate {
   /** That log is a branch of the signer's: its entries are the same device's. */

@@ -10,6 +10,8 @@
  *  1. Nothing of the space is said before the other side has proven itself, but for its tag and certificates,
  *     which a relay knows as well: by signals only members have come so far.
  *  2. Whatever goes wrong ends this connection with a code, and touches nothing else.
+ *  3. Entries are taken only from whom a relay would take them, or from who is known to be allowed to write: keys of
+ *     before open a connection, and whoever was lowered or removed still has those.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
@@ -54,11 +56,27 @@ export interface PeerLinkHost {
   onEnded(link: PeerLink, end: Ending): void;
 }
 
+/** What this device knows now, which may be more than when the connection began. */
+export interface Standing {
+  /** Undefined where it is not known whose device that is. */
+  mayWrite(replica: ReplicaId): boolean | undefined;
+  newestCertificate(): Uint8Array | undefined;
+}
+
+/** What the other side has shown. */
+interface Proven {
+  readonly mode: Mode;
+  /** The newest of ours that theirs lead on from, and the one whose key they have. */
+  readonly certificates: readonly Uint8Array[];
+}
+
 export interface PeerLinkOptions {
   readonly env: Env;
   readonly suite: Suite;
   readonly wire: Wire;
   readonly access: SpaceAccess;
+  /** Without it whoever proves a key to write with is heeded. */
+  readonly standing?: Standing | undefined;
   /** Who the other side has to be. */
   readonly peer: ReplicaId;
   /** One of the two says hello first: who made the offer. */
@@ -85,7 +103,7 @@ export class PeerLink implements ConnectionHost {
   readonly #openedAtMs: number;
   #hasHello = false;
   /** What the other side has proven, once this side has answered that with its own proof. */
-  #awaitsWelcomeOf: Mode | undefined;
+  #awaitsWelcomeOf: Proven | undefined;
   #session: Session | undefined;
 
   constructor(options: PeerLinkOptions) {
@@ -145,23 +163,25 @@ export class PeerLink implements ConnectionHost {
   }
 
   onHello(connection: Connection, hello: Hello): void {
-    const { access, effects } = this.#options;
+    const { suite, access, effects } = this.#options;
     if (this.#hasHello || hello.tag !== access.tag) {
       return connection.end(codes.outOfTurn, "one space, and one hello");
     }
     // The frame's buffer is the transport's.
     const kept = copyOf(hello);
     this.#hasHello = true;
-    effects.start(this.#check(kept), (verdict) => this.#judged(kept, verdict));
+    const known = meetingOf(suite, access.certificates, kept.certificates);
+    const checking = checkHello(suite, { ...this.#transcript("theirs"), hello: kept, known });
+    effects.start(checking, (verdict) => this.#judged(kept, known, verdict));
   }
 
   onWelcome(connection: Connection, _mySpace: number, welcome: Welcome): void {
     // Also one that comes right behind a hello, while the proof in that is still being checked.
-    const mode = this.#awaitsWelcomeOf;
-    if (mode === undefined || this.#session !== undefined) {
+    const proven = this.#awaitsWelcomeOf;
+    if (proven === undefined || this.#session !== undefined) {
       return connection.end(codes.outOfTurn, "a welcome that nobody asked for");
     }
-    const session = this.#newSession(mode);
+    const session = this.#newSession(proven);
     connection.open(session, welcome.mySpace);
     this.#opened(session);
   }
@@ -179,16 +199,7 @@ export class PeerLink implements ConnectionHost {
     this.#options.host.onEnded(this, end);
   }
 
-  async #check(hello: Hello): Promise<HelloVerdict> {
-    const { suite, access } = this.#options;
-    return checkHello(suite, {
-      ...this.#transcript("theirs"),
-      hello,
-      known: meetingOf(suite, access.certificates, hello.certificates),
-    });
-  }
-
-  #judged(hello: Hello, verdict: HelloVerdict): void {
+  #judged(hello: Hello, known: KnownCertificate, verdict: HelloVerdict): void {
     const { peer, effects, hasOffered } = this.#options;
     const { connection } = this;
     if (connection.ended) return;
@@ -196,13 +207,14 @@ export class PeerLink implements ConnectionHost {
     if (verdict.replicas.length !== 1 || verdict.replicas[0]?.id !== peer) {
       return connection.end(codes.unproven, "it is another device than was expected");
     }
+    const proven = { mode: verdict.mode, certificates: [known.bytes, verdict.certificate.bytes] };
     if (!hasOffered) {
       return effects.start(this.#signHello(), (own) => {
-        this.#awaitsWelcomeOf = verdict.mode;
+        this.#awaitsWelcomeOf = proven;
         connection.prove(own);
       });
     }
-    const session = this.#newSession(verdict.mode);
+    const session = this.#newSession(proven);
     connection.accept(hello, session, verdict.certificate.n, []);
     this.#opened(session);
   }
@@ -212,8 +224,10 @@ export class PeerLink implements ConnectionHost {
     this.#options.host.onOpen(this, session);
   }
 
-  #newSession(theirMode: Mode): Session {
-    const { access, peer } = this.#options;
+  #newSession({ mode: theirMode, certificates }: Proven): Session {
+    const { access, peer, standing } = this.#options;
+    const hasNewest = (newest: Uint8Array | undefined) =>
+      newest !== undefined && certificates.some((each) => equalBytes(each, newest));
     const session = new Session({
       connection: this.connection,
       owner: access.exchange,
@@ -223,6 +237,8 @@ export class PeerLink implements ConnectionHost {
       proven: new Set([peer]),
       pushes: access.mode === "write" ? access.exchange.ownLogs : new Set(),
       mayAppend: theirMode === "write",
+      isHeeded: () =>
+        !standing || (standing.mayWrite(peer) ?? hasNewest(standing.newestCertificate())),
       logNumbers: newLogNumbers(newCounter()),
       tellsNews: true,
     });

@@ -4,6 +4,7 @@
  * for the member that the introduction before it proved. What follows from the facts, who is a
  * member and with which right, is `membership.ts`, which is pure.
  */
+import { toHex } from "../bytes/bytes.ts";
 import type { Delivered, RawOperation } from "../crdt/crdt.ts";
 import type { Role } from "../crypto/access-keys.ts";
 import { type Introduction, verifyIntroduction } from "../crypto/identity.ts";
@@ -20,6 +21,7 @@ import {
   type SeenLog,
   type SpaceKind,
   understandMembership,
+  witnessedBytes,
 } from "./membership-operation.ts";
 
 export type MembershipClaim =
@@ -57,9 +59,13 @@ export type MembershipClaim =
       readonly kind: "closed";
       readonly invites: readonly InviteId[];
       readonly members: readonly MemberId[];
-    };
+    }
+  | { readonly kind: "witnessed"; readonly member: MemberId; readonly entries: readonly string[] };
 
-export type MembershipFact = Delivered<MembershipClaim>;
+export type MembershipFact = Delivered<MembershipClaim> & {
+  /** By which a *witness* names its entry; undefined for what stands in none. */
+  readonly entry?: string;
+};
 
 /** A verified entry of the membership document. */
 export interface MembershipEntry {
@@ -68,6 +74,8 @@ export interface MembershipEntry {
   readonly signer?: ReplicaId;
   /** 0 for what somebody who may only read says in a register. */
   readonly seq: number;
+  /** Undefined for a register, and for what somebody only claims to have written. */
+  readonly hash?: Uint8Array;
   readonly lamport: number;
   readonly deps: readonly PlainDependency[];
   /** With their places in the entry; those of other kinds may be missing. Ascending. */
@@ -97,7 +105,8 @@ export async function verifyMembershipEntry(
   context: MembershipContext,
   entry: MembershipEntry,
 ): Promise<MembershipVerdict> {
-  const { replica, seq, lamport } = entry;
+  const { replica, seq, lamport, hash } = entry;
+  const named = hash && { entry: toHex(hash.subarray(0, witnessedBytes)) };
   const facts: MembershipFact[] = [];
   const unfounded: Unfounded[] = [];
   let introduction: Introduction | undefined;
@@ -113,7 +122,7 @@ export async function verifyMembershipEntry(
       continue;
     }
     if (claim.kind === "introduced") introduction = claim.introduction;
-    facts.push({ id: { replica, seq, index }, lamport, op: claim });
+    facts.push({ id: { replica, seq, index }, lamport, op: claim, ...named });
   }
   return { facts, unfounded };
 }
@@ -176,5 +185,7 @@ async function claimOf(
       return { kind: "seen", logs: operation.logs };
     case "close":
       return { kind: "closed", invites: operation.invites, members: operation.members };
+    case "witness":
+      return { kind: "witnessed", member: operation.member, entries: operation.entries };
   }
 }

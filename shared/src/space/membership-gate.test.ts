@@ -11,6 +11,7 @@ import {
   publicKeysOf,
 } from "../crypto/identity.ts";
 import { nobleSuite } from "../crypto/noble-suite.ts";
+import { sha256 } from "../crypto/sha256.ts";
 import type { SigningPair } from "../crypto/suite.ts";
 import type { Role } from "../crypto/access-keys.ts";
 import type { Plain } from "../log/plain.ts";
@@ -33,7 +34,12 @@ import {
   type KeptMembershipOperation,
   MembershipGate,
 } from "./membership-gate.ts";
-import { encodeMembershipOperation, inviteId } from "./membership-operation.ts";
+import {
+  encodeMembershipOperation,
+  inviteId,
+  type MembershipOperation,
+} from "./membership-operation.ts";
+import { withSight } from "./membership-sight.ts";
 import { newSpace } from "./new-space.ts";
 
 let next = 1;
@@ -114,6 +120,7 @@ const entry = (
 ): ExaminedEntry => ({
   replica,
   seq,
+  hash: sha256(concatBytes(Uint8Array.of(seq), ...operations.map(({ payload }) => payload))),
   plain: { deps: [], lamport: seq, document, operations },
 });
 
@@ -203,7 +210,7 @@ describe("the membership gate", () => {
         "a join in another document",
         entry(ben, 1, [introduce(ben), join(signed)], "00".repeat(8) as DocumentId),
       ],
-      ["a void entry", { replica: ben.replica, seq: 1, plain: undefined }],
+      ["a void entry", { ...entry(ben, 1, []), plain: undefined }],
     ];
     for (const [what, attempt] of attempts) {
       const gate = await gateAfter(await founding(), entry(ana, 2, [invite()]), attempt);
@@ -249,18 +256,18 @@ describe("the membership gate", () => {
     const signed = await sign(invitePair, "skein/join", ben);
     const deps = [{ replica: prefixOf(ana.replica), seq: 3 }];
     const late: ExaminedEntry = {
-      replica: ben.replica,
-      seq: 1,
+      ...entry(ben, 1, []),
       plain: { deps, lamport: 9, document: record, operations: [introduce(ben), join(signed)] },
     };
     const entries = [await founding(), entry(ana, 2, [invite()]), entry(ana, 3, [revoke]), late];
     const gate = await gateAfter(...entries);
     expect(gate.admitted(ben.replica)).toBe(false);
 
-    const kept = entries.flatMap(({ replica, seq, plain }): KeptMembershipOperation[] =>
+    const kept = entries.flatMap(({ replica, seq, hash, plain }): KeptMembershipOperation[] =>
       (plain?.operations ?? []).map((raw, index) => ({
         ...raw,
         id: { replica, seq, index },
+        hash,
         lamport: plain?.lamport ?? 0,
         deps: (plain?.deps ?? []).map((dep) => ({ replica: ana.replica, seq: dep.seq })),
       })),
@@ -268,6 +275,64 @@ describe("the membership gate", () => {
     const restored = new MembershipGate(context);
     await restored.restore(kept.reverse());
     expect(restored.membership).toEqual(gate.membership);
+  });
+
+  describe("where an owner who was removed signs another past", () => {
+    const branch = "bb".repeat(16) as ReplicaId;
+    const said = (operation: MembershipOperation, gate: MembershipGate, to: number) =>
+      withSight(operation, gate.membership, new Map([[ben.replica, to]])).map(
+        encodeMembershipOperation,
+      );
+
+    /** Ben has let Cleo in by his entry 4, and then Ana has removed him. */
+    async function removed() {
+      const cleo = await person();
+      const role = (whom: Person, given: Role) =>
+        ({ kind: "role", member: whom.member, role: given }) as const;
+      const before = [await founding(), entry(ana, 2, [invite()]), await joining()];
+      before.push(entry(ana, 3, [encodeMembershipOperation(role(ben, "owner"))]));
+      const truly = entry(ben, 4, said(role(cleo, "editor"), await gateAfter(...before), 1));
+      const gate = await gateAfter(...before, truly);
+      const removal = entry(ana, 9, said({ kind: "remove", member: ben.member, cut: [] }, gate, 6));
+      const forged = (seq: number) =>
+        entry(ben, seq, said({ kind: "remove", member: ana.member, cut: [] }, gate, 1));
+      const here = ({ membership }: MembershipGate) =>
+        [ana, ben, cleo].map(({ member }) => membership.members.get(member)?.hasLeft === false);
+      return { before: [...before, removal], truly, forged, here };
+    }
+
+    it.each([4, 5])(
+      "what he says in entry %i of it does nothing, and what he had said stands",
+      async (seq) => {
+        const { before, truly, forged, here } = await removed();
+        const [moved, aside] = [truly, forged(seq)].map((each) => ({ ...each, replica: branch }));
+        if (moved === undefined || aside === undefined) throw new Error("two");
+        const ways = [
+          [forged(seq), moved],
+          [truly, aside],
+          // On a device that had the true one before the log was taken apart.
+          [truly, forged(seq), moved],
+        ];
+        for (const way of ways) {
+          const gate = await gateAfter(...before);
+          gate.know(branch, ben.replica);
+          await gate.examine(way);
+          expect(here(gate)).toEqual([true, false, true]);
+        }
+      },
+    );
+
+    it("and what he writes in a new log brings nothing out", async () => {
+      const tablet = await person(ben.identity);
+      const gate = await gateAfter(
+        ...(await removed()).before,
+        entry(tablet, 1, [introduce(tablet)]),
+      );
+      expect([1, 2].map((seq) => gate.passes({ replica: tablet.replica, seq }))).toEqual([
+        "alone",
+        "built on",
+      ]);
+    });
   });
 
   describe("knows who may only read by a register", () => {

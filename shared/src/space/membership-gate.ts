@@ -24,6 +24,7 @@ import type { UnheardWord } from "./unheard-word.ts";
 export interface ExaminedEntry {
   readonly replica: ReplicaId;
   readonly seq: number;
+  readonly hash: Uint8Array;
   /** Undefined for void and hollow entries. */
   readonly plain: Plain | undefined;
 }
@@ -32,6 +33,8 @@ export interface ExaminedEntry {
 export interface KeptMembershipOperation extends Stamp {
   readonly kind: number;
   readonly payload: Uint8Array;
+  /** Of its entry. */
+  readonly hash: Uint8Array;
   readonly deps: readonly { readonly replica: ReplicaId; readonly seq: number }[];
 }
 
@@ -86,7 +89,9 @@ export class MembershipGate {
     // They may have been let in by who had no say any more, and were members to who did not know that yet.
     if (strangers.has(replica)) return "built on";
     if (!memberByReplica.has(replica)) return "held back";
-    return seq <= (reach.get(replica) ?? Infinity) ? "through" : "built on";
+    const to = reach.get(replica);
+    if (to === undefined) return "through";
+    return seq <= to ? "alone" : "built on";
   }
 
   /** That log is a branch of the signer's: its entries are the same device's. */
@@ -114,11 +119,11 @@ export class MembershipGate {
 
   /** Takes in what opened entries say about members. Any entries, in any order, any number of times. */
   async examine(entries: readonly ExaminedEntry[]): Promise<void> {
-    for (const { replica, seq, plain } of entries) {
+    for (const { replica, seq, hash, plain } of entries) {
       if (plain?.document !== this.#document) continue;
       const operations = plain.operations.map((raw, index) => ({ ...raw, index }));
       const { lamport, deps } = plain;
-      await this.#take({ replica, seq, lamport, deps, operations });
+      await this.#take({ replica, seq, hash, lamport, deps, operations });
     }
   }
 
@@ -149,6 +154,7 @@ export class MembershipGate {
       return this.#verify({
         replica: first.id.replica,
         seq: first.id.seq,
+        hash: first.hash,
         lamport: first.lamport,
         deps: first.deps.map(({ replica, seq }) => ({ replica: prefixOf(replica), seq })),
         operations: operations

@@ -136,7 +136,7 @@ describe("an operation of the membership record", () => {
     const ofNoKind = concatBytes(Uint8Array.of(5, 1, 0x61, 1, 0x61), signature);
     expect(understood(0x10, ofNoKind).kind).toBe("void");
 
-    const kind = fc.integer({ min: 0x01, max: 0x19 });
+    const kind = fc.integer({ min: 0x01, max: 0x1b });
     fc.assert(
       fc.property(kind, fc.uint8Array({ maxLength: 400 }), (number, payload) => {
         expect(["known", "parked", "void"]).toContain(understood(number, payload).kind);

@@ -1,6 +1,6 @@
 /**
  * The bytes of the membership record's operations: docs/protocol.md section 4.2, kinds `0x01` and
- * `0x10` to `0x19`. An epoch (`0x14`) is only checked for its form and then parked: its bytes are
+ * `0x10` to `0x1b`. An epoch (`0x14`) is only checked for its form and then parked: its bytes are
  * settled, what it does is for a later version.
  *
  * Decoding says nothing about truth. Signatures, certificates and rights are the next steps' part
@@ -41,7 +41,13 @@ export const membershipKinds = {
   name: 0x17,
   seen: 0x18,
   close: 0x19,
+  witness: 0x1b,
 } as const;
+
+/** Of an entry's hash. */
+export const witnessedBytes = 16;
+/** So many fit into an entry beside a removal and its keys. */
+export const witnessedMax = 512;
 
 declare const brand: unique symbol;
 /** The public key of an invite, 32 bytes in hexadecimal. Whoever holds the link holds the secret. */
@@ -98,7 +104,9 @@ export type MembershipOperation =
       readonly kind: "close";
       readonly invites: readonly InviteId[];
       readonly members: readonly MemberId[];
-    };
+    }
+  /** Which entries with acts of that member its author had seen: the beginnings of their hashes, in hexadecimal. */
+  | { readonly kind: "witness"; readonly member: MemberId; readonly entries: readonly string[] };
 
 /** Up to which entry somebody had applied a log. */
 export interface SeenLog {
@@ -151,6 +159,11 @@ export function encodeMembershipOperation(operation: MembershipOperation): RawOp
       writer
         .list(operation.invites, (to, invite) => to.raw(fromHex(invite)))
         .list(operation.members, (to, member) => to.raw(bytesOfId(member)));
+      break;
+    case "witness":
+      writer
+        .raw(bytesOfId(operation.member))
+        .list(operation.entries, (to, hash) => to.fixed(fromHex(hash), witnessedBytes));
       break;
   }
   return { kind: membershipKinds[operation.kind], payload: writer.finish() };
@@ -235,6 +248,14 @@ const readersOfKind = new Map<number, (reader: Reader) => MembershipOperation>([
       kind: "close",
       invites: reader.list(limits.logsMax, (from) => inviteId(from.raw(publicKeyBytes))),
       members: reader.list(limits.logsMax, (from) => memberId(from.raw(idBytes.member))),
+    }),
+  ],
+  [
+    membershipKinds.witness,
+    (reader) => ({
+      kind: "witness",
+      member: memberId(reader.raw(idBytes.member)),
+      entries: reader.list(witnessedMax, (from) => toHex(from.raw(witnessedBytes))),
     }),
   ],
 ]);

@@ -13,6 +13,7 @@ import type { MembershipClaim, MembershipFact } from "./membership-fact.ts";
 import type { InviteId } from "./membership-operation.ts";
 import { type Act, type Case, Judgement, type Rank, type Reason } from "./membership-judgement.ts";
 import {
+  actEntriesOf,
   type FactOf,
   type Introductions,
   introductionsOf,
@@ -86,7 +87,9 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
 
   apply(fact: MembershipFact): void {
     const key = keyOfId(fact.id);
-    if (this.#factsById.has(key)) return;
+    const known = this.#factsById.get(key);
+    // Another entry stands there once its log has been taken apart; the former one comes again in its branch.
+    if (known !== undefined && known.entry === fact.entry) return;
     this.#factsById.set(key, fact);
     this.#evaluated = undefined;
   }
@@ -137,13 +140,14 @@ export function evaluateMembership(
 ): Membership {
   const sorted = sortFacts(facts);
   const introductions = introductionsOf(sorted.introduced);
-  const authorOf: AuthorOf = (log) =>
-    introductions.get(signers.get(log) ?? log)?.op.introduction.memberId;
+  const signerOf = (log: ReplicaId) => signers.get(log) ?? log;
+  const authorOf: AuthorOf = (log) => introductions.get(signerOf(log))?.op.introduction.memberId;
   const isSilent = (log: ReplicaId) => {
-    const introduced = introductions.get(signers.get(log) ?? log);
+    const introduced = introductions.get(signerOf(log));
     return introduced !== undefined && isOfRegister(introduced);
   };
-  const sights = new Sights(sorted);
+  const actEntries = actEntriesOf(sorted);
+  const sights = new Sights(sorted, actEntries, { signerOf, authorOf });
   const knows = (later: Stamp, earlier: Stamp) => sights.knows(later, earlier);
   const done = doneBy(sorted, authorOf);
   const acts = Object.values(done).flat<Act[][]>().sort(compareStamps);
@@ -186,6 +190,7 @@ export function evaluateMembership(
       isSilent,
     ),
     words: lastOf(words),
+    actEntries: actEntries.filter(({ replica }) => memberByReplica.has(replica)),
     spokenAt: [...said, ...judgement.reasons.map(({ since }) => since), ...devicesSince].reduce(
       (latest, { lamport }) => Math.max(latest, lamport),
       0,

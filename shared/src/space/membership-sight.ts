@@ -3,14 +3,14 @@
  * which its meaning depends. By that alone everybody judges what came first (`membership-judgement.ts`).
  */
 import type { VersionVector } from "../clock/version-vector.ts";
-import type { ReplicaId } from "../id/id.ts";
-import type { MembershipOperation, SeenLog } from "./membership-operation.ts";
+import type { MemberId, ReplicaId } from "../id/id.ts";
+import { type MembershipOperation, type SeenLog, witnessedMax } from "./membership-operation.ts";
 import type { Membership } from "./membership.ts";
 
 /** The operations of one entry that say it. @param applied what this device has applied. */
 export function withSight(
   operation: MembershipOperation,
-  { words, memberByReplica }: Membership,
+  { words, memberByReplica, actEntries }: Membership,
   applied: VersionVector,
 ): readonly MembershipOperation[] {
   const theirs = new Map<ReplicaId, number>();
@@ -21,9 +21,10 @@ export function withSight(
       if (member === operation.member && to > 0) theirs.set(log, to);
     }
   }
+  const witness = "member" in operation ? witnessOf(operation.member, theirs, actEntries) : [];
   if (operation.kind === "remove") {
     for (const log of theirs.keys()) seen.delete(log);
-    return [{ ...operation, cut: listOf(theirs) }, ...sight(seen)];
+    return [{ ...operation, cut: listOf(theirs) }, ...sight(seen), ...witness];
   }
   if (operation.kind === "seen") {
     // Of a log that waits, words are read beyond what is applied.
@@ -33,7 +34,20 @@ export function withSight(
     return sight(seen);
   }
   const isJudged = ["invite", "revoke", "role", "name", "close"].includes(operation.kind);
-  return isJudged ? [operation, ...sight(new Map([...seen, ...theirs]))] : [operation];
+  return isJudged ? [operation, ...sight(new Map([...seen, ...theirs])), ...witness] : [operation];
+}
+
+/** None where they are too many: then the cut alone speaks, since what is left out would count no more. */
+function witnessOf(
+  member: MemberId,
+  cut: ReadonlyMap<ReplicaId, number>,
+  acts: Membership["actEntries"],
+): readonly MembershipOperation[] {
+  const seen = acts.filter(({ replica, seq }) => seq <= (cut.get(replica) ?? -1));
+  const entries = [...new Set(seen.flatMap(({ entry }) => entry ?? []))].sort();
+  return cut.size === 0 || entries.length > witnessedMax
+    ? []
+    : [{ kind: "witness", member, entries }];
 }
 
 const sight = (logs: ReadonlyMap<ReplicaId, number>): readonly MembershipOperation[] =>

@@ -1,11 +1,12 @@
 /** The facts of the membership record by kind, who wrote them, and what their authors had seen. */
 import { compareIds, compareStamps, type Delivered, type Stamp } from "../crdt/crdt.ts";
-import type { ReplicaId } from "../id/id.ts";
+import type { MemberId, ReplicaId } from "../id/id.ts";
 import type { MembershipClaim, MembershipFact } from "./membership-fact.ts";
 
 export type FactOf<Kind extends MembershipClaim["kind"]> = Delivered<
   Extract<MembershipClaim, { kind: Kind }>
->;
+> &
+  Pick<MembershipFact, "entry">;
 
 export type SortedFacts = { readonly [Kind in MembershipClaim["kind"]]: FactOf<Kind>[] };
 
@@ -22,6 +23,7 @@ export function sortFacts(facts: Iterable<MembershipFact>): SortedFacts {
     named: [],
     seen: [],
     closed: [],
+    witnessed: [],
   };
   for (const fact of inTime(facts).sort(compareStamps)) {
     // Each list holds the kind that it is called after.
@@ -65,18 +67,57 @@ export function introductionsOf(introduced: readonly FactOf<"introduced">[]): In
 /** Said by somebody who may only read, for want of a log. */
 export const isOfRegister = ({ id }: Stamp): boolean => id.seq === 0;
 
-/** How far each entry's author had seen other logs, as the entry itself says. */
-export class Sights {
-  readonly #byEntry = new Map<string, Map<ReplicaId, number>>();
+/** An entry in which somebody did what takes a right. */
+export interface ActEntry {
+  readonly replica: ReplicaId;
+  readonly seq: number;
+  /** By which a *witness* names it. */
+  readonly entry: string | undefined;
+}
 
-  constructor({ removed, seen }: SortedFacts) {
-    for (const { id, op } of [...removed, ...seen]) {
+/** Each once. */
+export function actEntriesOf(sorted: SortedFacts): readonly ActEntry[] {
+  const { invited, revoked, removed, appointed, named, closed } = sorted;
+  const acts = [...invited, ...revoked, ...removed, ...appointed, ...named, ...closed];
+  const entries = acts.map(({ id: { replica, seq }, entry }) => ({ replica, seq, entry }));
+  return [...new Map(entries.map((each) => [keyOf(each), each])).values()];
+}
+
+export interface Authorship {
+  /** Whose key signs that log: it may be a branch. */
+  readonly signerOf: (log: ReplicaId) => ReplicaId;
+  readonly authorOf: (log: ReplicaId) => MemberId | undefined;
+}
+
+/**
+ * What each entry's author had seen of other logs, as the entry itself says.
+ *
+ * A log and a seq do not say which entry that was: its author can sign another one for the same place at any time,
+ * and so decide which of the two keeps the log's id (log/branch.ts). So a seq goes for all branches, and a word about
+ * somebody *witnesses* their acts by hash: what they put into their past afterwards is known to nobody.
+ */
+export class Sights {
+  /** By entry, and by signer. */
+  readonly #seen = new Map<string, Map<ReplicaId, number>>();
+  /** By entry and member. */
+  readonly #witnessed = new Map<string, ReadonlySet<string | undefined>>();
+  readonly #acts: ReadonlyMap<string, ActEntry>;
+  readonly #authorship: Authorship;
+
+  constructor(sorted: SortedFacts, acts: readonly ActEntry[], authorship: Authorship) {
+    this.#authorship = authorship;
+    this.#acts = new Map(acts.map((each) => [keyOf(each), each]));
+    for (const { id, op } of [...sorted.removed, ...sorted.seen]) {
       const key = keyOf(id);
-      const known = this.#byEntry.get(key) ?? new Map<ReplicaId, number>();
-      this.#byEntry.set(key, known);
+      const known = this.#seen.get(key) ?? new Map<ReplicaId, number>();
+      this.#seen.set(key, known);
       for (const { replica, seq } of op.logs) {
-        known.set(replica, Math.max(seq, known.get(replica) ?? 0));
+        const signer = authorship.signerOf(replica);
+        known.set(signer, Math.max(seq, known.get(signer) ?? 0));
       }
+    }
+    for (const { id, op } of sorted.witnessed) {
+      this.#witnessed.set(`${keyOf(id)} ${op.member}`, new Set(op.entries));
     }
   }
 
@@ -89,10 +130,15 @@ export class Sights {
     return earlier.lamport < later.lamport && this.#names(later, earlier);
   }
 
-  #names({ id }: Stamp, other: Stamp): boolean {
-    const to = this.#byEntry.get(keyOf(id))?.get(other.id.replica) ?? 0;
-    return to >= other.id.seq;
+  #names({ id }: Stamp, { id: other }: Stamp): boolean {
+    const { signerOf, authorOf } = this.#authorship;
+    const key = keyOf(id);
+    if ((this.#seen.get(key)?.get(signerOf(other.replica)) ?? 0) < other.seq) return false;
+    const witnessed = this.#witnessed.get(`${key} ${authorOf(other.replica)}`);
+    // A register has no hash, and what it says takes no right.
+    const act = witnessed && other.seq > 0 ? this.#acts.get(keyOf(other)) : undefined;
+    return act === undefined || witnessed?.has(act.entry) === true;
   }
 }
 
-const keyOf = ({ replica, seq }: Stamp["id"]): string => `${replica}:${seq}`;
+const keyOf = ({ replica, seq }: Omit<Stamp["id"], "index">): string => `${replica}:${seq}`;

@@ -44,6 +44,7 @@ import type { IdentityKeys } from "../crypto/identity.ts";
 import type { DeviceId, MemberId, ReplicaId } from "../id/id.ts";
 import type { MembershipEvent } from "./membership-events.ts";
 import type { InviteId, SpaceKind } from "./membership-operation.ts";
+import type { ActEntry } from "./membership-sorted.ts";
 
 export interface Membership {
   /** Undefined before a valid genesis is known. */
@@ -65,6 +66,8 @@ export interface Membership {
    * them, writes a later one, though their device may not have applied it yet.
    */
   readonly spokenAt: number;
+  /** Of members, whether they count or not: a word about somebody witnesses theirs. */
+  readonly actEntries: readonly ActEntry[];
   /** Replicas whose introduction holds and whose member nobody has admitted (yet). */
   readonly strangers: ReadonlyMap<ReplicaId, MemberId>;
   /** Those that count, by stamp. */

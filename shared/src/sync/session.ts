@@ -115,6 +115,11 @@ export interface SessionOptions {
   readonly pushes: "all" | ReadonlySet<ReplicaId>;
   /** Whether the other party may bring entries: a relay's readers may not. */
   readonly mayAppend: boolean;
+  /**
+   * Asked each time. While it says no, nothing is asked of the other party, and entries that it brings are passed over
+   * without blame: it may not have heard yet that it may write no more.
+   */
+  readonly isHeeded?: () => boolean;
   readonly logNumbers: LogNumbers;
   readonly blobsAside?: BlobsAside;
   /** Of a device: what came from elsewhere, and is not pushed, is told (news.ts). */
@@ -147,6 +152,8 @@ export class Session implements RunSource, Suspect {
 
   readonly #owner: SessionOwner;
   readonly #mayAppend: boolean;
+  readonly #isHeeded: SessionOptions["isHeeded"];
+  #hasPassedOver = false;
   readonly #cursors = new Cursors();
   readonly #sending: Sending;
   readonly #received = new Received();
@@ -174,6 +181,7 @@ export class Session implements RunSource, Suspect {
     this.proven = options.proven;
     this.logNumbers = options.logNumbers;
     this.#mayAppend = options.mayAppend;
+    this.#isHeeded = options.isHeeded;
     this.#lastEntryAtMs = options.connection.env.clock.now();
     const { owner, pushes } = options;
     const [session, cursors, branches] = [this, this.#cursors, new BranchWords(this, owner)];
@@ -262,6 +270,16 @@ export class Session implements RunSource, Suspect {
     return this.connection.theirs?.party === "relay";
   }
 
+  /** Entries that it holds can come from there, to this party and to others. */
+  get isSource(): boolean {
+    return this.#mayAppend && this.#isHeeded?.() !== false;
+  }
+
+  /** The other party takes entries for sent that were passed over here. */
+  get hasPassedOver(): boolean {
+    return this.#hasPassedOver;
+  }
+
   /** It takes runs whose heads were not checked before. */
   get checksHeads(): boolean {
     return this.connection.theyCan(capabilities.checksHeads);
@@ -317,6 +335,8 @@ export class Session implements RunSource, Suspect {
   get missing(): number {
     let count = 0;
     for (const [replica, cursor] of this.#cursors.entries) {
+      // What it has written itself and may not bring will come from nobody.
+      if (this.proven.has(replica) && !this.isSource) continue;
       count += Math.max(0, cursor.theirs - this.#owner.holdings.to(replica));
     }
     return count;
@@ -406,7 +426,7 @@ export class Session implements RunSource, Suspect {
 
   /** Another question may be put: the other party need not remember more of them. */
   get mayWant(): boolean {
-    return this.#mayAppend && this.#questions.mayAsk;
+    return this.isSource && this.#questions.mayAsk;
   }
 
   // Holder: what is damaged here is asked of them
@@ -700,6 +720,10 @@ export class Session implements RunSource, Suspect {
   onEntries(replica: ReplicaId, epoch: EpochId, publicKey: Uint8Array, frame: EntriesFrame): void {
     if (this.isClosed) return;
     if (!this.#mayAppend) return this.leave(codes.forbidden, 0, "readers append nothing");
+    if (!this.isSource) {
+      this.#hasPassedOver = true;
+      return;
+    }
     const read = runOfFrame(replica, epoch, frame);
     if (isMalformed(read)) return this.connection.end(codeOfFault(read.fault), read.message);
     const branch = this.#branches.theirs.get(replica)?.branch;
