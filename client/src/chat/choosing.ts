@@ -3,6 +3,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChosenFiles } from "../files/chosen-files.ts";
 import type { App, Space } from "../runtime/api.ts";
 import { Cell, derived } from "../runtime/observable.ts";
+import { attempt } from "../ui/attempt.ts";
 import { guardUnsaved } from "../unsaved.ts";
 
 /** They outlive a composer: somebody looks something up in another channel, or edits a message. */
@@ -46,22 +47,32 @@ function chosenFor(channel: DocumentId, open: () => ChosenFiles): ChosenFiles {
   return chosen;
 }
 
-const broughtBack = new Set<DocumentId>();
+const followed = new Set<DocumentId>();
 
-/** Once for each channel: what was chosen there before this page was loaded comes back with the draft. */
-export async function bringBackChosen(space: Space, channel: DocumentId): Promise<void> {
-  if (broughtBack.has(channel)) return;
-  broughtBack.add(channel);
-  try {
-    const files = await space.files();
-    if ((await files.draft(channel)).length === 0) return;
+/**
+ * From the first call on a channel has the files of its draft: what was chosen there before this page was loaded, and
+ * whatever other tabs do.
+ */
+export async function followChosen(space: Space, channel: DocumentId): Promise<void> {
+  const files = await space.files();
+  if (followed.has(channel)) return;
+  followed.add(channel);
+  const bringBack = async () => {
+    if (chosenIn(channel).get() === undefined && (await files.draft(channel)).length === 0) return;
     const { ChosenFiles: Opened } = await import("../files/chosen-files.ts");
     await chosenFor(channel, () => new Opened(files, channel)).bringBack();
-  } catch (error) {
-    broughtBack.delete(channel);
+  };
+  const stop = files.onDraft.on((changed) => {
+    if (changed === channel) attempt(bringBack(), unreadWords);
+  });
+  await bringBack().catch((error: unknown) => {
+    stop();
+    followed.delete(channel);
     throw error;
-  }
+  });
 }
+
+export const unreadWords = "The files that you had chosen could not be read.";
 
 /**
  * Who copies from a document or a table copies a picture of it as well, and means the words. A picture from a page

@@ -19,7 +19,13 @@ import { Failure } from "../ui/failure.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
 import { useLate, useMaybeObservable, useObservable } from "../ui/observable.ts";
 import { troubleWords } from "../spaces/trouble-words.ts";
-import { bringBackChosen, choose as chooseFiles, chosenIn, pastedFiles } from "./choosing.ts";
+import {
+  followChosen,
+  unreadWords,
+  choose as chooseFiles,
+  chosenIn,
+  pastedFiles,
+} from "./choosing.ts";
 import { EmojiPanel } from "./emoji-panel.tsx";
 import { type Completion, completed, completionAt } from "./mentions.ts";
 import { MemberNames, nameId, pressInNames } from "./member-names.tsx";
@@ -81,8 +87,8 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
     attempt(chooseFiles(app, space, channel.id, files), "The file could not be read.");
 
   useEffect(() => {
-    const back = app.shown.then(() => bringBackChosen(space, channel.id));
-    attempt(back, "The files that you had chosen could not be read.");
+    const back = app.shown.then(() => followChosen(space, channel.id));
+    attempt(back, unreadWords);
   }, [app, space, channel]);
 
   useLayoutEffect(() => grow(field.current), [text]);

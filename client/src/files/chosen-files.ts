@@ -31,6 +31,8 @@ export interface ChosenFile {
     | { readonly kind: "ready"; readonly file: AttachedFile };
 }
 
+const nameOf = ({ object }: AttachedFile) => nameOfObject(object);
+
 const greatest = Math.max(...largestChoices) * 1e6;
 
 export class ChosenFiles {
@@ -50,17 +52,28 @@ export class ChosenFiles {
     this.#channel = channel;
   }
 
-  /** What was chosen before the page was loaded anew, or in a tab that is gone. */
+  /** As the draft has them: the page was loaded anew, or another tab has chosen, taken out or sent some. */
   async bringBack(): Promise<void> {
-    const known = new Set(
-      this.all.get().map(({ state }) => state.kind === "ready" && nameOfObject(state.file.object)),
-    );
-    for (const file of await this.#files.draft(this.#channel)) {
-      if (known.has(nameOfObject(file.object))) continue;
-      const id = this.#next++;
-      const { name, object, preview } = file;
-      const state = { kind: "ready", file } as const;
-      this.all.set([...this.all.get(), { id, name, size: object.size, picture: undefined, state }]);
+    const before = this.#ready;
+    const drafted = await this.#files.draft(this.#channel);
+    const names = new Set(drafted.map(nameOf));
+    this.sent(before.filter((file) => !names.has(nameOf(file))));
+    const known = new Set([...before, ...this.#ready].map(nameOf));
+    const come = drafted
+      .filter((file) => !known.has(nameOf(file)))
+      .map((file) => {
+        const state = { kind: "ready", file } as const;
+        return {
+          id: this.#next++,
+          name: file.name,
+          size: file.object.size,
+          picture: undefined,
+          state,
+        };
+      });
+    this.all.set([...this.all.get(), ...come]);
+    for (const { id, state } of come) {
+      const { preview } = state.file;
       if (preview === undefined) continue;
       const picture = await pictureAt(this.#files, preview.object, previewPixelsMax);
       // It may have been sent meanwhile.
@@ -95,7 +108,7 @@ export class ChosenFiles {
   async say(): Promise<readonly AttachedFile[] | undefined> {
     const kept = await Promise.all([...this.#work.values()].map(({ isKept }) => isKept));
     if (kept.includes(false)) return undefined;
-    const files = this.all.get().flatMap(({ state }) => (state.kind === "ready" ? state.file : []));
+    const files = this.#ready;
     if (files.length === 0) return files;
     const lost = await this.#files.say(files);
     this.sent(lost);
@@ -110,6 +123,10 @@ export class ChosenFiles {
     for (const { id, state } of this.all.get()) {
       if (state.kind === "ready" && files.includes(state.file)) this.#forget(id);
     }
+  }
+
+  get #ready(): readonly AttachedFile[] {
+    return this.all.get().flatMap(({ state }) => (state.kind === "ready" ? state.file : []));
   }
 
   /** Before anything of it is read. */

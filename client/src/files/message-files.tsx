@@ -13,7 +13,7 @@ import { later, Meanwhile } from "../ui/later.tsx";
 import { useObservable } from "../ui/observable.ts";
 import { plainName, transferWords } from "./file-words.ts";
 import { previewPixelsMax } from "./picture-kind.ts";
-import { saveFile, stopFetching } from "./save-file.ts";
+import { saveFile } from "./save-file.ts";
 import { usePicture } from "./use-picture.ts";
 import { useSpaceFiles } from "./use-space-files.ts";
 import { useTryNow } from "./use-try-now.ts";
@@ -158,7 +158,7 @@ export function FileCard({ files, file, isStop }: FileProps) {
         <IconButton
           label={`Stop fetching ${name}`}
           excludeFromTabOrder={!isStop}
-          onPress={() => stopFetching(files, file)}
+          onPress={() => files.leave(file.object)}
         >
           <X aria-hidden />
         </IconButton>

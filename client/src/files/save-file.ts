@@ -20,25 +20,24 @@ export function saveFile(files: SpaceFiles, file: AttachedFile): void {
   const { object } = file;
   const place = files.place(object);
   if (place.get().kind === "here") return attempt(save(files, file), "The file could not be read.");
-  stopAwaiting(file);
-  const stop = place.subscribe(() => {
-    if (place.get().kind !== "here") return;
-    stopAwaiting(file);
-    saveFile(files, file);
-  });
-  awaited.set(nameOfObject(object), stop);
+  const name = nameOfObject(object);
+  awaited.get(name)?.();
+  const stop = () => {
+    for (const each of undo) each();
+    awaited.delete(name);
+  };
+  const undo = [
+    place.subscribe(() => {
+      if (place.get().kind !== "here") return;
+      stop();
+      saveFile(files, file);
+    }),
+    files.onLeft.on((left) => {
+      if (left === name) stop();
+    }),
+  ];
+  awaited.set(name, stop);
   files.fetch(object);
-}
-
-/** What has come of it stays. */
-export function stopFetching(files: SpaceFiles, file: AttachedFile): void {
-  stopAwaiting(file);
-  files.leave(file.object);
-}
-
-function stopAwaiting({ object }: AttachedFile): void {
-  awaited.get(nameOfObject(object))?.();
-  awaited.delete(nameOfObject(object));
 }
 
 async function save(files: SpaceFiles, file: AttachedFile): Promise<void> {

@@ -219,6 +219,8 @@ export class LiveApp implements App {
     this.relayOnly.set(settings.relayOnly ?? false);
     if (identity === undefined) this.#lookForReason(settings.signedOutAtMs);
     else this.#storage.rememberKept();
+    // A space is read long before the last one is, and the leader goes on meanwhile.
+    this.#listenOfSpaces();
     await this.#held.begin(records, (tag) => first === undefined || tag === first.space);
     stopNoting();
     this.#listen();
@@ -537,7 +539,7 @@ export class LiveApp implements App {
 
   // Tabs
 
-  #listen(): void {
+  #listenOfSpaces(): void {
     const { tabs } = this.#device;
     const core = (tag: SpaceTag) => this.#held.core(tag);
     const bug = (error: unknown) => this.#device.onBug(error);
@@ -560,6 +562,15 @@ export class LiveApp implements App {
         if (wish.kind === "relay only") this.relayOnly.set(wish.relayOnly);
         if (wish.kind === "send files") core(wish.space)?.filesGoOut(wish.files);
       }),
+      this.#link.onSuccession.on(() => {
+        for (const each of this.#held.cores.get()) each.readRegisters();
+      }),
+    );
+  }
+
+  #listen(): void {
+    const { tabs } = this.#device;
+    this.#undo.push(
       tabs.on("backed up", () => this.#backedUp()),
       tabs.on("records", () => this.#recordsChanged()),
       this.#link.status.subscribe(() => this.#heard(this.#link.status.get())),

@@ -105,7 +105,7 @@ export class LiveChannel implements OpenChannel {
     const { core, channel } = options;
     this.#options = options;
     this.id = channel;
-    const { troubles, platform } = core.device;
+    const { troubles, platform, tabs } = core.device;
     this.#draft = KeptDraft.of(core, channel);
     this.draft = this.#draft.now;
     this.hasOlder = this.#hasOlder;
@@ -151,6 +151,9 @@ export class LiveChannel implements OpenChannel {
       const message = stamp && this.#views.named(stamp, rows);
       return message && standing([message])[0];
     });
+    const readDraft = () => {
+      this.#readDraft().catch((error: unknown) => troubles.storage(`channel ${channel}`, error));
+    };
     this.#undo.push(
       this.draftAbout.subscribe(() => {
         if (this.draftAbout.get()?.isDeleted === true) this.#draft.endEdit();
@@ -178,8 +181,11 @@ export class LiveChannel implements OpenChannel {
       }),
       // Somebody comes from another tab, which may have the same channel open, or goes there.
       platform.page.active.subscribe(() => {
-        if (!platform.page.active.get()) return this.#draft.keep();
-        this.#readDraft().catch((error: unknown) => troubles.storage(`channel ${channel}`, error));
+        if (platform.page.active.get()) readDraft();
+        else this.#draft.keep();
+      }),
+      tabs.on("draft", (told) => {
+        if (told.space === core.tag && told.channel === channel) readDraft();
       }),
       platform.page.onHide(() => {
         this.#removals.finish();

@@ -152,6 +152,8 @@ export class KeptDraft {
       .then(
         () => {
           device.troubles.writing("drafts", undefined);
+          // Another tab may show these words, and Enter there would send them again.
+          if (text === "") device.tabs.post({ kind: "draft", space: tag, channel: this.#channel });
           if (this.#writing === 1)
             beside(this.#core, this.#channel, (marks, key) => marks.removeItem(key));
         },

@@ -22,7 +22,7 @@ import { pieceIdOf } from "@skein/shared/log/blob.ts";
 import type { Observable } from "./api.ts";
 import { changesFiles, type FilePage, filesIn, filesWhere, type ListedFile } from "./file-lists.ts";
 import type { LeaderLink } from "./leader-link.ts";
-import { Cell, derived, sameValue, Soon } from "./observable.ts";
+import { Cell, derived, Events, sameValue, Soon } from "./observable.ts";
 import { partsEveryMs, type SpaceCore } from "./space-core.ts";
 
 /** Of a file that somebody looks at. */
@@ -43,6 +43,10 @@ export class SpaceFiles {
   readonly #drafts: DraftFiles;
   /** Counts what may have changed the lists of files. */
   readonly changes = new Cell(0);
+  /** Another tab has changed the draft of that channel. */
+  readonly onDraft = new Events<DocumentId>();
+  /** Somebody has stopped fetching that file, in whichever tab. */
+  readonly onLeft = new Events<BlobId>();
   readonly #isHere = new Map<BlobId, Cell<boolean | undefined>>();
   /** What somebody looks at in this tab, and is not here yet. */
   readonly #wanted = new Set<{ readonly object: ObjectRef }>();
@@ -56,6 +60,16 @@ export class SpaceFiles {
     core.onFile.on((name) => {
       this.#forgetWanted(name);
       this.#isHere.get(name)?.set(true);
+    });
+    const { tabs } = core.device;
+    tabs.on("draft", ({ space, channel }) => {
+      if (space === core.tag) this.onDraft.emit(channel);
+    });
+    tabs.on("files freed", ({ space, files }) => {
+      if (space === core.tag) this.#freed(files);
+    });
+    tabs.on("wish", ({ wish }) => {
+      if (wish.kind === "leave file" && wish.space === core.tag) this.#left(wish.object);
     });
     link.onLed(core.tag, () => {
       for (const { object } of this.#wanted) this.#fetch(object);
@@ -119,19 +133,26 @@ export class SpaceFiles {
    * It stays there, whatever becomes of this tab, until it is discarded or its message is committed.
    * @param place orders the files of a draft.
    */
-  intoDraft(channel: DocumentId, file: AttachedFile, place: number): Promise<void> {
-    return this.#drafts.put(channel, file, place);
+  async intoDraft(channel: DocumentId, file: AttachedFile, place: number): Promise<void> {
+    await this.#drafts.put(channel, file, place);
+    this.#tellDraft(channel);
   }
 
   /** A chosen file is not to be sent after all, unless it is already. */
   async discard(channel: DocumentId, file: AttachedFile): Promise<void> {
     await this.#drafts.drop(channel, [file]);
+    this.#tellDraft(channel);
     for (const object of objectsOf(file)) await this.#shelf.drop(object, "chosen");
   }
 
   /** Their message is on the disk. */
-  sent(channel: DocumentId, files: readonly AttachedFile[]): Promise<void> {
-    return this.#drafts.drop(channel, files);
+  async sent(channel: DocumentId, files: readonly AttachedFile[]): Promise<void> {
+    await this.#drafts.drop(channel, files);
+    this.#tellDraft(channel);
+  }
+
+  #tellDraft(channel: DocumentId): void {
+    this.#core.device.tabs.post({ kind: "draft", space: this.#core.tag, channel });
   }
 
   /**
@@ -211,8 +232,13 @@ export class SpaceFiles {
 
   /** What has come of it stays for the next time. */
   leave(object: ObjectRef): void {
-    this.#forgetWanted(nameOfObject(object));
+    this.#left(object);
     this.#link.wish({ kind: "leave file", space: this.#core.tag, object });
+  }
+
+  #left(object: ObjectRef): void {
+    this.#forgetWanted(nameOfObject(object));
+    this.onLeft.emit(nameOfObject(object));
   }
 
   /** What it holds; undefined where it is not here in whole, or is not what its message says. */
@@ -286,9 +312,16 @@ export class SpaceFiles {
    * Resolves with what was let go of; undefined if no relay answers.
    */
   async free(objects: readonly ObjectRef[]): Promise<readonly BlobId[] | undefined> {
-    const freed = await this.#link.freeFiles(this.#core.tag, objects);
-    for (const name of freed ?? []) this.#cellOf(name).set(false);
-    return freed;
+    const { tag, device } = this.#core;
+    const files = await this.#link.freeFiles(tag, objects);
+    if (files === undefined) return undefined;
+    this.#freed(files);
+    device.tabs.post({ kind: "files freed", space: tag, files });
+    return files;
+  }
+
+  #freed(files: readonly BlobId[]): void {
+    for (const name of files) this.#isHere.get(name)?.set(false);
   }
 
   get #transfers(): Observable<ReadonlyMap<BlobId, Transfer>> {

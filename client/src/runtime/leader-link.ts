@@ -19,6 +19,9 @@ const unheardMax = 64;
 /** A little more than the leader itself waits for its relay. */
 const answerWithinMs = 12_000;
 
+/** Of the next leader. It may have heard them already, so only those that do no harm twice. */
+const askedAgain: ReadonlySet<Question["kind"]> = new Set(["search", "mentions", "free files"]);
+
 const silence: RelayAnswer = {
   kind: "refused",
   code: codes.deadline,
@@ -31,9 +34,12 @@ export class LeaderLink {
   readonly onAwareness = new Events<SpaceAwareness>();
   /** Another tab leads, which has heard nothing of this one yet. */
   readonly onLeader = new Events<void>();
+  /** Another tab leads than before, or this one: the last may have died between a commit and telling of it. */
+  readonly onSuccession = new Events<void>();
   readonly #device: Device;
   #leader: Leader | undefined;
   #leaderTab: string | undefined;
+  #wasLed = false;
   #unfollow: () => void = () => {};
   /** Made while no tab was known to lead: for the one that will. */
   #unheard: Wish[] = [];
@@ -50,6 +56,7 @@ export class LeaderLink {
       this.status.set(status);
       if (from === this.#leaderTab) return;
       this.#leaderTab = from;
+      this.#succeeded();
       this.onLeader.emit();
       for (const wish of this.#unheard.splice(0)) this.wish(wish);
     });
@@ -71,8 +78,14 @@ export class LeaderLink {
     ];
     this.#unfollow = () => undo.forEach((each) => each());
     follow();
+    this.#succeeded();
     for (const wish of this.#unheard.splice(0)) leader.wish(wish, this.#device.tabs.id);
     for (const ask of this.#open) ask(leader);
+  }
+
+  #succeeded(): void {
+    if (this.#wasLed) this.onSuccession.emit();
+    this.#wasLed = true;
   }
 
   /** Calls back when a tab begins to lead the space: it knows of no wish, and of nothing that went untold. */
@@ -148,17 +161,21 @@ export class LeaderLink {
     return new Promise((done) => {
       const finish = (answer: Answer) => {
         clearTimeout(deadline);
-        stop();
+        for (const each of undo) each();
         this.#open.delete(askLeader);
         done(answer);
       };
       const askLeader = (leader: Leader): void => void leader.ask(question).then(finish);
       this.#open.add(askLeader);
       const deadline = setTimeout(() => finish(silence), answerWithinMs);
-      const stop = tabs.on("answer", (message) => {
-        if (message.id === id) finish(message.answer);
-      });
-      tabs.post({ kind: "ask", id, question });
+      const ask = () => tabs.post({ kind: "ask", id, question });
+      const undo = [
+        tabs.on("answer", (message) => {
+          if (message.id === id) finish(message.answer);
+        }),
+        ...(askedAgain.has(question.kind) ? [this.onLeader.on(ask)] : []),
+      ];
+      ask();
     });
   }
 }

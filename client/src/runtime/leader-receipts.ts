@@ -29,7 +29,7 @@ export class LeaderReceipts {
   readonly #post: ReceiptPost;
   /** Own entries when this tab began to lead. */
   readonly #headBefore: number;
-  readonly #undo: () => void;
+  readonly #undo: readonly (() => void)[];
   #missedAfterMs = missedAfterMs;
   #missedAtMs = Number.POSITIVE_INFINITY;
 
@@ -39,10 +39,16 @@ export class LeaderReceipts {
     this.#presence = presence;
     this.#post = new ReceiptPost(core.device.env, desk);
     this.#headBefore = core.head.get();
-    this.#undo = core.head.subscribe(() => {
-      this.#missedAfterMs = missedAfterMs;
-      this.#missedAtMs = this.#now() + missedAfterMs;
-    });
+    this.#undo = [
+      core.head.subscribe(() => {
+        this.#missedAfterMs = missedAfterMs;
+        this.#missedAtMs = this.#now() + missedAfterMs;
+      }),
+      // What was whispered is on no disk, where a new tab would find it.
+      core.device.tabs.on("here", () => {
+        if (desk.isInLargeSpace) this.#askOwn();
+      }),
+    ];
   }
 
   /** Others may be here than before. */
@@ -59,6 +65,10 @@ export class LeaderReceipts {
     this.#post.tellAgain(present);
     if (!wasCutOff || !this.#desk.isInLargeSpace) return;
     if (this.#core.head.get() > this.#headBefore) return this.#presence.tellReceipts(undefined, []);
+    this.#askOwn();
+  }
+
+  #askOwn(): void {
     const own = this.#core.ownReplicas();
     this.#ask(this.#here().filter((replica) => own.has(replica)));
   }
@@ -92,7 +102,7 @@ export class LeaderReceipts {
   }
 
   close(): void {
-    this.#undo();
+    for (const undo of this.#undo) undo();
   }
 
   /** A relay may lose whispers, and whoever told something does not know. */

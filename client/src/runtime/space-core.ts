@@ -614,6 +614,16 @@ export class SpaceCore {
 
   /** Another device tells ahead of its registers how far it has, or has read, what was written here. */
   heardReceipts(from: ReplicaId, parts: readonly ReceiptPart[]): void {
+    this.#takeParts(from, parts);
+    if (!this.ownReplicas().has(from)) return;
+    // What is unread follows from these, also where this tab has not looked yet.
+    const topics = parts.flatMap(({ document }) =>
+      document ? [{ kind: "read", document } as const] : [],
+    );
+    this.know(topics).then(() => this.#takeParts(from, parts), this.device.onBug);
+  }
+
+  #takeParts(from: ReplicaId, parts: readonly ReceiptPart[]): void {
     const atMs = this.device.env.clock.now();
     for (const { document, vector: told } of parts) {
       // Of made-up logs a register holds so many and no more; whispers come without end.
@@ -672,7 +682,11 @@ export class SpaceCore {
     const epochs = contentKeys.map((key) => this.keyring.add(key));
     const newest = epochs.at(-1);
     if (newest !== undefined) this.keyring.use(newest);
-    if (this.keyring.keys.length === before) return;
+    if (this.keyring.keys.length > before) this.readRegisters();
+  }
+
+  /** All that the database has, whether this tab was told of it or not. */
+  readRegisters(): void {
     this.device.store
       .registers(this.tag)
       .then(async (registers) => {

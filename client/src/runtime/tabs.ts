@@ -15,7 +15,7 @@ import type { HollowEntry } from "./space-core.ts";
 import type { LeaderStatus } from "./status.ts";
 
 /** Raised with every change of a message's form. */
-export const tabsVersion = 12;
+export const tabsVersion = 13;
 
 export type TabMessage =
   /** Is the leader alive? */
@@ -64,6 +64,10 @@ export type TabMessage =
       readonly file: BlobId;
       readonly way: "in" | "out";
     }
+  /** Files, by their names, are on this device no more. */
+  | { readonly kind: "files freed"; readonly space: SpaceTag; readonly files: readonly BlobId[] }
+  /** A draft has other files, or its words were sent: read it again. */
+  | { readonly kind: "draft"; readonly space: SpaceTag; readonly channel: DocumentId }
   /** The catalog's read model was written anew. */
   | { readonly kind: "catalog"; readonly space: SpaceTag }
   /** How it goes with the published notes that this device carries. */
