@@ -14,6 +14,7 @@ import {
   untilMembers,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
+import { byHand } from "../support/by-hand.ts";
 import { PeerHub } from "../support/peer-hub.ts";
 
 let world: AppWorld;
@@ -55,6 +56,24 @@ it("who is made an editor writes by the connection that they had as a reader", a
   await becomes(ben, "editor");
   await ben.channel.post("Now I may");
   await shows(ana, "Now I may");
+  expect(ana.space.sync.get().devicesDirect).toBe(1);
+});
+
+it("who is made an editor is heard by somebody who has missed that", async () => {
+  const [ana, cleo] = await talking(world, "Ana", "Cleo");
+  const { tab } = await arrive(world, "Ben");
+  const bens = await joined(tab, await inviteFrom(ana.space, "reader"));
+  for (const each of [ana.space, cleo.space, bens]) await untilMembers(each, 3);
+  await cleo.tab.app.setOffline(true);
+  await ana.space.setRole(bens.core.me, "editor");
+  await vi.waitFor(() => expect(bens.myRole.get()).toBe("editor"), eventually);
+  await (await openGeneral(bens)).post("Now I may");
+  await shows(ana, "Now I may");
+  ana.tab.close();
+  relay.stop();
+  await cleo.tab.app.setOffline(false);
+  await byHand(bens, cleo.space);
+  await shows(cleo, "Now I may");
 });
 
 it("nothing is taken from who was made a reader and still has the keys of before, until they may write again", async () => {

@@ -48,6 +48,7 @@ import {
   type MembershipOperation,
   type SeenLog,
 } from "@skein/shared/space/membership-operation.ts";
+import { sha256 } from "@skein/shared/crypto/sha256.ts";
 import { unsaidSight, withSight } from "@skein/shared/space/membership-sight.ts";
 import {
   mayGiveRole,
@@ -1012,7 +1013,14 @@ class Device {
     const plain = { deps, lamport: after + 1, document, operations, ...past };
     const seq = own.length + 1;
     const nonces = new Map<number, Uint8Array>();
-    own.push({ replica: this.replica, seq, hash: new Uint8Array(32), plain, nonces, openedAt: 1 });
+    own.push({
+      replica: this.replica,
+      seq,
+      hash: sha256(new TextEncoder().encode(`${this.replica}:${seq}`)),
+      plain,
+      nonces,
+      openedAt: 1,
+    });
     this.#world.sealed({ replica: this.replica, seq }, this, key);
     this.#held.set(this.replica, seq);
     await this.#takeIn();

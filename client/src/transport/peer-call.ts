@@ -130,10 +130,16 @@ export class PeerCall {
   }
 
   /** Who may write has changed since, so that entries which would be taken now do not come by it. */
-  isOutdated({ mode }: SpaceAccess): boolean {
+  isOutdated({ mode, certificates, replica }: SpaceAccess): boolean {
     const { session } = this;
     if (session === undefined) return false;
-    return mode !== this.#options.access.mode || (session.hasPassedOver && session.isSource);
+    const { access } = this.#options;
+    // The other one may not know whose device this is, and go by its keys.
+    const isUnheard =
+      certificates.length > access.certificates.length &&
+      mode === "write" &&
+      session.storedTo(replica) === 0;
+    return mode !== access.mode || isUnheard || (session.hasPassedOver && session.isSource);
   }
 
   /** Signals of this attempt. */

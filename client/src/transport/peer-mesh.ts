@@ -80,7 +80,7 @@ const callAfterMs = 1_000;
 const offeredWithinMs = 8_000;
 /** New connections with one device: each costs something to set up. */
 const betweenOffersMs = 500;
-/** In the place of one that is outdated. */
+/** In the place of one that is outdated; each time it takes twice as long. */
 const betweenRenewalsMs = 2_000;
 /** Of each device: where it says that it can be reached, packets are sent, whoever is there. */
 const addresses = { atOnce: 64, perSecond: 1 };
@@ -100,7 +100,9 @@ interface Neighbour {
   wantedAtMs: number | undefined;
   calledAtMs: number | undefined;
   beganAtMs: number;
-  renewedAtMs: number;
+  /** Tries to replace its link, and when the next one may be. */
+  renewals: number;
+  renewAtMs: number;
   call: PeerCall | undefined;
   link: PeerCall | undefined;
 }
@@ -331,16 +333,16 @@ export class PeerMesh {
     this.#options.space.whisper(replica, { kind: "call", attempt: this.#newAttempt() });
   }
 
-  #replaceAtMs({ call, link, renewedAtMs }: Neighbour): number {
+  #replaceAtMs({ call, link, renewAtMs }: Neighbour): number {
     const isDue = call === undefined && link?.isOutdated(this.#options.space.access) === true;
-    return isDue ? renewedAtMs + betweenRenewalsMs : Number.POSITIVE_INFINITY;
+    return isDue ? renewAtMs : Number.POSITIVE_INFINITY;
   }
 
   /** The old link stands until the new one does: it may be the only way for their signals. */
   #replace(neighbour: Neighbour, now: number): void {
     const { replica } = neighbour;
     const attempt = this.#newAttempt();
-    neighbour.renewedAtMs = now;
+    neighbour.renewAtMs = now + betweenRenewalsMs * 2 ** Math.min(neighbour.renewals++, 8);
     if (this.#self < replica) this.#begin(neighbour, attempt, true);
     else this.#options.space.whisper(replica, { kind: "call", attempt });
   }
@@ -451,6 +453,7 @@ export class PeerMesh {
     const neighbour = this.#neighbour(call.peer);
     const before = neighbour.link;
     neighbour.link = call;
+    neighbour.renewals = 0;
     if (this.#byHand === call) this.#byHand = undefined;
     const other = neighbour.call === call ? undefined : neighbour.call;
     neighbour.call = undefined;
@@ -494,7 +497,8 @@ export class PeerMesh {
         keptOutUntilMs: Number.NEGATIVE_INFINITY,
         ...{ wantedAtMs: undefined, calledAtMs: undefined, call: undefined, link: undefined },
         beganAtMs: Number.NEGATIVE_INFINITY,
-        renewedAtMs: Number.NEGATIVE_INFINITY,
+        renewals: 0,
+        renewAtMs: Number.NEGATIVE_INFINITY,
       };
       this.#neighbours.set(replica, neighbour);
     }

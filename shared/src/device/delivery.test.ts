@@ -183,6 +183,16 @@ it("who may not write brings nothing out by building on it, until somebody who m
   expect(taken()).toEqual([log, branch, other]);
 });
 
+it("what somebody builds on comes out in whichever branch it stands now", () => {
+  const delivery = new Delivery(nothing, ({ replica }) =>
+    replica === other ? "through" : "built on",
+  );
+  delivery.add(entry(log, 1, 1));
+  delivery.add({ ...entry(branch, 2, 2), branch: { ...split.branch, seq: 2 } });
+  delivery.add(entry(other, 1, 3, [log, 2]));
+  expect(delivery.take(100).map((each) => each.entry.replica)).toEqual([log, branch, other]);
+});
+
 describe("what is foreseen", () => {
   it("is what comes out next of a log, once all is in front of people that it builds on", () => {
     const delivery = begun();

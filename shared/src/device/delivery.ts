@@ -66,7 +66,7 @@ export class Delivery {
   readonly #signers = new Map<ReplicaId, ReplicaId>();
   /** The branches of a signer's log. */
   readonly #branches = new Map<ReplicaId, ReplicaId[]>();
-  /** Up to where entries of a log come out because others build on them. */
+  /** Up to where entries of a signer come out, in all branches, because others build on them. */
   readonly #builtOn = new Map<ReplicaId, number>();
   /** Those among them that are to be tried again. */
   readonly #called: ReplicaId[] = [];
@@ -211,13 +211,15 @@ export class Delivery {
   }
 
   #isBuiltOn({ replica, seq }: OpenedEntry): boolean {
-    return (this.#builtOn.get(replica) ?? 0) >= seq;
+    return (this.#builtOn.get(this.#signerOf(replica)) ?? 0) >= seq;
   }
 
   #buildOn(replica: ReplicaId, seq: number): void {
-    if ((this.#builtOn.get(replica) ?? 0) >= seq) return;
-    this.#builtOn.set(replica, seq);
-    if (this.#queues.has(replica)) this.#called.push(replica);
+    const signer = this.#signerOf(replica);
+    if ((this.#builtOn.get(signer) ?? 0) >= seq) return;
+    this.#builtOn.set(signer, seq);
+    const logs = [signer, ...(this.#branches.get(signer) ?? [])];
+    this.#called.push(...logs.filter((log) => this.#queues.has(log)));
   }
 
   /**

@@ -58,7 +58,7 @@ export interface PeerLinkHost {
 
 /** What this device knows now, which may be more than when the connection began. */
 export interface Standing {
-  /** Undefined where it is not known whose device that is. */
+  /** Undefined where its keys have to tell. */
   mayWrite(replica: ReplicaId): boolean | undefined;
   newestCertificate(): Uint8Array | undefined;
 }

@@ -14,6 +14,7 @@ import { nobleSuite } from "../crypto/noble-suite.ts";
 import { sha256 } from "../crypto/sha256.ts";
 import type { SigningPair } from "../crypto/suite.ts";
 import type { Role } from "../crypto/access-keys.ts";
+import { Delivery } from "../device/delivery.ts";
 import type { Plain } from "../log/plain.ts";
 import {
   type DocumentId,
@@ -279,55 +280,118 @@ describe("the membership gate", () => {
 
   describe("where an owner who was removed signs another past", () => {
     const branch = "bb".repeat(16) as ReplicaId;
-    const said = (operation: MembershipOperation, gate: MembershipGate, to: number) =>
-      withSight(operation, gate.membership, new Map([[ben.replica, to]])).map(
-        encodeMembershipOperation,
-      );
+    const inBranch = (each: ExaminedEntry) => ({ ...each, replica: branch });
+    const at = (
+      lamport: number,
+      { plain, ...rest }: ExaminedEntry,
+      after?: readonly [Person, number],
+    ) => {
+      const deps = after ? [{ replica: prefixOf(after[0].replica), seq: after[1] }] : [];
+      return { ...rest, plain: plain && { ...plain, lamport, deps } };
+    };
 
-    /** Ben has let Cleo in by his entry 4, and then Ana has removed him. */
-    async function removed() {
-      const cleo = await person();
-      const role = (whom: Person, given: Role) =>
-        ({ kind: "role", member: whom.member, role: given }) as const;
-      const before = [await founding(), entry(ana, 2, [invite()]), await joining()];
-      before.push(entry(ana, 3, [encodeMembershipOperation(role(ben, "owner"))]));
-      const truly = entry(ben, 4, said(role(cleo, "editor"), await gateAfter(...before), 1));
-      const gate = await gateAfter(...before, truly);
-      const removal = entry(ana, 9, said({ kind: "remove", member: ben.member, cut: [] }, gate, 6));
-      const forged = (seq: number) =>
-        entry(ben, seq, said({ kind: "remove", member: ana.member, cut: [] }, gate, 1));
+    /** Cleo has come by the link that Ben made in his entry 2, when he had written three; then Ana has removed him. */
+    async function story() {
+      const [cleo, link] = [await person(), await suite.newSigningPair()];
+      const owner = encodeMembershipOperation({ kind: "role", member: ben.member, role: "owner" });
+      const others: ExaminedEntry[] = [
+        await founding(),
+        entry(ana, 2, [invite()]),
+        at(3, await joining(), [ana, 2]),
+        at(4, entry(ana, 3, [owner]), [ben, 1]),
+      ];
+      const said = async (operation: MembershipOperation, to: number, ...more: ExaminedEntry[]) => {
+        const { membership } = await gateAfter(...others, ...more);
+        return withSight(operation, membership, new Map([[ben.replica, to]])).map(
+          encodeMembershipOperation,
+        );
+      };
+      const terms = {
+        role: "editor",
+        expiresMs: undefined,
+        uses: 1,
+        codeHash: new Uint8Array(16),
+      } as const;
+      const offer = await said({ kind: "invite", publicKey: link.publicKey, ...terms }, 1);
+      const truly = [at(5, entry(ben, 2, offer), [ana, 3]), at(6, entry(ben, 3, []))];
+      const against = await said({ kind: "remove", member: ana.member, cut: [] }, 1);
+      const coming = [introduce(cleo), join(await sign(link, "skein/join", cleo), link.publicKey)];
+      others.push(at(7, entry(cleo, 1, coming), [ben, 3]));
+      const removal = await said({ kind: "remove", member: ben.member, cut: [] }, 3, ...truly);
+      others.push(at(8, entry(ana, 4, removal), [cleo, 1]));
+      const gateWith = async (...his: ExaminedEntry[]) => {
+        const gate = await gateAfter(...others);
+        gate.know(branch, ben.replica);
+        await gate.examine(his);
+        return gate;
+      };
       const here = ({ membership }: MembershipGate) =>
         [ana, ben, cleo].map(({ member }) => membership.members.get(member)?.hasLeft === false);
-      return { before: [...before, removal], truly, forged, here };
+      return { others, truly, against, link, gateWith, here };
     }
 
-    it.each([4, 5])(
-      "what he says in entry %i of it does nothing, and what he had said stands",
-      async (seq) => {
-        const { before, truly, forged, here } = await removed();
-        const [moved, aside] = [truly, forged(seq)].map((each) => ({ ...each, replica: branch }));
-        if (moved === undefined || aside === undefined) throw new Error("two");
-        const ways = [
-          [forged(seq), moved],
-          [truly, aside],
-          // On a device that had the true one before the log was taken apart.
-          [truly, forged(seq), moved],
+    type Told = Awaited<ReturnType<typeof story>>;
+    const nothing = { kind: 0x7e, payload: new Uint8Array() };
+    const forgeries: Record<string, (told: Told) => readonly RawOperation[]> = {
+      "a removal of who removed him": ({ against }) => against,
+      "the same, at another place of the entry": ({ against }) => [nothing, nothing, ...against],
+      "a revoke of his link": ({ link }) => [
+        encodeMembershipOperation({ kind: "revoke", publicKey: link.publicKey }),
+      ],
+      "a leaving before his link": () => [
+        encodeMembershipOperation({
+          kind: "remove",
+          member: ben.member,
+          cut: [{ replica: ben.replica, seq: 1 }],
+        }),
+      ],
+    };
+
+    it.each(Object.entries(forgeries))(
+      "%s does nothing, and whom he let in stays",
+      async (_, forge) => {
+        const told = await story();
+        const { truly, gateWith, here } = told;
+        const forged = at(5, entry(ben, 2, forge(told)));
+        const moved = truly.map(inBranch);
+        const [restarted, running] = [
+          await gateWith(forged, ...moved),
+          await gateWith(...truly, forged, ...moved),
         ];
-        for (const way of ways) {
-          const gate = await gateAfter(...before);
-          gate.know(branch, ben.replica);
-          await gate.examine(way);
+        for (const gate of [restarted, running, await gateWith(...truly, inBranch(forged))]) {
           expect(here(gate)).toEqual([true, false, true]);
         }
+        expect(running.membership).toEqual(restarted.membership);
       },
     );
 
+    it("nor does it make his log somebody else's", async () => {
+      const { truly, gateWith, here } = await story();
+      const other = await person(undefined, ben.pair);
+      const gate = await gateWith(...truly, inBranch(entry(other, 1, [introduce(other)])));
+      expect(here(gate)).toEqual([true, false, true]);
+      expect(gate.membership.memberByReplica.get(ben.replica)).toBe(ben.member);
+    });
+
+    it("nor does anybody wait for his true entries, which stand in a branch that nobody has named", async () => {
+      const { others, truly, gateWith } = await story();
+      const begins = { signer: ben.replica, seq: 2, hash: new Uint8Array(32) };
+      const his = [
+        at(5, entry(ben, 2, [nothing])),
+        ...truly.map((each) => ({ ...inBranch(each), branch: begins })),
+      ];
+      const gate = await gateWith(...his);
+      const begun = { version: 0, vector: new Map(), frontier: [], lamport: 0 };
+      const delivery = new Delivery(begun, (each) => gate.passes(each));
+      for (const each of [...others, ...his])
+        delivery.add({ ...each, nonces: new Map(), openedAt: 1 });
+      expect(delivery.take(100)).toHaveLength(others.length + his.length);
+    });
+
     it("and what he writes in a new log brings nothing out", async () => {
+      const { truly, gateWith } = await story();
       const tablet = await person(ben.identity);
-      const gate = await gateAfter(
-        ...(await removed()).before,
-        entry(tablet, 1, [introduce(tablet)]),
-      );
+      const gate = await gateWith(...truly, entry(tablet, 1, [introduce(tablet)]));
       expect([1, 2].map((seq) => gate.passes({ replica: tablet.replica, seq }))).toEqual([
         "alone",
         "built on",

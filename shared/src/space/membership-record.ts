@@ -2,7 +2,7 @@
  * From the facts of the membership record to what they say: the rules of `membership.ts`, carried out. Whose
  * word counts is settled in `membership-judgement.ts`.
  */
-import { compareStamps, keyOfId, type OpBased, type Stamp } from "../crdt/crdt.ts";
+import { compareStamps, type OpBased, type Stamp } from "../crdt/crdt.ts";
 import { type LwwState, mergeLww } from "../crdt/lattice/lww-register.ts";
 import { numberOfRole, type Role } from "../crypto/access-keys.ts";
 import type { Introduction } from "../crypto/identity.ts";
@@ -14,6 +14,7 @@ import type { InviteId } from "./membership-operation.ts";
 import { type Act, type Case, Judgement, type Rank, type Reason } from "./membership-judgement.ts";
 import {
   actEntriesOf,
+  type Authorship,
   type FactOf,
   type Introductions,
   introductionsOf,
@@ -21,6 +22,7 @@ import {
   Sights,
   sortFacts,
   type SortedFacts,
+  witnessedBy,
 } from "./membership-sorted.ts";
 import type { Invite, Member, MemberReplica, Membership } from "./membership.ts";
 
@@ -29,7 +31,10 @@ import type { Invite, Member, MemberReplica, Membership } from "./membership.ts"
  * in any order and more than once.
  */
 export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
-  readonly #factsById = new Map<string, MembershipFact>();
+  /** By log and seq, then by index. */
+  readonly #entries = new Map<string, Map<number, MembershipFact>>();
+  /** In which log each entry stands, by its signer, seq and hash. */
+  readonly #logs = new Map<string, ReplicaId>();
   /** Said by registers: the newest version of each. */
   readonly #readers = new Map<ReplicaId, { number: number; facts: readonly MembershipFact[] }>();
   readonly #signers = new Map<ReplicaId, ReplicaId>();
@@ -50,7 +55,7 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
 
   /** What it would say if it held these facts, too. */
   supposing(facts: readonly MembershipFact[]): Membership {
-    const news = facts.filter(({ id }) => !this.#factsById.has(keyOfId(id)));
+    const news = facts.filter(({ id }) => this.#entries.get(placeOf(id))?.has(id.index) !== true);
     return evaluateMembership(this.#heardOf([...this.#facts, ...news]), this.#signers);
   }
 
@@ -82,16 +87,32 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
 
   get #facts(): readonly MembershipFact[] {
     const ofReaders = [...this.#readers.values()].flatMap(({ facts }) => facts);
-    return [...this.#factsById.values(), ...ofReaders];
+    return [...[...this.#entries.values()].flatMap((facts) => [...facts.values()]), ...ofReaders];
   }
 
+  /** Once a log has been taken apart its entries come again in their branch, and others in their places. */
   apply(fact: MembershipFact): void {
-    const key = keyOfId(fact.id);
-    const known = this.#factsById.get(key);
-    // Another entry stands there once its log has been taken apart; the former one comes again in its branch.
-    if (known !== undefined && known.entry === fact.entry) return;
-    this.#factsById.set(key, fact);
+    const { id, entry } = fact;
+    const known = this.#factsOf(id, entry);
+    if (known?.has(id.index) === true) return;
+    if (known === undefined && entry !== undefined) {
+      const name = `${this.signerOf(id.replica)}:${id.seq}:${entry}`;
+      const before = { ...id, replica: this.#logs.get(name) ?? id.replica };
+      if (this.#factsOf(before, entry) !== undefined) this.#entries.delete(placeOf(before));
+      this.#logs.set(name, id.replica);
+    }
+    this.#entries.set(
+      placeOf(id),
+      (known ?? new Map<number, MembershipFact>()).set(id.index, fact),
+    );
     this.#evaluated = undefined;
+  }
+
+  /** Undefined unless that very entry stands there. */
+  #factsOf(id: Stamp["id"], entry: string | undefined): Map<number, MembershipFact> | undefined {
+    const facts = this.#entries.get(placeOf(id));
+    const [first] = facts?.values() ?? [];
+    return first?.entry === entry ? facts : undefined;
   }
 
   /** What a register of that number says, with seq 0. */
@@ -112,6 +133,8 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
     this.#evaluated = undefined;
   }
 }
+
+const placeOf = ({ replica, seq }: Stamp["id"]): string => `${replica}:${seq}`;
 
 /** Something that a member did, as a fact. */
 type Done<Kind extends MembershipClaim["kind"]> = FactOf<Kind> & Act;
@@ -139,25 +162,47 @@ export function evaluateMembership(
   signers: ReadonlyMap<ReplicaId, ReplicaId> = new Map(),
 ): Membership {
   const sorted = sortFacts(facts);
-  const introductions = introductionsOf(sorted.introduced);
+  const { membership, words, isInDoubt } = evaluate(sorted, signers, []);
+  return isInDoubt ? evaluate(sorted, signers, words).membership : membership;
+}
+
+/**
+ * Whose a log is, and that its member has left, nobody but they say, and they can say it of their past at any time.
+ * Where that may have happened (`isInDoubt`), the words about them that count even so tell what their past was.
+ * @param sure those words.
+ */
+function evaluate(
+  sorted: SortedFacts,
+  signers: ReadonlyMap<ReplicaId, ReplicaId>,
+  sure: readonly Act[],
+): {
+  readonly membership: Membership;
+  readonly words: readonly Act[];
+  readonly isInDoubt: boolean;
+} {
+  const introductions = introductionsOf(sorted.introduced, witnessedBy(sorted, sure));
   const signerOf = (log: ReplicaId) => signers.get(log) ?? log;
   const authorOf: AuthorOf = (log) => introductions.get(signerOf(log))?.op.introduction.memberId;
   const isSilent = (log: ReplicaId) => {
     const introduced = introductions.get(signerOf(log));
     return introduced !== undefined && isOfRegister(introduced);
   };
-  const actEntries = actEntriesOf(sorted);
-  const sights = new Sights(sorted, actEntries, { signerOf, authorOf });
+  const sights = new Sights(sorted, { signerOf, authorOf });
   const knows = (later: Stamp, earlier: Stamp) => sights.knows(later, earlier);
   const done = doneBy(sorted, authorOf);
   const acts = Object.values(done).flat<Act[][]>().sort(compareStamps);
 
   const all = admissionsOf(sorted, done);
   const leavings = leavingsOf(sorted.removed, authorOf);
-  const leftBefore = ({ by, ...act }: Act) =>
-    leavings.get(by)?.findLast((leaving) => isAfter(act, leaving, knows));
+  const sureOf = Map.groupBy(sure, ({ about }) => about?.member);
+  const cameFirst = (act: Act, leaving: Stamp) =>
+    sureOf.get(act.by)?.some((word) => knows(word, act) && !knows(word, leaving)) === true;
+  const leftBefore = (act: Act) =>
+    leavings
+      .get(act.by)
+      ?.findLast((leaving) => isAfter(act, leaving, knows) && !cameFirst(act, leaving));
   const given = { acts, knows, leftBefore };
-  const revocations = revocationsOf(done, new Judgement({ ...given, reasons: all }));
+  const revocations = revocationsOf(done, new Judgement({ ...given, reasons: all }), sights);
   const reasons = all.filter(({ join }) => join === undefined || !isVoid(join, revocations));
   const judgement = judge({ ...given, reasons }, leavings);
   const counting = <Each extends Act>(each: readonly Each[]) =>
@@ -175,7 +220,11 @@ export function evaluateMembership(
   const devicesSince = [...members.values()].flatMap(({ replicas }) =>
     replicas.map(({ since }) => since),
   );
-  return {
+  const hasRival = ({ op: { introduction } }: FactOf<"introduced">) =>
+    authorOf(introduction.replica) !== introduction.memberId;
+  const isInDoubt =
+    sorted.introduced.some(hasRival) || acts.some((act) => leftBefore(act) !== undefined);
+  const membership: Membership = {
     founding: foundingOf(sorted.founded),
     spaceName: spaceNameOf([...sorted.founded, ...counting(done.named)]),
     members,
@@ -187,10 +236,10 @@ export function evaluateMembership(
       members,
       introductions,
       counting([...done.seen, ...done.removed]),
-      isSilent,
+      { isSilent, signerOf },
     ),
     words: lastOf(words),
-    actEntries: actEntries.filter(({ replica }) => memberByReplica.has(replica)),
+    actEntries: actEntriesOf(sorted).filter(({ replica }) => memberByReplica.has(replica)),
     spokenAt: [...said, ...judgement.reasons.map(({ since }) => since), ...devicesSince].reduce(
       (latest, { lamport }) => Math.max(latest, lamport),
       0,
@@ -215,6 +264,7 @@ export function evaluateMembership(
       ),
     ]),
   };
+  return { membership, words, isInDoubt };
 }
 
 /** What members did that asks for a right; what somebody says of themselves is no such thing. */
@@ -304,11 +354,16 @@ type Revocations = ReadonlyMap<Offer, readonly Stamp[]>;
 
 /** What counts against each invite: revokes, and the removal of who published it. */
 function revocationsOf(
-  { invited, revoked, removed }: DoneBy,
+  { invited, revoked, removed, appointed }: DoneBy,
   judgement: Judgement<Admission>,
+  sights: Sights,
 ): Revocations {
   const byInvite = Map.groupBy(revoked, ({ op }) => op.invite);
   const byMember = Map.groupBy(removed, ({ op }) => op.member);
+  const words = [...removed, ...appointed].filter((word) => judgement.counts(word));
+  // Put into its author's past afterwards, where whoever came by the link would seem to have known it.
+  const isForged = (act: Act) =>
+    words.some((word) => word.op.member === act.by && sights.disowns(word, act));
   const revocations = new Map<Offer, readonly Stamp[]>();
   for (const offer of invited) {
     const against = [
@@ -317,7 +372,11 @@ function revocationsOf(
       ),
       ...(byMember.get(offer.by) ?? []).filter((act) => judgement.counts(act)),
     ];
-    if (against.length > 0) revocations.set(offer, against);
+    if (against.length > 0)
+      revocations.set(
+        offer,
+        against.filter((act) => !isForged(act)),
+      );
   }
   return revocations;
 }
@@ -472,8 +531,13 @@ function reachOf(
   members: ReadonlyMap<MemberId, Member>,
   introductions: Introductions,
   sightings: readonly (Done<"seen"> | Done<"removed">)[],
-  /** It does not introduce itself. */
-  isSilent: (log: ReplicaId) => boolean,
+  {
+    isSilent,
+    signerOf,
+  }: Pick<Authorship, "signerOf"> & {
+    /** It does not introduce itself. */
+    readonly isSilent: (log: ReplicaId) => boolean;
+  },
 ): ReadonlyMap<ReplicaId, number> {
   const mayWrite = (member: MemberId | undefined) =>
     member !== undefined && members.get(member)?.role !== "reader";
@@ -484,11 +548,13 @@ function reachOf(
     const own = introduced?.replica === log ? introduced.seq : 0;
     if (isSilent(log) || !mayWrite(member)) reach.set(log, own);
   }
+  // What somebody has seen may stand in a branch by now.
+  const kin = Map.groupBy([...reach.keys(), ...strangers.keys()], signerOf);
   for (const { op, by } of sightings) {
     if (!mayWrite(by)) continue;
     for (const { replica, seq } of op.logs) {
-      const before = reach.get(replica) ?? (strangers.has(replica) ? 0 : undefined);
-      if (before !== undefined) reach.set(replica, Math.max(before, seq));
+      for (const log of kin.get(signerOf(replica)) ?? [])
+        reach.set(log, Math.max(reach.get(log) ?? 0, seq));
     }
   }
   return reach;

@@ -44,7 +44,7 @@ function witnessOf(
   acts: Membership["actEntries"],
 ): readonly MembershipOperation[] {
   const seen = acts.filter(({ replica, seq }) => seq <= (cut.get(replica) ?? -1));
-  const entries = [...new Set(seen.flatMap(({ entry }) => entry ?? []))].sort();
+  const entries = [...new Set(seen.map(({ entry }) => entry))].sort();
   return cut.size === 0 || entries.length > witnessedMax
     ? []
     : [{ kind: "witness", member, entries }];

@@ -1,5 +1,5 @@
 /** The facts of the membership record by kind, who wrote them, and what their authors had seen. */
-import { compareIds, compareStamps, type Delivered, type Stamp } from "../crdt/crdt.ts";
+import { compareIds, compareStamps, type Delivered, keyOfId, type Stamp } from "../crdt/crdt.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
 import type { MembershipClaim, MembershipFact } from "./membership-fact.ts";
 
@@ -52,14 +52,21 @@ function inTime(facts: Iterable<MembershipFact>): MembershipFact[] {
 
 export type Introductions = ReadonlyMap<ReplicaId, FactOf<"introduced">>;
 
-/** An introduction says whose log it stands in; a log has one. */
-export function introductionsOf(introduced: readonly FactOf<"introduced">[]): Introductions {
+/**
+ * An introduction says whose log it stands in; a log has one.
+ * @param isWitnessed decides where its author has signed several.
+ */
+export function introductionsOf(
+  introduced: readonly FactOf<"introduced">[],
+  isWitnessed: (fact: FactOf<"introduced">) => boolean,
+): Introductions {
   const introductions = new Map<ReplicaId, FactOf<"introduced">>();
   for (const fact of introduced) {
     // It may stand in a branch of its log, if that forked at its first entry.
     const { replica } = fact.op.introduction;
     const known = introductions.get(replica);
-    if (known === undefined || isOfRegister(known)) introductions.set(replica, fact);
+    const isBetter = known && (isOfRegister(known) || (isWitnessed(fact) && !isWitnessed(known)));
+    if (isBetter !== false) introductions.set(replica, fact);
   }
   return introductions;
 }
@@ -67,19 +74,32 @@ export function introductionsOf(introduced: readonly FactOf<"introduced">[]): In
 /** Said by somebody who may only read, for want of a log. */
 export const isOfRegister = ({ id }: Stamp): boolean => id.seq === 0;
 
-/** An entry in which somebody did what takes a right. */
+/** An entry in which somebody said who they are, or did what takes a right. */
 export interface ActEntry {
   readonly replica: ReplicaId;
   readonly seq: number;
   /** By which a *witness* names it. */
-  readonly entry: string | undefined;
+  readonly entry: string;
 }
+
+const witnessedKinds = [
+  "introduced",
+  "invited",
+  "revoked",
+  "removed",
+  "appointed",
+  "named",
+  "closed",
+] as const;
+
+const witnessedFactsOf = (sorted: SortedFacts): readonly MembershipFact[] =>
+  witnessedKinds.flatMap((kind): readonly MembershipFact[] => sorted[kind]);
 
 /** Each once. */
 export function actEntriesOf(sorted: SortedFacts): readonly ActEntry[] {
-  const { invited, revoked, removed, appointed, named, closed } = sorted;
-  const acts = [...invited, ...revoked, ...removed, ...appointed, ...named, ...closed];
-  const entries = acts.map(({ id: { replica, seq }, entry }) => ({ replica, seq, entry }));
+  const entries = witnessedFactsOf(sorted).flatMap(({ id: { replica, seq }, entry }) =>
+    entry === undefined ? [] : [{ replica, seq, entry }],
+  );
   return [...new Map(entries.map((each) => [keyOf(each), each])).values()];
 }
 
@@ -101,12 +121,14 @@ export class Sights {
   readonly #seen = new Map<string, Map<ReplicaId, number>>();
   /** By entry and member. */
   readonly #witnessed = new Map<string, ReadonlySet<string | undefined>>();
-  readonly #acts: ReadonlyMap<string, ActEntry>;
+  /** Entries of the facts that are witnessed, by the ids of these. */
+  readonly #entries: ReadonlyMap<string, string | undefined>;
   readonly #authorship: Authorship;
 
-  constructor(sorted: SortedFacts, acts: readonly ActEntry[], authorship: Authorship) {
+  constructor(sorted: SortedFacts, authorship: Authorship) {
     this.#authorship = authorship;
-    this.#acts = new Map(acts.map((each) => [keyOf(each), each]));
+    const inLogs = witnessedFactsOf(sorted).filter((fact) => !isOfRegister(fact));
+    this.#entries = new Map(inLogs.map(({ id, entry }) => [keyOfId(id), entry]));
     for (const { id, op } of [...sorted.removed, ...sorted.seen]) {
       const key = keyOf(id);
       const known = this.#seen.get(key) ?? new Map<ReplicaId, number>();
@@ -127,18 +149,45 @@ export class Sights {
    */
   knows(later: Stamp, earlier: Stamp): boolean {
     if (later.id.replica === earlier.id.replica) return compareIds(earlier.id, later.id) < 0;
-    return earlier.lamport < later.lamport && this.#names(later, earlier);
+    return (
+      earlier.lamport < later.lamport &&
+      this.#names(later, earlier) &&
+      !this.#leavesOut(later, earlier)
+    );
+  }
+
+  /** Whether `later` had seen that log so far, and something else there. */
+  disowns(later: Stamp, earlier: Stamp): boolean {
+    return this.#names(later, earlier) && this.#leavesOut(later, earlier);
   }
 
   #names({ id }: Stamp, { id: other }: Stamp): boolean {
-    const { signerOf, authorOf } = this.#authorship;
-    const key = keyOf(id);
-    if ((this.#seen.get(key)?.get(signerOf(other.replica)) ?? 0) < other.seq) return false;
-    const witnessed = this.#witnessed.get(`${key} ${authorOf(other.replica)}`);
-    // A register has no hash, and what it says takes no right.
-    const act = witnessed && other.seq > 0 ? this.#acts.get(keyOf(other)) : undefined;
-    return act === undefined || witnessed?.has(act.entry) === true;
+    const signer = this.#authorship.signerOf(other.replica);
+    return (this.#seen.get(keyOf(id))?.get(signer) ?? 0) >= other.seq;
   }
+
+  #leavesOut({ id }: Stamp, { id: other }: Stamp): boolean {
+    const witnessed = this.#witnessed.get(
+      `${keyOf(id)} ${this.#authorship.authorOf(other.replica)}`,
+    );
+    if (witnessed === undefined) return false;
+    const key = keyOfId(other);
+    return this.#entries.has(key) && !witnessed.has(this.#entries.get(key));
+  }
+}
+
+/** Whether one of these words about its member witnesses an introduction. */
+export function witnessedBy(
+  { witnessed }: SortedFacts,
+  words: readonly Stamp[],
+): (fact: FactOf<"introduced">) => boolean {
+  const places = new Set(words.map(({ id }) => keyOf(id)));
+  const known = new Set(
+    witnessed.flatMap(({ id, op }) =>
+      places.has(keyOf(id)) ? op.entries.map((entry) => `${op.member} ${entry}`) : [],
+    ),
+  );
+  return ({ op, entry }) => known.has(`${op.introduction.memberId} ${entry}`);
 }
 
 const keyOf = ({ replica, seq }: Omit<Stamp["id"], "index">): string => `${replica}:${seq}`;

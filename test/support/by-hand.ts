@@ -1,0 +1,17 @@
+/** Codes that people carry between their devices. */
+import { expect, vi } from "vitest";
+import type { HandAnswer, Space } from "@skein/client/runtime/api.ts";
+import { eventually } from "./app-people.ts";
+
+export function codeOf(answer: HandAnswer): string {
+  if (answer.kind !== "code") throw new Error(JSON.stringify(answer));
+  return answer.code;
+}
+
+/** Resolves when the two are connected. */
+export async function byHand(here: Space, there: Space): Promise<void> {
+  const offer = await vi.waitFor(async () => codeOf(await here.makeHandCode()), eventually);
+  const answer = await vi.waitFor(async () => codeOf(await there.takeHandCode(offer)), eventually);
+  expect(await here.takeHandCode(answer)).toMatchObject({ kind: "connecting" });
+  await vi.waitFor(() => expect(there.sync.get().devicesDirect).toBeGreaterThan(0), eventually);
+}
