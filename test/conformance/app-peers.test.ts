@@ -7,10 +7,11 @@ import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { encodeFrame } from "@skein/shared/protocol/codec.ts";
 import { FrameCutter } from "@skein/shared/protocol/stream.ts";
 import { sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
-import type { HandAnswer, Space } from "@skein/client/runtime/api.ts";
+import type { Space } from "@skein/client/runtime/api.ts";
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import { inviteFrom, type Person, spaceOf, together } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
+import { codeOf } from "../support/by-hand.ts";
 import { PeerHub } from "../support/peer-hub.ts";
 
 const eventually = { timeout: 15_000, interval: 20 };
@@ -283,11 +284,6 @@ describe("in a large space", () => {
 });
 
 describe("two people without any relay", () => {
-  const codeOf = (answer: HandAnswer): string => {
-    if (answer.kind !== "code") throw new Error(JSON.stringify(answer));
-    return answer.code;
-  };
-
   it("connect their devices by codes that they carry", async () => {
     hub.isUp = false;
     const [ana, ben] = await company("Ana", "Ben");

@@ -39,7 +39,7 @@ export async function takeCode(
   if (mesh === undefined) return refused("switched off");
   const invite = parseHandInvite(text);
   const code = typeof invite === "object" ? decodeHandCode(invite.offer) : parseHandCode(text);
-  const opened = typeof code === "string" ? code : await open(core, code);
+  const opened = typeof code === "string" ? code : await openCode(core, code);
   if (typeof opened === "string") return refused(opened);
   const { from, signal } = opened;
   if (signal.kind === "offer") {
@@ -52,12 +52,22 @@ export async function takeCode(
 
 const refused = (reason: HandRefusal): HandAnswer => ({ kind: "refused", reason });
 
-async function codeOf(core: SpaceCore, to: ReplicaId | undefined, signal: Signal): Promise<string> {
+const codeOf = async (
+  core: SpaceCore,
+  to: ReplicaId | undefined,
+  signal: Signal,
+): Promise<string> => formatHandCode(await sealCode(core, to, signal));
+
+export async function sealCode(
+  core: SpaceCore,
+  to: ReplicaId | undefined,
+  signal: Signal,
+): Promise<Uint8Array> {
   const whisper = await core.sealWhisper(encodeWhisperContent({ kind: "signal", signal }), to);
-  return formatHandCode(encodeHandCode({ publicKey: core.sealer.publicKey, whisper }));
+  return encodeHandCode({ publicKey: core.sealer.publicKey, whisper });
 }
 
-async function open(
+export async function openCode(
   core: SpaceCore,
   code: HandCode,
 ): Promise<{ readonly from: ReplicaId; readonly signal: Signal } | HandRefusal> {

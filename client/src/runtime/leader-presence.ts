@@ -63,6 +63,8 @@ export interface LeaderPresenceOptions {
   readonly onReceipts: (from: ReplicaId, parts: readonly ReceiptPart[]) => void;
   /** A member's device sets up a direct connection with this one. */
   readonly onSignal: (from: ReplicaId, signal: Signal) => void;
+  /** The same for a conversation of the space. */
+  readonly onCarried: (from: ReplicaId, code: Uint8Array) => void;
   /** Somebody was not given the space's newest keys; they may not be known here. */
   readonly onPlea: (from: ReplicaId, plea: Plea) => void;
   readonly onKeys: (from: ReplicaId, content: KeyContent) => void;
@@ -188,6 +190,9 @@ export class LeaderPresence {
           // One whisper must not send everybody to an address of its author's choice.
           if (isForAll) return this.#ignore("a signal for everybody");
           return this.#options.onSignal(from, content.signal);
+        case "carried":
+          if (isForAll) return this.#ignore("a signal for everybody");
+          return this.#options.onCarried(from, content.code);
         case "inquiry":
         case "connections":
           return this.#options.onConnections(from, content);
@@ -217,6 +222,16 @@ export class LeaderPresence {
 
   tell(to: ReplicaId, content: ConnectionsContent | ShownContent): void {
     this.#whisper([{ to, content }]);
+  }
+
+  /** By the direct connection alone: nobody else is to learn that there is a conversation. */
+  carry(to: ReplicaId, code: Uint8Array): void {
+    const { core } = this.#options;
+    const sealing = core.sealWhisper(encodeWhisperContent({ kind: "carried", code }), to);
+    this.#effects.start(sealing, (sealed) => {
+      const direct = this.#sessions().find(({ withRelay, proven }) => !withRelay && proven.has(to));
+      direct?.sendWhisper(core.sealer.publicKey, sealed);
+    });
   }
 
   /** Passes on what another tab of this device has sealed. */

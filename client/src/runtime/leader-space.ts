@@ -45,6 +45,7 @@ import { PassingOn } from "@skein/shared/sync/passing-on.ts";
 import type { Sleeper } from "../transport/alarm.ts";
 import type { PeerSpace } from "../transport/peer-mesh.ts";
 import type { Network } from "./api.ts";
+import { CarriedSignals } from "./carried-signals.ts";
 import { ConnectionWatch } from "./connection-watch.ts";
 import { type AwarenessNews, LeaderPresence } from "./leader-presence.ts";
 import { LeaderExpiry } from "./leader-expiry.ts";
@@ -80,6 +81,10 @@ export interface LeaderSpaceHost {
   onAwareness(space: SpaceTag, news: AwarenessNews): void;
   /** Another device sets up a direct connection with this one. */
   onSignal(from: ReplicaId, signal: Signal): void;
+  /** A device of the space brings a signal for one of its conversations. */
+  onCarried(from: ReplicaId, code: Uint8Array): void;
+  /** Of a conversation, while its space is led. */
+  outer(): LeaderSpace | undefined;
   /** Keeps a read mark to this person's own devices. Resolves once it is on the disk. */
   keepMark(document: DocumentId, vector: VersionVector): Promise<void>;
   /** The space that a conversation belongs to. */
@@ -139,6 +144,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   readonly marks: LeaderMarks;
   readonly handing: Handing;
   readonly connections: ConnectionWatch;
+  readonly carried: CarriedSignals;
   readonly #states: StateComparison;
   readonly keys: LeaderKeys;
   readonly #expiry: LeaderExpiry;
@@ -253,6 +259,24 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       onOwnAtStake: () => this.onFork(core.replica),
       request: (request) => host.request(request),
     });
+    const onSignal = (from: ReplicaId, signal: Signal) => {
+      if (this.#isWelcome(from)) host.onSignal(from, signal);
+    };
+    this.carried = new CarriedSignals({
+      core,
+      sessions: () => this.replica.exchange.sessions,
+      outer: () => {
+        const outer = host.outer();
+        return (
+          outer && {
+            core: outer.core,
+            sessions: () => outer.replica.exchange.sessions,
+            carry: (to, code) => outer.presence.carry(to, code),
+          }
+        );
+      },
+      onSignal,
+    });
     this.presence = new LeaderPresence({
       core,
       replica: () => this.replica,
@@ -264,9 +288,8 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       onReceipts: (from, parts) => this.#receipts.hear(from, parts),
       onDue: () => host.onDue(),
       onAwareness: (news) => host.onAwareness(tag, news),
-      onSignal: (from, signal) => {
-        if (this.#isWelcome(from)) host.onSignal(from, signal);
-      },
+      onSignal,
+      onCarried: (from, code) => host.onCarried(from, code),
       onPlea: (from, plea) => this.#answer(from, plea),
       onKeys: (from, content) => this.keys.hear(from, content),
       onConnections: (from, content) => this.connections.hear(from, content),
@@ -381,15 +404,22 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       standing: {
         mayWrite: (replica) => {
           const member = this.#memberAt(replica);
-          return member && member.role !== "reader" && !member.hasLeft;
+          // They may have been given another role since, which only they can tell us.
+          if (member === undefined || (member.role === "reader" && !member.hasLeft))
+            return undefined;
+          return !member.hasLeft;
         },
         newestCertificate: () => this.core.record.get().certificates.at(-1),
       },
       isWelcome: (replica) => this.#isWelcome(replica),
       memberOf: (replica) => this.core.memberOf(replica),
-      present: () => this.#present().filter((replica) => this.#isWelcome(replica)),
+      present: () =>
+        [...new Set([...this.#present(), ...this.carried.reachable()])].filter((replica) =>
+          this.#isWelcome(replica),
+        ),
       hasRelay: () => this.#hasRelay,
       whisper: (to, signal) => {
+        if (this.carried.send(to, signal)) return;
         const plain = encodeWhisperContent({ kind: "signal", signal });
         this.#effects.start(this.core.sealWhisper(plain, to), (sealed) =>
           this.presence.forward(sealed),
@@ -560,6 +590,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       this.#files.wakeAtMs(),
       this.#expiry.wakeAtMs(),
       this.keys.wakeAtMs(),
+      this.carried.wakeAtMs(),
       this.#isMet ? this.#receipts.wakeAtMs() : Number.POSITIVE_INFINITY,
     );
     for (const { sinceMs, told } of this.#holes.values()) {
@@ -577,6 +608,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#files.tick();
     this.#expiry.tick();
     this.keys.tick();
+    this.carried.tick();
     if (this.#isMet) this.#receipts.tick();
     this.#comeIn();
     const now = this.#nowMs();
@@ -605,6 +637,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#files.close();
     this.#expiry.close();
     this.keys.close();
+    this.carried.close();
     this.replica.close();
   }
 

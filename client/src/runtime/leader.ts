@@ -2,9 +2,12 @@
  * What the leading tab does for its device: keeps the network, and applies entries for all tabs. Made when
  * this tab becomes the leader, closed for good when it no longer is.
  */
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
+import { decodeHandCode } from "@skein/shared/sync/hand-code.ts";
 import { type Answer as LinkAnswer } from "@skein/shared/device/link.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import { Alarm } from "../transport/alarm.ts";
 import { type RelayOrigin, relayName } from "../transport/address.ts";
@@ -367,6 +370,8 @@ export class Leader {
         request: (request) => this.#transport.request(tag, request),
         keepMark: (document, vector) => this.#keepMark(document, vector),
         onSignal: (from, signal) => this.#peers.hear(tag, from, signal),
+        onCarried: (from, code) => this.#carried(tag, from, code),
+        outer: () => within && this.#spaces.get(within),
         onAccess: (space) => this.#renew(space),
         personal: () => cores.get().find(({ record }) => record.get().kind === "personal"),
         parentOf: ({ record }) => cores.get().find(({ tag: of }) => of === record.get().within),
@@ -423,6 +428,14 @@ export class Leader {
         },
       );
     }
+  }
+
+  #carried(outer: SpaceTag, from: ReplicaId, bytes: Uint8Array): void {
+    const code = decodeHandCode(bytes);
+    if (typeof code === "string") return;
+    const whisper = parseWhisper(code.whisper);
+    const conversation = isMalformed(whisper) ? undefined : this.#spaces.get(whisper.space);
+    if (conversation?.core.record.get().within === outer) conversation.carried.hear(from, code);
   }
 
   /** Direct connections that stand go on: who is a member is known there. */

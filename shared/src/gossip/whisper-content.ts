@@ -34,6 +34,8 @@ export type WhisperContent =
   | { readonly kind: "awareness"; readonly document: DocumentId; readonly update: Uint8Array }
   /** Sets up a connection between two devices. */
   | { readonly kind: "signal"; readonly signal: Signal }
+  /** The same for a conversation of the space: its whisper, as people would carry it (sync/hand-code.ts). */
+  | { readonly kind: "carried"; readonly code: Uint8Array }
   /** How far the sender has, and has read, what the receiver's person wrote. */
   | { readonly kind: "receipts"; readonly parts: readonly ReceiptPart[] }
   /** From who holds earlier keys of the space alone: who they are, as the first entry of a log says it. */
@@ -106,6 +108,7 @@ const numberOfKind = {
   plea: 9,
   lack: 10,
   keys: 11,
+  carried: 12,
 } as const;
 
 /** Throws a `RangeError` for more than a whisper holds. */
@@ -122,6 +125,9 @@ export function encodeWhisperContent(
       break;
     case "signal":
       writeSignal(writer, content.signal);
+      break;
+    case "carried":
+      writer.raw(content.code);
       break;
     case "receipts":
       writer.list(content.parts, writeReceiptPart);
@@ -184,6 +190,8 @@ export const decodeWhisperContent = (bytes: Uint8Array): WhisperContent | Malfor
       }
       case numberOfKind.signal:
         return { kind: "signal", signal: readSignal(reader) };
+      case numberOfKind.carried:
+        return { kind: "carried", code: reader.rest() };
       case numberOfKind.probe:
         return { kind: "probe", number: reader.varint(), gossip: readGossip(reader) };
       case numberOfKind.answer:
