@@ -240,7 +240,7 @@ export class SpaceCore {
         this.membership.set(this.#members.membership);
       },
       restore: async (operations) => {
-        await this.#members.restore(operations);
+        await this.#members.restore(operations, "claimed");
         this.membership.set(this.#members.membership);
       },
     };

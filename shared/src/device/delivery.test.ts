@@ -183,6 +183,26 @@ it("who may not write brings nothing out by building on it, until somebody who m
   expect(taken()).toEqual([log, branch, other]);
 });
 
+it("a first entry that never comes out holds up nobody who had built on the true one", () => {
+  const delivery = begun();
+  delivery.add(entry(log, 1, lamportMax));
+  delivery.add({ ...entry(branch, 1, 1), branch: { ...split.branch, seq: 1 } });
+  delivery.add(entry(other, 1, 2, [log, 1]));
+  expect(delivery.take(100).map((each) => each.entry.replica)).toEqual([branch, other]);
+});
+
+it("who may not write brings nothing out by a second past either", () => {
+  const delivery = new Delivery(nothing, ({ replica, seq }) => {
+    if (replica === other) return "through";
+    return seq <= 2 ? "alone" : "built on";
+  });
+  delivery.add(entry(other, 1, 3, [log, 2]));
+  delivery.add({ ...entry(branch, 2, 2, [log, 3]), branch: { ...split.branch, seq: 2 } });
+  for (const seq of [1, 2, 3]) delivery.add(entry(log, seq, seq));
+  delivery.take(100);
+  expect([log, branch, other].map((each) => delivery.appliedTo(each))).toEqual([2, 1, 1]);
+});
+
 it("what somebody builds on comes out in whichever branch it stands now", () => {
   const delivery = new Delivery(nothing, ({ replica }) =>
     replica === other ? "through" : "built on",

@@ -207,7 +207,11 @@ export class Delivery {
 
   /** Whether what it builds on comes out for its sake. */
   #callsOut(entry: OpenedEntry): boolean {
-    return this.#passageOf(entry) === "through" || this.#isBuiltOn(entry);
+    if (this.#passageOf(entry) === "through") return true;
+    // Where a log has forked nothing says which entry somebody has built on.
+    const branches = this.#branches.get(this.#signerOf(entry.replica)) ?? [];
+    const isOneOfTwo = branches.some((each) => entry.seq > (this.#begins.get(each) ?? 0));
+    return this.#isBuiltOn(entry) && !isOneOfTwo;
   }
 
   #isBuiltOn({ replica, seq }: OpenedEntry): boolean {
@@ -262,9 +266,7 @@ export class Delivery {
       // Two ids with one prefix take 2^32 replicas or a grinder; waiting for both is right for both.
       for (const replica of named) {
         const one = this.#outAs(replica, seq);
-        // Of the log that is named something has come out, too: snapshots keep the names, and name their
-        // own logs only.
-        if (one === undefined || !this.#vector.has(replica)) {
+        if (one === undefined) {
           waitsFor(replica, seq);
           return this.#signerOf(replica);
         }

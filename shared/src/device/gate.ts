@@ -27,6 +27,6 @@ export interface Gate {
    * from here on, before their entries are applied: the record is a set, order does not matter.
    */
   examine(entries: readonly OpenedEntry[]): Promise<void>;
-  /** The same for operations of the members' record as a device, or a snapshot, keeps them. */
+  /** The same for operations of the members' record as a snapshot has them, which may yet be refused. */
   restore(operations: readonly Omit<KeptOperation, "appliedAtMs">[]): Promise<void>;
 }

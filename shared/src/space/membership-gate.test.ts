@@ -365,6 +365,14 @@ describe("the membership gate", () => {
       },
     );
 
+    it("what a snapshot claims takes the place of nothing that a log has said", async () => {
+      const { truly, gateWith, here } = await story();
+      const gate = await gateWith(...truly);
+      const [{ hash }, id] = [entry(ben, 2, [nothing]), { replica: ben.replica, seq: 2, index: 0 }];
+      await gate.restore([{ ...invite(), id, hash, lamport: 5, deps: [] }], "claimed");
+      expect(here(gate)).toEqual([true, false, true]);
+    });
+
     it("nor does it make his log somebody else's", async () => {
       const { truly, gateWith, here } = await story();
       const other = await person(undefined, ben.pair);

@@ -87,9 +87,9 @@ export class MembershipGate {
   passes({ replica, seq }: Pick<ExaminedEntry, "replica" | "seq">) {
     const { memberByReplica, reach, strangers } = this.membership;
     // They may have been let in by who had no say any more, and were members to who did not know that yet.
-    if (strangers.has(replica)) return "built on";
-    if (!memberByReplica.has(replica)) return "held back";
-    const to = reach.get(replica);
+    const isStrangers = strangers.has(replica);
+    if (!isStrangers && !memberByReplica.has(replica)) return "held back";
+    const to = reach.get(replica) ?? (isStrangers ? 0 : undefined);
     if (to === undefined) return "through";
     return seq <= to ? "alone" : "built on";
   }
@@ -145,8 +145,14 @@ export class MembershipGate {
     return this.#record.supposing(facts);
   }
 
-  /** Takes in what the device has kept of the membership document, as after a start. */
-  async restore(kept: readonly KeptMembershipOperation[]): Promise<void> {
+  /**
+   * Takes in what the device has kept of the membership document, as after a start.
+   * @param as `claimed` by a snapshot that may yet be refused: it takes the place of nothing.
+   */
+  async restore(
+    kept: readonly KeptMembershipOperation[],
+    as: "kept" | "claimed" = "kept",
+  ): Promise<void> {
     const byEntry = Map.groupBy(kept, ({ id }) => `${id.replica}:${id.seq}`);
     const checking = [...byEntry.values()].flatMap((operations) => {
       const [first] = operations;
@@ -163,7 +169,7 @@ export class MembershipGate {
       });
     });
     // All at once: a page that opens waits for it, and each signature is a way to another thread and back.
-    for (const verdict of await Promise.all(checking)) this.#apply(verdict);
+    for (const verdict of await Promise.all(checking)) this.#apply(verdict, as);
   }
 
   async #take(entry: MembershipEntry): Promise<void> {
@@ -175,8 +181,10 @@ export class MembershipGate {
     return verifyMembershipEntry(this.#context, { ...entry, signer });
   }
 
-  #apply({ facts, unfounded }: MembershipVerdict): void {
-    for (const fact of facts) this.#record.apply(fact);
+  #apply({ facts, unfounded }: MembershipVerdict, as: "kept" | "claimed" = "kept"): void {
+    for (const fact of facts) {
+      if (as === "kept" || !this.#record.contradicts(fact)) this.#record.apply(fact);
+    }
     this.#note(unfounded);
   }
 

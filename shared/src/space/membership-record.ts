@@ -96,7 +96,7 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
     const known = this.#factsOf(id, entry);
     if (known?.has(id.index) === true) return;
     if (known === undefined && entry !== undefined) {
-      const name = `${this.signerOf(id.replica)}:${id.seq}:${entry}`;
+      const name = this.#nameOf(fact);
       const before = { ...id, replica: this.#logs.get(name) ?? id.replica };
       if (this.#factsOf(before, entry) !== undefined) this.#entries.delete(placeOf(before));
       this.#logs.set(name, id.replica);
@@ -106,6 +106,17 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
       (known ?? new Map<number, MembershipFact>()).set(id.index, fact),
     );
     this.#evaluated = undefined;
+  }
+
+  /** Whether another entry stands in its place, or its own in another log. */
+  contradicts(fact: MembershipFact): boolean {
+    const { id, entry } = fact;
+    if (this.#entries.has(placeOf(id))) return this.#factsOf(id, entry) === undefined;
+    return this.#logs.has(this.#nameOf(fact));
+  }
+
+  #nameOf({ id, entry }: MembershipFact): string {
+    return `${this.signerOf(id.replica)}:${id.seq}:${entry}`;
   }
 
   /** Undefined unless that very entry stands there. */
