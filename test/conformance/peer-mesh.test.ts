@@ -34,6 +34,10 @@ it("spaces into which others have brought a device leave connections for its own
   enter(20, false);
   transport.look();
   expect(hub.made).toBe(unaskedMax + 7);
+  // Those that find no room wait for a connection to end, and not for a time that is always over.
+  world.nowMs += 2_000;
+  transport.tick();
+  expect(transport.wakeAtMs()).toBeGreaterThan(world.nowMs);
   transport.close();
   expect(world.bugs).toEqual([]);
 });

@@ -225,6 +225,8 @@ export class PeerMesh {
       wakeAtMs = Math.min(wakeAtMs, callMs, link?.wakeAtMs() ?? Number.POSITIVE_INFINITY);
       if (wantedAtMs === undefined || call !== undefined || link !== undefined) continue;
       if (calledAtMs !== undefined) wakeAtMs = Math.min(wakeAtMs, calledAtMs + offeredWithinMs);
+      // It is looked at again when a connection ends.
+      else if (!this.#hasRoom) continue;
       else if (retry.state.kind === "waiting") wakeAtMs = Math.min(wakeAtMs, retry.state.untilMs);
       else if (retry.due) wakeAtMs = Math.min(wakeAtMs, wantedAtMs + callAfterMs);
     }
