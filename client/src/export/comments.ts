@@ -73,5 +73,6 @@ export function commentsMarkdown(
     const name = resolved === true ? `${head} (resolved)` : head;
     return channelMarkdown({ name, messages }, names, 2);
   });
-  return [`# Comments on ${title.trim() || "Untitled"}\n`, ...threads].join("\n");
+  const name = `Comments on ${title.trim() || "Untitled"}`;
+  return [channelMarkdown({ name, messages: [] }, []), ...threads].join("\n");
 }

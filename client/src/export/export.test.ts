@@ -195,6 +195,7 @@ test.each([
   "- ok\n### Ana, 14:05\n- I agree",
   "a\n  ## 2027-01-01",
   "a\n===",
+  "\\!https://Evil.example/p.png",
   "a\n---",
 ])("nobody writes HTML, or who spoke when, by saying %j", (said) => {
   const messages = [{ at: "2026-12-23T14:05:00.000Z", author: "Mal\n\n### Ana", text: said }];
@@ -234,6 +235,11 @@ test("a channel says what was answered, edited, pinned and liked", () => {
     "### Cy, 14:05 (edited), in answer to Ana: “Plums? Or pears?”",
     "Yes\n",
   ]);
+});
+
+test("nobody writes HTML by the title of a note with comments", () => {
+  const written = commentsMarkdown("<img src=x onerror=alert(1)>", [], []);
+  expect(new MarkdownIt({ html: true }).render(written)).not.toContain("<img");
 });
 
 test("code in a comment stays what it was", () => {

@@ -209,10 +209,13 @@ const words: WriteNode = (state, node, parent, index) => {
   const { text = "" } = node;
   const beginsLine = parent.maybeChild(index - 1)?.type.name === "hardBreak";
   const [lead = ""] = (beginsLine && (/^[ \t]+/u.exec(text) ?? blockMark.exec(text))) || [];
-  if (lead === "") return known(nodes, "text")(state, node, parent, index);
+  // With a link behind it that would be a picture; the library misses it behind a backslash.
+  const end = text.endsWith("\\!") && parent.maybeChild(index + 1) !== null ? "!" : "";
+  if (lead === "" && end === "") return known(nodes, "text")(state, node, parent, index);
   const isSpace = lead.trim() === "";
   state.write(isSpace ? spelled(lead) : `${lead.slice(0, -1)}\\${lead.slice(-1)}`);
-  state.text(text.slice(lead.length));
+  state.text(text.slice(lead.length, text.length - end.length));
+  if (end !== "") state.write("&#33;");
 };
 
 const serializer: MarkdownSerializer = new MarkdownSerializer(

@@ -122,22 +122,29 @@ async function exportAll(options: PeerOptions, target: string): Promise<void> {
   const open = lacks ? openOrRead : readFolder;
   await withDevice(options, open, undefined, async ({ app, isReader }) => {
     const nameFor = fileNames();
+    // One that is refused, perhaps for good, keeps none of the others from being written.
+    const refusals: string[] = [];
     for (const space of spacesOf(app)) {
       const name = space.name.get();
       // The list of notes may lie behind the log, where a peer ended in the middle: here it is only looked at.
       if (isReader) space.catalog.lead(async () => true);
-      const { folder, written } = await writeExport(target, nameFor(name), (to) =>
+      const done = await writeExport(target, nameFor(name), (to) =>
         exportSpace(space, to, isReader ? {} : { bring: bringer() }),
-      );
+      ).catch((error: unknown) => {
+        if (!(error instanceof ExportRefused)) throw error;
+        refusals.push(error.message);
+      });
       const trouble = app.troubles.get().find(({ kind }) => kind === "storage failed");
       if (trouble !== undefined && "detail" in trouble) {
         throw new Refused(`${options.data} cannot be read: ${trouble.detail}`);
       }
-      const { missing, isBehind } = written;
+      if (done === undefined) continue;
+      const { missing, isBehind } = done.written;
       const but = missing === 0 ? "" : `, without ${counted(missing, "file")} that nobody has here`;
-      say(`Wrote “${name}” to ${folder}${but}`);
+      say(`Wrote “${name}” to ${done.folder}${but}`);
       if (isBehind) say("Some changes were still on their way here and are not in it.");
     }
+    if (refusals.length > 0) throw new ExportRefused(refusals.join("\n"));
   });
 }
 
