@@ -78,6 +78,37 @@ it("words that were sent do not stay in the composer of the tab that somebody ha
   await vi.waitFor(() => expect(second.channel.draft.get().text).toBe(""), eventually);
 });
 
+it("a message that waits for a file takes along nothing that is chosen meanwhile", async () => {
+  const [first] = await talking(world, "Ana");
+  const chosen = new ChosenFiles(await first.space.files(), first.channel.id);
+  chosen.add([new File(["Signed"], "contract.txt")], 1e6);
+  const saying = chosen.say();
+  const object = await (
+    await first.space.files()
+  ).keep(new Blob(["Later"]), () => {}, new AbortController().signal);
+  const state = { kind: "ready", file: { name: "later.txt", object, preview: undefined } } as const;
+  chosen.all.set([
+    ...chosen.all.get(),
+    { id: 99, name: "later.txt", size: 5, picture: undefined, state },
+  ]);
+  expect((await saying)?.map(({ name }) => name)).toEqual(["contract.txt"]);
+});
+
+it("a tab that nobody is at does not write over what is typed in another", async () => {
+  const [first] = await talking(world, "Ana");
+  const { device, tag } = first.space.core;
+  const kept = () => device.models.draft(tag, first.channel.id);
+  first.channel.changeDraft({ text: "Hello and" });
+  first.tab.active.set(false);
+  const second = await follower(first);
+  second.channel.changeDraft({ text: "Hello and more" });
+  await vi.waitFor(async () => expect(await kept()).toContain("more"), eventually);
+  // "Hello" has waited for its file, and goes out now.
+  first.channel.changeDraft({ text: "and" });
+  first.tab.hide();
+  expect(await kept()).toContain("Hello and more");
+});
+
 it("a file that one tab has let go of is away for all", async () => {
   const [first] = await talking(world, "Ana");
   const second = await follower(first);

@@ -33,6 +33,9 @@ export interface ChosenFile {
 
 const nameOf = ({ object }: AttachedFile) => nameOfObject(object);
 
+const readyIn = (chosen: readonly ChosenFile[]): readonly AttachedFile[] =>
+  chosen.flatMap(({ state }) => (state.kind === "ready" ? state.file : []));
+
 const greatest = Math.max(...largestChoices) * 1e6;
 
 export class ChosenFiles {
@@ -54,11 +57,11 @@ export class ChosenFiles {
 
   /** As the draft has them: the page was loaded anew, or another tab has chosen, taken out or sent some. */
   async bringBack(): Promise<void> {
-    const before = this.#ready;
+    const before = readyIn(this.all.get());
     const drafted = await this.#files.draft(this.#channel);
     const names = new Set(drafted.map(nameOf));
     this.sent(before.filter((file) => !names.has(nameOf(file))));
-    const known = new Set([...before, ...this.#ready].map(nameOf));
+    const known = new Set([...before, ...readyIn(this.all.get())].map(nameOf));
     const come = drafted
       .filter((file) => !known.has(nameOf(file)))
       .map((file) => {
@@ -106,9 +109,11 @@ export class ChosenFiles {
    * `problem` says why, and nothing is to be sent without it.
    */
   async say(): Promise<readonly AttachedFile[] | undefined> {
+    // Another tab may add some meanwhile, for a later message.
+    const meant = new Set(this.all.get().map(({ id }) => id));
     const kept = await Promise.all([...this.#work.values()].map(({ isKept }) => isKept));
     if (kept.includes(false)) return undefined;
-    const files = this.#ready;
+    const files = readyIn(this.all.get().filter(({ id }) => meant.has(id)));
     if (files.length === 0) return files;
     const lost = await this.#files.say(files);
     this.sent(lost);
@@ -123,10 +128,6 @@ export class ChosenFiles {
     for (const { id, state } of this.all.get()) {
       if (state.kind === "ready" && files.includes(state.file)) this.#forget(id);
     }
-  }
-
-  get #ready(): readonly AttachedFile[] {
-    return this.all.get().flatMap(({ state }) => (state.kind === "ready" ? state.file : []));
   }
 
   /** Before anything of it is read. */

@@ -144,9 +144,9 @@ export class KeptDraft {
     this.#kept = text;
     this.#writing++;
     // A message that waited for its files goes out while its author may be writing in another tab.
-    const isBehind = text === "" && before !== undefined && !device.platform.page.active.get();
+    const isBehind = before !== undefined && !device.platform.page.active.get();
     const writing = isBehind
-      ? device.models.changeDraft(tag, this.#channel, (kept) => (kept === before ? "" : kept))
+      ? device.models.changeDraft(tag, this.#channel, (kept) => (kept === before ? text : kept))
       : device.models.putDraft(tag, this.#channel, text);
     writing
       .then(

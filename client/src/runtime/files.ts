@@ -43,7 +43,7 @@ export class SpaceFiles {
   readonly #drafts: DraftFiles;
   /** Counts what may have changed the lists of files. */
   readonly changes = new Cell(0);
-  /** Another tab has changed the draft of that channel. */
+  /** Another tab has changed the draft of that channel, or its files were sent. */
   readonly onDraft = new Events<DocumentId>();
   /** Somebody has stopped fetching that file, in whichever tab. */
   readonly onLeft = new Events<BlobId>();
@@ -149,6 +149,8 @@ export class SpaceFiles {
   async sent(channel: DocumentId, files: readonly AttachedFile[]): Promise<void> {
     await this.#drafts.drop(channel, files);
     this.#tellDraft(channel);
+    // Read again in between, they would stand in the composer once more.
+    this.onDraft.emit(channel);
   }
 
   #tellDraft(channel: DocumentId): void {

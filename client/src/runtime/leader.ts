@@ -245,6 +245,7 @@ export class Leader {
       return { kind: "mentioned", found };
     }
     if (question.kind === "free files") {
+      await this.#arrived(question.space);
       return { kind: "freed", files: await this.#spaces.get(question.space)?.freeFiles(question) };
     }
     if (question.kind === "answer asker") {
