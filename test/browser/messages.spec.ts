@@ -71,8 +71,11 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   const photo = await a.page.screenshot();
   await a.composer.fill("Both ");
   await a.page.getByRole("button", { name: "Emoji", exact: true }).click();
-  await a.page.getByRole("gridcell").first().click();
-  await expect(a.composer).toHaveValue(/^Both \p{Emoji}/u);
+  await a.page.getByRole("button", { name: "Medium dark" }).press("Enter");
+  await expect(a.page.getByRole("button", { name: "Medium dark", pressed: true })).toBeVisible();
+  await a.page.getByLabel("Find an emoji").fill("waving hand");
+  await a.page.getByRole("gridcell", { name: "Waving hand" }).click();
+  await expect(a.composer).toHaveValue("Both 👋🏾");
   await a.composer.fill("Both");
   const picker = a.page.getByLabel("Files to send", { exact: true }).first();
   await picker.setInputFiles([letter, { name: "plums.png", mimeType: "image/png", buffer: photo }]);

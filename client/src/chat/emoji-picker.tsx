@@ -2,14 +2,32 @@
  * All emoji, by search and by group: frimousse, with Emojibase's data from the relay that the app itself
  * comes from (vite.config.ts puts it there). Loaded when somebody opens it.
  */
-import { EmojiPicker } from "frimousse";
+import { EmojiPicker, type SkinTone } from "frimousse";
+import { useApp } from "../ui/app-context.ts";
+import { attempt } from "../ui/attempt.ts";
+import { useObservable } from "../ui/observable.ts";
 import "./emoji-picker.css";
 
+/** The person's choice, on all their devices. */
+const toneSetting = "emoji-tone";
+const tones: readonly (readonly [SkinTone, hand: string, words: string])[] = [
+  ["none", "✋", "No skin tone"],
+  ["light", "✋🏻", "Light"],
+  ["medium-light", "✋🏼", "Medium light"],
+  ["medium", "✋🏽", "Medium"],
+  ["medium-dark", "✋🏾", "Medium dark"],
+  ["dark", "✋🏿", "Dark"],
+];
+
 export function Picker({ onPick }: { readonly onPick: (emoji: string) => void }) {
+  const app = useApp();
+  const kept = useObservable(app.setting(toneSetting));
+  const [tone] = tones.find(([each]) => each === kept) ?? ["none"];
   return (
     <EmojiPicker.Root
       className="emoji-picker"
       columns={8}
+      skinTone={tone}
       emojibaseUrl="/emoji"
       onEmojiSelect={({ emoji }) => onPick(emoji)}
     >
@@ -42,6 +60,20 @@ export function Picker({ onPick }: { readonly onPick: (emoji: string) => void })
           }}
         />
       </EmojiPicker.Viewport>
+      <fieldset className="emoji-tones" aria-label="Skin tone">
+        {tones.map(([each, hand, words]) => (
+          <button
+            key={each}
+            type="button"
+            className="emoji"
+            aria-label={words}
+            aria-pressed={each === tone}
+            onClick={() => attempt(app.setSetting(toneSetting, each), "That could not be kept.")}
+          >
+            {hand}
+          </button>
+        ))}
+      </fieldset>
     </EmojiPicker.Root>
   );
 }

@@ -8,6 +8,8 @@ import { useApp, useSpace, useWays } from "../ui/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { IconButton } from "../ui/button.tsx";
 import { counted, namesInWords } from "../ui/list-words.ts";
+import { useMembers } from "../ui/members.ts";
+import { toldApart } from "../runtime/safety.ts";
 import { useNow, useObservable } from "../ui/observable.ts";
 import { Shape } from "../ui/shape.tsx";
 import { byWords, momentWords, untilWords } from "../ui/time-words.ts";
@@ -81,6 +83,7 @@ function Details({
 
 function Members({ info }: { readonly info: MessageInfo }) {
   const nowMs = useNow(30_000);
+  const names = new Map(useMembers().map((member) => [member.id, toldApart(member)]));
   return (
     <>
       {groups.map(({ level, title, shape }) => {
@@ -97,7 +100,7 @@ function Members({ info }: { readonly info: MessageInfo }) {
                 <li key={member.member} className="sync-line">
                   <Avatar id={member.member} name={member.name} size={24} />
                   <span className="sync-words">
-                    <bdi className="sync-label">{member.name}</bdi>
+                    <bdi className="sync-label">{names.get(member.member) ?? member.name}</bdi>
                     <span className="sync-aside">{memberWords(member, nowMs)}</span>
                     {member.devices.length > 1 &&
                       member.devices.map((device, at) => (

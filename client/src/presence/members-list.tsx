@@ -1,4 +1,5 @@
 /** The short list of members in the sidebar, without what only the panel has (members-panel.tsx). */
+import { toldApart } from "../runtime/safety.ts";
 import { useWays } from "../ui/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { BareButton } from "../ui/bare-button.tsx";
@@ -29,7 +30,7 @@ export function MembersList({ heading = false }: { readonly heading?: boolean })
           <li key={member.id} className="row">
             <BareButton className="row-link" onPress={() => setSide({ kind: "members" })}>
               <Avatar id={member.id} name={member.name} size={24} presence={member.presence} />
-              <bdi className="row-label">{member.name}</bdi>
+              <bdi className="row-label">{toldApart(member)}</bdi>
               <span className={heading ? "member-aside" : "visually-hidden"}>
                 {presenceWords(member, nowMs)}
               </span>

@@ -4,6 +4,7 @@
  */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { DeviceConnections, MemberRow } from "../runtime/api.ts";
+import { toldApart } from "../runtime/safety.ts";
 import { namesInWords } from "../ui/list-words.ts";
 
 /** From the upper left corner, in px. */
@@ -124,12 +125,14 @@ export function expected(members: readonly MemberRow[]): readonly DeviceConnecti
 }
 
 /** "You", "Ben, device 2". */
-export function nameOfDevice({ name, isMe, devices }: MemberRow, index: number): string {
-  const whose = isMe ? "You" : name;
+export function nameOfDevice(member: MemberRow, index: number): string {
+  const { isMe, devices } = member;
+  const whose = isMe ? "You" : toldApart(member);
   return devices.length > 1 ? `${whose}, device ${index + 1}` : whose;
 }
 
-function nameInSentence({ name, isMe, devices }: MemberRow, index: number): string {
+function nameInSentence(member: MemberRow, index: number): string {
+  const [{ isMe, devices }, name] = [member, toldApart(member)];
   if (devices.length === 1) return isMe ? "you" : name;
   return `${isMe ? "your" : `${name}’s`} device ${index + 1}`;
 }

@@ -5,6 +5,7 @@
 import { useEffect, useState } from "react";
 import { Server } from "lucide-react";
 import { useSpace } from "../ui/app-context.ts";
+import { toldApart } from "../runtime/safety.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { counted } from "../ui/list-words.ts";
 import { useObservable } from "../ui/observable.ts";
@@ -82,7 +83,7 @@ function Device({ nameWidth, ...device }: GraphDevice & { readonly nameWidth: nu
     >
       <Avatar id={id} name={name} size={32} presence={presence} />
       <span className="graph-name" title={whole} aria-hidden="true">
-        <bdi>{isMe ? "You" : name}</bdi>
+        <bdi>{isMe ? "You" : toldApart(member)}</bdi>
         {number !== undefined && <span>{number}</span>}
       </span>
       <span className="visually-hidden">
