@@ -5,6 +5,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { FileShelf } from "@skein/shared/device/file-shelf.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
@@ -409,6 +410,36 @@ it("leaves no gap in a channel that is open when its space begins anew", async (
   await his.toNewest();
   expect(texts()).toEqual(said.slice(-texts().length));
   expect(his.hasOlder.get()).toBe(true);
+}, 90_000);
+
+it("keeps no file of a message that was to disappear, which a snapshot does not have", async () => {
+  const ana = await world.browser("Ana").tab();
+  await ana.app.introduce("Ana");
+  const space = spaceOf(ana, await ana.app.createSpace("Garden"));
+  const ben = await joined("Ben", await link(space));
+  const general = await space.openChannel(space.core.documents.general);
+  const files = await ben.space.files();
+  await ben.space.setStays(general.id, 7);
+  await expect.poll(() => ben.space.channels.get()[0]?.stays?.days, eventually).toBe(7);
+  const object = await files.keep(new Blob(["1234"]), () => {}, new AbortController().signal);
+  const file = { name: "code.txt", object, preview: undefined };
+  await files.say([file]);
+  await (await ben.space.openChannel(general.id)).post("", undefined, [file]);
+  await untilKept(space, ben.space);
+  await expect.poll(() => ben.space.sync.get().waiting, eventually).toBe(0);
+  ben.browser.online.set(false);
+  for (let at = 0; at < 70; at++)
+    await space.core.append(general.id, () => [{ kind: 0x7f, payload: new Uint8Array() }]);
+  await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(space.sync.get().equal).toBe(true), eventually);
+  const relay = world.relayAt("http://relay.test");
+  relay?.stop();
+  await relay?.store.begin(space.tag, (await manifestOf(space)).logs);
+  relay?.start();
+  const shelf = new FileShelf(ben.space.core.device.kv, space.tag);
+  expect(await shelf.all()).toHaveLength(1);
+  ben.browser.online.set(true);
+  await expect.poll(() => shelf.all(), { ...eventually, timeout: 12_000 }).toEqual([]);
 }, 90_000);
 
 it("does not tell to have what is still to come, also when it begins anew", async () => {

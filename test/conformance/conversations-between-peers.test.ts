@@ -1,6 +1,11 @@
 /** Conversations of some members, where no relay is: their space's connections bring them together. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { attemptBytes } from "@skein/shared/protocol/signal.ts";
+import { decodeHandCode } from "@skein/shared/sync/hand-code.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { sealCode } from "@skein/client/runtime/hand-codes.ts";
+import { CarriedSignals } from "@skein/client/runtime/carried-signals.ts";
 import { LeaderPresence } from "@skein/client/runtime/leader-presence.ts";
 import {
   another,
@@ -55,4 +60,32 @@ it("one begins while the relay is down, goes on after a reload by the space's co
   await vi.waitFor(() => expect(textsIn(anas)).toContain("And pears"), eventually);
   const carriers = new Set(carrying.mock.calls.map(([to]) => to));
   expect(carriers).toEqual(new Set([ana, ben].map(({ space }) => space.core.replica)));
+});
+
+it("nobody becomes the way to another's device by bringing a signal of theirs", async () => {
+  const [ana, ben, cleo, dan] = await together(world, "Ana", "Ben", "Cleo", "Dan");
+  const others = [ben, cleo].map(({ space }) => space.core.me);
+  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
+  await channelOf(ben, tag);
+  const [anas, bens] = [spaceOf(ana.tab, tag).core, spaceOf(ben.tab, tag).core];
+  await vi.waitFor(() => expect(bens.memberOf(anas.replica)).toBeDefined(), eventually);
+  const carriers = [dan, cleo, ana].map(({ space }) => space.core.replica);
+  const sessions = carriers.map((each) => ({ withRelay: false, proven: new Set([each]) }));
+  const [carry, onSignal] = [vi.fn<() => void>(), vi.fn<() => void>()];
+  const outer = { core: ben.space.core, sessions: () => sessions as unknown as Session[], carry };
+  const carried = new CarriedSignals({
+    core: bens,
+    sessions: () => [],
+    outer: () => outer,
+    onSignal,
+  });
+  const call = { kind: "call", attempt: new Uint8Array(attemptBytes) } as const;
+  const code = decodeHandCode(await sealCode(anas, undefined, call));
+  if (typeof code === "string") throw new Error(code);
+  for (const carrier of carriers) carried.hear(carrier, code);
+  await vi.waitFor(() => expect(carried.reachable()).toContain(anas.replica), eventually);
+  carried.send(anas.replica, call);
+  await vi.waitFor(() => expect(carry).toHaveBeenCalled(), eventually);
+  expect(carry.mock.calls).toEqual([[ana.space.core.replica, expect.anything()]]);
+  expect(onSignal).toHaveBeenCalledOnce();
 });

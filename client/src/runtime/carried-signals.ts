@@ -47,23 +47,28 @@ export class CarriedSignals implements Sleeper {
 
   /** Replicas in the conversation to which signals can be carried now. */
   reachable(): readonly ReplicaId[] {
-    return this.#carriers().flatMap((carrier) => this.#behind.get(carrier) ?? []);
+    return this.#ways().map(([, replica]) => replica);
   }
 
   /** False if it has to go as any other whisper. */
   send(to: ReplicaId, signal: Signal): boolean {
-    const carrier = this.#carriers().find((each) => this.#behind.get(each) === to);
+    const [carrier] = this.#ways().find(([, replica]) => replica === to) ?? [];
     if (carrier !== undefined) this.#carry(carrier, to, signal);
     return carrier !== undefined;
   }
 
   hear(carrier: ReplicaId, code: HandCode): void {
     this.#effects.start(openCode(this.#options.core, code), (opened) => {
-      // Who can seal it has the keys; the connection tells whether they still belong here.
-      if (typeof opened === "string" || !this.#carriers().includes(carrier)) return;
+      if (typeof opened === "string" || !this.#speaksFor(carrier, opened.from)) return;
       this.#behind.set(carrier, opened.from);
       this.#options.onSignal(opened.from, opened.signal);
     });
+  }
+
+  /** A signal of theirs has come by the conversation's own ways. */
+  forget(replica: ReplicaId): void {
+    for (const [carrier, behind] of this.#behind)
+      if (behind === replica) this.#behind.delete(carrier);
   }
 
   wakeAtMs(): number {
@@ -96,6 +101,24 @@ export class CarriedSignals implements Sleeper {
   #carry(carrier: ReplicaId, to: ReplicaId | undefined, signal: Signal): void {
     const { core, outer } = this.#options;
     this.#effects.start(sealCode(core, to, signal), (code) => outer()?.carry(carrier, code));
+  }
+
+  #ways(): readonly (readonly [carrier: ReplicaId, replica: ReplicaId])[] {
+    return [...this.#behind].filter(([carrier, replica]) => this.#speaksFor(carrier, replica));
+  }
+
+  /** Whoever was ever in the conversation can bring anybody's old signals, or seal new ones. */
+  #speaksFor(carrier: ReplicaId, replica: ReplicaId): boolean {
+    const { core, outer } = this.#options;
+    const space = outer()?.core;
+    if (space === undefined || !this.#carriers().includes(carrier)) return false;
+    const { founding, members } = core.membership.get();
+    // This device has the keys and nothing else yet.
+    if (founding === undefined) return true;
+    const member = space.memberOf(carrier);
+    if (member === undefined || members.get(member)?.hasLeft !== false) return false;
+    const device = deviceOf(core, replica);
+    return device === undefined || device === deviceOf(space, carrier);
   }
 
   #carriers(): readonly ReplicaId[] {

@@ -3,9 +3,11 @@
  * (shared/device/expiring.ts), tells whoever shows it, and has the relay do the same.
  */
 import { expiryOf } from "@skein/shared/chat/amendment.ts";
+import { fileKind } from "@skein/shared/chat/file.ts";
+import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { expire, type ExpiringOptions } from "@skein/shared/device/expiring.ts";
+import { expire, type ExpiringOptions, stillToGo } from "@skein/shared/device/expiring.ts";
 import { leftEntries, nextExpiryMs } from "@skein/shared/device/expiry-rows.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
@@ -44,6 +46,23 @@ export class LeaderExpiry implements Sleeper {
   /** A relay is there: it may have to be told. */
   connected(): void {
     this.#wake(0);
+  }
+
+  /**
+   * A snapshot is about to take the place of these entries. Resolves with what lets go of their files and unfinished
+   * edits, for when it has.
+   */
+  async beforeInstalling(vector: VersionVector): Promise<() => Promise<unknown>> {
+    const { core, beforeGoing } = this.#options;
+    const { kv, store } = core.device;
+    const matters = ({ replica, plain }: OpenedEntry): boolean => {
+      const isOwn = core.memberOf(replica) === core.me;
+      const hasFiles = plain?.operations.some(({ kind }) => kind === fileKind) === true;
+      // Others still show the message, and may wait for a file that only this device has.
+      return hasFiles ? !isOwn || core.outgoing.get().size === 0 : isOwn;
+    };
+    const entries = await stillToGo({ kv, store, keyring: core.keyring }, vector, matters);
+    return () => Promise.all([beforeGoing(entries), forgetEdits(core, entries)]);
   }
 
   wakeAtMs(): number {

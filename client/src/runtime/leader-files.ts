@@ -46,8 +46,6 @@ const renewalOf = ({ tag }: SpaceCore): string => `files/${tag}`;
 export interface LeaderFilesOptions {
   readonly core: SpaceCore;
   readonly sessions: () => Iterable<Session>;
-  /** Whether what it has is safe without this device. */
-  readonly keeps: (session: Session) => boolean;
   readonly onChanged: () => void;
 }
 
@@ -62,7 +60,7 @@ export class LeaderFiles implements Sleeper {
   #closed = false;
 
   constructor(options: LeaderFilesOptions) {
-    const { core, sessions, keeps, onChanged } = options;
+    const { core, sessions, onChanged } = options;
     const { device, tag } = core;
     this.#options = options;
     this.shelf = new FileShelf(device.kv, tag);
@@ -72,7 +70,6 @@ export class LeaderFiles implements Sleeper {
       suite: device.suite,
       shelf: this.shelf,
       sessions,
-      keepers: () => [...sessions()].filter(keeps),
       onDone: (object, way, source) => {
         // Its author takes it for sent now, and may never bring it to a relay.
         if (source?.withRelay === false) this.#try(this.#renewals.update(renewalOf(core), () => 0));

@@ -3,6 +3,7 @@
  * browser has around them: engines that are loaded when they are needed, a person who may be busy, and an
  * owner's keys.
  */
+import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { SnapshotEngines } from "@skein/shared/device/snapshot/checkpoint.ts";
 import { topicName } from "@skein/shared/device/register-board.ts";
 import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
@@ -35,6 +36,8 @@ export interface LeaderSnapshotsOptions {
   readonly onChanged: () => void;
   /** The log of this device has forked: what it wrote would be lost by taking a snapshot in. */
   readonly onOwnAtStake: () => void;
+  /** Resolves with what is to be done once a snapshot of that vector is taken in. */
+  readonly beforeInstalling: (vector: VersionVector) => Promise<() => Promise<unknown>>;
   /** Asks every relay of the space that is connected. */
   readonly request: (request: RelayRequest) => Promise<Answer>;
 }
@@ -60,6 +63,7 @@ export class LeaderSnapshots {
     const isLacking = lacksOldKeys(device.suite, core.record.get());
     const policy = isLacking ? { ...usual, worthEntries: 1 } : usual;
     const idleAtMs = () => this.#writtenAtMs + policy.idleAfterMs;
+    let afterInstalling: (() => Promise<unknown>) | undefined;
     this.keeper = new SnapshotKeeper({
       env,
       self: core.replica,
@@ -82,12 +86,19 @@ export class LeaderSnapshots {
         isOwner: () => core.record.get().seeds.role === "owner",
         memberOf: this.#memberOf,
         onOwnAtStake: options.onOwnAtStake,
-        beforeInstalling: () => this.#keepPasts(),
+        beforeInstalling: async (vector) => {
+          await this.#keepPasts();
+          afterInstalling = await options.beforeInstalling(vector);
+        },
         engines: () => enginesOf(core),
         order: (number, snapshot, rows) => this.#order(number, snapshot, rows),
         onArrived: (author, witnesses) => {
           this.#arrived = { author, witnesses };
           this.#pasts.arrived();
+          afterInstalling?.().catch((error: unknown) =>
+            device.troubles.storage(`expiry ${core.tag}`, error),
+          );
+          afterInstalling = undefined;
           onChanged();
         },
         onFilled: (document) => {

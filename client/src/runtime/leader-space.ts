@@ -257,6 +257,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       isPartial: base.isPartial,
       onChanged: () => host.onChanged(),
       onOwnAtStake: () => this.onFork(core.replica),
+      beforeInstalling: (vector) => this.#expiry.beforeInstalling(vector),
       request: (request) => host.request(request),
     });
     const onSignal = (from: ReplicaId, signal: Signal) => {
@@ -288,7 +289,10 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       onReceipts: (from, parts) => this.#receipts.hear(from, parts),
       onDue: () => host.onDue(),
       onAwareness: (news) => host.onAwareness(tag, news),
-      onSignal,
+      onSignal: (from, signal) => {
+        this.carried.forget(from);
+        onSignal(from, signal);
+      },
       onCarried: (from, code) => host.onCarried(from, code),
       onPlea: (from, plea) => this.#answer(from, plea),
       onKeys: (from, content) => this.keys.hear(from, content),
@@ -313,7 +317,6 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#files = new LeaderFiles({
       core,
       sessions: () => this.replica.exchange.sessions,
-      keeps: (session) => this.#keeps(session),
       onChanged: () => host.onChanged(),
     });
     this.#expiry = new LeaderExpiry({
@@ -484,11 +487,6 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   #memberAt(replica: ReplicaId): Member | undefined {
     const member = this.core.memberOf(replica);
     return member && this.core.membership.get().members.get(member);
-  }
-
-  /** What it has is safe without this device. No relay ever gets it from a reader's. */
-  #keeps(session: Session): boolean {
-    return session.durable && (session.isSource || this.core.record.get().relays.length === 0);
   }
 
   /** Owners' devices that are here and come before this one. */
@@ -695,7 +693,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   onOwnStored(): void {
     const { core } = this;
     const durable = [...this.replica.exchange.sessions].filter(
-      (session) => this.#keeps(session) && session.isFollowing,
+      (session) => session.keeps && session.isFollowing,
     );
     if (durable.length === 0) return;
     const storedTo = Math.max(...durable.map((session) => session.storedTo(core.log)));

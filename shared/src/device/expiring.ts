@@ -7,6 +7,7 @@
  * and says nothing but what messages say; what would, stays (`disappears`).
  */
 import { expiryOf } from "../chat/amendment.ts";
+import { seqOf, type VersionVector } from "../clock/version-vector.ts";
 import { dayMs, saidToExpireAtMs } from "../crdt/op/expiry.ts";
 import type { Keyring } from "../crypto/keyring.ts";
 import type { ReplicaId } from "../id/id.ts";
@@ -107,6 +108,36 @@ export async function expire(options: ExpiringOptions, nowMs: number): Promise<E
     },
   );
   return { entries, isMore: found.size === atOnce };
+}
+
+/**
+ * Entries within that vector that are still to disappear, and `matter`. A snapshot has none of them, and leaves no
+ * word of when they were due.
+ */
+export async function stillToGo(
+  options: ExpiringOptions,
+  vector: VersionVector,
+  matters: (entry: OpenedEntry) => boolean,
+): Promise<readonly OpenedEntry[]> {
+  const { space } = options.keyring;
+  const all = await options.kv.read([stores.expiries], (tx) =>
+    dueEntries(tx, space, Number.MAX_SAFE_INTEGER - 1),
+  );
+  const within = all.filter(({ replica, seq }) => seq <= seqOf(vector, replica));
+  const found: OpenedEntry[] = [];
+  for (const [replica, rows] of Map.groupBy(within, (each) => each.replica)) {
+    let readTo = 0;
+    const seqs = new Set(rows.map(({ seq }) => seq).toSorted((a, b) => a - b));
+    for (const seq of seqs) {
+      const opened = seq > readTo ? await opening(options, replica, seq) : [];
+      if (opened === "damaged") continue;
+      readTo = opened.at(-1)?.seq ?? readTo;
+      found.push(
+        ...opened.filter((each) => seqs.has(each.seq) && disappears(each) && matters(each)),
+      );
+    }
+  }
+  return found;
 }
 
 /** Looked at beyond those that are let go of, for some may lie on damaged ground. */

@@ -33,9 +33,13 @@ export async function dueEntries(
   tx: Reading,
   space: SpaceTag,
   nowMs: number,
-  limit: number,
+  limit?: number,
 ): Promise<DueEntry[]> {
-  const range = { from: [space], before: [space, nowMs + 1], limit };
+  const range = {
+    from: [space],
+    before: [space, nowMs + 1],
+    ...(limit !== undefined && { limit }),
+  };
   const rows = await tx.range(stores.expiries, range);
   return rows.map(({ key, value }) => ({
     dueMs: partOf<number>(key, 1),

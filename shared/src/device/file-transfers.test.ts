@@ -22,7 +22,7 @@ function open(
   askForBlob: (request: BlobRequest) => Promise<BlobAnswer>,
   mode: "read" | "write" = "write",
 ) {
-  const relay = { isClosed: false, withRelay: true, mode } as const;
+  const relay = { isClosed: false, withRelay: true, keeps: true, mode } as const;
   const onDone = vi.fn<() => void>();
   const shelf = new FileShelf(new MemoryDisk(deviceStores).open(), spaceTag(new Uint8Array(16)));
   const transfers = new FileTransfers({
@@ -30,7 +30,6 @@ function open(
     suite,
     shelf,
     sessions: () => [{ ...relay, askForBlob }],
-    keepers: () => [],
     onDone,
     onShared: () => {},
     onChanged: () => {},

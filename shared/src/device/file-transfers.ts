@@ -46,15 +46,13 @@ export interface Transfer {
   readonly stands: Standstill | undefined;
 }
 
-type Party = Pick<Session, "isClosed" | "withRelay" | "mode" | "askForBlob">;
+type Party = Pick<Session, "isClosed" | "withRelay" | "keeps" | "mode" | "askForBlob">;
 
 export interface FileTransfersOptions {
   readonly clock: Clock;
   readonly suite: Pick<Suite, "hash" | "hashLong">;
   readonly shelf: FileShelf;
   readonly sessions: () => Iterable<Party>;
-  /** Those among them where a file is safe without this device. */
-  readonly keepers: () => Iterable<Party>;
   /** All of it is at a relay, or on this device. @param source of its last piece. */
   readonly onDone: (object: ObjectRef, way: Transfer["way"], source: Party | undefined) => void;
   /** Another device has all of what no relay has yet: it is safe to lose this one. */
@@ -283,8 +281,8 @@ export class FileTransfers {
   }
 
   async #isElsewhere({ object }: Job): Promise<boolean> {
-    for (const party of [...this.#options.keepers()]) {
-      if (party.withRelay) continue;
+    for (const party of this.#parties()) {
+      if (party.withRelay || !party.keeps) continue;
       const answer = await party.askForBlob({ type: "keep", blobs: object.chunks });
       if (answer.type === "lacking" && answer.blobs.length === 0) return true;
     }

@@ -174,7 +174,7 @@ describe("what a whisper says", () => {
   });
 
   it("is ignored where a later version said it, and refused where it makes no sense", () => {
-    expect(decodeWhisperContent(Uint8Array.of(12, 1, 2))).toEqual({ kind: "unknown", number: 12 });
+    expect(decodeWhisperContent(Uint8Array.of(13, 1, 2))).toEqual({ kind: "unknown", number: 13 });
     expect(isMalformed(decodeWhisperContent(new Uint8Array()))).toBe(true);
     expect(isMalformed(decodeWhisperContent(Uint8Array.of(1, 5)))).toBe(true);
     expect(isMalformed(decodeWhisperContent(Uint8Array.of(2, 1)))).toBe(true);

@@ -275,6 +275,11 @@ export class Session implements RunSource, Suspect {
     return this.#mayAppend && this.#isHeeded?.() !== false;
   }
 
+  /** What it has is safe without this party. No relay ever gets it from a reader's device. */
+  get keeps(): boolean {
+    return this.durable && this.isSource;
+  }
+
   /** The other party takes entries for sent that were passed over here. */
   get hasPassedOver(): boolean {
     return this.#hasPassedOver;

@@ -62,7 +62,7 @@ export interface KeeperHost {
   /** A snapshot would take the place of own entries that nobody else may have: our log has forked. */
   onOwnAtStake(): void;
   /** What is derived from entries is about to be replaced: the last chance to keep more of it. */
-  beforeInstalling?(): Promise<void>;
+  beforeInstalling?(vector: VersionVector): Promise<void>;
   /** Loads the engines of documents. */
   engines(): Promise<SnapshotEngines>;
   /** Signs the order as an owner and sends it to every relay that is connected. */
@@ -325,7 +325,7 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     if (found === undefined || offerKey(found) !== offerKey(offer)) return "unusable";
     const { author, digest, root, witnesses } = found;
     const unconfirmed = witnesses.length === 0 ? { digest, author } : undefined;
-    await host.beforeInstalling?.();
+    await host.beforeInstalling?.(vectorOf(manifest));
     const before = [...this.heads];
     const outcome = await replica.install(async (applied) => {
       const appliedAtMs = env.clock.now();
