@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Role } from "@skein/client/runtime/api.ts";
 import {
+  another,
   arrive,
   eventually,
   inviteFrom,
@@ -107,6 +108,17 @@ it("what only a reader has stays in the outbox: no relay would ever get it from 
   await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
   await shows(ben, "Plums");
   expect(ana.space.sync.get().waiting).toBe(1);
+
+  // Nor does it count after a reload, when the ticks come from the disk.
+  ana.tab.close();
+  const { core, sync } = (await another(ana)).space;
+  const isSent = vi.fn<() => void>();
+  void core.untilSent(core.head.get()).then(isSent);
+  await vi.waitFor(
+    () => expect(sync.get()).toMatchObject({ waiting: 1, network: { kind: "waiting" } }),
+    eventually,
+  );
+  expect(isSent).not.toHaveBeenCalled();
   relay.start();
-  await vi.waitFor(() => expect(ana.space.sync.get().waiting).toBe(0), eventually);
+  await vi.waitFor(() => expect(isSent).toHaveBeenCalled(), eventually);
 });

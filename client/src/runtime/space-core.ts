@@ -43,7 +43,7 @@ import type {
 import { knownDocument } from "@skein/shared/log/known-document.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import type { LogHead, StoredRegister } from "@skein/shared/log/store.ts";
-import { type LedgerOwner, ReceiptLedger } from "@skein/shared/receipt/ledger.ts";
+import type { ReceiptLedger } from "@skein/shared/receipt/ledger.ts";
 import type { Roster } from "@skein/shared/receipt/receipt.ts";
 import { signAdmission } from "@skein/shared/space/admission.ts";
 import { displayName } from "@skein/shared/space/member.ts";
@@ -64,6 +64,7 @@ import { foundingOf } from "./key-record.ts";
 import { logLock } from "./log-lock.ts";
 import { Cell, Events, Soon, until } from "./observable.ts";
 import { type ReceiptRow, readReceiptRow } from "./receipt-rows.ts";
+import { SpaceReceipts } from "./space-receipts.ts";
 import { type SpaceRecord, SpaceRecords } from "./space-records.ts";
 import type { SentMarks } from "./status.ts";
 
@@ -114,8 +115,6 @@ export class SpaceCore {
   readonly sent = new Cell<SentMarks>({ sentTo: 0, storedTo: 0 });
   /** Files of own messages, by name, that only this device has in whole. */
   readonly outgoing = new Cell<ReadonlySet<BlobId>>(new Set());
-  /** The most that was ever known of where own entries have come. */
-  ledger: ReceiptLedger;
   /** Changes with what the board and the ledger say. */
   readonly registersVersion = new Cell(0);
 
@@ -158,6 +157,7 @@ export class SpaceCore {
   readonly #members: MembershipGate;
   readonly #records: SpaceRecords;
   readonly #topics = new Map<RegisterName, RegisterTopic>();
+  readonly #receipts = new SpaceReceipts(this, () => this.#topics.values());
   readonly #writer: Writer;
   #appliedVersion = 0;
   #log: ReplicaId;
@@ -168,8 +168,6 @@ export class SpaceCore {
   /** Numbers of the registers by which those are known who may only read. */
   readonly #met = new Map<ReplicaId, number>();
   #whispers = 0;
-  /** Devices of this person here. */
-  #ownCount = 1;
   /** Counts what was heard of own files, which may be newer than what is read meanwhile. */
   #filesHeard = 0;
   /** All who are here tell of a message within a second or two: views are drawn anew for many at once. */
@@ -250,8 +248,9 @@ export class SpaceCore {
       const member = memberByReplica.get(replica);
       return member === undefined || members.get(member)?.role !== "reader";
     };
-    this.ledger = new ReceiptLedger(this.#ledgerOwner);
-    this.membership.subscribe(() => this.#noteOwn());
+    this.membership.subscribe(() => {
+      if (this.#receipts.noteOwn()) this.#registersChanged();
+    });
     // What somebody said who turns out to be removed by then stays for nobody.
     const isCut = (entry: ReadyEntry) =>
       !["through", "alone"].includes(this.#members.passes(entry));
@@ -442,8 +441,13 @@ export class SpaceCore {
     }
     if (!news) return;
     await this.board.know(topics);
-    for (const topic of topics) this.#noteAll(topic);
+    for (const topic of topics) this.#receipts.noteAll(topic);
     this.#registersChanged();
+  }
+
+  /** The most that was ever known of where own entries have come. */
+  get ledger(): ReceiptLedger {
+    return this.#receipts.ledger;
   }
 
   /** Who is who, for receipts. */
@@ -495,9 +499,9 @@ export class SpaceCore {
     });
   }
 
-  /** Resolves once another durable party has the own entries up to `seq`. */
+  /** Resolves once a durable party that can pass them on has the own entries up to `seq`. */
   untilSent(seq: number): Promise<void> {
-    return until(this.sent, () => this.sent.get().sentTo >= seq);
+    return until(this.sent, () => this.sent.get().storedTo >= seq);
   }
 
   /** The next part of a snapshot that comes for the document, or the next leader, who knows nothing yet. */
@@ -605,7 +609,7 @@ export class SpaceCore {
     if (!(await this.board.take(register))) return;
     const topic = this.#topics.get(register.name);
     if (topic?.kind === "introduction") await this.#meetReaders();
-    if (topic !== undefined) this.#note(topic, register.replica);
+    if (topic !== undefined) this.#receipts.note(topic, register.replica);
     // Who was away gets those of all devices at once.
     const isReceipt = topic?.kind === "clock" || topic?.kind === "read";
     if (isReceipt && this.memberOf(register.replica) !== this.me) this.#receiptsHeard.ask();
@@ -614,26 +618,16 @@ export class SpaceCore {
 
   /** Another device tells ahead of its registers how far it has, or has read, what was written here. */
   heardReceipts(from: ReplicaId, parts: readonly ReceiptPart[]): void {
-    this.#takeParts(from, parts);
+    const take = () => {
+      if (this.#receipts.takeParts(from, parts)) this.#receiptsHeard.ask();
+    };
+    take();
     if (!this.ownReplicas().has(from)) return;
     // What is unread follows from these, also where this tab has not looked yet.
     const topics = parts.flatMap(({ document }) =>
       document ? [{ kind: "read", document } as const] : [],
     );
-    this.know(topics).then(() => this.#takeParts(from, parts), this.device.onBug);
-  }
-
-  #takeParts(from: ReplicaId, parts: readonly ReceiptPart[]): void {
-    const atMs = this.device.env.clock.now();
-    for (const { document, vector: told } of parts) {
-      // Of made-up logs a register holds so many and no more; whispers come without end.
-      const isKnown = (log: ReplicaId) => this.memberOf(this.signerOf(log)) !== undefined;
-      const vector = new Map([...told].filter(([log]) => isKnown(log)));
-      if (!this.board.takePart(from, { document, vector })) continue;
-      if (document === undefined) this.ledger.noteClock(from, vector, atMs);
-      else this.#noteMark(document, from, vector);
-      this.#receiptsHeard.ask();
-    }
+    this.know(topics).then(take, this.device.onBug);
   }
 
   /** As the database has it: whoever sends files may die before they tell that one was sent. */
@@ -857,62 +851,12 @@ export class SpaceCore {
   }
 
   #recall({ ledger, storedTo }: ReceiptRow): void {
-    this.ledger = new ReceiptLedger(this.#ledgerOwner, ledger);
+    this.#receipts.recall(ledger);
     const before = this.sent.get();
     this.sentUpTo({
       sentTo: this.ledger.storedTo(this.log),
       storedTo: Math.max(before.storedTo, storedTo),
     });
-  }
-
-  get #ledgerOwner(): LedgerOwner {
-    return {
-      log: () => this.log,
-      signerOf: (log) => this.signerOf(log),
-      head: () => this.head.get(),
-      isMine: (replica) => this.memberOf(replica) === this.me,
-    };
-  }
-
-  /** What somebody's register says about own entries. */
-  #note(topic: RegisterTopic, replica: ReplicaId): void {
-    const atMs = this.device.env.clock.now();
-    if (topic.kind === "clock") this.ledger.noteClock(replica, this.board.clock(replica), atMs);
-    else if (topic.kind === "read") {
-      const { document } = topic;
-      this.#noteMark(document, replica, this.board.readMark(document, replica));
-    } else if (topic.kind === "receipts") {
-      // Marks may have come ahead of the word that they are told again.
-      const member = this.memberOf(replica);
-      const devices = member === undefined ? [] : this.roster.replicasOf(member);
-      const reads = [...this.#topics.values()].filter(({ kind }) => kind === "read");
-      for (const device of devices) for (const read of reads) this.#note(read, device);
-    }
-  }
-
-  /** A device that was offline when its person switched receipts off may tell once more before it hears of that. */
-  #noteMark(document: DocumentId, replica: ReplicaId, mark: VersionVector): void {
-    const member = this.memberOf(replica);
-    if (mark.size === 0 || (member !== undefined && !this.roster.sharesReads(member))) return;
-    this.ledger.noteMark(document, replica, mark, this.device.env.clock.now());
-  }
-
-  /** What others said of another device of this person's counts from when it is known to be one. */
-  #noteOwn(): void {
-    const { size } = this.ownReplicas();
-    if (size === this.#ownCount) return;
-    this.#ownCount = size;
-    for (const topic of this.#topics.values()) this.#noteAll(topic);
-    this.#registersChanged();
-  }
-
-  #noteAll(topic: RegisterTopic): void {
-    if (topic.kind === "read") {
-      for (const replica of this.board.readers(topic.document).keys()) this.#note(topic, replica);
-    } else {
-      for (const replica of this.membership.get().memberByReplica.keys())
-        this.#note(topic, replica);
-    }
   }
 
   #registersChanged(): void {
