@@ -109,6 +109,15 @@ it("a tab that nobody is at does not write over what is typed in another", async
   expect(await kept()).toContain("Hello and more");
 });
 
+it("what somebody types is kept when they leave the tab, whatever another has kept meanwhile", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { device, tag } = ana.space.core;
+  await device.models.putDraft(tag, ana.channel.id, "the rest of a message that waited");
+  ana.channel.changeDraft({ text: "Pasted" });
+  ana.tab.active.set(false);
+  expect(await device.models.draft(tag, ana.channel.id)).toContain("Pasted");
+});
+
 it("a file that one tab has let go of is away for all", async () => {
   const [first] = await talking(world, "Ana");
   const second = await follower(first);

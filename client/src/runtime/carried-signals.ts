@@ -112,11 +112,10 @@ export class CarriedSignals implements Sleeper {
     const { core, outer } = this.#options;
     const space = outer()?.core;
     if (space === undefined || !this.#carriers().includes(carrier)) return false;
-    const { founding, members } = core.membership.get();
-    // This device has the keys and nothing else yet.
-    if (founding === undefined) return true;
+    // Of whom nothing is known here may have come in since: the connection tells.
     const member = space.memberOf(carrier);
-    if (member === undefined || members.get(member)?.hasLeft !== false) return false;
+    if (member === undefined || core.membership.get().members.get(member)?.hasLeft === true)
+      return false;
     const device = deviceOf(core, replica);
     return device === undefined || device === deviceOf(space, carrier);
   }

@@ -67,6 +67,8 @@ export class KeptDraft {
   #kept: string | undefined = "";
   /** Writes that have not come to their end. */
   #writing = 0;
+  /** Somebody was at this tab when it changed last: then it is the newest of all tabs. */
+  #isTyped = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** One for a tab, however often it opens the channel: a message may be sent when that was left, or is open anew. */
@@ -97,6 +99,7 @@ export class KeptDraft {
   change(change: Partial<Draft>): void {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.keep(), keepAfterMs);
+    this.#isTyped = this.#core.device.platform.page.active.get();
     this.#text.set(encodeDraft({ ...this.now.get(), ...change }));
   }
 
@@ -144,7 +147,8 @@ export class KeptDraft {
     this.#kept = text;
     this.#writing++;
     // A message that waited for its files goes out while its author may be writing in another tab.
-    const isBehind = before !== undefined && !device.platform.page.active.get();
+    const isBehind =
+      before !== undefined && !device.platform.page.active.get() && (text === "" || !this.#isTyped);
     const writing = isBehind
       ? device.models.changeDraft(tag, this.#channel, (kept) => (kept === before ? text : kept))
       : device.models.putDraft(tag, this.#channel, text);

@@ -191,6 +191,14 @@ it("a first entry that never comes out holds up nobody who had built on the true
   expect(delivery.take(100).map((each) => each.entry.replica)).toEqual([branch, other]);
 });
 
+it("for a snapshot nothing comes out that names a log of which nothing has", () => {
+  const delivery = new Delivery(nothing, () => "through", { needsNamed: true });
+  delivery.know(branch, { ...split.branch, seq: 1 });
+  delivery.add(entry(log, 1, 1));
+  delivery.add(entry(other, 1, 2, [branch, 1]));
+  expect(delivery.take(100).map((each) => each.entry.replica)).toEqual([log]);
+});
+
 it("who may not write brings nothing out by a second past either", () => {
   const delivery = new Delivery(nothing, ({ replica, seq }) => {
     if (replica === other) return "through";

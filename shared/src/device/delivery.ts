@@ -71,8 +71,14 @@ export class Delivery {
   /** Those among them that are to be tried again. */
   readonly #called: ReplicaId[] = [];
   readonly #passageOf: Gate["passes"];
+  readonly #needsNamed: boolean;
 
-  constructor(applied: AppliedState, passes: Gate["passes"]) {
+  /**
+   * @param needsNamed nothing comes out before something of each log that it names has, though another branch fulfils
+   *   it: a snapshot keeps the names, and can name its own logs only.
+   */
+  constructor(applied: AppliedState, passes: Gate["passes"], { needsNamed = false } = {}) {
+    this.#needsNamed = needsNamed;
     this.#version = applied.version;
     this.#vector = new Map(applied.vector);
     this.#frontier = new Map(applied.frontier.map(({ replica, seq }) => [replica, seq]));
@@ -266,7 +272,7 @@ export class Delivery {
       // Two ids with one prefix take 2^32 replicas or a grinder; waiting for both is right for both.
       for (const replica of named) {
         const one = this.#outAs(replica, seq);
-        if (one === undefined) {
+        if (one === undefined || (this.#needsNamed && !this.#vector.has(replica))) {
           waitsFor(replica, seq);
           return this.#signerOf(replica);
         }

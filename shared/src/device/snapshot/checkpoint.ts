@@ -195,7 +195,9 @@ class Step {
     this.#ports = ports;
     this.#base = base;
     const applied = appliedStateOf(base ?? { logs: [], frontier: [], lamport: 0 }, 0);
-    this.#delivery = new Delivery(applied, (entry) => ports.gate.passes(entry));
+    this.#delivery = new Delivery(applied, (entry) => ports.gate.passes(entry), {
+      needsNamed: true,
+    });
     for (const { replica, hash, branch } of base?.logs ?? []) {
       this.#hashes.set(replica, hash);
       if (branch !== undefined) this.#branches.set(replica, branch);
