@@ -10,6 +10,7 @@ import {
   spaceOf,
   textsIn,
   untilAlone,
+  untilKept,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 
@@ -35,6 +36,35 @@ function itemOf({ space }: Talker, words: string) {
   if (item === undefined) throw new Error(`${words} does not wait`);
   return item;
 }
+
+it("a change is as old as it is, though its entry says no time", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { channel, space } = ana;
+  await channel.post("Friday");
+  await waitsFor(ana, []);
+  await new Promise((done) => setTimeout(done, 600));
+  world.aheadMs += 3 * 86_400_000;
+  space.syncNow();
+  await vi.waitFor(() => expect(space.sync.get()).toMatchObject({ equal: true }), eventually);
+  await channel.post("Monday");
+  await space.core.untilSent(space.core.head.get() + space.core.pending);
+  relay.stop();
+  await channel.react(channel.messages.get()[0]?.key ?? "", "👍", true);
+  const age = async ({ space: its }: Talker) => {
+    await vi.waitFor(
+      () => expect(its.outbox.get().map(({ label }) => label)).toContain("👍"),
+      eventually,
+    );
+    return Math.round((world.env.clock.now() - (its.outbox.get()[0]?.sinceMs ?? 0)) / 86_400_000);
+  };
+  expect(await age(ana)).toBe(0);
+
+  world.aheadMs += 2 * 86_400_000;
+  await channel.post("Wednesday");
+  await untilKept(space, space);
+  ana.tab.close();
+  expect(await age(await another(ana))).toBe(2);
+});
 
 it("what never left is taken back for good, in every tab, and the rest goes out in order", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");

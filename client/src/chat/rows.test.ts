@@ -82,6 +82,13 @@ describe("the rows of a channel", () => {
     expect(rows(noon + 5 * minute, { hasNewer: true })).toBe("|Ab*C");
   });
 
+  it("do not say it above what was said before, for one clock that is ahead", () => {
+    const times = [noon, new Date(2036, 10, 18).getTime(), noon + minute, noon + 3 * minute];
+    const messages = ["a", "b", "c", "d"].map((key, at) => message(key, "ana", times[at] ?? 0));
+    const set = { atMs: noon + 2 * minute, hasOlder: false, hasNewer: false };
+    expect(drawn(rowsOf(messages, undefined, set))).toBe("|A|B|C~D");
+  });
+
   it("keep causal order though a clock runs ten years ahead", () => {
     const messages = [
       message("a", "ana", noon),

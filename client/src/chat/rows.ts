@@ -56,8 +56,9 @@ export function rowsOf(
 
 /** Before which of them it was set; undefined if that is not among these. */
 function placeOf({ atMs, hasOlder, hasNewer }: SetStays, messages: readonly Message[]) {
-  const next = messages.findIndex((message) => message.atMs > atMs);
-  if (next < 0) return hasNewer ? undefined : messages.length;
+  // Rather too far down: above a message that stays for ever it would be a promise.
+  const next = messages.findLastIndex((message) => message.atMs <= atMs) + 1;
+  if (next === messages.length) return hasNewer ? undefined : next;
   return next === 0 && hasOlder ? undefined : next;
 }
 

@@ -43,3 +43,36 @@ it("a moment is found among a thousand messages that share a Lamport time", asyn
   expect((await messageSince(core, channel, beginMs + 9_000))?.text).toBe("late");
   expect(await messageSince(core, channel, beginMs)).toBeUndefined();
 });
+
+it.each([
+  ["were written a month later, offline", 30],
+  ["are by a clock that is ten years ahead", 3_650],
+  ["are by one that is ten years behind", -3_650],
+])("a day is found beside six messages in a row that %s", async (_, offDays) => {
+  const [tag, channel, beginMs, dayMs] = [
+    "00" as SpaceTag,
+    "01" as DocumentId,
+    Date.UTC(2024, 0, 1),
+    86_400_000,
+  ];
+  for (const burstAt of [497, 500, 747, 1_370]) {
+    const messages = Array.from({ length: 2_000 }, (_each, at) => {
+      const isOff = at >= burstAt && at < burstAt + 6;
+      const timeMs = beginMs + (Math.floor(at / 20) + (isOff ? offDays : 0)) * dayMs + at;
+      const id = { replica: "0".repeat(32) as ReplicaId, seq: at + 1, index: 0 };
+      return { id, lamport: 7 * at + 1, timeMs, text: String(at), appliedAtMs: beginMs };
+    });
+    const kv = new MemoryDisk(deviceStores).open();
+    await kv.write([stores.channels, stores.messages], "relaxed", (tx) =>
+      insertMessages(tx, tag, channel, messages),
+    );
+    const core = { tag, device: { models: new ReadModels(kv) } } as SpaceCore;
+    const days = Array.from({ length: 33 }, (_each, at) => 3 * at).filter(
+      (day) => Math.abs(20 * day - burstAt) > 20,
+    );
+    const found = await Promise.all(
+      days.map((day) => messageSince(core, channel, beginMs + day * dayMs)),
+    );
+    expect(found.map((each) => each?.text)).toEqual(days.map((day) => String(20 * day)));
+  }
+});

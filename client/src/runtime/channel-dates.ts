@@ -1,7 +1,7 @@
 /**
- * Where a day begins in a channel. Messages stand in causal order and only say what their authors' clocks
- * said, so the place is found by halving the channel, asking a few messages at a time: one clock that is years
- * off leads nobody astray.
+ * Where a day begins in a channel. Messages stand in causal order and only say what their authors' clocks said: some
+ * in a row may be years off, or were written offline long after those beside them. So the channel is narrowed down by
+ * asking at three places, of which one may lie; in what is left the day begins where fewest messages disagree.
  */
 import { type OrderKey, orderKey, stampOfKey, timeKey } from "@skein/shared/chat/order-key.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
@@ -9,7 +9,10 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { shownMs } from "./shown-ms.ts";
 import type { SpaceCore } from "./space-core.ts";
 
+/** Messages at one place. */
 const asked = 9;
+/** The three places lie so many times nearer to each other than the ends of what is left. */
+const spread = 16;
 /** At a time: as many as two entries hold. Those of one share a Lamport time, and so may any number of entries. */
 const lookedThrough = 512;
 
@@ -25,37 +28,52 @@ export async function messageSince(
   const { models } = core.device;
   const counts = await models.channel(core.tag, channel);
   if (counts === undefined) return undefined;
-  const from = (lamport: number, limit: number) =>
-    models.messagesFrom(core.tag, channel, timeKey(lamport) as OrderKey, limit);
+  const read = (key: OrderKey, limit: number) => models.messagesFrom(core.tag, channel, key, limit);
+  const keyAt = (lamport: number) => timeKey(Math.max(0, lamport)) as OrderKey;
   const isSince = ({ timeMs }: KeptMessage): boolean => shownMs(timeMs) >= atMs;
-  const areSince = (some: readonly KeptMessage[]): boolean =>
-    some.filter(isSince).length * 2 > some.length;
+
   // What stands before `low` was said before; what stands from `high` on was not.
   let low = 0;
   let high = stampOfKey(counts.newest).lamport + 1;
+  const isLittle = async () => {
+    const { messages, pending } = await read(keyAt(low - 1), lookedThrough);
+    return messages.length < lookedThrough
+      ? pending === undefined
+      : (messages.at(-1)?.lamport ?? 0) >= high;
+  };
   while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    const { messages: some, pending } = await from(middle, asked);
-    const [first] = some;
-    // What is still to come is older than what is here.
-    if (first === undefined && pending !== undefined) low = middle + 1;
-    else if (first === undefined || first.lamport >= high || areSince(some)) high = middle;
-    else low = first.lamport + 1;
+    const [middle, apart] = [Math.floor((low + high) / 2), Math.floor((high - low) / spread)];
+    const places = await Promise.all(
+      [-apart, 0, apart].map((by) => read(keyAt(middle + by), asked)),
+    );
+    const [first, second] = places.map(({ messages }) => messages);
+    // The places are not three any more.
+    const isNear = (first?.at(-1)?.lamport ?? high) >= (second?.[0]?.lamport ?? 0);
+    if (isNear && (await isLittle())) break;
+    const later = places.filter(({ messages, pending }) =>
+      // What is still to come is older than what is here.
+      messages.length === 0
+        ? pending === undefined
+        : messages.filter(isSince).length * 2 > messages.length,
+    );
+    if (later.length > 1) high = middle + apart;
+    else low = middle - apart + 1;
   }
-  for (let key = timeKey(Math.max(0, low - 1)) as OrderKey; ;) {
-    const page = await models.messagesFrom(core.tag, channel, key, lookedThrough + asked);
-    const { messages } = page;
-    // The last ones only say what comes after the others; the next page begins with them.
+
+  let found: KeptMessage | undefined;
+  /** By how many more of those so far were said before than since, and the most that was. */
+  let [lead, most] = [0, 0];
+  for (let key = keyAt(low - 1); ;) {
+    const { messages, pending } = await read(key, lookedThrough + 1);
+    for (const message of messages.slice(0, lookedThrough)) {
+      lead += isSince(message) ? -1 : 1;
+      if (lead > most) [most, found] = [lead, undefined];
+      else if (isSince(message)) found ??= message;
+    }
     const next = messages[lookedThrough];
-    const near = messages.slice(0, lookedThrough);
-    const found =
-      near.find((each, at) => isSince(each) && areSince(messages.slice(at, at + asked))) ??
-      near.find(({ lamport }) => lamport >= low);
-    if (found !== undefined) return found;
+    if (found !== undefined && (next === undefined || next.lamport > high)) return found;
     if (next === undefined) {
-      return page.pending === undefined
-        ? models.message(core.tag, channel, counts.newest)
-        : undefined;
+      return pending === undefined ? models.message(core.tag, channel, counts.newest) : undefined;
     }
     key = orderKey(next);
   }

@@ -24,6 +24,8 @@ const itemsMax = 2_000;
 /** What is on its way and arrives at once never shows. */
 const lookAfterMs = 400;
 const labelUnitsMax = 80;
+/** Entries, one try after the other: at last more than anybody writes between two that say the time. */
+const lookedBack = [8, 64, 512];
 
 /** What it finds; titles of notes are the catalog's. */
 export interface Waiting {
@@ -106,11 +108,10 @@ export class Outbox {
   }
 
   async #readMissing(): Promise<void> {
-    const { device, tag, log } = this.#core;
-    // Entries say the time only now and then.
-    this.#clockMs ??= (await device.models.clocks(tag)).get(log);
+    const { device, tag } = this.#core;
     const unhanded = await readUnhanded(device.kv, tag);
     for (let seq = this.#nextMissing(); seq !== undefined; seq = this.#nextMissing()) {
+      if (!this.#known.has(seq - 1)) this.#clockMs = await this.#clockBefore(seq);
       const opened = await this.#open(seq);
       if (opened instanceof DamagedEntries) {
         const last = Math.max(seq, Math.min(opened.last, this.#core.head.get()));
@@ -123,6 +124,21 @@ export class Outbox {
     }
     this.#drop();
     this.#tell();
+  }
+
+  /** Entries say the time only now and then, and those that left at once were never read. */
+  async #clockBefore(seq: number): Promise<number | undefined> {
+    for (const back of lookedBack) {
+      const opened = await this.#open(Math.max(1, seq - back));
+      if (opened instanceof DamagedEntries) break;
+      const said = opened
+        .filter((entry) => entry.seq < seq)
+        .flatMap(({ plain }) => plain?.operations ?? []);
+      const timeMs = said.map(timeIn).findLast((each) => each !== undefined);
+      if (timeMs !== undefined) return timeMs;
+    }
+    const { device, tag, log } = this.#core;
+    return (await device.models.clocks(tag)).get(log);
   }
 
   async #open(seq: number): Promise<readonly OpenedEntry[] | DamagedEntries> {
@@ -163,10 +179,7 @@ export class Outbox {
     let isFile = false;
     let atMs: number | undefined;
     for (const operation of plain?.operations ?? []) {
-      if (operation.kind === clockKind) {
-        const timeMs = decode(operation.payload, (reader) => reader.varint());
-        if (!isMalformed(timeMs)) this.#clockMs = timeMs;
-      }
+      this.#clockMs = timeIn(operation) ?? this.#clockMs;
       isNote ||= operation.kind === updateKind;
       if (isAmendment(operation.kind)) {
         isAmended = true;
@@ -196,6 +209,11 @@ export class Outbox {
     const canTakeBack = hasStayed && canBeTakenBack(entry);
     return { key: `${replica}:${seq}`, document, kind, label, sinceMs, canTakeBack };
   }
+}
+
+function timeIn({ kind, payload }: RawOperation): number | undefined {
+  const timeMs = kind === clockKind ? decode(payload, (reader) => reader.varint()) : undefined;
+  return isMalformed(timeMs) ? undefined : timeMs;
 }
 
 /** What an amendment says; nothing of those that only point at a message. */

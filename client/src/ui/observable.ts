@@ -40,8 +40,14 @@ export function useMaybeObservable<T>(observable: Observable<T> | undefined): T 
 export function useNow(everyMs: number): number {
   const [nowMs, setNowMs] = useState(() => clock.now());
   useEffect(() => {
-    const timer = setInterval(() => setNowMs(clock.now()), everyMs);
-    return () => clearInterval(timer);
+    const renew = () => setNowMs(clock.now());
+    const timer = setInterval(renew, everyMs);
+    // Timers stand still while a device sleeps, and yesterday would be "Today" for who opens the lid.
+    document.addEventListener("visibilitychange", renew);
+    return () => {
+      clearInterval(timer);
+      document.removeEventListener("visibilitychange", renew);
+    };
   }, [everyMs]);
   return nowMs;
 }

@@ -41,6 +41,14 @@ describe("how long ago", () => {
   });
 });
 
+it("what is long ago has its year, and what a clock says of the far future is not just now", () => {
+  const [before, ahead] = [new Date(2019, 1, 1), new Date(2040, 2, 3)];
+  expect([before, ahead].map((at) => agoWords(at.getTime(), now))).toEqual([
+    "1 Feb 2019",
+    "3 Mar 2040",
+  ]);
+});
+
 describe("how long until", () => {
   it.each([
     [now - hour, "1 s"],

@@ -80,17 +80,24 @@ export function byWords(atMs: number, nowMs: number): string {
     : `by ${momentWords(atMs, nowMs).replace(/^Y/, "y")}`;
 }
 
-/** How long ago: "just now", "2 min ago", "3 h ago", "yesterday", "4 days ago", "3 Mar". */
+/** How long ago: "just now", "2 min ago", "3 h ago", "yesterday", "4 days ago", "3 Mar", "3 Mar 2024". */
 export function agoWords(atMs: number, nowMs: number): string {
   const agoMs = nowMs - atMs;
+  // By somebody's clock that is far ahead.
+  if (agoMs < -dayMs) return dateWords(atMs, nowMs);
   if (agoMs < minuteMs) return "just now";
   if (agoMs < hourMs) return `${Math.floor(agoMs / minuteMs)} min ago`;
   if (agoMs < dayMs) return `${Math.floor(agoMs / hourMs)} h ago`;
   if (isYesterday(atMs, nowMs)) return "yesterday";
   const days = Math.floor(agoMs / dayMs);
   if (days < 7) return `${Math.max(2, days)} days ago`;
+  return dateWords(atMs, nowMs);
+}
+
+function dateWords(atMs: number, nowMs: number): string {
   const at = new Date(atMs);
-  return `${at.getDate()} ${months[at.getMonth()]?.slice(0, 3)}`;
+  const year = at.getFullYear() === new Date(nowMs).getFullYear() ? "" : ` ${at.getFullYear()}`;
+  return `${at.getDate()} ${months[at.getMonth()]?.slice(0, 3)}${year}`;
 }
 
 /** How long until: "8 s", "3 min", "2 h". Never less than one second. */
