@@ -119,6 +119,13 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await expect(b.message("Yes @Ana")).toContainText("Message deleted");
   await expect(b.message("Yes @Ana").getByRole("button", { name: /🍐.*Ana/ })).toBeVisible();
 
+  // A name is taken once.
+  await a.page.getByRole("button", { name: "New channel" }).click();
+  await a.page.getByRole("dialog").getByLabel("Name").fill("#General");
+  await a.page.keyboard.press("Enter");
+  await expect(a.page.getByText("There is a #general already.")).toBeVisible();
+  await a.page.keyboard.press("Escape");
+
   // With him alone, in a conversation that stands under the name of the other one.
   await a.page.getByRole("button", { name: "New conversation" }).click();
   await a.page.getByRole("checkbox", { name: "Ben" }).check();

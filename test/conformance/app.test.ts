@@ -575,7 +575,7 @@ describe("the catalog", () => {
     const ana = await member("Ana");
     const tag = await ana.tab.app.createSpace("Garden");
     const here = spaceOf(ana.tab, tag);
-    expect(await here.createChannel("general")).toBe(here.channels.get()[0]?.id);
+    expect(here.channels.get()).toMatchObject([{ name: "general", general: true }]);
     const plans = await here.createNote("Plans");
     await here.createChannel("harvest");
     const ben = await member("Ben");

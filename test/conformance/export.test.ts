@@ -97,6 +97,24 @@ it("threads, pins and how long a message stays come through an export", async ()
   }, eventually);
 });
 
+it("two channels of the first one's name stay two", async () => {
+  const [{ tab }] = await talking(world, "Ana");
+  const channels = ["one", "two"].map((topic) => ({ name: "general", topic, messages: [] }));
+  const file = {
+    format: "skein space",
+    version: 4,
+    name: "Garden",
+    members: [],
+    notes: [],
+    channels,
+  } as const;
+  const again = await importSpace(tab.app, { file, folder: tmpdir() }, { namesAuthors: false });
+  await vi.waitFor(
+    () => expect(again.channels.get().map(({ topic }) => topic)).toEqual(["one", "two"]),
+    eventually,
+  );
+});
+
 it("a message that has no room for its author's name is imported all the same", async () => {
   const [ana] = await talking(world, "Ana");
   const text = "x".repeat(limits.postBytesMax);

@@ -3,7 +3,7 @@ import { memo, useCallback, useEffect, useMemo, useState } from "react";
 import { ChevronLeft, Hash, Paperclip, Users } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelRow, Message, OpenChannel } from "../runtime/api.ts";
-import { levelKey, levelValue } from "../runtime/notify-settings.ts";
+import { bringBack } from "../spaces/bring-back.ts";
 import { isAway } from "../spaces/away.ts";
 import { ConversationIcon } from "../spaces/channel-item.tsx";
 import { ChannelMenu } from "../spaces/channel-menu.tsx";
@@ -167,10 +167,6 @@ function AwayLine({ channel }: { readonly channel: ChannelRow }) {
   const space = useSpace();
   const mayWrite = useMayWrite();
   const isLeft = !channel.archived;
-  const bringBack = () =>
-    isLeft
-      ? app.setSetting(levelKey(space.tag, channel.id), levelValue("all"))
-      : space.archiveChannel(channel.id, false);
   return (
     <div className="channel-archived">
       <p>
@@ -184,7 +180,9 @@ function AwayLine({ channel }: { readonly channel: ChannelRow }) {
       {(mayWrite || isLeft) && (
         <Button
           size="small"
-          onPress={() => attempt(bringBack(), "The channel could not be brought back.")}
+          onPress={() =>
+            attempt(bringBack(app, space, channel.id), "The channel could not be brought back.")
+          }
         >
           {isLeft ? "Come back" : "Bring back"}
         </Button>

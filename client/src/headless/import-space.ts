@@ -71,9 +71,15 @@ export async function importSpace(
   for (const id of trashed) await space.trashNote(id, true);
   for (const [note, id] of made) await fillNote(space, id, note, folder, notes, options);
   const files = await space.files();
-  const keep = (saved: SavedFile) => keepFile(files, saved, folder);
-  for (const { name, topic, archived, pinned, disappearAfterDays, messages } of file.channels) {
-    const channel = await space.createChannel(name, topic);
+  const keep = (each: SavedFile) => keepFile(files, each, folder);
+  // A space has its first channel from the start.
+  const first = space.channels.get().find(({ general }) => general);
+  const savedFirst = file.channels.find(({ name }) => name === first?.name);
+  for (const saved of file.channels) {
+    const { name, topic, archived, pinned, disappearAfterDays, messages } = saved;
+    const known = saved === savedFirst ? first?.id : undefined;
+    const channel = known ?? (await space.createChannel(name, topic));
+    if (known !== undefined && topic !== undefined) await space.describeChannel(known, { topic });
     if (archived === true) await space.archiveChannel(channel, true);
     if (pinned === true) await space.pinChannel(channel, true);
     await sayMessages(space.core, channel, { messages, notes, keep, ...options });

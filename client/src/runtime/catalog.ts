@@ -181,13 +181,7 @@ export class SpaceCatalog {
     return this.#edit((catalog, timeMs) => catalog.publishNote(note, undefined, timeMs));
   }
 
-  /** The first channel is there from the start, under an id that everybody derives. */
   async createChannel(name: string, topic?: string): Promise<DocumentId> {
-    const first = this.channels.get().find(({ general }) => general);
-    if (first?.name === name) {
-      if (topic !== undefined) await this.describeChannel(first.id, { topic });
-      return first.id;
-    }
     const id = this.#newId();
     const { me } = this.#core;
     await this.#edit((catalog, timeMs) =>

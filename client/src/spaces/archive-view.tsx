@@ -3,12 +3,13 @@ import { useState } from "react";
 import { Archive, ArchiveRestore, FileText, Folder } from "lucide-react";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
-import { levelKey, levelValue, type NotifyLevel } from "../runtime/notify-settings.ts";
+import type { NotifyLevel } from "../runtime/notify-settings.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Button } from "../ui/button.tsx";
 import { useMayWrite } from "../ui/may-write.ts";
 import { useObservable } from "../ui/observable.ts";
 import { isAway } from "./away.ts";
+import { bringBack } from "./bring-back.ts";
 import { pathOf, type Place } from "./place.ts";
 import { type AwayRow, rowsAway } from "./rows-away.ts";
 import { Unread } from "./unread.tsx";
@@ -123,10 +124,7 @@ function ArchivedRow(row: ArchivedRowProps) {
           label={`Bring back ${name}`}
           onPress={() => {
             const its = app.space(place.space) ?? space;
-            const bringing = isLeft
-              ? app.setSetting(levelKey(space.tag, channel), levelValue("all"))
-              : its.archiveChannel(channel, false);
-            attempt(bringing, "The channel could not be brought back.");
+            attempt(bringBack(app, its, channel), "The channel could not be brought back.");
             go(place);
           }}
         >

@@ -6,6 +6,7 @@ import { Button } from "../ui/button.tsx";
 import { Switch, TextField } from "../ui/field.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { useObservable } from "../ui/observable.ts";
+import { isAway } from "./away.ts";
 import { MemberPicker } from "./member-picker.tsx";
 
 interface Closes {
@@ -13,6 +14,8 @@ interface Closes {
 }
 
 const notSaved = "The channel could not be saved. Please try again.";
+
+const folded = (name: string): string => name.normalize("NFKC").toLowerCase();
 
 export function NewChannelDialog({ onClose }: Closes) {
   const space = useSpace();
@@ -33,6 +36,7 @@ export function NewChannelDialog({ onClose }: Closes) {
       <ChannelForm
         name=""
         topic=""
+        isPublic={!isPrivate}
         submit="Create channel"
         onSubmit={async (name, topic) => {
           const [tag, channel] = await create(name, topic);
@@ -67,6 +71,7 @@ export function DescribeChannelDialog({
       <ChannelForm
         name={before}
         isNamed={!isDirect}
+        isPublic={space.within === undefined}
         topic={topicBefore}
         submit="Save"
         onSubmit={async (name, topic) => {
@@ -85,6 +90,8 @@ interface ChannelFormProps {
   readonly name: string;
   /** Whether the name may be changed. */
   readonly isNamed?: boolean;
+  /** Then no other channel of the space is to have its name. */
+  readonly isPublic: boolean;
   readonly topic: string;
   readonly submit: string;
   readonly children?: ReactNode;
@@ -94,6 +101,7 @@ interface ChannelFormProps {
 function ChannelForm({
   name: before,
   isNamed = true,
+  isPublic,
   topic: topicBefore,
   submit,
   children,
@@ -104,12 +112,23 @@ function ChannelForm({
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
   const trimmed = name.trim().replace(/^#+\s*/u, "");
+  const channels = useObservable(useSpace().channels);
   return (
     <form
       className="dialog-content"
       onSubmit={(event) => {
         event.preventDefault();
         if (trimmed === "" || busy) return;
+        // Its own name it may keep, also where two were made at once.
+        const isOther = isPublic && folded(trimmed) !== folded(before);
+        const same = isOther
+          ? channels.find((each) => folded(each.name) === folded(trimmed))
+          : undefined;
+        if (same !== undefined) {
+          return setProblem(
+            `There is a #${same.name} already${isAway(same) ? ", under Archived" : ""}.`,
+          );
+        }
         setBusy(true);
         onSubmit(trimmed, topic.trim()).catch(() => {
           setBusy(false);
@@ -121,7 +140,10 @@ function ChannelForm({
         <TextField
           label="Name"
           value={name}
-          onChange={setName}
+          onChange={(next) => {
+            setName(next);
+            setProblem(undefined);
+          }}
           placeholder="plans"
           maxLength={60}
           startsFocused

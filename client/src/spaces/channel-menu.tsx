@@ -28,6 +28,7 @@ import { useMayWrite } from "../ui/may-write.ts";
 import { tell } from "../ui/notices.tsx";
 import { useObservable } from "../ui/observable.ts";
 import { useNotifyEntries } from "./channel-notify.tsx";
+import { bringBack } from "./bring-back.ts";
 
 export interface ChannelMenuProps {
   readonly channel: ChannelRow;
@@ -160,7 +161,7 @@ export function useChannelGestures(
       if (mayWrite) show({ kind: "channel", space: tag, channel: id });
     },
     pin: () => attempt(space.pinChannel(id, !pinned), "The channel could not be moved. Try again."),
-    bringBack: () => put(false),
+    bringBack: () => attempt(bringBack(app, space, id), "The channel could not be brought back."),
     archive:
       stays || archived || !mayMove
         ? undefined
