@@ -115,6 +115,18 @@ it("two channels of the first one's name stay two", async () => {
   );
 });
 
+it("the first channel is the first again, whatever it is called by now", async () => {
+  const [{ tab, space, channel }] = await talking(world, "Ana");
+  await space.describeChannel(channel.id, { name: "lobby" });
+  await vi.waitFor(() => expect(space.channels.get()[0]?.name).toBe("lobby"), eventually);
+  const found = { file: await exported(space), folder: tmpdir() };
+  const again = await importSpace(tab.app, found, { namesAuthors: false });
+  await vi.waitFor(
+    () => expect(again.channels.get()).toMatchObject([{ name: "lobby", general: true }]),
+    eventually,
+  );
+});
+
 it("a message that has no room for its author's name is imported all the same", async () => {
   const [ana] = await talking(world, "Ana");
   const text = "x".repeat(limits.postBytesMax);

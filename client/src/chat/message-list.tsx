@@ -65,11 +65,12 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   const olderComing = useObservable(channel.olderComing);
   const firstUnread = useObservable(channel.firstUnread);
   const stays = useStays(channel.id);
-  const setAtMs = stays?.setMs;
+  const [setAtMs, isForEver] = [stays?.setMs, stays?.days === 0];
   const rows = useMemo(() => {
-    const set = setAtMs === undefined ? undefined : { atMs: setAtMs, hasOlder, hasNewer };
+    const set =
+      setAtMs === undefined ? undefined : { atMs: setAtMs, isForEver, hasOlder, hasNewer };
     return rowsOf(messages, firstUnread, set);
-  }, [messages, firstUnread, setAtMs, hasOlder, hasNewer]);
+  }, [messages, firstUnread, setAtMs, isForEver, hasOlder, hasNewer]);
   const nowMs = useNow(60_000);
 
   const scroller = useRef<HTMLDivElement>(null);

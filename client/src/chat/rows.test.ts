@@ -87,6 +87,8 @@ describe("the rows of a channel", () => {
     const messages = ["a", "b", "c", "d"].map((key, at) => message(key, "ana", times[at] ?? 0));
     const set = { atMs: noon + 2 * minute, hasOlder: false, hasNewer: false };
     expect(drawn(rowsOf(messages, undefined, set))).toBe("|A|B|C~D");
+    // That they stay from now on is rather said too early.
+    expect(drawn(rowsOf(messages, undefined, { ...set, isForEver: true }))).toBe("|A|~B|Cd");
   });
 
   it("keep causal order though a clock runs ten years ahead", () => {

@@ -24,6 +24,8 @@ export const runPauseMsMax = 5 * 60_000;
 
 export interface SetStays {
   readonly atMs: number;
+  /** They disappear no more. */
+  readonly isForEver?: boolean;
   /** Whether there are more messages than these. */
   readonly hasOlder: boolean;
   readonly hasNewer: boolean;
@@ -55,9 +57,10 @@ export function rowsOf(
 }
 
 /** Before which of them it was set; undefined if that is not among these. */
-function placeOf({ atMs, hasOlder, hasNewer }: SetStays, messages: readonly Message[]) {
-  // Rather too far down: above a message that stays for ever it would be a promise.
-  const next = messages.findLastIndex((message) => message.atMs <= atMs) + 1;
+function placeOf({ atMs, isForEver, hasOlder, hasNewer }: SetStays, messages: readonly Message[]) {
+  // Where clocks disagree, no message that stays for ever is to stand among those that disappear.
+  const first = isForEver === true ? messages.findIndex((message) => message.atMs > atMs) : -1;
+  const next = first >= 0 ? first : messages.findLastIndex((message) => message.atMs <= atMs) + 1;
   if (next === messages.length) return hasNewer ? undefined : next;
   return next === 0 && hasOlder ? undefined : next;
 }

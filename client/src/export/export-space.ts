@@ -221,11 +221,12 @@ async function exportChannels(
   const names = [...core.membership.get().members.keys()].map((member) => core.nameOf(member));
   const nameFor = fileNames();
   const channels: SpaceFile["channels"][number][] = [];
-  for (const { id, name, topic, archived, pinned, stays } of space.channels.get()) {
+  for (const { id, name, topic, archived, pinned, stays, general } of space.channels.get()) {
     const called = nameFor(name);
     const messages = await savedMessages(core, id, (file) => files.write(file, called));
     const channel = {
       name,
+      ...(general && { first: true }),
       ...(topic !== undefined && { topic }),
       ...(archived && { archived }),
       ...(pinned && { pinned }),

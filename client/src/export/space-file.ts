@@ -72,6 +72,8 @@ export type NoteFile = SavedFile & { readonly id: string };
 
 export interface SavedChannel {
   readonly name: string;
+  /** The one that a space has from the start. */
+  readonly first?: boolean;
   readonly topic?: string;
   readonly archived?: boolean;
   readonly pinned?: boolean;

@@ -74,12 +74,14 @@ export async function importSpace(
   const keep = (each: SavedFile) => keepFile(files, each, folder);
   // A space has its first channel from the start.
   const first = space.channels.get().find(({ general }) => general);
-  const savedFirst = file.channels.find(({ name }) => name === first?.name);
+  const savedFirst =
+    file.channels.find((each) => each.first === true) ??
+    file.channels.find(({ name, archived }) => name === first?.name && archived !== true);
   for (const saved of file.channels) {
     const { name, topic, archived, pinned, disappearAfterDays, messages } = saved;
     const known = saved === savedFirst ? first?.id : undefined;
     const channel = known ?? (await space.createChannel(name, topic));
-    if (known !== undefined && topic !== undefined) await space.describeChannel(known, { topic });
+    if (known !== undefined) await space.describeChannel(known, { name, ...(topic && { topic }) });
     if (archived === true) await space.archiveChannel(channel, true);
     if (pinned === true) await space.pinChannel(channel, true);
     await sayMessages(space.core, channel, { messages, notes, keep, ...options });

@@ -41,6 +41,17 @@ export async function messageSince(
       ? pending === undefined
       : (messages.at(-1)?.lamport ?? 0) >= high;
   };
+  /** Three places for a gap between Lamport times, which has one: before it, after it, and after that. */
+  const beside = async (lamport: number, last: KeptMessage) => {
+    const [before, at, after] = await Promise.all([
+      models.messagesBefore(core.tag, channel, keyAt(lamport), asked),
+      read(keyAt(lamport), asked),
+      read(`${orderKey(last)}\0` as OrderKey, asked),
+    ]);
+    return after.pending === undefined
+      ? [before.messages.length > 0 ? before : at, at, after]
+      : undefined;
+  };
   while (low < high) {
     const [middle, apart] = [Math.floor((low + high) / 2), Math.floor((high - low) / spread)];
     const places = await Promise.all(
@@ -50,11 +61,13 @@ export async function messageSince(
     // The places are not three any more.
     const isNear = (first?.at(-1)?.lamport ?? high) >= (second?.[0]?.lamport ?? 0);
     if (isNear && (await isLittle())) break;
-    const later = places.filter(({ messages, pending }) =>
-      // What is still to come is older than what is here.
-      messages.length === 0
-        ? pending === undefined
-        : messages.filter(isSince).length * 2 > messages.length,
+    const last = isNear ? second?.at(-1) : undefined;
+    const later = ((last && (await beside(middle, last))) ?? places).filter(
+      ({ messages, pending }) =>
+        // What is still to come is older than what is here.
+        messages.length === 0
+          ? pending === undefined
+          : messages.filter(isSince).length * 2 > messages.length,
     );
     if (later.length > 1) high = middle + apart;
     else low = middle - apart + 1;

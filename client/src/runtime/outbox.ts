@@ -44,6 +44,7 @@ export class Outbox {
   #looking = false;
   #closed = false;
   #clockMs: number | undefined;
+  #headAtFirst = Number.POSITIVE_INFINITY;
 
   constructor(core: SpaceCore, waiting: Cell<Waiting>) {
     this.#core = core;
@@ -69,7 +70,10 @@ export class Outbox {
         this.#tell();
       }),
     ];
-    void core.ready.then(ask);
+    void core.ready.then(() => {
+      this.#headAtFirst = core.head.get();
+      ask();
+    });
   }
 
   close(): void {
@@ -128,6 +132,8 @@ export class Outbox {
 
   /** Entries say the time only now and then, and those that left at once were never read. */
   async #clockBefore(seq: number): Promise<number | undefined> {
+    // This tab was there when it was written, a moment ago.
+    if (seq > this.#headAtFirst) return this.#core.device.env.clock.now();
     for (const back of lookedBack) {
       const opened = await this.#open(Math.max(1, seq - back));
       if (opened instanceof DamagedEntries) break;
@@ -135,7 +141,7 @@ export class Outbox {
         .filter((entry) => entry.seq < seq)
         .flatMap(({ plain }) => plain?.operations ?? []);
       const timeMs = said.map(timeIn).findLast((each) => each !== undefined);
-      if (timeMs !== undefined) return timeMs;
+      if (timeMs !== undefined || seq - back <= 1) return timeMs;
     }
     const { device, tag, log } = this.#core;
     return (await device.models.clocks(tag)).get(log);

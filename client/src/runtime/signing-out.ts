@@ -68,7 +68,7 @@ async function areSent({ kv }: Device, cores: readonly SpaceCore[]): Promise<boo
   for (const { tag, record, pending, head, sent } of cores) {
     // Nobody there takes anything from this person any more.
     if (record.get().removed !== undefined) continue;
-    if (pending > 0 || sent.get().sentTo < head.get()) return false;
+    if (pending > 0 || sent.get().storedTo < head.get()) return false;
     if ((await outgoingFiles(kv, tag)).length > 0) return false;
   }
   return true;
