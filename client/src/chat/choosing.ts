@@ -63,7 +63,7 @@ export async function followChosen(space: Space, channel: DocumentId): Promise<v
     await chosenFor(channel, () => new Opened(files, channel)).bringBack();
   };
   const stop = files.onDraft.on((changed) => {
-    if (changed === channel) attempt(bringBack(), unreadWords);
+    if (changed === channel) attempt(bringBack(), unreadableWords);
   });
   await bringBack().catch((error: unknown) => {
     stop();
@@ -72,7 +72,7 @@ export async function followChosen(space: Space, channel: DocumentId): Promise<v
   });
 }
 
-export const unreadWords = "The files that you had chosen could not be read.";
+export const unreadableWords = "The files that you had chosen could not be read.";
 
 /**
  * Who copies from a document or a table copies a picture of it as well, and means the words. A picture from a page

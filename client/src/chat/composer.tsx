@@ -21,7 +21,7 @@ import { useLate, useMaybeObservable, useObservable } from "../ui/observable.ts"
 import { troubleWords } from "../spaces/trouble-words.ts";
 import {
   followChosen,
-  unreadWords,
+  unreadableWords,
   choose as chooseFiles,
   chosenIn,
   pastedFiles,
@@ -88,7 +88,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
 
   useEffect(() => {
     const back = app.shown.then(() => followChosen(space, channel.id));
-    attempt(back, unreadWords);
+    attempt(back, unreadableWords);
   }, [app, space, channel]);
 
   useLayoutEffect(() => grow(field.current), [text]);

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import type { Role } from "../crypto/access-keys.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
 import { closingFor } from "./closing.ts";
-import { evaluateMembership } from "./membership-record.ts";
+import { evaluateMembership } from "./membership-evaluation.ts";
 import { invite, member, replica, Story } from "./membership-story.contract.ts";
 import { mayGiveRole, mayRemove, type Membership } from "./membership.ts";
 

@@ -7,7 +7,7 @@ import type { Role } from "../crypto/access-keys.ts";
 import { type DeviceId, type MemberId, prefixOf, type ReplicaId } from "../id/id.ts";
 import type { MembershipClaim, MembershipFact } from "./membership-fact.ts";
 import type { InviteId, SeenLog } from "./membership-operation.ts";
-import { evaluateMembership } from "./membership-record.ts";
+import { evaluateMembership } from "./membership-evaluation.ts";
 import type { Membership } from "./membership.ts";
 
 /** Facts as a story: everybody writes into their own log, in the order of the lines. */

@@ -1,0 +1,501 @@
+/**
+ * From the facts of the membership record to what they say: the rules of `membership.ts`, carried out. Whose
+ * word counts is settled in `membership-judgement.ts`.
+ */
+import { compareStamps, type Stamp } from "../crdt/crdt.ts";
+import { type LwwState, mergeLww } from "../crdt/lattice/lww-register.ts";
+import { numberOfRole, type Role } from "../crypto/access-keys.ts";
+import type { Introduction } from "../crypto/identity.ts";
+import { idBytes, type MemberId, prefixOf, replicaId, type ReplicaId } from "../id/id.ts";
+import { inOrder, type MembershipEvent } from "./membership-events.ts";
+import type { MembershipClaim, MembershipFact } from "./membership-fact.ts";
+import type { InviteId } from "./membership-operation.ts";
+import { type Act, type Case, Judgement, type Rank, type Reason } from "./membership-judgement.ts";
+import {
+  actEntriesOf,
+  type Authorship,
+  type FactOf,
+  type Introductions,
+  introductionsOf,
+  isOfRegister,
+  Sights,
+  sortFacts,
+  type SortedFacts,
+  witnessedBy,
+} from "./membership-sorted.ts";
+import type { Invite, Member, MemberReplica, Membership } from "./membership.ts";
+
+/** Something that a member did, as a fact. */
+type Done<Kind extends MembershipClaim["kind"]> = FactOf<Kind> & Act;
+type Offer = Done<"invited">;
+
+/** One reason why somebody is a member. */
+interface Admission extends Reason {
+  /** A later one brings a newer name. */
+  readonly name: string;
+  readonly join?: Join;
+}
+
+interface Join {
+  readonly offer: Offer;
+  readonly fact: FactOf<"joined">;
+}
+
+const { owner, editor } = numberOfRole;
+
+type AuthorOf = (log: ReplicaId) => MemberId | undefined;
+
+/** Time and memory grow with the number of facts. @param signers of logs that are branches. */
+export function evaluateMembership(
+  facts: Iterable<MembershipFact>,
+  signers: ReadonlyMap<ReplicaId, ReplicaId> = new Map(),
+): Membership {
+  const sorted = sortFacts(facts);
+  const { membership, words, isInDoubt } = evaluate(sorted, signers, []);
+  return isInDoubt ? evaluate(sorted, signers, words).membership : membership;
+}
+
+/**
+ * Whose a log is, and that its member has left, nobody but they say, and they can say it of their past at any time.
+ * Where that may have happened (`isInDoubt`), the words about them that count even so tell what their past was.
+ * @param sure those words.
+ */
+function evaluate(
+  sorted: SortedFacts,
+  signers: ReadonlyMap<ReplicaId, ReplicaId>,
+  sure: readonly Act[],
+): {
+  readonly membership: Membership;
+  readonly words: readonly Act[];
+  readonly isInDoubt: boolean;
+} {
+  const introductions = introductionsOf(sorted.introduced, witnessedBy(sorted, sure));
+  const signerOf = (log: ReplicaId) => signers.get(log) ?? log;
+  const authorOf: AuthorOf = (log) => introductions.get(signerOf(log))?.op.introduction.memberId;
+  const isSilent = (log: ReplicaId) => {
+    const introduced = introductions.get(signerOf(log));
+    return introduced !== undefined && isOfRegister(introduced);
+  };
+  const sights = new Sights(sorted, { signerOf, authorOf });
+  const knows = (later: Stamp, earlier: Stamp) => sights.knows(later, earlier);
+  const done = doneBy(sorted, authorOf);
+  const acts = Object.values(done).flat<Act[][]>().sort(compareStamps);
+
+  const all = admissionsOf(sorted, done);
+  const leavings = leavingsOf(sorted.removed, authorOf);
+  const sureOf = Map.groupBy(sure, ({ about }) => about?.member);
+  const cameFirst = (act: Act, leaving: Stamp) =>
+    sureOf.get(act.by)?.some((word) => knows(word, act) && !knows(word, leaving)) === true;
+  const leftBefore = (act: Act) =>
+    leavings
+      .get(act.by)
+      ?.findLast((leaving) => isAfter(act, leaving, knows) && !cameFirst(act, leaving));
+  const given = { acts, knows, leftBefore };
+  const revocations = revocationsOf(done, new Judgement({ ...given, reasons: all }), sights);
+  const reasons = all.filter(({ join }) => join === undefined || !isVoid(join, revocations));
+  const judgement = judge({ ...given, reasons }, leavings);
+  const counting = <Each extends Act>(each: readonly Each[]) =>
+    each.filter((act) => judgement.counts(act));
+
+  const said = [...done.removed, ...done.appointed, ...done.closed];
+  const words = counting(said);
+  const members = membersOf(judgement, introductions, leavings);
+  const logs = [...introductions.keys(), ...signers.keys()].flatMap((log) => {
+    const member = authorOf(log);
+    return member === undefined ? [] : [[log, member] as const];
+  });
+  const memberByReplica = new Map(logs.filter(([, member]) => members.has(member)));
+  const strangers = new Map(logs.filter(([, member]) => !members.has(member)));
+  const devicesSince = [...members.values()].flatMap(({ replicas }) =>
+    replicas.map(({ since }) => since),
+  );
+  const hasRival = ({ op: { introduction } }: FactOf<"introduced">) =>
+    authorOf(introduction.replica) !== introduction.memberId;
+  const isInDoubt =
+    sorted.introduced.some(hasRival) || acts.some((act) => leftBefore(act) !== undefined);
+  const membership: Membership = {
+    founding: foundingOf(sorted.founded),
+    spaceName: spaceNameOf([...sorted.founded, ...counting(done.named)]),
+    members,
+    memberByReplica,
+    strangers,
+    reach: reachOf(
+      memberByReplica,
+      strangers,
+      members,
+      introductions,
+      counting([...done.seen, ...done.removed]),
+      { isSilent, signerOf },
+    ),
+    words: lastOf(words),
+    actEntries: actEntriesOf(sorted).filter(({ replica }) => memberByReplica.has(replica)),
+    spokenAt: [...said, ...judgement.reasons.map(({ since }) => since), ...devicesSince].reduce(
+      (latest, { lamport }) => Math.max(latest, lamport),
+      0,
+    ),
+    invites: invitesOf(
+      counting(done.invited),
+      judgement,
+      revocations,
+      closingsOf(counting(done.closed)),
+    ),
+    owners: judgement.bySeniority(owner),
+    events: inOrder([
+      ...judgement.reasons.flatMap((reason) => comingOf(reason, judgement)),
+      ...counting(done.appointed).map(({ op: { member, role }, by, id, lamport }) => {
+        return { id, lamport, kind: "given role", member, role, by } as const;
+      }),
+      ...counting(done.removed).map(({ op: { member }, by, id, lamport }) => {
+        return { id, lamport, kind: "removed", member, by } as const;
+      }),
+      ...[...leavings].flatMap(([member, said]) =>
+        said.slice(-1).map(({ id, lamport }) => ({ id, lamport, kind: "left", member }) as const),
+      ),
+    ]),
+  };
+  return { membership, words, isInDoubt };
+}
+
+/** What members did that asks for a right; what somebody says of themselves is no such thing. */
+function doneBy(
+  { invited, revoked, removed, appointed, named, seen, closed }: SortedFacts,
+  authorOf: AuthorOf,
+) {
+  const by = <Fact extends Stamp>(
+    facts: readonly Fact[],
+    rest: (fact: Fact) => Omit<Act, keyof Stamp | "by">,
+  ) =>
+    facts.flatMap((fact) => {
+      const author = authorOf(fact.id.replica);
+      return author === undefined ? [] : [{ ...fact, by: author, ...rest(fact) }];
+    });
+  const isOfAnother = ({ by, about }: Act) => by !== about?.member;
+  return {
+    invited: by(invited, ({ op }) => ({ needs: op.role === "owner" ? owner : editor })),
+    revoked: by(revoked, () => ({ needs: owner })),
+    removed: by(removed, ({ op }) => ({
+      needs: owner,
+      about: { member: op.member, rank: 0 },
+    })).filter(isOfAnother),
+    appointed: by(appointed, ({ op }) => ({
+      needs: owner,
+      about: { member: op.member, rank: numberOfRole[op.role] },
+    })).filter(isOfAnother),
+    named: by(named, () => ({ needs: owner })),
+    seen: by(seen, () => ({ needs: editor })),
+    closed: by(closed, () => ({ needs: owner, about: { member: undefined, rank: 0 } })),
+  };
+}
+
+type DoneBy = ReturnType<typeof doneBy>;
+
+/** Whatever could make somebody a member, whether it counts or not. */
+function admissionsOf(
+  { founded, joined }: SortedFacts,
+  { invited, appointed, closed }: DoneBy,
+): Admission[] {
+  const closings = closingsOf(closed);
+  const offersByInvite = Map.groupBy(invited, ({ op }) => op.invite);
+  return [
+    ...founded.map(({ op, ...said }): Admission => {
+      const { member, name } = op;
+      return { member, rank: owner, act: "founding", since: said, said, name };
+    }),
+    ...joined.flatMap((fact) =>
+      (offersByInvite.get(fact.op.invite) ?? []).map((offer): Admission => {
+        const { member, name } = fact.op;
+        const said = stampOf(fact);
+        const rank = isOfRegister(fact) ? numberOfRole.reader : numberOfRole[offer.op.role];
+        const since = later(isOfRegister(fact) ? afterAllAt(said) : said, stampOf(offer));
+        const against = (closings.get(fact.op.invite) ?? []).flatMap(({ act, members }) =>
+          members.has(member) || act.by === member ? [] : [act],
+        );
+        return { member, rank, act: offer, since, said, name, join: { offer, fact }, against };
+      }),
+    ),
+    ...appointed.map((word): Admission => {
+      const [said, { member, role }] = [stampOf(word), word.op];
+      return { member, rank: numberOfRole[role], act: word, since: said, said, name: "" };
+    }),
+  ];
+}
+
+interface Closing {
+  readonly act: Done<"closed">;
+  /** Who had come through it by then. */
+  readonly members: ReadonlySet<MemberId>;
+}
+
+function closingsOf(closed: readonly Done<"closed">[]): ReadonlyMap<InviteId, readonly Closing[]> {
+  const closings = new Map<InviteId, Closing[]>();
+  for (const act of closed) {
+    const closing = { act, members: new Set(act.op.members) };
+    for (const invite of new Set(act.op.invites)) {
+      const known = closings.get(invite);
+      if (known === undefined) closings.set(invite, [closing]);
+      else known.push(closing);
+    }
+  }
+  return closings;
+}
+
+type Revocations = ReadonlyMap<Offer, readonly Stamp[]>;
+
+/** What counts against each invite: revokes, and the removal of who published it. */
+function revocationsOf(
+  { invited, revoked, removed, appointed }: DoneBy,
+  judgement: Judgement<Admission>,
+  sights: Sights,
+): Revocations {
+  const byInvite = Map.groupBy(revoked, ({ op }) => op.invite);
+  const byMember = Map.groupBy(removed, ({ op }) => op.member);
+  const words = [...removed, ...appointed].filter((word) => judgement.counts(word));
+  // Put into its author's past afterwards, where whoever came by the link would seem to have known it.
+  const isForged = (act: Act) =>
+    words.some((word) => word.op.member === act.by && sights.disowns(word, act));
+  const revocations = new Map<Offer, readonly Stamp[]>();
+  for (const offer of invited) {
+    const against = [
+      ...(byInvite.get(offer.op.invite) ?? []).filter(
+        (act) => act.by === offer.by || judgement.counts(act),
+      ),
+      ...(byMember.get(offer.by) ?? []).filter((act) => judgement.counts(act)),
+    ];
+    const genuine = against.filter((act) => !isForged(act));
+    if (against.length > 0) revocations.set(offer, genuine);
+  }
+  return revocations;
+}
+
+/** Whether the joiner's own entry names a revoke, or a later entry of the log it stands in. */
+const isVoid = ({ offer, fact }: Join, revocations: Revocations): boolean =>
+  (revocations.get(offer) ?? []).some(({ id }) =>
+    fact.op.deps.some(({ replica, seq }) => replica === prefixOf(id.replica) && seq >= id.seq),
+  );
+
+type Leavings = ReadonlyMap<MemberId, readonly FactOf<"removed">[]>;
+
+/** When each member said that they leave, in order. */
+const leavingsOf = (removed: readonly FactOf<"removed">[], authorOf: AuthorOf): Leavings =>
+  Map.groupBy(
+    removed.filter(({ id, op }) => authorOf(id.replica) === op.member),
+    ({ op }) => op.member,
+  );
+
+/** Whether who left did that afterwards: a leaving names how far their logs went, on all of their devices. */
+function isAfter(act: Stamp, leaving: FactOf<"removed">, knows: Case["knows"]): boolean {
+  // A register is written by who may only read, at whatever time they choose: it would take back all that they ever did.
+  if (isOfRegister(leaving) || knows(leaving, act)) return false;
+  // The first leavings named no logs.
+  return leaving.op.logs.length > 0 || compareStamps(leaving, act) < 0;
+}
+
+/** A space is never without an owner: where all have left, the most senior of who was still there is one. */
+function judge(given: Case<Admission>, leavings: Leavings): Judgement<Admission> {
+  const judgement = new Judgement(given);
+  const owners = judgement.members.filter((member) => judgement.rankOf(member) === owner);
+  let last: Stamp | undefined;
+  for (const member of owners) {
+    const left = leftAt(member, judgement, leavings);
+    if (left === undefined) return judgement;
+    last = last === undefined ? left : later(last, left);
+  }
+  if (last === undefined) return judgement;
+  const said = last;
+  const heir = judgement.bySeniority(numberOfRole.reader).find((member) => {
+    const left = leftAt(member, judgement, leavings);
+    const wasThere = left === undefined || compareStamps(left, said) > 0;
+    // Whom somebody has lowered since then is not one again.
+    const wasHeir = given.reasons.some(
+      (reason) =>
+        reason.act === "heir" && reason.member === member && !compareStamps(reason.said, said),
+    );
+    return wasThere && !wasHeir && judgement.rankOf(member) > 0;
+  });
+  if (heir === undefined) return judgement;
+  // What those who left have said of others is over, whenever they say that they left; and who was removed before has
+  // lowered the heir while there were other owners.
+  const words = given.acts.filter(
+    (act) => act.about !== undefined && (owners.includes(act.by) || judgement.counts(act)),
+  );
+  const since = words.map(stampOf).reduce(later, said);
+  const reason: Admission = { member: heir, rank: owner, act: "heir", since, said, name: "" };
+  return judge({ ...given, reasons: [...given.reasons, reason] }, leavings);
+}
+
+/** Undefined for who is still there, or was let in again. */
+function leftAt(
+  member: MemberId,
+  judgement: Judgement<Admission>,
+  leavings: Leavings,
+): Stamp | undefined {
+  const left = leavings.get(member)?.at(-1);
+  const isBack = (reason: Admission) => left !== undefined && compareStamps(reason.said, left) > 0;
+  return judgement.reasonsOf(member).some(isBack) ? undefined : left;
+}
+
+function membersOf(
+  judgement: Judgement<Admission>,
+  introductions: Introductions,
+  leavings: Leavings,
+): Map<MemberId, Member> {
+  const introductionsByMember = Map.groupBy(
+    [...introductions.values()],
+    ({ op }) => op.introduction.memberId,
+  );
+  const everSaid = Map.groupBy(judgement.reasons, ({ member }) => member);
+  const members = new Map<MemberId, Member>();
+  for (const id of judgement.members) {
+    const reasons = judgement.reasonsOf(id);
+    const introduced = introductionsByMember.get(id) ?? [];
+    const keys = introduced[0]?.op.introduction.member;
+    // Genesis and join stand behind an introduction, in one entry; facts may still come one by one.
+    if (keys === undefined && reasons.every(({ name }) => name !== "")) continue;
+    const { join, since } = earliest(reasons);
+    const word = newestOf(reasons)?.act;
+    const rank = judgement.rankOf(id);
+    members.set(id, {
+      id,
+      keys,
+      role: roleOfRank(rank),
+      name: nameAtComing(everSaid.get(id) ?? []),
+      since,
+      hasLeft: rank === 0 || leftAt(id, judgement, leavings) !== undefined,
+      removedBy: judgement.removalOf(id)?.by,
+      namedBy: typeof word === "object" && word.about !== undefined ? word.by : undefined,
+      through: join && { invite: join.offer.op.invite, by: join.offer.by },
+      replicas: introduced.map(memberReplica),
+    });
+  }
+  return new Map([...members].sort(([, a], [, b]) => compareStamps(a.since, b.since)));
+}
+
+/** A register can be written anew at any time, and so counts only for who has said nothing in a log. */
+function nameAtComing(admissions: readonly Admission[]): string {
+  const named = admissions.filter(({ name }) => name !== "");
+  return (newestOf(named.filter(({ said }) => !isOfRegister(said))) ?? newestOf(named))?.name ?? "";
+}
+
+const newestOf = (admissions: readonly Admission[]): Admission | undefined =>
+  admissions.toSorted((a, b) => compareStamps(a.said, b.said)).at(-1);
+
+/** One join can match two invites with one key: then the earlier of these. */
+const earliest = (admissions: readonly Admission[]): Admission =>
+  admissions.reduce((a, b) => {
+    const order = compareStamps(a.since, b.since) || compareStamps(offered(a), offered(b));
+    return order <= 0 ? a : b;
+  });
+
+const offered = ({ join, said }: Admission): Stamp => join?.offer ?? said;
+
+const memberReplica = ({ op, ...since }: FactOf<"introduced">): MemberReplica => {
+  const { replica, deviceId, device }: Introduction = op.introduction;
+  return { replica, device: deviceId, deviceKeys: device, since };
+};
+
+function foundingOf(founded: readonly FactOf<"founded">[]): Membership["founding"] {
+  const first = founded[0]?.op;
+  return first && { founder: first.member, spaceKind: first.spaceKind };
+}
+
+/** The last writer wins, among genesis and those owners who renamed it. */
+function spaceNameOf(named: readonly (FactOf<"founded"> | FactOf<"named">)[]): string | undefined {
+  let register: LwwState<string>;
+  for (const { op, id, lamport } of named) {
+    register = mergeLww(register, { id, lamport, value: op.spaceName });
+  }
+  return register?.value;
+}
+
+/**
+ * How far logs count whose member may not write: as far as anybody else has seen them who may. Who may not any
+ * more could have said long before that they see what is yet to come.
+ */
+function reachOf(
+  memberByReplica: ReadonlyMap<ReplicaId, MemberId>,
+  strangers: ReadonlyMap<ReplicaId, MemberId>,
+  members: ReadonlyMap<MemberId, Member>,
+  introductions: Introductions,
+  sightings: readonly (Done<"seen"> | Done<"removed">)[],
+  {
+    isSilent,
+    signerOf,
+  }: Pick<Authorship, "signerOf"> & {
+    /** It does not introduce itself. */
+    readonly isSilent: (log: ReplicaId) => boolean;
+  },
+): ReadonlyMap<ReplicaId, number> {
+  const mayWrite = (member: MemberId | undefined) =>
+    member !== undefined && members.get(member)?.role !== "reader";
+  const reach = new Map<ReplicaId, number>();
+  for (const [log, member] of memberByReplica) {
+    // The entry in which somebody introduces themselves says nothing else.
+    const introduced = introductions.get(log)?.id;
+    const own = introduced?.replica === log ? introduced.seq : 0;
+    if (isSilent(log) || !mayWrite(member)) reach.set(log, own);
+  }
+  // What somebody has seen may stand in a branch by now.
+  const kin = Map.groupBy([...reach.keys(), ...strangers.keys()], signerOf);
+  for (const { op, by } of sightings) {
+    if (!mayWrite(by)) continue;
+    for (const { replica, seq } of op.logs) {
+      for (const log of kin.get(signerOf(replica)) ?? [])
+        reach.set(log, Math.max(reach.get(log) ?? 0, seq));
+    }
+  }
+  return reach;
+}
+
+function lastOf(words: readonly Stamp[]): ReadonlyMap<ReplicaId, number> {
+  const last = new Map<ReplicaId, number>();
+  for (const { id } of words) last.set(id.replica, Math.max(id.seq, last.get(id.replica) ?? 0));
+  return last;
+}
+
+/** Somebody's own first words. */
+function comingOf(
+  { member, rank, act, join, said, against }: Admission,
+  judgement: Judgement<Admission>,
+): MembershipEvent[] {
+  if (act === "founding") return [{ ...said, kind: "founded", member }];
+  if (join === undefined || !judgement.counts(join.offer)) return [];
+  if (against?.some((closing) => judgement.counts(closing)) === true) return [];
+  const { by, op } = join.offer;
+  return [{ ...said, kind: "joined", member, role: roleOfRank(rank), invite: op.invite, by }];
+}
+
+function invitesOf(
+  offers: readonly Offer[],
+  judgement: Judgement<Admission>,
+  revocations: Revocations,
+  closings: ReadonlyMap<InviteId, unknown>,
+): Invite[] {
+  const uses = Map.groupBy(judgement.reasons, ({ join }) => join?.offer);
+  return offers.map((offer) => {
+    const { invite, role, codeHash, expiresMs, uses: usesAllowed } = offer.op;
+    // Whose role changes says it twice: in their log, and in a register.
+    const usesMade = new Set(uses.get(offer)?.map(({ said }) => said.id.replica)).size;
+    const closed = closings.has(invite);
+    const revoked = closed || revocations.has(offer);
+    const terms = { invite, by: offer.by, role, codeHash, expiresMs, usesAllowed };
+    return { ...stampOf(offer), ...terms, usesMade, revoked, closed };
+  });
+}
+
+function roleOfRank(rank: Rank): Role {
+  if (rank === owner) return "owner";
+  return rank === editor ? "editor" : "reader";
+}
+
+/**
+ * A register is no entry that moves others' Lamport time: what they write next has the next one, and is for
+ * whoever came in by then.
+ */
+const afterAllAt = ({ id, lamport }: Stamp): Stamp => ({
+  id: { ...id, replica: replicaId(new Uint8Array(idBytes.replica).fill(0xff)) },
+  lamport,
+});
+
+const stampOf = ({ id, lamport }: Stamp): Stamp => ({ id, lamport });
+
+const later = (a: Stamp, b: Stamp): Stamp => (compareStamps(a, b) >= 0 ? a : b);
