@@ -250,17 +250,23 @@ function tellings({ tab }: Person): () => readonly unknown[] {
 it("of two owners who remove each other the more senior stays, though the other was first at the relay", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   const told = tellings(ana);
-  const untilInside = ({ space }: Person, names: readonly string[]) =>
-    vi.waitFor(
-      () => expect(space.members.get().map(({ name }) => name)).toEqual(names),
-      eventually,
-    );
+  // Who came before they had read of each other stand in either order.
+  const namesAt = ({ space }: Person) => space.members.get().map(({ name }) => name);
+  const untilInside = (person: Person, names: readonly string[]) =>
+    vi.waitFor(() => expect(namesAt(person).toSorted()).toEqual(names), eventually);
   await removeEachOther(ana, ben);
   ben.browser.online.set(true);
   await untilKeys(ben, 3);
   await untilKeys(cleo, 3);
   await untilInside(cleo, ["Ben", "Cleo"]);
 
+  // Were Ben shut out before he has read why, he would learn that he was removed, and not by whom.
+  const put = relay.store.putRotation.bind(relay.store);
+  vi.spyOn(relay.store, "putRotation").mockImplementation(async (...change) => {
+    const isAnas = network(ana) === "connected" && ana.space.core.record.get().undelivered;
+    if (isAnas) await vi.waitFor(() => expect(ben.space.core.hasLeft).toBe(true), eventually);
+    return put(...change);
+  });
   ana.browser.online.set(true);
   await vi.waitFor(() => expect(textsIn(cleo.channel)).toEqual(["Without Ben"]), eventually);
   await cleo.channel.post("Here is Ana");

@@ -94,7 +94,8 @@ it("nothing is taken from who was made a reader and still has the keys of before
   expect(heads.find(({ replica }) => replica === log)?.to).toBe(before);
   const failed = { level: "failed", reason: { kind: "read only" } };
   expect(ben.channel.receipt(posted.message).get()).toMatchObject(failed);
-  expect(ana.space.sync.get().missing).toBe(0);
+  // The status follows a moment behind, and may be from when her own message was still to be applied.
+  await vi.waitFor(() => expect(ana.space.sync.get().missing).toBe(0), eventually);
 
   await ana.space.setRole(me, "editor");
   await shows(ana, "Written meanwhile", "Do you read me?");
