@@ -22,6 +22,8 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
+const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
+
 const waitsFor = (person: Talker, words: readonly string[]) =>
   vi.waitFor(
     () => expect(person.space.outbox.get().map(({ label }) => label)).toEqual(words),
@@ -60,6 +62,11 @@ it("a change is as old as it is, though its entry says no time", async () => {
   expect(await age(ana)).toBe(0);
 
   world.aheadMs += 2 * 86_400_000;
+  // After a backup all that waits is read anew.
+  const before = space.outbox.get();
+  await ana.tab.app.backUp(cheap);
+  await vi.waitFor(() => expect(space.outbox.get()).not.toBe(before), eventually);
+  expect(await age(ana)).toBe(2);
   await channel.post("Wednesday");
   await untilKept(space, space);
   ana.tab.close();
@@ -310,7 +317,6 @@ it("what is in a backup counts as gone, and is in it also while its space is bei
   for (const each of [ana, other]) await waitsFor(each, ["one"]);
   expect([ana, other].map((each) => itemOf(each, "one").canTakeBack)).toEqual([true, true]);
   await ana.tab.app.putAway(ana.space.tag);
-  const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
   const file = await ana.tab.app.backUp(cheap);
   const found = await world.browser("a new one").tab();
   await found.app.restore(file, cheap);

@@ -16,6 +16,7 @@ import { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { type DocumentId, documentId, idBytes } from "@skein/shared/id/id.ts";
 import { type RelayOrigin, roomServer } from "../transport/address.ts";
 import type { NoteRow, Observable, PublishedNote } from "./api.ts";
+import { numberedNames } from "./channel-names.ts";
 import { type CatalogRow, viewInRow } from "./catalog-row.ts";
 import type { CatalogEngine, Gesture } from "./catalog-engine.ts";
 import { Cell, derived, sameValue, Soon } from "./observable.ts";
@@ -81,12 +82,14 @@ export class SpaceCatalog {
     );
     this.channels = derived(
       [this.#view],
-      ({ channels }) =>
-        channels
-          .map(({ id, name, topic, archived, pinned, stays, general }) => ({
-            ...{ id, name, topic, archived, pinned, stays, general },
+      ({ channels }) => {
+        const names = numberedNames(channels.map(({ name }) => name));
+        return channels
+          .map(({ id, name, topic, archived, pinned, stays, general }, at) => ({
+            ...{ id, name: names[at] ?? name, topic, archived, pinned, stays, general },
           }))
-          .toSorted((a, b) => Number(b.pinned) - Number(a.pinned)),
+          .toSorted((a, b) => Number(b.pinned) - Number(a.pinned));
+      },
       sameValue,
     );
     this.#undo = [

@@ -77,18 +77,20 @@ it.each([
   }
 });
 
-it("and where a slow clock writes last, long after in Lamport time", async () => {
-  const [tag, channel, beginMs] = ["00" as SpaceTag, "01" as DocumentId, Date.UTC(2024, 0, 1)];
-  const messages = Array.from({ length: 2_000 }, (_, at) => {
-    const id = { replica: "0".repeat(32) as ReplicaId, seq: at + 1, index: 0 };
-    const when =
-      at < 1_999 ? { lamport: at + 1, timeMs: beginMs + at } : { lamport: 10_000, timeMs: 1 };
-    return { id, ...when, text: String(at), appliedAtMs: beginMs };
-  });
-  const kv = new MemoryDisk(deviceStores).open();
-  await kv.write([stores.channels, stores.messages], "relaxed", (tx) =>
-    insertMessages(tx, tag, channel, messages),
-  );
-  const core = { tag, device: { models: new ReadModels(kv) } } as SpaceCore;
-  expect((await messageSince(core, channel, beginMs + 700))?.text).toBe("700");
-});
+it.each([4_000, 8_000, 10_000])(
+  "and where a slow clock writes last, at Lamport time %i",
+  async (lamport) => {
+    const [tag, channel, beginMs] = ["00" as SpaceTag, "01" as DocumentId, Date.UTC(2024, 0, 1)];
+    const messages = Array.from({ length: 2_000 }, (_, at) => {
+      const id = { replica: "0".repeat(32) as ReplicaId, seq: at + 1, index: 0 };
+      const when = at < 1_999 ? { lamport: at + 1, timeMs: beginMs + at } : { lamport, timeMs: 1 };
+      return { id, ...when, text: String(at), appliedAtMs: beginMs };
+    });
+    const kv = new MemoryDisk(deviceStores).open();
+    await kv.write([stores.channels, stores.messages], "relaxed", (tx) =>
+      insertMessages(tx, tag, channel, messages),
+    );
+    const core = { tag, device: { models: new ReadModels(kv) } } as SpaceCore;
+    expect((await messageSince(core, channel, beginMs + 700))?.text).toBe("700");
+  },
+);

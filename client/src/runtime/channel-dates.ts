@@ -57,9 +57,11 @@ export async function messageSince(
     const places = await Promise.all(
       [-apart, 0, apart].map((by) => read(keyAt(middle + by), asked)),
     );
-    const [first, second] = places.map(({ messages }) => messages);
+    const [first, second, third] = places.map(({ messages }) => messages);
     // The places are not three any more.
-    const isNear = (first?.at(-1)?.lamport ?? high) >= (second?.[0]?.lamport ?? 0);
+    const isNear =
+      (first?.at(-1)?.lamport ?? high) >= (second?.[0]?.lamport ?? 0) ||
+      (second?.at(-1)?.lamport ?? high) >= (third?.[0]?.lamport ?? Infinity);
     if (isNear && (await isLittle())) break;
     const last = isNear ? second?.at(-1) : undefined;
     const later = ((last && (await beside(middle, last))) ?? places).filter(

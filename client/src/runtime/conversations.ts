@@ -12,6 +12,7 @@ import type {
   OutboxItem,
   SyncState,
 } from "./api.ts";
+import { numberedNames } from "./channel-names.ts";
 import { Cell, derived, each, sameValue } from "./observable.ts";
 import { isVerified, namesakesIn, toldApart } from "./safety.ts";
 import type { SpaceCore } from "./space-core.ts";
@@ -21,6 +22,13 @@ export class Conversations {
   readonly rows: Observable<readonly ConversationRow[]>;
   readonly unread: Observable<number>;
   readonly #all = new Cell<readonly LiveSpace[]>([]);
+  /** What those are called that share their name with one of a smaller address. */
+  readonly #numbered = derived(
+    [each(this.#all, ({ conversationAlone }) => conversationAlone)],
+    (rows) => numberedAmong(rows.filter((row) => row !== undefined)),
+    sameValue,
+  );
+  #stopNumbering: (() => void) | undefined;
 
   constructor() {
     this.rows = derived(
@@ -40,6 +48,14 @@ export class Conversations {
   add(space: LiveSpace): void {
     this.#all.set([...this.#all.get(), space]);
     space.core.namesChanged();
+    this.#stopNumbering ??= this.#numbered.subscribe(() => this.#number());
+    this.#number();
+  }
+
+  /** Each is told: were it to ask, whoever reads one would go through all. */
+  #number(): void {
+    const numbered = this.#numbered.get();
+    for (const { tag, numberedName } of this.#all.get()) numberedName.set(numbered.get(tag));
   }
 
   /** People in them are called as in the space. */
@@ -60,6 +76,10 @@ export class Conversations {
 
   remove(space: LiveSpace): void {
     this.#all.set(this.#all.get().filter((other) => other !== space));
+  }
+
+  close(): void {
+    this.#stopNumbering?.();
   }
 
   /**
@@ -230,6 +250,20 @@ function othersIn(core: SpaceCore): Others {
   const idsOf = (hasLeft: boolean) =>
     others.flatMap((other) => (other.hasLeft === hasLeft ? [other.id] : []));
   return { here: idsOf(false), gone: idsOf(true) };
+}
+
+/** In the order of `directWith`: *Talk with* leads to the one without a number. */
+function numberedAmong(rows: readonly ConversationRow[]): ReadonlyMap<SpaceTag, string> {
+  const sorted = rows.toSorted((a, b) => (a.space < b.space ? -1 : 1));
+  const numbered = new Map<SpaceTag, string>();
+  for (const alike of Map.groupBy(sorted, ({ kind }) => kind).values()) {
+    const names = numberedNames(alike.map(({ name }) => name));
+    for (const [at, { space, name }] of alike.entries()) {
+      const called = names[at] ?? name;
+      if (called !== name) numbered.set(space, called);
+    }
+  }
+  return numbered;
 }
 
 const compareRows = (a: ConversationRow, b: ConversationRow): number =>

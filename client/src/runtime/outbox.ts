@@ -44,7 +44,8 @@ export class Outbox {
   #looking = false;
   #closed = false;
   #clockMs: number | undefined;
-  #headAtFirst = Number.POSITIVE_INFINITY;
+  /** Entries up to this one are no news when they are read: they are from before this tab, or were read before. */
+  #oldTo = Number.POSITIVE_INFINITY;
 
   constructor(core: SpaceCore, waiting: Cell<Waiting>) {
     this.#core = core;
@@ -57,11 +58,19 @@ export class Outbox {
       this.#drop();
       this.#look.ask();
     };
+    let { storedTo } = core.sent.get();
     this.#undo = [
       core.head.subscribe(ask),
-      core.sent.subscribe(ask),
+      core.sent.subscribe(() => {
+        const before = storedTo;
+        ({ storedTo } = core.sent.get());
+        // A relay has lost them.
+        if (storedTo < before) this.#oldTo = Math.max(this.#oldTo, before);
+        ask();
+      }),
       core.onBackedUp.on(() => {
         this.#known.clear();
+        this.#oldTo = core.head.get();
         this.#look.ask();
       }),
       core.onHollow.on(({ replica, seq }) => {
@@ -71,7 +80,7 @@ export class Outbox {
       }),
     ];
     void core.ready.then(() => {
-      this.#headAtFirst = core.head.get();
+      this.#oldTo = core.head.get();
       ask();
     });
   }
@@ -133,7 +142,7 @@ export class Outbox {
   /** Entries say the time only now and then, and those that left at once were never read. */
   async #clockBefore(seq: number): Promise<number | undefined> {
     // This tab was there when it was written, a moment ago.
-    if (seq > this.#headAtFirst) return this.#core.device.env.clock.now();
+    if (seq > this.#oldTo) return this.#core.device.env.clock.now();
     for (const back of lookedBack) {
       const opened = await this.#open(Math.max(1, seq - back));
       if (opened instanceof DamagedEntries) break;

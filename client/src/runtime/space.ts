@@ -86,6 +86,10 @@ export class LiveSpace implements Space {
   readonly news: Observable<readonly ChannelNews[]>;
   readonly conversations: Observable<readonly ConversationRow[]>;
   readonly conversation: Observable<ConversationRow | undefined>;
+  /** The same, as if no other had its name. */
+  readonly conversationAlone: Observable<ConversationRow | undefined>;
+  /** Set by the space that it belongs to, while another one has. */
+  readonly numberedName = new Cell<string | undefined>(undefined);
   readonly within: SpaceTag | undefined;
   readonly inner = new Conversations();
   readonly members: Observable<readonly MemberRow[]>;
@@ -182,7 +186,7 @@ export class LiveSpace implements Space {
     const general = derived([channelRows], (channels) =>
       channels.find((channel) => channel.general),
     );
-    this.conversation = conversationOf(
+    this.conversationAlone = conversationOf(
       core,
       derived([general], (its) => its?.topic),
       derived(
@@ -195,6 +199,9 @@ export class LiveSpace implements Space {
       ),
       this.#marks.hasMessages,
       settingsByKey,
+    );
+    this.conversation = derived([this.conversationAlone, this.numberedName], (row, name) =>
+      row === undefined || name === undefined ? row : { ...row, name },
     );
     this.channels = derived(
       [channelRows, this.#marks.news, settingsByKey, this.conversation],
@@ -671,6 +678,7 @@ export class LiveSpace implements Space {
     this.#closed = true;
     for (const undo of this.#undo) undo();
     this.#stopCompacting();
+    this.inner.close();
     this.publishing.close();
     this.#notes.close();
     this.#marks.close();

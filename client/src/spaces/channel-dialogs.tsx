@@ -1,6 +1,7 @@
 /** A new channel, and the name and topic of one that is there. */
 import { useState, type ReactNode } from "react";
 import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import { foldedName } from "../runtime/channel-names.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";
 import { Switch, TextField } from "../ui/field.tsx";
@@ -14,8 +15,6 @@ interface Closes {
 }
 
 const notSaved = "The channel could not be saved. Please try again.";
-
-const folded = (name: string): string => name.normalize("NFKC").toLowerCase();
 
 export function NewChannelDialog({ onClose }: Closes) {
   const space = useSpace();
@@ -119,10 +118,9 @@ function ChannelForm({
       onSubmit={(event) => {
         event.preventDefault();
         if (trimmed === "" || busy) return;
-        // Its own name it may keep, also where two were made at once.
-        const isOther = isPublic && folded(trimmed) !== folded(before);
+        const isOther = isPublic && foldedName(trimmed) !== foldedName(before);
         const same = isOther
-          ? channels.find((each) => folded(each.name) === folded(trimmed))
+          ? channels.find((each) => foldedName(each.name) === foldedName(trimmed))
           : undefined;
         if (same !== undefined) {
           return setProblem(
