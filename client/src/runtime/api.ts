@@ -577,6 +577,8 @@ export interface Space {
 export interface FoundTexts {
   /** Notes first, the best match first; then messages, the newest first. */
   readonly texts: readonly FoundText[];
+  /** As many notes or messages were found as are ever shown: there may be more. */
+  readonly isCut: boolean;
   /** Older ones are still being read: whoever asks again may find more. */
   readonly isReading: boolean;
   /** Documents of which a part is still to come to this device. */

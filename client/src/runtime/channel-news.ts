@@ -1,8 +1,9 @@
 /** What is new to this person in a channel, as views tell it: how much, by whom, and who names them. */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import { everybody } from "../chat/inlines.ts";
 import { plainWords } from "../chat/markdown.ts";
-import { excerptAround } from "../search/words.ts";
+import { excerptAt } from "../search/words.ts";
 import type { ChannelNews } from "./api.ts";
 import { newsIn } from "./new-messages.ts";
 import { shownMs } from "./shown-ms.ts";
@@ -37,9 +38,17 @@ export async function channelNews(
       message,
       author,
       atMs: shownMs(stored.timeMs),
-      excerpt: excerptAround(plainWords(text), mine),
+      excerpt: excerptWith(plainWords(text), mine),
     }));
   const isMore = messages.length >= looking.countMax;
   const first = messages[0]?.message;
   return { news: { channel, count, isMore, authors, mentions, first }, before };
+}
+
+/** The line in which this person is called, by name or with everybody. */
+function excerptWith(words: string, name: string): string {
+  const places = [name, everybody].map((each) =>
+    words.toLowerCase().indexOf(`@${each.toLowerCase()}`),
+  );
+  return excerptAt(words, places.find((at) => at >= 0) ?? 0);
 }

@@ -163,6 +163,7 @@ export class Conversations {
         ...texts.filter(({ kind }) => kind === "note"),
         ...messages.toSorted((a, b) => b.atMs - a.atMs),
       ],
+      isCut: all.some(({ isCut }) => isCut),
       isReading: all.some(({ isReading }) => isReading),
       partial: all.flatMap(({ partial }) => partial),
       failed: rows.flatMap(({ channel }, at) => (found[at] === undefined ? [channel] : [])),

@@ -12,7 +12,7 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainWords } from "../chat/markdown.ts";
 import { openIndex } from "../search/index-thread.ts";
-import type { TextQuery } from "../search/text-query.ts";
+import { foundMax, type TextQuery } from "../search/text-query.ts";
 import { excerptAround, excerptAt, naming } from "../search/words.ts";
 import { amendedMessages, textOf } from "./amended-messages.ts";
 import type { FoundMentions, FoundText, FoundTexts, NoteMention } from "./api.ts";
@@ -73,7 +73,9 @@ export class SpaceSearch {
     const partial = [...channels.map(([channel]) => channel), ...this.#partialNotes];
     const ids = await this.#index.ask("find", query);
     const texts = await Promise.all(ids.map((id) => this.#found(id, query.words)));
-    return { texts: texts.filter((text) => text !== undefined), isReading, partial };
+    const messages = ids.filter((id) => id.includes(" ")).length;
+    const isCut = messages >= foundMax.message || ids.length - messages >= foundMax.note;
+    return { texts: texts.filter((text) => text !== undefined), isCut, isReading, partial };
   }
 
   /** Other notes that link to `note`, and those that only say its title. Fails as `find` does. */

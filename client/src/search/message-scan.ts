@@ -7,8 +7,8 @@ import { orderKey } from "@skein/shared/chat/order-key.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { writtenTags } from "../notes/written-tags.ts";
-import { isWhereSought, saysLink, type TextQuery } from "./text-query.ts";
-import { termsOf } from "./words.ts";
+import { foundMax, isWhereSought, saysLink, type TextQuery } from "./text-query.ts";
+import { indexedTermsOf, termsOf } from "./words.ts";
 
 /** A message as it is now. */
 export interface SaidMessage extends Stamp {
@@ -38,17 +38,14 @@ export interface Stretch {
   readonly members: readonly (MemberId | undefined)[];
 }
 
-/** Raised also when `termsOf` or `writtenTags` make something else of a text. */
-export const wordsForm = 2;
+/** Raised also when `indexedTermsOf` or `writtenTags` make something else of a text. */
+export const wordsForm = 3;
 
 const messageNumbers = 5;
 /** No term begins like one of these, or like a tag. */
 const [linkMark, fileMark] = [" <link>", " <file>"];
 /** With a stroke at its end, so that `garden` finds `garden/beds` and not `gardens`. */
 const tagMark = (tag: string): string => ` #${tag}/`;
-
-/** More than these nobody reads; one more word helps better. */
-const foundMax = 50;
 
 /** @param messages oldest first. */
 export function wordsOf(messages: readonly SaidMessage[]): MessageWords {
@@ -62,7 +59,7 @@ export function wordsOf(messages: readonly SaidMessage[]): MessageWords {
 }
 
 function lineOf({ text, files }: SaidMessage): string {
-  const terms = new Set(termsOf(files === undefined ? text : `${text} ${files}`));
+  const terms = new Set(indexedTermsOf(files === undefined ? text : `${text} ${files}`));
   let line = ["", ...terms].join(" ");
   if (text.includes("#")) for (const { tag } of writtenTags(text)) line += tagMark(tag);
   return `${line}${saysLink(text) ? linkMark : ""}${files === undefined ? "" : fileMark}\n`;
@@ -96,10 +93,12 @@ export class MessageScan {
     const sought = soughtBy(query);
     let found: Found[] = [];
     for (const stretch of meant) {
-      if (stretch.to < (found[foundMax - 1]?.lamport ?? 0)) break;
+      if (stretch.to < (found[foundMax.message - 1]?.lamport ?? 0)) break;
       const more = foundIn(stretch, sought, query);
       if (more.length === 0) continue;
-      found = [...found, ...more].sort((a, b) => (a.key < b.key ? 1 : -1)).slice(0, foundMax);
+      found = [...found, ...more]
+        .sort((a, b) => (a.key < b.key ? 1 : -1))
+        .slice(0, foundMax.message);
     }
     return found.map(({ channel, key }) => `${channel} ${key}`);
   }
@@ -130,7 +129,7 @@ function foundIn(
     const isFrom = from === undefined || (member !== undefined && from.includes(member));
     if (replica === undefined || !isFrom || atMs >= beforeMs) continue;
     const key = orderKey({ id: { replica, seq, index }, lamport });
-    if (found.push({ channel, key, lamport }) === foundMax) break;
+    if (found.push({ channel, key, lamport }) === foundMax.message) break;
   }
   return found;
 }

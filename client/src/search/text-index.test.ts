@@ -57,6 +57,18 @@ it("notes before messages, and of those the newest first", () => {
   expect(found(index, "plums")).toEqual([note, 2, 1]);
 });
 
+it("a word in parts also by who types it as one", () => {
+  const text = "Don’t e-mail the Wi-Fi key to 1,000 people";
+  const parted = new TextIndex();
+  put(parted, [{ lamport: 1, text }]);
+  parted.putNotes([{ id: note, text }]);
+  for (const words of ["dont", "email", "wifi", "1000", "wi-fi", "mail"]) {
+    expect([words, ...found(parted, words)]).toEqual([words, note, 1]);
+  }
+  expect(found(parted, "thewifi")).toEqual([]);
+  expect(found(parted, "wi-fi-key")).toEqual([note, 1]);
+});
+
 it("only what has all words, the last one perhaps begun", () => {
   expect(found(index, "plums sat")).toEqual([1]);
   expect(found(index, "plums sunday")).toEqual([]);

@@ -11,8 +11,8 @@ import {
   type Stretch,
   wordsOf,
 } from "./message-scan.ts";
-import { isWhereSought, saysLink, saysTag, type TextQuery } from "./text-query.ts";
-import { naming, termsOf } from "./words.ts";
+import { foundMax, isWhereSought, saysLink, saysTag, type TextQuery } from "./text-query.ts";
+import { indexedTermsOf, naming, termsOf } from "./words.ts";
 
 export interface IndexedNote {
   readonly id: DocumentId;
@@ -27,10 +27,10 @@ export class TextIndex {
   readonly #notes = new Map<string, IndexedNote>();
   readonly #index = new MiniSearch<IndexedNote>({
     fields: ["text", "addresses"],
-    tokenize: termsOf,
+    tokenize: indexedTermsOf,
     // They come folded.
     processTerm: (term) => term,
-    searchOptions: { prefix: true, combineWith: "AND" },
+    searchOptions: { tokenize: termsOf, prefix: true, combineWith: "AND" },
   });
 
   /** In place of what they said before. */
@@ -66,7 +66,7 @@ export class TextIndex {
     const notes = hasWords
       ? this.#index.search(words).flatMap(({ id }) => this.#notes.get(id as string) ?? [])
       : [...this.#notes.values()];
-    const ranked = notes.filter((note) => isMeant(note, query)).slice(0, rankedMax);
+    const ranked = notes.filter((note) => isMeant(note, query)).slice(0, foundMax.note);
     return [...ranked.map(({ id }) => id), ...this.#messages.find(query)];
   }
 
@@ -92,7 +92,5 @@ function isMeant({ id, text, addresses = "" }: IndexedNote, query: TextQuery): b
   return isTagged !== false && (!query.hasLink || addresses !== "" || saysLink(text));
 }
 
-/** More than these nobody reads; one more word helps better. */
-const rankedMax = 10;
 /** Whoever asks reads all of these. */
 const namingMax = 500;

@@ -48,6 +48,21 @@ it("me is oneself, and not whoever is called like it", () => {
   expect(textQuery("from:me", { members, documents: [] }).from).toEqual([ana]);
 });
 
+it("a whole name leaves out those that only begin like it", () => {
+  const members = [...names.members, { id: "benno" as MemberId, name: "Benno", isMe: false }];
+  expect(textQuery("from:ben", { ...names, members }).from).toEqual([ben]);
+  expect(textQuery("from:be", { ...names, members }).from).toEqual([ben, "benno"]);
+});
+
+it("a space may stand behind the colon, where what follows makes sense there", () => {
+  expect(query("hi from: Me in: general has: link")).toEqual({
+    ...nothing,
+    ...{ words: "hi", from: [ana], in: [general], hasLink: true },
+  });
+  expect(query("fill in: plums before: lunch")).toEqual({ ...nothing, words: "fill plums lunch" });
+  expect(query("from: in:garden")).toEqual({ ...nothing, in: [garden] });
+});
+
 it("a name that nobody has leaves nobody", () => {
   expect(query("from:zoe")).toEqual({ ...nothing, from: [] });
 });

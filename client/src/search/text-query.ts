@@ -36,7 +36,10 @@ export interface Names {
   readonly documents: readonly (Named<DocumentId> & { readonly tags?: readonly string[] })[];
 }
 
-const filter = /(?<!\S)(from|in|before|has|tag):(?:"([^"]*)"?|(\S*))/giu;
+/** More than these nobody reads; one more word helps better. */
+export const foundMax = { note: 10, message: 50 } as const;
+
+const filter = /(?<!\S)(from|in|before|has|tag):( (?!\w+:))?(?:"([^"]*)"?|(\S*))/giu;
 const date = /^(\d{4})(?:-(\d{1,2}))?(?:-(\d{1,2}))?$/;
 
 /**
@@ -49,39 +52,53 @@ export function textQuery(typed: string, { members, documents }: Names): TextQue
   let beforeMs: number | undefined;
   let [hasLink, hasFile] = [false, false];
   let tags: readonly SoughtTag[] | undefined;
-  const words = typed.replaceAll(filter, (whole, kind: string, quoted?: string, plain?: string) => {
-    const value = quoted ?? plain ?? "";
-    // Somebody is about to type it.
-    if (value === "") return "";
-    switch (kind.toLowerCase()) {
-      case "from":
-        from = members
-          .filter(({ name, isMe }) => (value === "me" ? isMe : isCalled(name, value)))
-          .map(({ id }) => id);
-        return "";
-      case "in":
-        within = documents.filter(({ name }) => isCalled(name, value)).map(({ id }) => id);
-        return "";
+  /** False if the value makes no sense there. @param mustName a name that nobody has makes none. */
+  const narrow = (kind: string, value: string, mustName: boolean): boolean => {
+    switch (kind) {
+      case "from": {
+        const ids = /^me$/iu.test(value)
+          ? members.flatMap(({ id, isMe }) => (isMe ? [id] : []))
+          : called(members, value);
+        if (mustName && ids.length === 0) return false;
+        from = ids;
+        return true;
+      }
+      case "in": {
+        const ids = called(documents, value);
+        if (mustName && ids.length === 0) return false;
+        within = ids;
+        return true;
+      }
       case "tag": {
         const tag = tagOf(value);
-        if (tag === undefined) return whole;
+        if (tag === undefined) return false;
         const notes = documents.filter((each) => each.tags?.some((its) => isWithin(its, tag)));
         tags = [...(tags ?? []), { tag, notes: notes.map(({ id }) => id) }];
-        return "";
+        return true;
       }
       case "before": {
         const [, year, month = "1", day = "1"] = date.exec(value) ?? [];
-        if (year === undefined) return whole;
+        if (year === undefined) return false;
         beforeMs = new Date(Number(year), Number(month) - 1, Number(day)).getTime();
-        return "";
+        return true;
       }
       default:
         if (/^links?$/i.test(value)) hasLink = true;
         else if (/^files?$/i.test(value)) hasFile = true;
-        else return whole;
-        return "";
+        else return false;
+        return true;
     }
-  });
+  };
+  const words = typed.replaceAll(
+    filter,
+    (whole, kind: string, space?: string, quoted?: string, plain?: string) => {
+      const value = quoted ?? plain ?? "";
+      // Behind a space it may be the next word, with the value still to be typed.
+      const isApart = space !== undefined;
+      if (value === "" || narrow(kind.toLowerCase(), value, isApart)) return "";
+      return isApart ? value : whole;
+    },
+  );
   const plain = words.replaceAll(/\s+/gu, " ").trim();
   return { words: plain, from, in: within, beforeMs, hasLink, hasFile, tags };
 }
@@ -101,8 +118,12 @@ export const saysLink = (text: string): boolean => /\b(?:https?:\/\/|mailto:|www
 export const isWhereSought = (document: DocumentId, query: TextQuery): boolean =>
   query.in?.includes(document) !== false && query.without?.has(document) !== true;
 
-/** The words of a name begin with those of `typed`, in order. */
-function isCalled(name: string, typed: string): boolean {
-  const [words, sought] = [termsOf(name).join(" "), termsOf(typed).join(" ")];
-  return sought !== "" && ` ${words}`.includes(` ${sought}`);
+/** Those whose whole name it is, or else those with words that begin with those of `typed`, in order. */
+function called<Id>(all: readonly Named<Id>[], typed: string): Id[] {
+  const sought = termsOf(typed).join(" ");
+  if (sought === "") return [];
+  const named = all.map(({ id, name }) => ({ id, words: termsOf(name).join(" ") }));
+  const whole = named.filter(({ words }) => words === sought);
+  const begun = () => named.filter(({ words }) => ` ${words}`.includes(` ${sought}`));
+  return (whole.length > 0 ? whole : begun()).map(({ id }) => id);
 }

@@ -24,6 +24,15 @@ describe("the words of a text", () => {
     expect(termsOf("Işık ışık Łódź Søren Đức Straße ΚΟΣ")).toEqual(terms);
   });
 
+  it("keep the marks that make another word of them", () => {
+    expect(new Set(termsOf("काम कम दिल दाल")).size).toBe(4);
+    expect(termsOf("パ")).not.toEqual(termsOf("バ"));
+    for (const written of ["ﾊﾟｽ", "パス".normalize("NFD")]) {
+      expect(termsOf(written)).toEqual(termsOf("パス"));
+    }
+    expect(termsOf("كَتَبَ שָׁלוֹם ज़रा")).toEqual(termsOf("كتب שלום जरा"));
+  });
+
   it("are found in whatever somebody sends", () => {
     expect(termsOf(`\uD800 ${"\u0301".repeat(3)} a`)).toEqual(["a"]);
   });
@@ -37,6 +46,13 @@ it("words that begin with what was typed are marked, as they were written", () =
     { text: "café", isMatch: true },
     { text: " au lait", isMatch: false },
   ]);
+});
+
+it("a word in parts is marked whole for who has typed it as one", () => {
+  expect(marked("the Wi-Fi, fine", "wifi").filter(({ isMatch }) => isMatch)).toEqual([
+    { text: "Wi-Fi", isMatch: true },
+  ]);
+  expect(marked("Wi-Fi", "wi").map(({ text }) => text)).toEqual(["Wi", "-Fi"]);
 });
 
 it("a title is named by its words in one line, and by no part of a word", () => {
@@ -53,5 +69,7 @@ it("a title is named by its words in one line, and by no part of a word", () => 
 it("an excerpt has the match near its beginning, in one line", () => {
   const text = `${"far away ".repeat(50)}\nthe plums\nare ripe ${"and so on ".repeat(50)}`;
   expect(excerptAround(text, "plum")).toMatch(/^… .{0,40}the plums are ripe and .* …$/);
+  expect(excerptAround(`The ${text}`, "the plums")).toContain("plums");
+  expect(excerptAround(`${text} Wi-Fi`, "wifi")).toContain("Wi-Fi");
   expect(excerptAround("Plums", "plum")).toBe("Plums");
 });

@@ -11,8 +11,10 @@ export interface Word {
   readonly end: number;
 }
 
+/** What makes "pa" and "ba" of the Japanese "ha", where that is written apart. */
+const voicing = String.raw`\u3099\u309A\uFF9E\uFF9F`;
 const word = new RegExp(
-  String.raw`[${unspaced}\p{Extended_Pictographic}]|[[\p{L}\p{N}\p{M}]--[${unspaced}]]+`,
+  String.raw`[${unspaced}\p{Extended_Pictographic}][${voicing}]?|[[\p{L}\p{N}\p{M}]--[${unspaced}]]+`,
   "gv",
 );
 
@@ -36,14 +38,45 @@ export function termsOf(text: string): string[] {
   return (text.toLowerCase().match(plainWord) ?? []).map((term) => term.slice(0, termUnitsMax));
 }
 
-const folded = (text: string): string =>
+/** A hyphen or an apostrophe in a word, a separator in a number: people type "wifi", "dont" and "1000". */
+const joint = /[\p{L}\p{M}\p{N}][-‐‑'’][\p{L}\p{N}]|\d[,.]\d/uy;
+const mayHaveJoint = /\S[-‐‑'’]\S|\d[,.]\d/u;
+
+/** Those that are written in parts, each as one. */
+function* compoundsIn(text: string): Generator<Word> {
+  if (!mayHaveJoint.test(text)) return;
+  let whole: Word | undefined;
+  let isCompound = false;
+  for (const part of wordsIn(text)) {
+    joint.lastIndex = part.at - 2;
+    if (whole?.end === part.at - 1 && joint.test(text)) {
+      const term = (whole.term + part.term).slice(0, termUnitsMax);
+      [whole, isCompound] = [{ term, at: whole.at, end: part.end }, true];
+      continue;
+    }
+    if (whole !== undefined && isCompound) yield whole;
+    [whole, isCompound] = [part, false];
+  }
+  if (whole !== undefined && isCompound) yield whole;
+}
+
+/** By which a text is found: its terms, and those of `compoundsIn`. */
+export const indexedTermsOf = (text: string): string[] => [
+  ...termsOf(text),
+  ...Array.from(compoundsIn(text), ({ term }) => term),
+];
+
+/** Marks that people leave out: accents, the points of Arabic and Hebrew, the nukta. Not the vowels of Hindi. */
+const accent = new RegExp(
+  String.raw`[[\p{M}&&[\p{sc=Inherited}\p{sc=Arabic}\p{sc=Hebrew}\u093C]]--[${voicing}]]`,
+  "gv",
+);
+
+/** As texts are compared: without case and accents. */
+export const folded = (text: string): string =>
   isPlain(text)
     ? text.toLowerCase()
-    : text
-        .normalize("NFKD")
-        .replaceAll(/\p{M}/gu, "")
-        .toLowerCase()
-        .replaceAll(unparted, plainLetter);
+    : text.normalize("NFKD").replaceAll(accent, "").toLowerCase().replaceAll(unparted, plainLetter);
 
 /** Letters that Unicode does not take apart, and that people type without their strokes all the same. */
 const plainByLetter: Readonly<Record<string, string>> = {
@@ -75,11 +108,10 @@ export interface Piece {
 
 /** The text in pieces: those words that begin with a word of `typed` are matches. */
 export function marked(text: string, typed: string): Piece[] {
-  const sought = termsOf(typed);
   const pieces: Piece[] = [];
   let shown = 0;
-  for (const { term, at, end } of wordsIn(text)) {
-    if (!sought.some((each) => term.startsWith(each))) continue;
+  for (const { at, end } of matchesIn(text, termsOf(typed))) {
+    if (at < shown) continue;
     if (at > shown) pieces.push({ text: text.slice(shown, at), isMatch: false });
     pieces.push({ text: text.slice(at, end), isMatch: true });
     shown = end;
@@ -88,14 +120,26 @@ export function marked(text: string, typed: string): Piece[] {
   return pieces;
 }
 
+/** In the order in which they stand. A word in parts is one only for what none of its parts begins with. */
+function matchesIn(text: string, sought: readonly string[]): Word[] {
+  const beginningWith = (some: readonly string[]) => (each: Word) =>
+    some.some((begun) => each.term.startsWith(begun));
+  const words = [...wordsIn(text)].filter(beginningWith(sought));
+  const left = sought.filter((each) => !words.some(beginningWith([each])));
+  if (left.length === 0) return words;
+  const compounds = [...compoundsIn(text)].filter(beginningWith(left));
+  return [...compounds, ...words].sort((a, b) => a.at - b.at);
+}
+
 const unitsBefore = 32;
 const unitsMax = 200;
 
-/** A line of the text with the first match near its beginning. */
+/** A line of the text with a match near its beginning: the first of the longest word, which says most. */
 export function excerptAround(text: string, typed: string): string {
-  const sought = termsOf(typed);
-  for (const { term, at } of wordsIn(text)) {
-    if (sought.some((each) => term.startsWith(each))) return excerptAt(text, at);
+  for (const sought of termsOf(typed).sort((a, b) => b.length - a.length)) {
+    for (const words of [wordsIn(text), compoundsIn(text)]) {
+      for (const { term, at } of words) if (term.startsWith(sought)) return excerptAt(text, at);
+    }
   }
   return excerptAt(text, 0);
 }

@@ -38,7 +38,7 @@ import { agoWords } from "../ui/time-words.ts";
 import { type Answer, Excerpt, SearchLimits, useFoundTexts } from "./found-texts.tsx";
 import { ConversationIcon } from "./channel-item.tsx";
 import { useNewNote } from "./new-note.ts";
-import { findIn, type Findable } from "./palette-search.ts";
+import { type Findable, foundApart } from "./palette-search.ts";
 import "./find-dialog.css";
 
 interface Row {
@@ -77,13 +77,15 @@ export function FindDialog({ typed: begun = "", onClose }: FindDialogProps) {
   // Whoever looks for a tag wants to see what has it, not what is called so.
   const tag = tagOf(/^\s*tag:(\S+)\s*$/iu.exec(typed)?.[1] ?? "");
   const isTagged = (entry: Entry) => entry.tags?.some((its) => its.startsWith(tag ?? "")) === true;
-  const named = (tag === undefined ? findIn(entries, typed) : entries.filter(isTagged))
+  const { close, loose } =
+    tag === undefined ? foundApart(entries, typed) : { close: entries.filter(isTagged), loose: [] };
+  const named = [...close, ...loose]
     .slice(0, isTyped && tag === undefined ? namesMax : shownMax)
     .map(({ id, kind, icon, label, run: go }): Row => ({
       ...{ id, kind, icon, run: go },
       words: <bdi className="row-label">{label}</bdi>,
     }));
-  const found = isTyped ? [...named, ...texts] : named;
+  const found = isTyped ? named.toSpliced(close.length, 0, ...texts) : named;
   const active = Math.min(index, found.length - 1);
   const run = (entry: Row | undefined) => {
     if (entry === undefined) return;

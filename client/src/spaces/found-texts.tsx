@@ -85,6 +85,12 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
   const failed = found.failed?.flatMap(nameOf) ?? [];
   return (
     <>
+      {found.isCut && (
+        <span>
+          There may be more than is shown. Add a word, or <code>in:</code>, <code>from:</code> or{" "}
+          <code>before:</code>.
+        </span>
+      )}
       {found.isReading && <span>Some messages and notes are still being looked through.</span>}
       {failed.length > 0 && (
         <span>

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { findIn } from "./palette-search.ts";
+import { findIn, foundApart } from "./palette-search.ts";
 
 const entries = [
   { label: "Garden plan" },
@@ -22,12 +22,25 @@ it("without regard to case and accents", () => {
   expect(found("CAFE")).toEqual(["Café"]);
 });
 
+it("by words in another order, with # or @, and without strokes", () => {
+  expect(found("plan garden")).toEqual(["Garden plan"]);
+  for (const typed of ["#lodz", "@Łódź"])
+    expect(findIn([{ label: "Łódź" }], typed)).toHaveLength(1);
+  expect(findIn([{ label: "one" }, { label: "#1" }], "#")).toEqual([{ label: "#1" }]);
+});
+
 it("by letters in order", () => {
   expect(found("gdpl")).toEqual(["Garden plan"]);
 });
 
 it("by other words it answers to", () => {
   expect(found("dark")).toEqual(["Open settings"]);
+});
+
+it("letters in order are told apart, and not looked for in those other words", () => {
+  expect(found("teak")).toEqual([]);
+  const { close, loose } = foundApart(entries, "pan");
+  expect([close.length, loose.length]).toEqual([0, 3]);
 });
 
 it("nothing that does not match", () => {
