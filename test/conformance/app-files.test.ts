@@ -177,6 +177,7 @@ it("is gone from everywhere with its message", async () => {
   expect(listed).toMatchObject([{ authorName: "Ana", file: { name: "letter.txt" } }]);
   expect(await theirs.reach(listed[0]?.message ?? "")).toBe(theirs.messages.get().at(-1)?.key);
   mine.remove(mine.messages.get().at(-1)?.key ?? "");
+  here.removals.finish();
   mine.close();
   await vi.waitFor(() => expect(theirs.messages.get().at(-1)?.isDeleted).toBe(true), eventually);
   expect(theirs.messages.get().at(-1)?.files).toEqual([]);
@@ -212,6 +213,7 @@ it("does not come any more once its message is deleted, also when it was on its 
   const isComing = () => expect(place.get()).toMatchObject({ transfer: { way: "in" } });
   await vi.waitFor(isComing, eventually);
   mine.remove(mine.messages.get().at(-1)?.key ?? "");
+  here.removals.finish();
   mine.close();
   await vi.waitFor(() => expect(theirs.messages.get().at(-1)?.isDeleted).toBe(true), eventually);
   await vi.waitFor(() => expect(place.get()).toMatchObject({ transfer: undefined }), eventually);
@@ -235,6 +237,7 @@ it("leaves no room taken where the tab died as soon as its message was deleted",
   const [before] = await shelf.all();
   if (before === undefined) throw new Error("it was kept");
   mine.remove(mine.messages.get().at(-1)?.key ?? "");
+  space.removals.finish();
   mine.close();
   await vi.waitFor(async () => expect(await shelf.all()).toEqual([]), eventually);
   await shelf.keep(before);
@@ -373,6 +376,7 @@ it("nobody takes somebody else's file away by a message of their own that names 
   await looked(here, letter);
 
   theirs.remove(theirs.messages.get().at(-1)?.key ?? "");
+  there.removals.finish();
   theirs.close();
   const isGone = async () => expect(await own.open(letter.object, "")).toBeUndefined();
   await vi.waitFor(isGone, eventually);
@@ -680,6 +684,7 @@ it("that waits keeps its space from being put away, and so does what is written 
   ana.online.set(false);
   await mine.post("Never mind");
   mine.remove(mine.messages.get()[0]?.key ?? "");
+  here.removals.finish();
   mine.close();
   await vi.waitFor(() => expect(here.sync.get().sendsFiles).toBe(false), eventually);
   await new Promise((done) => setTimeout(done, 1_500));

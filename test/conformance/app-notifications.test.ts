@@ -99,6 +99,7 @@ it("what came in a long absence is one notification for each channel, which goes
   // Deleted words do not stay on the screen, nor is anybody called for that.
   const newest = general.messages.get().at(-1);
   general.remove(newest?.key ?? "");
+  ben.space.removals.finish();
   general.close();
   await vi.waitFor(
     () => expect(tray.lines).toContain("11 messages in #general: Ben: No. 10"),

@@ -373,10 +373,28 @@ it("a deletion stays: the files of its message are gone with it", async () => {
   relay.stop();
   await untilAlone(ana);
   ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
-  ana.channel.close();
+  ana.space.removals.finish();
   await waitsFor(ana, [""]);
   expect(ana.space.outbox.get()).toMatchObject([{ kind: "amendment", canTakeBack: false }]);
   expect(await ana.space.takeBack(itemOf(ana, "").key)).toEqual({ kind: "too late" });
+});
+
+it("a message that never left is taken back by deleting it, also for who goes to another channel then", async () => {
+  const [ana] = await talking(world, "Ana");
+  await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
+  relay.stop();
+  await untilAlone(ana);
+  await ana.channel.post("regretted");
+  await waitsFor(ana, ["regretted"]);
+  vi.useFakeTimers({ toFake: ["setTimeout"] });
+  try {
+    ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
+    ana.channel.close();
+    vi.runOnlyPendingTimers();
+  } finally {
+    vi.useRealTimers();
+  }
+  await waitsFor(ana, []);
 });
 
 it("but goes with its message, if that never left either", async () => {

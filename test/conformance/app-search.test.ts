@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import * as Y from "yjs";
 import type { Space } from "@skein/client/runtime/api.ts";
+import type { LiveSpace } from "@skein/client/runtime/space.ts";
 import { SpaceSearch } from "@skein/client/runtime/space-search.ts";
 import {
   another,
@@ -21,7 +22,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-async function founded(): Promise<{ tab: Tab; other: Space; space: Space }> {
+async function founded(): Promise<{ tab: Tab; other: Space; space: LiveSpace }> {
   const [ana] = await together(world, "Ana");
   return { ...ana, other: (await another(ana)).space };
 }
@@ -55,10 +56,18 @@ it("messages are found as they are now, from every tab, until they are deleted",
   await expect.poll(() => excerpts(space, "sunday"), eventually).toEqual(["Pears on Sunday"]);
   await expect.poll(() => excerpts(space, "saturday"), eventually).toEqual([]);
   channel.remove(key ?? "");
-  // Who leaves the channel does not take it back any more.
-  channel.close();
+  space.removals.finish();
   await expect.poll(() => excerpts(space, "sunday"), eventually).toEqual([]);
   await expect.poll(() => excerpts(space, "plums"), eventually).toEqual(["No plums any more"]);
+});
+
+it("says so where more may be found than is shown", async () => {
+  const { space } = await founded();
+  const channel = await openGeneral(space);
+  await Promise.all(Array.from({ length: 51 }, (_, number) => channel.post(`plum ${number}`)));
+  await expect.poll(() => excerpts(space, "plum 50"), eventually).toEqual(["plum 50"]);
+  expect(await space.search(wordsAlone("plum 50"))).toMatchObject({ isCut: false });
+  expect(await space.search(wordsAlone("plum"))).toMatchObject({ isCut: true });
 });
 
 it("who searches as soon as the app is open is answered", async () => {
@@ -153,7 +162,7 @@ it("a conversation that could not be searched is said to be left out", async () 
   const { tab, space } = await founded();
   await tab.app.converse(space.tag, { kind: "private", name: "plums", others: [] });
   await expect.poll(() => space.conversations.get(), eventually).toHaveLength(1);
-  const found = { texts: [], isReading: false, partial: [] };
+  const found = { texts: [], isCut: false, isReading: false, partial: [] };
   const { inner } = spaceOf(tab, space.tag);
   const answer = await inner.search(Promise.resolve(found), () => Promise.resolve(undefined));
   expect(answer?.failed).toEqual(space.conversations.get().map(({ channel }) => channel));

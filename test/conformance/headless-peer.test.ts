@@ -142,6 +142,7 @@ async function correct(space: LiveSpace): Promise<void> {
   expect(await channel.edit(first, "Tomatoes")).toMatchObject({ kind: "posted" });
   expect(channel.messages.get().map(({ text }) => text)[0]).toBe("Tomatoes");
   channel.remove(second);
+  space.removals.finish();
   channel.close();
 }
 

@@ -27,6 +27,7 @@ it("what others wrote is new as it reads now, and tells whom it names", async ()
   const news = async () =>
     (await newsBehind(new Map())).map(({ text, namesMe }) => [text, namesMe] as const);
   there.remove(quinces?.key ?? "");
+  ben.space.removals.finish();
   there.close();
   const all = [
     ["Plums, @Ana", true],

@@ -26,6 +26,14 @@ const untilNone = (space: Space) =>
   vi.waitFor(() => expect(space.news.get()).toEqual([]), eventually);
 
 describe("what is unread", () => {
+  it("shows of a long message the place where somebody is called", async () => {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    const there = await openGeneral(ben.space);
+    await there.post(`Analysis: ${"and so on ".repeat(40)}@channel bring keys`);
+    const excerpt: unknown = expect.stringMatching(/@channel bring keys$/u);
+    await untilNews(ana.space, { mentions: [expect.objectContaining({ excerpt })] });
+  });
+
   it("goes with deletions, says whom it names now, and leads to the first of it", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const there = await openGeneral(ben.space);
@@ -33,6 +41,7 @@ describe("what is unread", () => {
     await untilNews(ana.space, { count: 4, mentions: [] });
     await there.edit(keyOf(there, "three"), "three, @Ana");
     there.remove(keyOf(there, "one"));
+    ben.space.removals.finish();
     there.close();
     const [bens] = ben.space.members.get().filter(({ isMe }) => isMe);
     await untilNews(ana.space, {

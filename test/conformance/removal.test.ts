@@ -264,7 +264,7 @@ it("of two owners who remove each other the more senior stays, though the other 
   const put = relay.store.putRotation.bind(relay.store);
   vi.spyOn(relay.store, "putRotation").mockImplementation(async (...change) => {
     const isAnas = network(ana) === "connected" && ana.space.core.record.get().undelivered;
-    if (isAnas) await vi.waitFor(() => expect(ben.space.core.hasLeft).toBe(true), eventually);
+    if (isAnas) await vi.waitUntil(() => ben.space.core.hasLeft, eventually);
     return put(...change);
   });
   ana.browser.online.set(true);

@@ -62,6 +62,7 @@ it("is found from any of its messages, grows, and can be answered from far away"
   await vi.waitFor(() => expect(last()?.answers?.text).toBe("Plums?"), eventually);
   await vi.waitFor(() => expect(texts()?.at(-1)).toBe("With cake"), eventually);
   mine.remove(keyOf(mine, "Good"));
+  ana.space.removals.finish();
   mine.close();
   await vi.waitFor(() => expect(thread?.messages.get()[2]?.isDeleted).toBe(true), eventually);
   thread?.close();

@@ -115,6 +115,25 @@ it("an edit that is begun once more goes on where it was", async () => {
   await expect.element(edited).toHaveValue("Plums and pears");
 });
 
+it("who comes back to a draft goes on at its end", async () => {
+  await composer.fill("see you at");
+  await show(undefined);
+  await show(general);
+  await expect.element(composer).toHaveFocus();
+  await userEvent.keyboard(" five");
+  await expect.element(composer).toHaveValue("see you at five");
+});
+
+it("a deletion can be undone from elsewhere", async () => {
+  await say("Plums");
+  await pressAt("Plums", "{Delete}");
+  await show(undefined);
+  await show(general);
+  await expect.element(message("Plums")).not.toBeInTheDocument();
+  await page.getByRole("button", { name: "Undo" }).click();
+  await expect.element(message("Plums")).toBeVisible();
+});
+
 it("an edit ends with its message, and what was written before it goes on", async () => {
   await say("Plums");
   await composer.fill("half a sen");
@@ -235,6 +254,39 @@ it("letters with thousands of marks stay within their message", async () => {
   await say(`a${"\u0301".repeat(2_000)} tower`);
   const words = document.querySelector(".message-text")!;
   expect(getComputedStyle(words).overflow).toBe("clip");
+});
+
+it("what is typed after a click on a message or a reaction is the next message", async () => {
+  await say("Plums");
+  await message("Plums").getByText("Plums").click();
+  await userEvent.keyboard("see you");
+  expect(edited.query()).toBeNull();
+  await expect.element(composer).toHaveValue("see you");
+
+  await page
+    .getByRole("button", { name: /^React with/ })
+    .first()
+    .click();
+  await userEvent.keyboard(", all right");
+  await expect.element(composer).toHaveValue("see you, all right");
+  await expect.element(page.getByRole("list", { name: "Reactions" })).toBeVisible();
+
+  // Who goes on by keys has the commands.
+  await message("Plums").getByText("Plums").click();
+  await userEvent.keyboard("{ArrowUp}e");
+  await expect.element(edited).toHaveValue("Plums");
+});
+
+it("what is pasted at a message goes into the field, and so do the words for a chosen file", async () => {
+  await say("Plums");
+  await composer.fill("pears");
+  await userEvent.keyboard("{ControlOrMeta>}ax{/ControlOrMeta}");
+  await pressAt("Plums", "{ControlOrMeta>}v{/ControlOrMeta}");
+  expect(composer.element()).toHaveValue("pears");
+
+  (page.getByRole("button", { name: "Attach files" }).element() as HTMLElement).focus();
+  await page.getByLabelText("Files to send").upload(new File(["Dear Ben"], "letter.txt"));
+  expect(composer.element()).toHaveFocus();
 });
 
 it("keys in the list of emoji are its own", async () => {

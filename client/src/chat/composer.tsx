@@ -32,6 +32,7 @@ import { MemberNames, nameId, pressInNames } from "./member-names.tsx";
 import { MentionContext } from "./message-words.tsx";
 import { saidNotes, spaceOfNotes, titlesOf, writtenNotes } from "./note-links.ts";
 import { mayChange, useConversing } from "./writing.ts";
+import { useStrayKeys } from "./stray-keys.ts";
 import { WritingAbout } from "./writing-about.tsx";
 import "./composer.css";
 
@@ -91,18 +92,15 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
     attempt(back, unreadableWords);
   }, [app, space, channel]);
 
+  useStrayKeys(field);
   useLayoutEffect(() => grow(field.current), [text]);
   // Who answers or edits wants to write, also by touch.
   useEffect(() => {
-    if (!isAbout) return;
-    field.current?.focus({ preventScroll: true });
-    // A field that is filled before it has the focus has its caret at the beginning.
-    const end = field.current?.value.length ?? 0;
-    field.current?.setSelectionRange(end, end);
+    if (isAbout) focusEnd(field.current);
   }, [isAbout, asked]);
   // A mouse or keyboard is at hand: the caret waits in the composer. On touch a keyboard would jump up.
   useEffect(() => {
-    if (matchMedia("(pointer: fine)").matches) field.current?.focus({ preventScroll: true });
+    if (hasMouse()) focusEnd(field.current);
   }, [channel]);
 
   const change = (next: string) => {
@@ -279,6 +277,8 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
                 take(target.files ?? []);
                 // The same file may be chosen again.
                 target.value = "";
+                // Enter is to send it, and not to ask for another.
+                if (hasMouse()) field.current?.focus();
               }}
             />
             <IconButton label="Attach files" onPress={() => picker.current?.click()}>
@@ -378,4 +378,12 @@ function problemWords(result: Exclude<PostResult, { kind: "posted" }>): string {
     case "not text":
       return "This contains characters that are not text. Remove them and try again.";
   }
+}
+
+const hasMouse = (): boolean => matchMedia("(pointer: fine)").matches;
+
+/** A field that is filled before it has the focus has its caret at the beginning. */
+function focusEnd(field: HTMLTextAreaElement | null): void {
+  field?.focus({ preventScroll: true });
+  field?.setSelectionRange(field.value.length, field.value.length);
 }

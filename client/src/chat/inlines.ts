@@ -174,7 +174,16 @@ const isJoined = (marks: string, beside: string): boolean =>
 const canOpen = (text: string, at: number, marks: string): boolean =>
   !isSpace(text, at + marks.length) &&
   !isWordBefore(text, at) &&
-  !isJoined(marks, text.charAt(at - 1));
+  !isJoined(marks, text.charAt(at - 1)) &&
+  !(marks.length === 1 && isSign(text, at));
+
+/** Stands for itself: `count(*)`, `f(_, x)`, `'*'`, and the mouths and eyes of faces, `^_^`, `>_<`, `*_*`. */
+function isSign(text: string, at: number): boolean {
+  const [before, behind] = [text.charAt(at - 1), text.charAt(at + 1)];
+  if (/[)\],]/u.test(behind) || /^(?:><|<>)$/u.test(before + behind)) return true;
+  if (/^(?:\*_\*|_\*_)$/u.test(text.slice(at, at + 3))) return true;
+  return before === behind && /[\p{P}\p{S}]/u.test(before);
+}
 
 /** Nor before the ending of a file's name, as in `__init__.py`. */
 function canClose(text: string, at: number, marks: string): boolean {

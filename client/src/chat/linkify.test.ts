@@ -18,6 +18,13 @@ describe("addresses in a text", () => {
     ["请看https://example.org/x，然后我们", "https://example.org/x"],
     ["请看https://example.org这个网站", "https://example.org"],
     ["https://example.org/wiki/你好，李焕英", "https://example.org/wiki/你好，李焕英"],
+    ["https://example.org👍", "https://example.org"],
+    ["https://example.org:8080—great", "https://example.org:8080"],
+    ["https://naver.com에서 보세요", "https://naver.com"],
+    ["www.example.org's shop", "www.example.org"],
+    ["https://example.org,and more", "https://example.org"],
+    ["https://www.bücher.de/l'an,👍", "https://www.bücher.de/l'an,👍"],
+    ["https://www.한국.kr", "https://www.한국.kr"],
     ["https://例え.jp/", "https://例え.jp/"],
     ["write to mailto:ana@example.org!", "mailto:ana@example.org"],
   ])("of %j", (text, address) => {

@@ -106,8 +106,14 @@ function plain(text: string): Segment {
 
 const unspacedPart = new RegExp(`[${unspaced}]|([，。、；！？（）「」])`, "u");
 
+/** Up to a Latin ending, where what follows is in no such host: "'s", a dash, an emoji, a Korean particle. */
+const hostBeforeSentence =
+  /^(?:https?:\/\/|www\.)[^/?#]{0,253}?\.[a-z]{2,63}(?::\d{1,5})?(?=[',\p{sc=Hangul}]|[^\p{ASCII}\p{L}\p{M}\p{N}])/iu;
+
 /** Where no space ends it: at such a script's punctuation, or where its letters follow a host of Latin ones. */
 function withoutSentence(address: string): string {
+  const [host] = hostBeforeSentence.exec(address) ?? [];
+  if (host !== undefined) return host;
   const found = unspacedPart.exec(address);
   const before = address.slice(0, found?.index);
   const endsHost = /^(?:https?:\/\/|www\.)[^/?#]*\w$/iu.test(before);

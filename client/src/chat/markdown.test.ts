@@ -73,6 +73,10 @@ describe("Markdown in messages", () => {
     ">= 5 needed",
     ">5 people",
     "a ***** b *****",
+    "count(*), sum(*), a[*] or b[*], f(_, x) and g(y, _)",
+    "^_^ and ^_^, -_- ok -_- >_< no >_<",
+    "*_*",
+    "either '*' or '*'",
     "@channel-ops, npm i @channel/x, @Ana_bot, medium.com/@ana, @Ana\u0301",
   ])("leaves %j as it was typed", (text) => {
     expect(read(text)).toEqual([["paragraph", text]]);
@@ -109,6 +113,36 @@ describe("Markdown in messages", () => {
       ]);
     },
   );
+
+  it.each([
+    [
+      "Try: ```js\nfoo()\n```\nhi @Ana",
+      [
+        ["paragraph", "Try:"],
+        ["code", "js", "foo()"],
+      ],
+    ],
+    ["```npm install\nfoo()\n```\nhi @Ana", [["code", "", "npm install\nfoo()"]]],
+    [
+      "a ```\nx\n```\nb ```\ny\n```\nhi @Ana",
+      [
+        ["paragraph", "a"],
+        ["code", "", "x"],
+        ["paragraph", "b"],
+        ["code", "", "y"],
+      ],
+    ],
+    [
+      "Use ``` so:\n```\nx\n```\nhi @Ana",
+      [
+        ["paragraph", "Use ``` so:"],
+        ["code", "", "x"],
+      ],
+    ],
+    ["```\na ``` b\n```\nhi @Ana", [["code", "", "a ``` b"]]],
+  ])("and begins where it was meant to in %j", (text, blocks) => {
+    expect(read(text)).toEqual([...blocks, ["paragraph", "hi <@Ana>"]]);
+  });
 
   it("a line of code may end like a fence where the block has one of its own", () => {
     expect(read("```py\n# ```\n@channel\n```")).toEqual([["code", "py", "# ```\n@channel"]]);
@@ -193,6 +227,7 @@ describe("Markdown in messages", () => {
     "> ",
     "@",
     "```\n",
+    "a ```\n```\n",
     "www.",
     "- a\n",
   ])("is read in a moment where 16,384 bytes are full of %j", (piece) => {

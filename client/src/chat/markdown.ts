@@ -20,6 +20,7 @@ export type Block =
 
 const fence = /^``` ?([\w+#.-]{0,20})\s*$/u;
 const bareFence = /^```\s*$/u;
+const hasOneFence = (line: string): boolean => line.match(/`{3,}/gu)?.join(" ") === "```";
 const endsInFence = /```\s*$/u;
 /** Not `>= 5`, nor a face. */
 const quoted = /^>(?: |$|(?=[\p{L}"“>]))/u;
@@ -33,7 +34,7 @@ const plainLine = new RegExp(
 /** @param names whom `@` may mention, as they are called now. */
 export function blocksOf(text: string, names: readonly string[]): Block[] {
   const blocks: Block[] = [];
-  const lines = text.split("\n");
+  const lines = withFencesApart(text.split("\n"));
   const inline = (some: readonly string[]) => inlinesOf(some.join("\n"), names);
   const lastFenceAt = lines.findLastIndex((line) => bareFence.test(line));
   let at = 0;
@@ -80,6 +81,33 @@ export function blocksOf(text: string, names: readonly string[]): Block[] {
     }
   }
   return blocks;
+}
+
+/**
+ * People begin a block of code behind other words, or write its first line right behind the fence. Left like that,
+ * the fence that closes it would open one. It is taken so only where that fence would be left over otherwise.
+ */
+function withFencesApart(lines: readonly string[]): readonly string[] {
+  const openers = new Set<number>();
+  let isLeftOver = false;
+  for (let at = lines.length - 1; at >= 0; at--) {
+    const line = lines[at] ?? "";
+    if (fence.test(line)) isLeftOver = !isLeftOver && bareFence.test(line);
+    else if (isLeftOver && hasOneFence(line)) {
+      openers.add(at);
+      isLeftOver = false;
+    }
+  }
+  if (openers.size === 0) return lines;
+  let isInCode = false;
+  return lines.flatMap((line, at) => {
+    if (fence.test(line)) isInCode = !(isInCode && bareFence.test(line));
+    if (isInCode || !openers.has(at)) return line;
+    isInCode = true;
+    const [before = "", behind = ""] = line.split("```");
+    const begun = fence.test(`\`\`\`${behind}`) ? [`\`\`\`${behind}`] : ["```", behind.trimStart()];
+    return before.trim() === "" ? begun : [before.trimEnd(), ...begun];
+  });
 }
 
 /** Who is mentioned, by their names in `names`, or `everybody`. */

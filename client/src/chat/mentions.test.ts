@@ -16,6 +16,11 @@ describe("names behind an @", () => {
     expect(at(text)?.names).toEqual(expected);
   });
 
+  it("begin with the one that is written out: Enter is not to call somebody else", () => {
+    const alike = [...Array.from({ length: 6 }, (_, number) => `Benno ${number}`), "Ben"];
+    expect(completionAt("@ben", 4, alike)?.names[0]).toBe("Ben");
+  });
+
   it.each(["", "ana@an", "@Ana ", "@Ben", "@ben", "@x", "@An\n", "@Ana and"])(
     "are not offered for %j",
     (text) => {

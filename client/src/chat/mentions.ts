@@ -51,10 +51,12 @@ export function completionAt(
   if (written === undefined || /\s$/u.test(written)) return undefined;
   if (isWordBefore(text, caret - written.length - 1)) return undefined;
   const lower = written.toLowerCase();
-  const fitting = [...new Set([...names, everybody])].filter((name) =>
-    name.toLowerCase().startsWith(lower),
-  );
-  const isDone = fitting.length === 1 && fitting[0]?.toLowerCase() === lower;
+  const isWritten = (name: string) => name.toLowerCase() === lower;
+  const fitting = [...new Set([...names, everybody])]
+    .filter((name) => name.toLowerCase().startsWith(lower))
+    // Enter takes the first.
+    .sort((a, b) => Number(isWritten(b)) - Number(isWritten(a)));
+  const isDone = fitting.length === 1 && fitting.every(isWritten);
   if (fitting.length === 0 || isDone) return undefined;
   return {
     of: "members",

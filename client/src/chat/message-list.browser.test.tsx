@@ -415,6 +415,17 @@ describe("the list stands", () => {
     await expect.poll(below).toBeLessThanOrEqual(2);
   });
 
+  it("without a word of new messages when the newest one goes", async () => {
+    const channel = new FakeChannel(100);
+    const frame = show(channel);
+    await still();
+    log().scrollTop -= 300;
+    await frames();
+    channel.messages.set(channel.messages.get().slice(0, -1));
+    await frames(8);
+    expect(frame.textContent).not.toMatch(/\d new/u);
+  });
+
   it("at the bottom also when more arrives there than is kept", async () => {
     attention.set(true);
     const channel = new FakeChannel(200);

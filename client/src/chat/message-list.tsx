@@ -126,18 +126,22 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   }, [part, channel, toBottom]);
 
   const lastKey = messages.at(-1)?.key;
-  const previousLast = useRef({ lastKey, hasNewer });
+  const previousLast = useRef({ messages, hasNewer });
   useLayoutEffect(() => {
     const previous = previousLast.current;
-    previousLast.current = { lastKey, hasNewer };
-    const wasAt = messages.findIndex(({ key }) => key === previous.lastKey);
+    previousLast.current = { messages, hasNewer };
+    const previousKey = previous.messages.at(-1)?.key;
+    const wasAt = messages.findIndex(({ key }) => key === previousKey);
     // More came than is kept, and who is at the bottom stays there. Who was led elsewhere has left it.
     if (hasNewer && !previous.hasNewer && wasAt >= 0 && atBottom.current && attention.get()) {
       return attempt(channel.toNewest(), newestNotRead);
     }
     // What is read further on did not just arrive.
-    if (previous.lastKey === lastKey || previous.hasNewer || hasNewer) return;
-    const arrived = messages.slice(wasAt + 1).filter(({ isMine }) => !isMine).length;
+    if (previousKey === lastKey || previous.hasNewer || hasNewer) return;
+    // The one that was last may be gone.
+    const known = new Set(wasAt < 0 ? previous.messages.map(({ key }) => key) : []);
+    const from = wasAt < 0 ? messages.findLastIndex(({ key }) => known.has(key)) : wasAt;
+    const arrived = messages.slice(from + 1).filter(({ isMine }) => !isMine).length;
     if (atBottom.current) {
       toBottom();
       const missedPx = missedLine();

@@ -54,6 +54,7 @@ export const MessageRow = memo(function MessageRow({
   const [isNear, setNear] = useState(false);
   const [isOpen, setOpen] = useState(false);
   const hasFocus = useRef(false);
+  const hasMouse = useRef(false);
   useEffect(() => {
     // Its menu or a reaction had the focus, and is gone: the keys of the list are to go on working.
     if (hasFocus.current && document.activeElement === document.body) {
@@ -85,12 +86,14 @@ export const MessageRow = memo(function MessageRow({
       }}
       onBlur={({ currentTarget, relatedTarget }) => {
         hasFocus.current = false;
-        if (!currentTarget.contains(relatedTarget)) setNear(false);
+        if (!hasMouse.current && !currentTarget.contains(relatedTarget)) setNear(false);
       }}
       onPointerEnter={({ pointerType }) => {
-        if (pointerType === "mouse") setNear(true);
+        hasMouse.current = pointerType === "mouse";
+        if (hasMouse.current) setNear(true);
       }}
       onPointerLeave={({ currentTarget, pointerType }) => {
+        hasMouse.current = false;
         if (pointerType === "mouse" && !currentTarget.contains(document.activeElement)) {
           setNear(false);
         }

@@ -35,6 +35,18 @@ it("a direct conversation is called after the others in it", () => {
   );
 });
 
+it("one of several says who wrote, and that others read along", () => {
+  const group = { channel: "Ana, Ben", isDirect: true, isGroup: true };
+  expect(about([said("Ana", "Plums")], group).title).toBe("Ana in your talk with Ana, Ben");
+  expect(about([said("Ana", "Plums"), said("Ana", "Pears")], group).title).toBe(
+    "2 messages in your talk with Ana, Ben",
+  );
+});
+
+it("a long text ends before an emoji, not within it", () => {
+  expect(about([said("Ana", `${"a".repeat(159)}👍 yes`)]).body).toMatch(/a…$/u);
+});
+
 it("without the text nothing of it stands there", () => {
   const hidden = { showsText: false };
   expect(about([said("Ana", "Plums")], hidden)).toEqual({ title: "Ana in #general", body: "" });

@@ -12,6 +12,8 @@ export interface Notified {
   readonly note?: string | undefined;
   /** It is a conversation, and called after the others in it. */
   readonly isDirect?: boolean;
+  /** Those others are several. */
+  readonly isGroup?: boolean;
   /** Undefined where this person has one space only. */
   readonly space: string | undefined;
   /** Oldest first. */
@@ -35,11 +37,12 @@ export function notificationWords(about: Notified): {
 } {
   const { messages, count, isMore, showsText } = about;
   const place = placeWords(about);
+  const isOfTwo = about.isDirect === true && about.isGroup !== true;
   const newest = messages.at(-1);
   const author = newest?.author || "Somebody";
   const text = showsText && newest ? lineOf(newest.text) : "";
   if (count <= 1) {
-    if (about.isDirect === true) return { title: author, body: text };
+    if (isOfTwo) return { title: author, body: text };
     const does = newest?.namesMe === true ? `${author} mentions you` : author;
     return { title: `${does} in ${place}`, body: text };
   }
@@ -48,11 +51,12 @@ export function notificationWords(about: Notified): {
     : counted(count, "message");
   const names = [...new Set(messages.map((message) => message.author || "Somebody"))];
   const body = text === "" ? namesInWords(names) : `${author}: ${text}`;
-  const title = about.isDirect === true ? `${many} from ${about.channel}` : `${many} in ${place}`;
+  const title = isOfTwo ? `${many} from ${about.channel}` : `${many} in ${place}`;
   return { title, body };
 }
 
-function placeWords({ channel, note, space }: Notified): string {
+function placeWords({ channel, note, space, isDirect }: Notified): string {
+  if (isDirect === true) return `your talk with ${channel}`;
   const named = channel === undefined ? "a new channel" : `#${channel}`;
   const place = note === undefined ? named : `comments on ${note}`;
   return space === undefined ? place : `${place}, ${space}`;
@@ -60,5 +64,5 @@ function placeWords({ channel, note, space }: Notified): string {
 
 function lineOf(text: string): string {
   const words = plainWords(text.slice(0, 4 * unitsMax).toWellFormed());
-  return words.length <= unitsMax ? words : `${words.slice(0, unitsMax).toWellFormed()}…`;
+  return words.length <= unitsMax ? words : `${words.slice(0, unitsMax).replace(/\p{Cs}$/u, "")}…`;
 }

@@ -53,11 +53,13 @@ export function markUnread(channel: OpenChannel, message: Message): void {
 /** The same of a whole channel, whether it is on the screen or not: from the newest one that others wrote. */
 export function markNewestUnread(space: Space, id: DocumentId): void {
   inChannel(space, id, async (channel) => {
+    // It may stand at a message of long ago that somebody was led to.
+    if (channel.hasNewer.get()) await channel.toNewest();
     const newest = channel.messages
       .get()
       .findLast(({ isMine, isDeleted, pending }) => !isMine && !isDeleted && !pending);
-    if (newest === undefined) tell("Nobody else has written there yet.");
-    else await channel.markUnread(newest.key);
+    if (newest !== undefined) return channel.markUnread(newest.key);
+    tell(`Nobody else has written there ${channel.hasOlder.get() ? "lately" : "yet"}.`);
   });
 }
 

@@ -36,7 +36,7 @@ import { isEditOf, KeptDraft } from "./draft.ts";
 import { FirstUnread, type Reading } from "./first-unread.ts";
 import { Cell, derived } from "./observable.ts";
 import { MessageViews, nameOfStamp, stampOfName } from "./message-views.ts";
-import { Removals } from "./removals.ts";
+import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "./sending-faults.ts";
 import type { SpaceCore } from "./space-core.ts";
 
@@ -54,6 +54,8 @@ export interface ChannelOptions {
   /** How long what is written now stays; 0 for ever. */
   readonly staysDays: () => number;
   readonly reading: Reading;
+  /** Those of the space: they go on when the channel is closed. */
+  readonly removals: Removals;
   readonly onRead: (vector: ReadonlyMap<ReplicaId, number>) => void;
   readonly onTyping: (typing: boolean) => void;
   /** The message that has them is on the disk. */
@@ -78,7 +80,6 @@ export class LiveChannel implements OpenChannel {
   readonly #options: ChannelOptions;
   readonly #window = new ChannelWindow();
   readonly #amendments: ChannelAmendments;
-  readonly #removals: Removals;
   readonly #views: MessageViews;
   readonly #rows = new Cell<readonly WindowRow[]>([]);
   readonly #hasOlder = new Cell(true);
@@ -113,8 +114,7 @@ export class LiveChannel implements OpenChannel {
     this.#unread = new FirstUnread(core, channel, options.reading);
     this.firstUnread = this.#unread.key;
     this.#amendments = new ChannelAmendments(core, channel);
-    this.#removals = new Removals();
-    this.#views = new MessageViews(core, this.#amendments, this.#removals.hidden);
+    this.#views = new MessageViews(core, this.#amendments, options.removals.hidden);
     this.#receipts = new ChannelReceipts({
       ...{ core, channel, faults: options.faults, rows: this.#rows },
       changed: this.#amendments.version,
@@ -134,7 +134,7 @@ export class LiveChannel implements OpenChannel {
       core.membership,
       core.registersVersion,
       this.#amendments.version,
-      this.#removals.hidden,
+      options.removals.hidden,
     ] as const;
     const isSame = (before: readonly Message[], after: readonly Message[]) =>
       before.length === after.length && before.every((message, at) => message === after[at]);
@@ -187,10 +187,7 @@ export class LiveChannel implements OpenChannel {
       tabs.on("draft", (told) => {
         if (told.space === core.tag && told.channel === channel) readDraft();
       }),
-      platform.page.onHide(() => {
-        this.#removals.finish();
-        this.#draft.leave();
-      }),
+      platform.page.onHide(() => this.#draft.leave()),
     );
   }
 
@@ -320,7 +317,7 @@ export class LiveChannel implements OpenChannel {
     this.#amendments.know(stored);
     const { edit } = this.draft.get();
     const name = this.#views.nameOf(stored);
-    const undo = this.#removals.begin(name, remove);
+    const undo = this.#options.removals.begin(name, remove);
     return () => {
       if (!undo()) return false;
       // An edit ends with its message, and comes back with it.
@@ -391,7 +388,6 @@ export class LiveChannel implements OpenChannel {
 
   close(): void {
     if (this.#closed) return;
-    this.#removals.finish();
     this.#draft.keep();
     this.#closed = true;
     for (const undo of this.#undo) undo();

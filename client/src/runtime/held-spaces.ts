@@ -8,11 +8,10 @@ import { after, isLetGo, type Parting } from "@skein/shared/space/parting.ts";
 import type { Observable, SpacePutAway, SpaceSummary } from "./api.ts";
 import type { Device } from "./device.ts";
 import type { OwnIdentity } from "./identity.ts";
-import { finishLeaving, recordAfter } from "./leaving.ts";
 import { Cell, sameValue, until } from "./observable.ts";
 import { PersonalSettings } from "./settings.ts";
 import { SpaceCore } from "./space-core.ts";
-import { newReplica, type SpaceRecord, SpaceRecords } from "./space-records.ts";
+import { recordAfter, newReplica, type SpaceRecord, SpaceRecords } from "./space-records.ts";
 import type { LiveSpace } from "./space.ts";
 import type { LeaderStatus } from "./status.ts";
 
@@ -243,8 +242,8 @@ export class HeldSpaces {
   #finishLeaving(core: SpaceCore): void {
     const { status } = this.#options;
     const around = { status, personal: this.personal, isClosed: () => this.#closed };
-    this.#isToGo(core)
-      .then((goes) => goes && finishLeaving(core, around))
+    import("./leaving.ts")
+      .then(async ({ finishLeaving }) => (await this.#isToGo(core)) && finishLeaving(core, around))
       .then(async (isGone) => {
         if (!isGone) return;
         this.#noteAway(await this.#records.all());

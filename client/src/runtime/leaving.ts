@@ -5,12 +5,11 @@ import type { BlobId } from "@skein/shared/id/id.ts";
 import type { Plain } from "@skein/shared/log/plain.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
-import { after, isLetGo, type Parting } from "@skein/shared/space/parting.ts";
 import type { Observable } from "./api.ts";
 import { derived, nested, until } from "./observable.ts";
 import type { PersonalSettings } from "./settings.ts";
 import type { SpaceCore } from "./space-core.ts";
-import type { SpaceRecord } from "./space-records.ts";
+import { recordAfter } from "./space-records.ts";
 import type { LeaderStatus } from "./status.ts";
 import { untilWritten } from "./until-written.ts";
 
@@ -23,15 +22,6 @@ export interface Around {
   readonly status: Observable<LeaderStatus>;
   readonly personal: Observable<PersonalSettings | undefined>;
   isClosed(): boolean;
-}
-
-/** Of a space that is let go of nothing stays but the word that this is over, and the name of one that is away. */
-export function recordAfter(record: SpaceRecord, event: Parting): SpaceRecord {
-  const next = after(record, event);
-  if (next === record || !isLetGo(next)) return next;
-  const seeds = { role: "reader", read: new Uint8Array() } as const;
-  const name = next.left === "away" ? next.name : "";
-  return { ...next, name, seeds, contentKeys: [], certificates: [], links: [] };
 }
 
 /**

@@ -302,6 +302,7 @@ export class Notifier {
         channel: row?.name,
         note: note && (note.title.trim() || "Untitled"),
         isDirect: row !== undefined && space.conversation.get()?.kind === "direct",
+        isGroup: (space.conversation.get()?.others.length ?? 0) > 1,
         // Conversations stand in other spaces, and are known by their own names.
         space:
           this.#options.summaries.get().length > 1 && !space.within ? space.name.get() : undefined,

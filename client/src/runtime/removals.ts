@@ -38,7 +38,7 @@ export class Removals {
     };
   }
 
-  /** The page goes away, or the channel is closed: what was deleted is not to come back. */
+  /** The page goes away, or the space: what was deleted is not to come back. */
   finish(): void {
     for (const message of [...this.#removals.keys()]) this.#finish(message, true);
   }

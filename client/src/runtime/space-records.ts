@@ -9,7 +9,7 @@ import type { Kv } from "@skein/shared/device/kv.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
-import { isLetGo, type Stay } from "@skein/shared/space/parting.ts";
+import { after, isLetGo, type Parting, type Stay } from "@skein/shared/space/parting.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import { type OwnIdentity, type StoredPair, storePair } from "./identity.ts";
 import type { WebSuite } from "./web-suite.ts";
@@ -131,4 +131,13 @@ export async function newReplica(
   const { signing } = identity.device;
   const certificate = await makeReplicaCertificate(suite, signing, tag, pair.publicKey);
   return { ...storePair(suite, pair), certificate };
+}
+
+/** Of a space that is let go of nothing stays but the word that this is over, and the name of one that is away. */
+export function recordAfter(record: SpaceRecord, event: Parting): SpaceRecord {
+  const next = after(record, event);
+  if (next === record || !isLetGo(next)) return next;
+  const seeds = { role: "reader", read: new Uint8Array() } as const;
+  const name = next.left === "away" ? next.name : "";
+  return { ...next, name, seeds, contentKeys: [], certificates: [], links: [] };
 }

@@ -68,6 +68,7 @@ import { Conversations, conversationOf } from "./conversations.ts";
 import type { Waiting } from "./outbox.ts";
 import { PublishedNotes } from "./published-notes.ts";
 import { ReadMarks } from "./read-marks.ts";
+import { Removals } from "./removals.ts";
 import { verifiedKey, verifiedValue } from "./safety.ts";
 import { type SendingFaults, sendingFaultsOf } from "./sending-faults.ts";
 import type { SpaceCore } from "./space-core.ts";
@@ -92,6 +93,7 @@ export class LiveSpace implements Space {
   readonly numberedName = new Cell<string | undefined>(undefined);
   readonly within: SpaceTag | undefined;
   readonly inner = new Conversations();
+  readonly removals = new Removals();
   readonly members: Observable<readonly MemberRow[]>;
   readonly removedMembers: Observable<readonly RemovedMember[]>;
   readonly removers: Observable<readonly string[] | undefined>;
@@ -153,6 +155,10 @@ export class LiveSpace implements Space {
     };
     this.#undo.push(
       link.onLed(tag, readOutgoing),
+      device.platform.page.onHide(() => this.removals.finish()),
+      core.record.subscribe(() => {
+        if (core.record.get().left !== undefined) this.removals.finish();
+      }),
       link.onLed(tag, () => this.#marks.unkept.forEach((document) => this.#tellMark(document))),
     );
     this.catalog = new SpaceCatalog(core);
@@ -454,6 +460,7 @@ export class LiveSpace implements Space {
       core: this.core,
       channel,
       faults: this.#faults,
+      removals: this.removals,
       staysDays: () =>
         this.catalog.channels.get().find(({ id }) => id === channel)?.stays?.days ?? 0,
       reading: {
@@ -675,6 +682,7 @@ export class LiveSpace implements Space {
   }
 
   close(): void {
+    this.removals.finish();
     this.#closed = true;
     for (const undo of this.#undo) undo();
     this.#stopCompacting();

@@ -34,6 +34,7 @@ describe("how long ago", () => {
     [now - 3 * hour, "3 h ago"],
     [at(2026, 10, 17, 9), "yesterday"],
     [at(2026, 10, 16, 13), "2 days ago"],
+    [at(2026, 10, 15, 23), "3 days ago"],
     [at(2026, 10, 13, 9), "5 days ago"],
     [at(2026, 9, 3, 9), "3 Oct"],
   ])("%i was %s", (atMs, words) => {

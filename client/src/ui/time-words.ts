@@ -89,10 +89,13 @@ export function agoWords(atMs: number, nowMs: number): string {
   if (agoMs < hourMs) return `${Math.floor(agoMs / minuteMs)} min ago`;
   if (agoMs < dayMs) return `${Math.floor(agoMs / hourMs)} h ago`;
   if (isYesterday(atMs, nowMs)) return "yesterday";
-  const days = Math.floor(agoMs / dayMs);
+  // By the calendar, where some have 23 or 25 hours.
+  const days = Math.round((midnightMs(nowMs) - midnightMs(atMs)) / dayMs);
   if (days < 7) return `${Math.max(2, days)} days ago`;
   return dateWords(atMs, nowMs);
 }
+
+const midnightMs = (atMs: number): number => new Date(atMs).setHours(0, 0, 0, 0);
 
 function dateWords(atMs: number, nowMs: number): string {
   const at = new Date(atMs);
