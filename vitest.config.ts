@@ -73,7 +73,13 @@ export default defineConfig({
       nodeProject("conformance", ["test/{conformance,fuzz}/**/*.test.ts"], 30_000),
       // With PostgreSQL, Redis and HAProxy from outside, all started by the tests themselves.
       nodeProject("cluster", ["test/cluster/**/*.test.ts"], 60_000),
-      nodeProject("simulation", ["test/simulation/**/*.test.ts"], 120_000),
+      {
+        test: {
+          ...nodeProject("simulation", ["test/simulation/**/*.test.ts"], 120_000).test,
+          // Loaded by Node itself, as `pnpm simulate` is: vite makes a getter of every import, a tenth of the time here.
+          experimental: { viteModuleRunner: false, nodeLoader: false },
+        },
+      },
       {
         optimizeDeps: {
           entries: browserTests,

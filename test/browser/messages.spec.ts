@@ -28,6 +28,7 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await edited.press("Enter");
   await expect(b.message("Plums on Sunday?")).toContainText("edited");
   await b.message("Plums on Sunday?").focus();
+  await b.page.keyboard.press("ArrowLeft");
   await b.page.keyboard.press("r");
   await expect(b.composer).toBeFocused();
   await b.composer.pressSequentially("Yes @an");
@@ -83,6 +84,8 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await expect(files.and(a.page.locator("[aria-busy=false]"))).toHaveCount(2);
   // They come back with the draft, and so does what it answers.
   await a.message("Plums on Sunday?").first().focus();
+  // After a click letters are words, until a key leads on.
+  await a.page.keyboard.press("ArrowLeft");
   await a.page.keyboard.press("r");
   await expect(a.page.getByText("Answering")).toBeVisible();
   await a.page.reload();

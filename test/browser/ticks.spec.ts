@@ -71,6 +71,8 @@ test("ticks and message info tell each step when it is true, and not before", as
   await cleo.context.close();
   await ana.tab.say("four");
   await expect(ana.tab.tick("four")).toHaveAccessibleName(/Delivered to 1 of 2, read by 1 of 2/);
+  // After a click letters are words, until a key leads on.
+  await ben.tab.message("one").press("ArrowLeft");
   await ben.tab.message("one").press("Shift+V");
   const bens = ben.tab.page.getByRole("complementary", { name: "Message info" });
   await expect(bens).toContainText("Only who wrote a message sees who has got and read it.");
@@ -87,7 +89,7 @@ test("ticks and message info tell each step when it is true, and not before", as
   await expect(read).toContainText(/Ben\s*by /);
   await expect(info).toContainText(/Safe by /);
   await expect(waiting).toBeHidden();
-  await ana.tab.message("four").focus();
+  await ana.tab.message("four").press("ArrowLeft");
   await ana.tab.page.keyboard.press("Shift+V");
   await expect(read).toContainText("Ben");
   await expect(waiting).toContainText("Cleo");

@@ -365,6 +365,24 @@ it("is not looked into any more once its space is closed", async () => {
   expect(read).not.toHaveBeenCalled();
 });
 
+it("a deletion that a page had no time for is written by the next one", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.channel.post("regretted");
+  await shows(ben, ["regretted"]);
+  await waitsFor(ana, []);
+  ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
+  ana.tab.hide();
+  ana.tab.die();
+  const noted = () => [...ana.browser.marks.keys()].filter((key) => key.includes("deleted"));
+  expect(noted()).toHaveLength(1);
+  await another(ana);
+  await vi.waitFor(
+    () => expect(ben.channel.messages.get()).toMatchObject([{ isDeleted: true }]),
+    eventually,
+  );
+  expect(noted()).toEqual([]);
+});
+
 it("a deletion stays: the files of its message are gone with it", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("regretted");

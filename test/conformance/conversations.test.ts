@@ -307,6 +307,19 @@ it("what two begin apart under one name is told apart, alike for both, until one
   await vi.waitFor(() => expect(channels(ben)).toEqual(["general", "seeds", "plans"]), eventually);
 });
 
+it("a private channel keeps its name, however many others come that are called the same", async () => {
+  const [ana] = await together(world, "Ana");
+  const tags: SpaceTag[] = [];
+  for (let count = 0; count < 5; count++) {
+    tags.push(
+      await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "board", others: [] }),
+    );
+    world.aheadMs += 1_000;
+  }
+  expect(ana.space.conversations.get().map(({ space }) => space)).toEqual(tags);
+  expect(names(ana).slice(0, 2)).toEqual(["board", "board (2)"]);
+});
+
 it("who was named gets in also when whoever began it, or named them, has left or is away", async () => {
   const [ana, ben, cleo, dora] = await together(world, "Ana", "Ben", "Cleo", "Dora");
   cleo.tab.close();

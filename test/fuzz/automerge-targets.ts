@@ -3,8 +3,8 @@
  * is loaded again; a snapshot that a disk has damaged is none.
  */
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
-import { decodeChange, encodeChange, initializeWasm } from "@automerge/automerge/slim";
+import { decodeChange, encodeChange } from "@automerge/automerge/slim";
+import { loadAutomerge } from "@skein/client/headless/node-platform.ts";
 import { concatBytes, fromHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
@@ -69,13 +69,6 @@ const none = new Uint8Array(0);
 
 const general = documentId(new Uint8Array(8).fill(0xfe));
 const actors = ["11", "88", "ff"].map((byte) => byte.repeat(16));
-
-let loading: Promise<unknown> | undefined;
-function loadAutomerge(): Promise<unknown> {
-  const path = new URL(import.meta.resolve("@automerge/automerge/automerge.wasm"));
-  loading ??= initializeWasm(new Uint8Array(readFileSync(path)));
-  return loading;
-}
 
 function guardChange(bytes: Uint8Array = none): Outcome {
   const read = readChange(bytes);

@@ -1,7 +1,6 @@
 /** Some seeds of members who remove each other; `pnpm simulate --workload membership` runs as many as one likes. */
 import { expect, it } from "vitest";
-import { keyMutants, type MembershipMutant, membershipMutants } from "./membership-mutants.ts";
-import { type MembershipFault, runMembership } from "./membership.ts";
+import { runMembership } from "./membership.ts";
 
 it("leaves all honest devices with the same members and entries, whatever is done at once", async () => {
   for (const seed of [...Array.from({ length: 100 }, (_, at) => at + 1), 3092, 4148]) {
@@ -58,32 +57,3 @@ it("lets in whom the log keeps where they hear of each other at the relay alone"
     expect(found, `seed ${seed}`).toBeUndefined();
   }
 }, 60_000);
-
-async function hunt({ fault, plant }: MembershipMutant, more: MembershipFault, seedsMax: number) {
-  const undo = plant?.();
-  try {
-    for (let seed = 1; seed <= seedsMax; seed++) {
-      const found = await runMembership(seed, { ...fault, ...more });
-      if (found !== undefined) return found;
-    }
-    return undefined;
-  } finally {
-    undo?.();
-  }
-}
-
-it.each(membershipMutants)(
-  "is found out when $name",
-  async (mutant) => {
-    expect(await hunt(mutant, { withoutKeys: true }, 120)).toBeDefined();
-  },
-  60_000,
-);
-
-it.each(keyMutants)(
-  "is found out when $name",
-  async (mutant) => {
-    expect(await hunt(mutant, {}, 10)).toBeDefined();
-  },
-  60_000,
-);

@@ -4,7 +4,7 @@
  */
 import { webcrypto } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { initializeBase64Wasm } from "@automerge/automerge/slim";
+import { loadAutomerge } from "@skein/client/headless/node-platform.ts";
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
@@ -27,14 +27,6 @@ import { NotificationTray } from "./notification-tray.ts";
 import type { PeerHub } from "./peer-hub.ts";
 
 let worlds = 0;
-let automerge: Promise<void> | undefined;
-
-function loadAutomerge(): Promise<void> {
-  automerge ??= import("@automerge/automerge/automerge.wasm.base64").then(
-    ({ automergeWasmBase64 }) => initializeBase64Wasm(automergeWasmBase64),
-  );
-  return automerge;
-}
 
 /**
  * With `SKEIN_TEST_STALLS=80`, three writes in ten wait for up to so many milliseconds, and all behind them. It shows

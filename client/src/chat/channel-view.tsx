@@ -24,6 +24,7 @@ import { MessageList, type Sought } from "./message-list.tsx";
 import { MentionContext, useMentionable } from "./message-words.tsx";
 import { openChannels } from "./open-channels.ts";
 import { takeAhead } from "./opened-ahead.ts";
+import { placeIn } from "./reading-place.ts";
 import { soughtMessage } from "./sought-message.ts";
 import { typingWords } from "./typing-words.ts";
 import { answerWanted, ConversingContext, turnTo, type WritingKind } from "./writing.ts";
@@ -41,7 +42,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
   const row = channels.find((channel) => channel.id === id);
   const name = row?.name;
   const conversation = useObservable(space.conversation);
-  const open = useCallback(() => space.openChannel(id), [space, id]);
+  const open = useCallback(() => space.openChannel(id).then(whereItWasLeft), [space, id]);
   const channel = useOpen(open, close, () => takeAhead(id));
   const openChannel = channel.kind === "open" ? channel.value : undefined;
   const [sought, setSought] = useState<Sought>();
@@ -189,6 +190,13 @@ function AwayLine({ channel }: { readonly channel: ChannelRow }) {
       )}
     </div>
   );
+}
+
+async function whereItWasLeft(channel: OpenChannel): Promise<OpenChannel> {
+  const place = placeIn(channel.id);
+  // If that cannot be read it opens as ever.
+  if (place !== undefined) await channel.reach(place.message).catch(() => undefined);
+  return channel;
 }
 
 function close(channel: OpenChannel): void {

@@ -14,13 +14,17 @@ import { browserPlatform } from "../runtime/platform.ts";
 import type { LiveSpace } from "../runtime/space.ts";
 import { SpaceContext, WaysContext } from "../ui/app-context.ts";
 import { Notices } from "../ui/notices.tsx";
+import { watchPointer } from "../ui/pointer.ts";
 import "../ui/theme.css";
 import "../ui/base.css";
 import { ChannelView } from "./channel-view.tsx";
 import { choose } from "./choosing.ts";
+import { soughtMessage } from "./sought-message.ts";
 
 // The first of them loads most of the app, file by file.
 vi.setConfig({ testTimeout: 60_000 });
+
+watchPointer();
 
 const eventually = { timeout: 15_000 };
 const composer = page.getByRole("textbox", { name: /^Message to/ });
@@ -90,7 +94,8 @@ async function say(text: string): Promise<void> {
 async function pressAt(text: string, key: string): Promise<void> {
   await expect.element(message(text), eventually).toBeVisible();
   (message(text).element() as HTMLElement).focus();
-  await userEvent.keyboard(key);
+  // As who has come there by keys.
+  await userEvent.keyboard(`{ArrowLeft}${key}`);
 }
 
 /** A file goes with what is sent next, and takes until the answer is called. */
@@ -122,6 +127,38 @@ it("who comes back to a draft goes on at its end", async () => {
   await expect.element(composer).toHaveFocus();
   await userEvent.keyboard(" five");
   await expect.element(composer).toHaveValue("see you at five");
+});
+
+it("who looks elsewhere comes back to where they were reading, unless that was the end", async () => {
+  const channel = await space.openChannel(general);
+  await Promise.all(Array.from({ length: 150 }, (_, number) => channel.post(`plum ${number}.`)));
+  await channel.reachDay(0);
+  const sought = channel.messages.get().find(({ text }) => text === "plum 20.")?.key;
+  const name = channel.nameOf(sought ?? "") ?? "";
+  channel.close();
+  /** Virtua goes on for a moment to where it was sent. */
+  const still = () => new Promise((done) => setTimeout(done, 500));
+  const log = () => page.getByRole("log").element();
+  const below = () => log().scrollHeight - log().scrollTop - log().clientHeight;
+  const top = () => message("plum 20.").query()?.getBoundingClientRect().top ?? Number.NaN;
+  await expect.element(message("plum 149."), eventually).toBeVisible();
+  soughtMessage.set({ channel: general, message: name });
+  await expect.element(message("plum 20."), eventually).toHaveFocus();
+  await still();
+  const before = top();
+  await show(undefined);
+  await show(general);
+  await expect.poll(() => Math.abs(top() - before), eventually).toBeLessThan(2);
+  await still();
+  expect(Math.abs(top() - before)).toBeLessThan(2);
+
+  await page.getByRole("button", { name: "Newest" }).click();
+  await expect.element(message("plum 149."), eventually).toBeInViewport();
+  await still();
+  await show(undefined);
+  await show(general);
+  await expect.element(message("plum 149."), eventually).toBeInViewport();
+  expect(below()).toBeLessThanOrEqual(2);
 });
 
 it("a deletion can be undone from elsewhere", async () => {
@@ -271,8 +308,18 @@ it("what is typed after a click on a message or a reaction is the next message",
   await expect.element(composer).toHaveValue("see you, all right");
   await expect.element(page.getByRole("list", { name: "Reactions" })).toBeVisible();
 
+  // Also where the click leads to another message.
+  await pressAt("Plums", "r");
+  await userEvent.keyboard("{Enter}");
+  await message("see you").getByRole("button", { name: /Plums/ }).click();
+  await expect.element(page.getByRole("article").first()).toHaveFocus();
+  await userEvent.keyboard("yes");
+  await expect.element(composer).toHaveValue("yes");
+
   // Who goes on by keys has the commands.
-  await message("Plums").getByText("Plums").click();
+  await message("see you")
+    .getByText(/see you/)
+    .click();
   await userEvent.keyboard("{ArrowUp}e");
   await expect.element(edited).toHaveValue("Plums");
 });

@@ -24,6 +24,8 @@ describe("addresses in a text", () => {
     ["www.example.org's shop", "www.example.org"],
     ["https://example.org,and more", "https://example.org"],
     ["https://www.bücher.de/l'an,👍", "https://www.bücher.de/l'an,👍"],
+    ["https://www.sk텔레콤.com", "https://www.sk텔레콤.com"],
+    ["https://shop.col·legi.cat/x", "https://shop.col·legi.cat/x"],
     ["https://www.한국.kr", "https://www.한국.kr"],
     ["https://例え.jp/", "https://例え.jp/"],
     ["write to mailto:ana@example.org!", "mailto:ana@example.org"],

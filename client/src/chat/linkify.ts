@@ -106,9 +106,9 @@ function plain(text: string): Segment {
 
 const unspacedPart = new RegExp(`[${unspaced}]|([，。、；！？（）「」])`, "u");
 
-/** Up to a Latin ending, where what follows is in no such host: "'s", a dash, an emoji, a Korean particle. */
+/** Up to its last, Latin ending, where what follows is in no such host: "'s", a dash, an emoji, a Korean particle. */
 const hostBeforeSentence =
-  /^(?:https?:\/\/|www\.)[^/?#]{0,253}?\.[a-z]{2,63}(?::\d{1,5})?(?=[',\p{sc=Hangul}]|[^\p{ASCII}\p{L}\p{M}\p{N}])/iu;
+  /^(?:https?:\/\/|www\.)[^/?#]{0,253}?\.[a-z]{2,63}(?::\d{1,5})?(?=[',]|(?:\p{sc=Hangul}|[^\p{ASCII}\p{L}\p{M}\p{N}])(?![^/?#]{0,253}\.\p{L}))/iu;
 
 /** Where no space ends it: at such a script's punctuation, or where its letters follow a host of Latin ones. */
 function withoutSentence(address: string): string {

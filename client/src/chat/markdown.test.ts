@@ -144,6 +144,13 @@ describe("Markdown in messages", () => {
     expect(read(text)).toEqual([...blocks, ["paragraph", "hi <@Ana>"]]);
   });
 
+  it.each([
+    "```npm i\nnpm test```\n@Ana and then\n```\nnpm start```",
+    "Use ``` @Ana:\n```\nfoo```",
+  ])("a fence that is closed behind the last line is not left over in %j", (text) => {
+    expect(mentionsIn(text, names)).toEqual(["Ana"]);
+  });
+
   it("a line of code may end like a fence where the block has one of its own", () => {
     expect(read("```py\n# ```\n@channel\n```")).toEqual([["code", "py", "# ```\n@channel"]]);
   });

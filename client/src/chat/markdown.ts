@@ -89,13 +89,14 @@ export function blocksOf(text: string, names: readonly string[]): Block[] {
  */
 function withFencesApart(lines: readonly string[]): readonly string[] {
   const openers = new Set<number>();
-  let isLeftOver = false;
+  /** Of a block that is closed further down: by a fence alone on its line, or behind its last words. */
+  let closed: "alone" | "behind" | undefined;
   for (let at = lines.length - 1; at >= 0; at--) {
     const line = lines[at] ?? "";
-    if (fence.test(line)) isLeftOver = !isLeftOver && bareFence.test(line);
-    else if (isLeftOver && hasOneFence(line)) {
-      openers.add(at);
-      isLeftOver = false;
+    if (fence.test(line)) closed = !closed && bareFence.test(line) ? "alone" : undefined;
+    else if (hasOneFence(line)) {
+      if (closed === "alone") openers.add(at);
+      closed = !closed && endsInFence.test(line) ? "behind" : undefined;
     }
   }
   if (openers.size === 0) return lines;

@@ -232,6 +232,20 @@ describe("the list stands", () => {
     expect(document.querySelector(".log-unread")?.textContent).toBe("New");
   });
 
+  it("there also where the last one that was read is higher than the list", async () => {
+    const channel = new FakeChannel(200, 160);
+    const long = (each: Message) => ({ ...each, text: "long\n".repeat(60) });
+    channel.messages.set(
+      channel.messages.get().map((each) => (each.key === "r:159:0" ? long(each) : each)),
+    );
+    show(channel);
+    await expect.poll(() => row("r:160:0")).toBeDefined();
+    await frames(8);
+    const top = row("r:160:0")!.getBoundingClientRect().top - log().getBoundingClientRect().top;
+    expect(top).toBeGreaterThanOrEqual(0);
+    expect(top).toBeLessThan(250);
+  });
+
   it("still at the first new message for who did not look while more and more came", async () => {
     const channel = new FakeChannel(200);
     show(channel);
@@ -526,6 +540,22 @@ describe("the keyboard", () => {
     await expect.poll(focused).toBe("r:10:0");
     await userEvent.keyboard("{End}");
     await expect.poll(focused).toBe("r:59:0");
+  });
+
+  it("goes by pages, and on from there", async () => {
+    show(new FakeChannel(50));
+    await still();
+    row("r:49:0")!.focus();
+    const focused = () =>
+      Number((document.activeElement as HTMLElement).dataset["message"]?.split(":")[1]);
+    await userEvent.keyboard("{PageUp}");
+    await expect.poll(focused).toBeLessThan(46);
+    const there = focused();
+    expect(there).toBeGreaterThan(35);
+    await userEvent.keyboard("{ArrowUp}");
+    await expect.poll(focused).toBe(there - 1);
+    await userEvent.keyboard("{PageDown}");
+    await expect.poll(focused).toBeGreaterThan(there + 2);
   });
 
   it("enters the list at the first unread message, which says so", async () => {

@@ -21,6 +21,7 @@ import { StaysLine, useStays } from "./channel-stays.tsx";
 import { useFocusKept } from "./focus-kept.ts";
 import { MessageRow } from "./message-row.tsx";
 import { ReadWatch } from "./read-watch.ts";
+import { forgetPlace, keepPlace, placeIn } from "./reading-place.ts";
 import { rowsOf, type Row } from "./rows.ts";
 import { useMoves } from "./row-moves.ts";
 import { useUnreadLine } from "./unread-line.ts";
@@ -45,6 +46,8 @@ export interface Sought {
 
 /** So near the bottom counts as being there. */
 const bottomPx = 48;
+/** Of what was read last so much stands above the line. */
+const beforeUnreadPx = 64;
 const none: readonly number[] = [];
 /** By then the list stands where it was sent; virtua waits for sizes on the way. */
 const placedAfterMs = 200;
@@ -110,13 +113,20 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     if (placed.current || rows.length === 0) return;
     placed.current = true;
     const unread = rows.findIndex((row) => row.kind === "unread");
-    if (unread < 0) {
-      toBottom();
-    } else {
-      atBottom.current = false;
-      list.current?.scrollToIndex(Math.max(0, unread - 1), { align: "start" });
-    }
-  }, [rows, toBottom]);
+    const place = placeIn(channel.id);
+    const left = place ? rows.findIndex(({ key }) => channel.nameOf(key) === place.message) : -1;
+    if (left < 0 && unread < 0) return toBottom();
+    atBottom.current = false;
+    const [index, offset] = left < 0 ? [unread, -beforeUnreadPx] : [left, place?.abovePx ?? 0];
+    list.current?.scrollToIndex(index, { align: "start", offset });
+  }, [rows, channel, toBottom]);
+  useLayoutEffect(() => {
+    const [element, isAtBottom] = [scroller.current, () => atBottom.current];
+    return () => {
+      if (element === null || isAtBottom()) forgetPlace(channel.id);
+      else keepPlace(channel, element);
+    };
+  }, [channel]);
 
   // Another part of the channel: at its end, unless somebody is led to one of its messages.
   useLayoutEffect(() => {
@@ -266,7 +276,13 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     if (!event.currentTarget.contains(event.target as Node)) return;
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const step = { ArrowUp: -1, ArrowDown: 1, Home: -Infinity, End: Infinity }[event.key];
-    if (step !== undefined) {
+    const pages = { PageUp: -1, PageDown: 1 }[event.key];
+    if (pages !== undefined && list.current !== null) {
+      event.preventDefault();
+      const there = pageFrom(list.current, activeIndex, pages);
+      // The message at that height, or the next one that way.
+      focusRow(nextMessage(rows, there === activeIndex ? there : there - pages, pages));
+    } else if (step !== undefined) {
       event.preventDefault();
       focusRow(nextMessage(rows, activeIndex, step));
     } else if (letterOf(event.nativeEvent) === "v" && event.shiftKey && activeKey !== undefined) {
@@ -442,6 +458,12 @@ function nextMessage(rows: readonly Row[], here: number, step: number): number {
     if (rows[index]?.kind === "message") return index;
   }
   return here;
+}
+
+/** The row that is so many heights of the list away. */
+function pageFrom(list: VirtualizerHandle, index: number, pages: number): number {
+  const [firstPx, herePx] = [list.getItemOffset(0), list.getItemOffset(index)];
+  return list.findItemIndex(Math.max(firstPx, herePx + pages * list.viewportSize));
 }
 
 const belowIn = ({ scrollHeight, scrollTop, clientHeight }: HTMLElement): number =>

@@ -4,37 +4,24 @@
  */
 import { type RefObject, useEffect } from "react";
 import { hasMod, isInOverlay, isTyping, letterOf } from "../ui/keys.ts";
-
-const movesFocus = /^(?:Tab|F6|Arrow\w+|Home|End)$/u;
+import { isLedByPointer } from "../ui/pointer.ts";
 
 /** Gives the field the focus while the key goes down, so that the browser writes or pastes there. */
 export function useStrayKeys(field: RefObject<HTMLElement | null>): void {
   useEffect(() => {
-    /** The message or button that a pointer was on last, until keys lead elsewhere. */
-    let pressed: Element | null = null;
-    const point = ({ target }: PointerEvent) => {
-      // A menu gives the focus back to where it was opened.
-      if (!(target instanceof Element) || isInOverlay(target)) return;
-      pressed = target.closest("[data-message]") ?? target.closest("button");
-    };
     const press = (event: KeyboardEvent) => {
       const { target } = event;
-      if (!(target instanceof Element) || isInOverlay(target)) return;
-      if (movesFocus.test(event.key)) pressed = null;
-      if (isTyping(target)) return;
+      if (!(target instanceof Element) || isTyping(target) || isInOverlay(target)) return;
       const isNowhere = target === document.body || target.matches('main, [role="log"]');
       if (!isNowhere && field.current?.closest(".conversation")?.contains(target) !== true) return;
       const isPasting = hasMod(event) && letterOf(event) === "v";
-      if (!isPasting && !(isWriting(event) && (isNowhere || pressed?.contains(target)))) return;
+      if (!isPasting && !(isWriting(event) && (isNowhere || isLedByPointer()))) return;
       field.current?.focus({ preventScroll: true });
       // Not under a dialog.
       if (document.activeElement === field.current) event.stopPropagation();
     };
-    const quit = new AbortController();
-    const options = { capture: true, signal: quit.signal };
-    addEventListener("pointerdown", point, options);
-    addEventListener("keydown", press, options);
-    return () => quit.abort();
+    addEventListener("keydown", press, { capture: true });
+    return () => removeEventListener("keydown", press, { capture: true });
   }, [field]);
 }
 

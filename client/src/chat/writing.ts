@@ -8,6 +8,7 @@ import { announce } from "../ui/announce.tsx";
 import { attempt } from "../ui/attempt.ts";
 import { tell } from "../ui/notices.tsx";
 import { openChannels } from "./open-channels.ts";
+import { forgetPlace } from "./reading-place.ts";
 
 /** What is done to a message. */
 export type WritingKind = "answer" | "edit";
@@ -76,6 +77,7 @@ function inChannel(
   id: DocumentId,
   act: (channel: OpenChannel) => Promise<void>,
 ): void {
+  forgetPlace(id);
   const opened = async () => {
     const shown = openChannels.get().find((each) => each.id === id);
     if (shown !== undefined) return act(shown);

@@ -78,7 +78,8 @@ function explain(error: unknown): never {
 
 let automerge: Promise<void> | undefined;
 
-function loadAutomerge(): Promise<void> {
+/** Once for a process. */
+export function loadAutomerge(): Promise<void> {
   const file = fileURLToPath(import.meta.resolve("@automerge/automerge/automerge.wasm"));
   automerge ??= readFile(file).then((bytes) => initializeWasm(bytes));
   return automerge;

@@ -505,6 +505,7 @@ export class LiveApp implements App {
 
   /** Of what people wrote, as far as the disk takes it in a moment. */
   untilWritten(): Promise<void> {
+    for (const { removals } of this.#held.all.get()) removals.finish();
     return untilWritten(this.#held.cores.get(), writtenWithinMs);
   }
 

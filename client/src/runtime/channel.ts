@@ -35,6 +35,7 @@ import { ChannelWindow, type WindowRow } from "./channel-window.ts";
 import { isEditOf, KeptDraft } from "./draft.ts";
 import { FirstUnread, type Reading } from "./first-unread.ts";
 import { Cell, derived } from "./observable.ts";
+import { noteRemoval } from "./left-removals.ts";
 import { MessageViews, nameOfStamp, stampOfName } from "./message-views.ts";
 import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "./sending-faults.ts";
@@ -46,6 +47,8 @@ const unreadContext = 20;
 const unreadPage = 500;
 /** So many of the newest stand on any screen. */
 const inViewMessages = 6;
+/** Without a leading tab nothing is. */
+const appliedMsMax = 10_000;
 
 export interface ChannelOptions {
   readonly core: SpaceCore;
@@ -306,17 +309,22 @@ export class LiveChannel implements OpenChannel {
   remove(message: string): () => boolean {
     const stored = this.#window.message(message);
     if (stored === undefined) return () => false;
+    const { core } = this.#options;
+    const name = this.#views.nameOf(stored);
     const remove = async (isLeaving: boolean) => {
       // Who was never told of it need not be told that it is gone; but that takes its time.
-      const isSent = this.#options.core.sent.get().sentTo >= stored.id.seq;
+      const isSent = core.sent.get().sentTo >= stored.id.seq;
       if (!isSent && !isLeaving && (await this.#options.takeBack(stored.id))) return;
+      const forget = isLeaving ? noteRemoval(core, this.id, name) : undefined;
       // The window may be elsewhere by now.
       await this.#amend(stored, "delete");
+      forget?.();
+      // Where the channel is open anew, the message is hidden until that has heard.
+      if (this.#closed && !isLeaving) await core.untilApplied(core.head.get(), appliedMsMax);
     };
     // So that it is not forgotten meanwhile how long the message stays.
     this.#amendments.know(stored);
     const { edit } = this.draft.get();
-    const name = this.#views.nameOf(stored);
     const undo = this.#options.removals.begin(name, remove);
     return () => {
       if (!undo()) return false;

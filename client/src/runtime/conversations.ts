@@ -22,10 +22,16 @@ export class Conversations {
   readonly rows: Observable<readonly ConversationRow[]>;
   readonly unread: Observable<number>;
   readonly #all = new Cell<readonly LiveSpace[]>([]);
-  /** What those are called that share their name with one of a smaller address. */
+  /** What those are called that share their name with an earlier one. */
   readonly #numbered = derived(
-    [each(this.#all, ({ conversationAlone }) => conversationAlone)],
-    (rows) => numberedAmong(rows.filter((row) => row !== undefined)),
+    [each(this.#all, ({ conversationAlone }) => conversationAlone), this.#all],
+    (rows, spaces) =>
+      numberedAmong(
+        rows.flatMap((row, at) => {
+          const sinceMs = spaces[at]?.core.record.get().sinceMs ?? 0;
+          return row === undefined ? [] : [{ ...row, sinceMs }];
+        }),
+      ),
     sameValue,
   );
   #stopNumbering: (() => void) | undefined;
@@ -253,9 +259,15 @@ function othersIn(core: SpaceCore): Others {
   return { here: idsOf(false), gone: idsOf(true) };
 }
 
-/** In the order of `directWith`: *Talk with* leads to the one without a number. */
-function numberedAmong(rows: readonly ConversationRow[]): ReadonlyMap<SpaceTag, string> {
-  const sorted = rows.toSorted((a, b) => (a.space < b.space ? -1 : 1));
+/**
+ * Direct ones in the order of `directWith`: *Talk with* leads to the one without a number. Private channels as they
+ * came here: nobody is to take the name of one that people are used to, for other readers.
+ */
+function numberedAmong(
+  rows: readonly (ConversationRow & { readonly sinceMs: number })[],
+): ReadonlyMap<SpaceTag, string> {
+  const since = ({ kind, sinceMs }: (typeof rows)[number]) => (kind === "private" ? sinceMs : 0);
+  const sorted = rows.toSorted((a, b) => since(a) - since(b) || (a.space < b.space ? -1 : 1));
   const numbered = new Map<SpaceTag, string>();
   for (const alike of Map.groupBy(sorted, ({ kind }) => kind).values()) {
     const names = numberedNames(alike.map(({ name }) => name));

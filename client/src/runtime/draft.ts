@@ -34,7 +34,7 @@ export async function forgetEdits(core: SpaceCore, entries: readonly OpenedEntry
       const isOver = going.some((entry) => isEditOf(core, draft, entry));
       return isOver ? encodeDraft({ ...draft, edit: undefined }) : kept;
     };
-    beside(core, channel, (marks, key) => {
+    besideDatabase(core, channel, (marks, key) => {
       const left = marks.getItem(key);
       if (left !== null) marks.setItem(key, without(left));
     });
@@ -90,7 +90,8 @@ export class KeptDraft {
     const kept = await device.models.draft(tag, this.#channel);
     // This tab has a newer one.
     if (this.#text.get() !== before || before !== this.#kept) return;
-    const left = beside(this.#core, this.#channel, (marks, key) => marks.getItem(key)) ?? undefined;
+    const left =
+      besideDatabase(this.#core, this.#channel, (marks, key) => marks.getItem(key)) ?? undefined;
     this.#kept = kept;
     this.#text.set(left ?? kept);
     if (left !== undefined) this.#write();
@@ -133,7 +134,9 @@ export class KeptDraft {
   leave(): void {
     this.keep();
     if (this.#writing > 0 && !this.#isBeingSent) {
-      beside(this.#core, this.#channel, (marks, key) => marks.setItem(key, this.#text.get()));
+      besideDatabase(this.#core, this.#channel, (marks, key) =>
+        marks.setItem(key, this.#text.get()),
+      );
     }
   }
 
@@ -159,7 +162,7 @@ export class KeptDraft {
           // Another tab may show these words, and Enter there would send them again.
           if (text === "") device.tabs.post({ kind: "draft", space: tag, channel: this.#channel });
           if (this.#writing === 1)
-            beside(this.#core, this.#channel, (marks, key) => marks.removeItem(key));
+            besideDatabase(this.#core, this.#channel, (marks, key) => marks.removeItem(key));
         },
         (error: unknown) => {
           this.#kept = undefined;
@@ -170,14 +173,15 @@ export class KeptDraft {
   }
 }
 
-function beside<T>(
+/** Written at once, and gone with the space. @param name for a draft its channel. */
+export function besideDatabase<T>(
   { device, tag }: SpaceCore,
-  channel: DocumentId,
+  name: string,
   act: (marks: Marks, key: string) => T,
 ) {
   try {
     const { marks } = device.platform;
-    return marks && act(marks, `${placeOf(device, tag)}${channel}`);
+    return marks && act(marks, `${placeOf(device, tag)}${name}`);
   } catch {
     // Full, or forbidden: then the database alone has it.
     return undefined;

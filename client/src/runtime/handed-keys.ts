@@ -4,8 +4,8 @@
  * that log, by which everybody judges just that. Nobody writes under them for it.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import type { Suite } from "@skein/shared/crypto/suite.ts";
-import type { DeviceId, DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { EpochGrant } from "@skein/shared/crypto/epoch-grant.ts";
+import type { DeviceId, DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Plain } from "@skein/shared/log/plain.ts";
 import {
   decodeEpoch,
@@ -15,7 +15,6 @@ import {
 import type { ExaminedEntry } from "@skein/shared/space/membership-gate.ts";
 import { membershipKinds, understandMembership } from "@skein/shared/space/membership-operation.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access.ts";
-import { openGrants, type OwnKeys } from "@skein/shared/space/rotation.ts";
 
 /** Of each log, a few hundred bytes each: more than an owner changes keys while this tab leads. */
 const handedMax = 1_024;
@@ -74,11 +73,16 @@ export class HandedKeys {
     if (bySeq.size > handedMax) bySeq.delete(oldest);
   }
 
-  /** Those that are what their certificate says. */
-  async open(suite: Suite, space: SpaceTag, own: OwnKeys): Promise<readonly Uint8Array[]> {
-    for (const [name, { certificate, grants }] of this.#handed) {
+  /**
+   * Those that are what their certificate says.
+   * @param openGrants that of space/rotation.ts, which only the tab that leads loads.
+   */
+  async open(
+    openGrants: (handed: EpochOperation) => Promise<EpochGrant | string>,
+  ): Promise<readonly Uint8Array[]> {
+    for (const [name, handed] of this.#handed) {
       this.#handed.delete(name);
-      const opened = await openGrants(suite, space, own, certificate, grants);
+      const opened = await openGrants(handed);
       if (typeof opened !== "string") this.#opened.push(opened.contentKey);
     }
     return this.#opened;

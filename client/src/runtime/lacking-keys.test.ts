@@ -20,7 +20,7 @@ import {
   membershipKinds,
 } from "@skein/shared/space/membership-operation.ts";
 import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
-import { newKeys, sealGrants } from "@skein/shared/space/rotation.ts";
+import { newKeys, openGrants, sealGrants } from "@skein/shared/space/rotation.ts";
 import { HandedKeys } from "./handed-keys.ts";
 import { LackingKeys } from "./lacking-keys.ts";
 import type { SpaceCore } from "./space-core.ts";
@@ -241,5 +241,8 @@ it("opens what an owner hands out, however much somebody else invents", async ()
   const junk = new Uint8Array(grant.sealed.length);
   const invented = Array.from({ length: 5_000 }, (_, at) => entry(dan, at + 1, junk));
   handed.hear([...invented, entry(ana, 1, grant.sealed)], document, device);
-  expect(await handed.open(suite, space.tag, own)).toEqual([keys.contentKey]);
+  const opened = handed.open((each) =>
+    openGrants(suite, space.tag, own, each.certificate, each.grants),
+  );
+  expect(await opened).toEqual([keys.contentKey]);
 });

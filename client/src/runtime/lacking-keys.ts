@@ -13,7 +13,7 @@ import { openWithKey, sealToKey } from "@skein/shared/crypto/sealing-to-key.ts";
 import type { KeyContent, LackOfKeys } from "@skein/shared/gossip/whisper-content.ts";
 import { bytesOfId, type EpochId, type MemberId, type ReplicaId } from "@skein/shared/id/id.ts";
 import type { Epoch, Epochs } from "@skein/shared/space/epochs.ts";
-import { contentKeyOf } from "@skein/shared/space/rotation.ts";
+import { contentKeyOf, openGrants } from "@skein/shared/space/rotation.ts";
 import { isVouchedFor, joinedKeys } from "@skein/shared/space/writing-key.ts";
 import { hashOf, withKeysToRead } from "./key-record.ts";
 import { keysAside } from "./keys-aside.ts";
@@ -158,7 +158,9 @@ export class LackingKeys {
     const { device: keys, deviceId } = identity();
     const [firstKey = new Uint8Array()] = record.get().contentKeys;
     const own = { device: deviceId, agreement: keys.agreement, firstKey };
-    return handed.open(device.suite, tag, own);
+    return handed.open(({ certificate, grants }) =>
+      openGrants(device.suite, tag, own, certificate, grants),
+    );
   }
 
   /** Those that this device has, and what follows from them. */

@@ -68,6 +68,7 @@ import { Conversations, conversationOf } from "./conversations.ts";
 import type { Waiting } from "./outbox.ts";
 import { PublishedNotes } from "./published-notes.ts";
 import { ReadMarks } from "./read-marks.ts";
+import { removeWhatIsLeft } from "./left-removals.ts";
 import { Removals } from "./removals.ts";
 import { verifiedKey, verifiedValue } from "./safety.ts";
 import { type SendingFaults, sendingFaultsOf } from "./sending-faults.ts";
@@ -146,7 +147,14 @@ export class LiveSpace implements Space {
       const { network, peers } = link.status.get().spaces.get(tag) ?? {};
       return network !== undefined && network.kind !== "connected" && peers?.direct.length === 0;
     };
-    void Promise.all([core.ready, device.shown]).then(() => this.#watchOutbox());
+    void Promise.all([core.ready, device.shown]).then(() => {
+      void this.#watchOutbox();
+      if (this.#closed || core.record.get().left !== undefined) return;
+      const finish = () => this.removals.finish();
+      removeWhatIsLeft(core, (channel) => this.openChannel(channel), finish).catch(
+        (error: unknown) => device.troubles.storage(`deleting ${tag}`, error),
+      );
+    });
     const readOutgoing = () => {
       core.readOutgoing().then(
         () => device.troubles.storage(`files ${tag}`, undefined),

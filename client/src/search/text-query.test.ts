@@ -60,6 +60,10 @@ it("a space may stand behind the colon, where what follows makes sense there", (
     ...{ words: "hi", from: [ana], in: [general], hasLink: true },
   });
   expect(query("fill in: plums before: lunch")).toEqual({ ...nothing, words: "fill plums lunch" });
+  expect(query("log in: the price tag: twenty")).toEqual({
+    ...nothing,
+    words: "log the price twenty",
+  });
   expect(query("from: in:garden")).toEqual({ ...nothing, in: [garden] });
 });
 

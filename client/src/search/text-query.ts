@@ -52,19 +52,19 @@ export function textQuery(typed: string, { members, documents }: Names): TextQue
   let beforeMs: number | undefined;
   let [hasLink, hasFile] = [false, false];
   let tags: readonly SoughtTag[] | undefined;
-  /** False if the value makes no sense there. @param mustName a name that nobody has makes none. */
+  /** False if the value makes no sense there. @param mustName only what is called just so makes any. */
   const narrow = (kind: string, value: string, mustName: boolean): boolean => {
     switch (kind) {
       case "from": {
         const ids = /^me$/iu.test(value)
           ? members.flatMap(({ id, isMe }) => (isMe ? [id] : []))
-          : called(members, value);
+          : called(members, value, mustName);
         if (mustName && ids.length === 0) return false;
         from = ids;
         return true;
       }
       case "in": {
-        const ids = called(documents, value);
+        const ids = called(documents, value, mustName);
         if (mustName && ids.length === 0) return false;
         within = ids;
         return true;
@@ -73,6 +73,7 @@ export function textQuery(typed: string, { members, documents }: Names): TextQue
         const tag = tagOf(value);
         if (tag === undefined) return false;
         const notes = documents.filter((each) => each.tags?.some((its) => isWithin(its, tag)));
+        if (mustName && notes.length === 0) return false;
         tags = [...(tags ?? []), { tag, notes: notes.map(({ id }) => id) }];
         return true;
       }
@@ -119,11 +120,11 @@ export const isWhereSought = (document: DocumentId, query: TextQuery): boolean =
   query.in?.includes(document) !== false && query.without?.has(document) !== true;
 
 /** Those whose whole name it is, or else those with words that begin with those of `typed`, in order. */
-function called<Id>(all: readonly Named<Id>[], typed: string): Id[] {
+function called<Id>(all: readonly Named<Id>[], typed: string, isWhole: boolean): Id[] {
   const sought = termsOf(typed).join(" ");
   if (sought === "") return [];
   const named = all.map(({ id, name }) => ({ id, words: termsOf(name).join(" ") }));
   const whole = named.filter(({ words }) => words === sought);
   const begun = () => named.filter(({ words }) => ` ${words}`.includes(` ${sought}`));
-  return (whole.length > 0 ? whole : begun()).map(({ id }) => id);
+  return (isWhole || whole.length > 0 ? whole : begun()).map(({ id }) => id);
 }

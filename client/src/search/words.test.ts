@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { excerptAround, marked, naming, termsOf } from "./words.ts";
+import { excerptAround, indexedTermsOf, marked, naming, termsOf } from "./words.ts";
 
 describe("the words of a text", () => {
   it("are without case, accents and punctuation", () => {
@@ -9,6 +9,11 @@ describe("the words of a text", () => {
   it("are the same whether or not the text has other letters than those of ASCII", () => {
     const text = `It's #A_1, x-y ${"Long".repeat(20)}`;
     expect([...termsOf(text), "e"]).toEqual(termsOf(`${text} é`));
+  });
+
+  it("and so are those by which it is found", () => {
+    const text = `It's a-B--c 1,000.5, 2. x.y z- ${"Long-".repeat(20)}`;
+    expect(["e", ...indexedTermsOf(text)]).toEqual(indexedTermsOf(`é ${text}`));
   });
 
   it("are letters where no spaces stand between words", () => {

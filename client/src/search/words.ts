@@ -61,10 +61,16 @@ function* compoundsIn(text: string): Generator<Word> {
 }
 
 /** By which a text is found: its terms, and those of `compoundsIn`. */
-export const indexedTermsOf = (text: string): string[] => [
-  ...termsOf(text),
-  ...Array.from(compoundsIn(text), ({ term }) => term),
-];
+export function indexedTermsOf(text: string): string[] {
+  const terms = termsOf(text);
+  if (!isPlain(text)) return [...terms, ...Array.from(compoundsIn(text), ({ term }) => term)];
+  for (const compound of text.toLowerCase().match(plainCompound) ?? []) {
+    terms.push(compound.replaceAll(/[-',.]/g, "").slice(0, termUnitsMax));
+  }
+  return terms;
+}
+
+const plainCompound = /(?<![a-z0-9])[a-z0-9]+(?:(?:[-']|(?<=\d)[,.](?=\d))[a-z0-9]+)+/g;
 
 /** Marks that people leave out: accents, the points of Arabic and Hebrew, the nukta. Not the vowels of Hindi. */
 const accent = new RegExp(

@@ -29,6 +29,7 @@ import { tell } from "../ui/notices.tsx";
 import { useObservable } from "../ui/observable.ts";
 import { useNotifyEntries } from "./channel-notify.tsx";
 import { bringBack } from "./bring-back.ts";
+import { focusChannels } from "./focus-channels.ts";
 
 export interface ChannelMenuProps {
   readonly channel: ChannelRow;
@@ -148,6 +149,7 @@ export function useChannelGestures(
   const { tag, within } = space;
   const toList = () => {
     if (isCurrent) go({ kind: "space", space: within ?? tag, list: "channels" });
+    focusChannels(id);
   };
   const setLevel = (level: NotifyLevel) =>
     attempt(app.setSetting(levelKey(tag, id), levelValue(level)), "That could not be saved.");

@@ -6,6 +6,7 @@ import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { useMaybeObservable, useObservable } from "../ui/observable.ts";
 import { awaitedWords } from "./awaited-words.ts";
+import { focusChannels } from "./focus-channels.ts";
 import { MemberPicker } from "./member-picker.tsx";
 
 interface Closes {
@@ -134,6 +135,7 @@ export function LeaveDialog({
                 () => {
                   onClose();
                   go({ kind: "space", space: space.tag, list: "channels" });
+                  focusChannels(conversation);
                 },
                 () => {
                   setBusy(false);

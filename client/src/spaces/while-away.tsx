@@ -38,9 +38,10 @@ export function WhileAway() {
   };
   const memberName = (member: MemberId | undefined) =>
     members.find(({ id }) => id === member)?.name ?? "somebody";
+  // Oldest first: who reads one has read all that its author wrote before, and those would leave the list.
   const mentions = news
     .flatMap((of) => of.mentions.map((mention) => ({ ...mention, of })))
-    .sort((a, b) => b.atMs - a.atMs);
+    .sort((a, b) => a.atMs - b.atMs);
   return (
     <div className="away">
       {mentions.length > 0 && (
@@ -66,7 +67,7 @@ export function WhileAway() {
           </ul>
           {mentions.length > mentionsMax && (
             <p className="away-more">
-              {counted(mentions.length - mentionsMax, "more")} further back, in the channels below.
+              {counted(mentions.length - mentionsMax, "more")} since, in the channels below.
             </p>
           )}
         </section>

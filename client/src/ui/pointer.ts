@@ -3,10 +3,25 @@
  * `data-hovered` while a mouse is on one, for CSS's `:hover` stays where a finger has tapped; and the focus goes to
  * a button that is clicked, which Safari leaves out, so that it can come back there when a dialog closes.
  */
+import { isInOverlay } from "./keys.ts";
+
 const pressable = "button:enabled, a[href]";
+const movesFocus = /^(?:Tab|F6|Arrow\w+|Home|End)$/u;
+let isPointing = false;
+
+/** Whether it was a pointer that led to where the focus is. `:focus-visible` forgets that with the first key. */
+export const isLedByPointer = (): boolean => isPointing;
 
 /** Begins to watch; once, when the app starts. */
 export function watchPointer(): void {
+  addEventListener("pointerdown", () => (isPointing = true), { capture: true });
+  addEventListener(
+    "keydown",
+    ({ key, target }) => {
+      if (movesFocus.test(key) || (key === "Enter" && isInOverlay(target))) isPointing = false;
+    },
+    { capture: true },
+  );
   let hovered: Element | null = null;
   const hover = (element: Element | null) => {
     if (element === hovered) return;

@@ -27,6 +27,7 @@ export async function dayMs(page: Page, address: string, atMs: number) {
 export async function firstUnreadMs(page: Page, address: string, atMs: number): Promise<number> {
   const { writtenMs } = await dayMs(page, address, atMs);
   const link = page.getByRole("region", { name: "Channels" }).locator("a[aria-current]");
+  await page.keyboard.press("ArrowLeft");
   await page.keyboard.press("u");
   await link.filter({ hasText: /unread/ }).waitFor();
   await page.goto("about:blank");

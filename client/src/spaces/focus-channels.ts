@@ -1,0 +1,12 @@
+/** A channel leaves the list, and with it what had the focus: the keys are to go on from there, not from the top. */
+import { isLedByPointer } from "../ui/pointer.ts";
+
+/** By then a menu or a dialog has let go of the focus. */
+const afterMs = 100;
+
+/** @param leaving in the address of the one that goes. */
+export function focusChannels(leaving: string): void {
+  if (isLedByPointer()) return;
+  const other = `[aria-label="Channels"] .row-link:not([href*="${leaving}"])`;
+  setTimeout(() => document.querySelector<HTMLElement>(other)?.focus(), afterMs);
+}

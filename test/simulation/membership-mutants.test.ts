@@ -1,0 +1,33 @@
+/** Mistakes that are planted among members who remove each other: each must be noticed. */
+import { expect, it } from "vitest";
+import { keyMutants, type MembershipMutant, membershipMutants } from "./membership-mutants.ts";
+import { type MembershipFault, runMembership } from "./membership.ts";
+
+async function hunt({ fault, plant }: MembershipMutant, more: MembershipFault, seedsMax: number) {
+  const undo = plant?.();
+  try {
+    for (let seed = 1; seed <= seedsMax; seed++) {
+      const found = await runMembership(seed, { ...fault, ...more });
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  } finally {
+    undo?.();
+  }
+}
+
+it.each(membershipMutants)(
+  "is found out when $name",
+  async (mutant) => {
+    expect(await hunt(mutant, { withoutKeys: true }, 120)).toBeDefined();
+  },
+  60_000,
+);
+
+it.each(keyMutants)(
+  "is found out when $name",
+  async (mutant) => {
+    expect(await hunt(mutant, {}, 10)).toBeDefined();
+  },
+  60_000,
+);
