@@ -108,7 +108,7 @@ const unspacedPart = new RegExp(`[${unspaced}]|([，。、；！？（）「」]
 
 /** Up to its last, Latin ending, where what follows is in no such host: "'s", a dash, an emoji, a Korean particle. */
 const hostBeforeSentence =
-  /^(?:https?:\/\/|www\.)[^/?#]{0,253}?\.[a-z]{2,63}(?::\d{1,5})?(?=[',]|(?:\p{sc=Hangul}|[^\p{ASCII}\p{L}\p{M}\p{N}])(?![^/?#]{0,253}\.\p{L}))/iu;
+  /^(?:https?:\/\/|www\.)[^/?#]{0,253}?(?<!www)\.[a-z]{2,63}(?::\d{1,5})?(?=[',\p{sc=Hangul}]|[^\p{ASCII}\p{L}\p{M}\p{N}])(?![\p{sc=Hangul}·][\p{L}\p{N}·-]{0,63}\.[a-z]{2})/iu;
 
 /** Where no space ends it: at such a script's punctuation, or where its letters follow a host of Latin ones. */
 function withoutSentence(address: string): string {

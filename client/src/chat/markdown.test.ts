@@ -151,6 +151,10 @@ describe("Markdown in messages", () => {
     expect(mentionsIn(text, names)).toEqual(["Ana"]);
   });
 
+  it("nor does a fence that is only spoken of close one", () => {
+    expect(mentionsIn("look: ```\n@Zoë\n```\n@Ana, open it with ```", names)).toEqual(["Ana"]);
+  });
+
   it("a line of code may end like a fence where the block has one of its own", () => {
     expect(read("```py\n# ```\n@channel\n```")).toEqual([["code", "py", "# ```\n@channel"]]);
   });

@@ -96,7 +96,7 @@ function withFencesApart(lines: readonly string[]): readonly string[] {
     if (fence.test(line)) closed = !closed && bareFence.test(line) ? "alone" : undefined;
     else if (hasOneFence(line)) {
       if (closed === "alone") openers.add(at);
-      closed = !closed && endsInFence.test(line) ? "behind" : undefined;
+      closed = !closed && /\S```\s*$/u.test(line) ? "behind" : undefined;
     }
   }
   if (openers.size === 0) return lines;

@@ -548,14 +548,16 @@ describe("the keyboard", () => {
     row("r:49:0")!.focus();
     const focused = () =>
       Number((document.activeElement as HTMLElement).dataset["message"]?.split(":")[1]);
-    await userEvent.keyboard("{PageUp}");
-    await expect.poll(focused).toBeLessThan(46);
+    await userEvent.keyboard("{PageUp}{PageUp}");
+    await expect.poll(below).toBeGreaterThan(500);
+    await frames(20);
+    const place = log().scrollTop;
+    await userEvent.keyboard("{ArrowUp}");
+    await expect.poll(focused).toBeLessThan(45);
     const there = focused();
-    expect(there).toBeGreaterThan(35);
     await userEvent.keyboard("{ArrowUp}");
     await expect.poll(focused).toBe(there - 1);
-    await userEvent.keyboard("{PageDown}");
-    await expect.poll(focused).toBeGreaterThan(there + 2);
+    expect(Math.abs(log().scrollTop - place)).toBeLessThan(200);
   });
 
   it("enters the list at the first unread message, which says so", async () => {

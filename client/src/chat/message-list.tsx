@@ -21,7 +21,7 @@ import { StaysLine, useStays } from "./channel-stays.tsx";
 import { useFocusKept } from "./focus-kept.ts";
 import { MessageRow } from "./message-row.tsx";
 import { ReadWatch } from "./read-watch.ts";
-import { forgetPlace, keepPlace, placeIn } from "./reading-place.ts";
+import { placeIn, watchPlace } from "./reading-place.ts";
 import { rowsOf, type Row } from "./rows.ts";
 import { useMoves } from "./row-moves.ts";
 import { useUnreadLine } from "./unread-line.ts";
@@ -121,11 +121,8 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     list.current?.scrollToIndex(index, { align: "start", offset });
   }, [rows, channel, toBottom]);
   useLayoutEffect(() => {
-    const [element, isAtBottom] = [scroller.current, () => atBottom.current];
-    return () => {
-      if (element === null || isAtBottom()) forgetPlace(channel.id);
-      else keepPlace(channel, element);
-    };
+    const element = scroller.current;
+    return element === null ? undefined : watchPlace(channel, element, () => atBottom.current);
   }, [channel]);
 
   // Another part of the channel: at its end, unless somebody is led to one of its messages.
@@ -271,20 +268,20 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     focus(30);
     return () => cancelAnimationFrame(frame);
   }, [wanted]);
+  /** The browser has scrolled by a page, and the focus has stayed behind. */
+  const isPaged = useRef(false);
   const onKeyDown = (event: React.KeyboardEvent) => {
     // React also hands on the keys of what a row has opened over the page.
     if (!event.currentTarget.contains(event.target as Node)) return;
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const step = { ArrowUp: -1, ArrowDown: 1, Home: -Infinity, End: Infinity }[event.key];
-    const pages = { PageUp: -1, PageDown: 1 }[event.key];
-    if (pages !== undefined && list.current !== null) {
+    if (event.key.startsWith("Page")) isPaged.current = true;
+    else if (step !== undefined) {
       event.preventDefault();
-      const there = pageFrom(list.current, activeIndex, pages);
-      // The message at that height, or the next one that way.
-      focusRow(nextMessage(rows, there === activeIndex ? there : there - pages, pages));
-    } else if (step !== undefined) {
-      event.preventDefault();
-      focusRow(nextMessage(rows, activeIndex, step));
+      const from =
+        isPaged.current && list.current ? intoView(list.current, activeIndex, step) : activeIndex;
+      isPaged.current = false;
+      focusRow(nextMessage(rows, from, step));
     } else if (letterOf(event.nativeEvent) === "v" && event.shiftKey && activeKey !== undefined) {
       event.preventDefault();
       setSide({ kind: "message", message: activeKey });
@@ -460,10 +457,12 @@ function nextMessage(rows: readonly Row[], here: number, step: number): number {
   return here;
 }
 
-/** The row that is so many heights of the list away. */
-function pageFrom(list: VirtualizerHandle, index: number, pages: number): number {
-  const [firstPx, herePx] = [list.getItemOffset(0), list.getItemOffset(index)];
-  return list.findItemIndex(Math.max(firstPx, herePx + pages * list.viewportSize));
+/** From where a step leads to a row in view: `index` itself if that is in view. */
+function intoView(list: VirtualizerHandle, index: number, step: number): number {
+  const first = list.findItemIndex(list.scrollOffset);
+  const last = list.findItemIndex(list.scrollOffset + list.viewportSize - 1);
+  if (first <= index && index <= last) return index;
+  return step < 0 ? last + 1 : first - 1;
 }
 
 const belowIn = ({ scrollHeight, scrollTop, clientHeight }: HTMLElement): number =>

@@ -47,6 +47,7 @@ export const answerWanted = new Cell<
 
 /** For this person alone: what they have no time for now meets them again. */
 export function markUnread(channel: OpenChannel, message: Message): void {
+  forgetPlace(channel.id);
   attempt(channel.markUnread(message.key), "That could not be saved.");
   announce("Unread from this message on");
 }

@@ -35,7 +35,7 @@ import { ChannelWindow, type WindowRow } from "./channel-window.ts";
 import { isEditOf, KeptDraft } from "./draft.ts";
 import { FirstUnread, type Reading } from "./first-unread.ts";
 import { Cell, derived } from "./observable.ts";
-import { noteRemoval } from "./left-removals.ts";
+import { appliedMsMax, noteRemoval } from "./left-removals.ts";
 import { MessageViews, nameOfStamp, stampOfName } from "./message-views.ts";
 import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "./sending-faults.ts";
@@ -47,8 +47,6 @@ const unreadContext = 20;
 const unreadPage = 500;
 /** So many of the newest stand on any screen. */
 const inViewMessages = 6;
-/** Without a leading tab nothing is. */
-const appliedMsMax = 10_000;
 
 export interface ChannelOptions {
   readonly core: SpaceCore;

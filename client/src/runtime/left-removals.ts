@@ -8,6 +8,8 @@ import { besideDatabase } from "./draft.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 const mark = "deleted ";
+/** Without a leading tab nothing is applied. */
+export const appliedMsMax = 10_000;
 
 /** Answers with what takes the note away again. @param message as quotes name it. */
 export function noteRemoval(core: SpaceCore, channel: DocumentId, message: string): () => void {
@@ -28,6 +30,8 @@ export async function removeWhatIsLeft(
       .map((key) => key.slice(begin.length).split(" ") as [DocumentId, string]),
   );
   for (const [id, message] of left ?? []) {
+    // It may have been written a moment before it was deleted.
+    await core.untilApplied(core.head.get(), appliedMsMax);
     const channel = await open(id);
     try {
       const key = await channel.reach(message);

@@ -51,9 +51,9 @@ export function ChannelItem({
         className="row-link"
         href={`#${pathOf({ kind: "channel", space: space.tag, channel: id })}`}
         {...(isCurrent && { "aria-current": "page" as const })}
-        onKeyDown={({ key }) => {
+        onKeyDown={({ key, repeat }) => {
           if (key === "F2") describe();
-          else if (key === "Delete") archive?.();
+          else if (key === "Delete" && !repeat) archive?.();
         }}
       >
         {conversation === undefined ? (

@@ -7,6 +7,7 @@ const afterMs = 100;
 /** @param leaving in the address of the one that goes. */
 export function focusChannels(leaving: string): void {
   if (isLedByPointer()) return;
-  const other = `[aria-label="Channels"] .row-link:not([href*="${leaving}"])`;
+  // The button above them comes first: at another channel a second Delete would archive that.
+  const other = `[aria-label="Channels"] :is(.list-head button, .row-link:not([href*="${leaving}"]))`;
   setTimeout(() => document.querySelector<HTMLElement>(other)?.focus(), afterMs);
 }

@@ -251,7 +251,7 @@ export async function readDevice(kv: Kv, version: number): Promise<unknown> {
       kept: await keptVersions(kv, space, documents.note),
       text: await versionText(kv, space, documents.note, 1),
     },
-    words: version >= 11 && {
+    words: version >= 12 && {
       messages: await new KeptWords(kv, space).stretches(documents.channel, 9, 9),
       notes: await new KeptWords(kv, space).notes([documents.note]),
     },

@@ -26,6 +26,7 @@ import version8 from "./fixtures/version-8.json";
 import version9 from "./fixtures/version-9.json";
 import version10 from "./fixtures/version-10.json";
 import version11 from "./fixtures/version-11.json";
+import version12 from "./fixtures/version-12.json";
 import { openIdbKv } from "./idb-kv.ts";
 import { type Migration, migrations } from "./schema.ts";
 
@@ -42,6 +43,7 @@ const fixtures: readonly unknown[] = [
   version9,
   version10,
   version11,
+  version12,
 ];
 
 const name = "schema-test";
@@ -118,8 +120,8 @@ describe("the schema", () => {
     }
   });
 
-  test("of version 10 loses what search had kept", async () => {
-    await leave(10);
+  test.each([10, 11])("of version %i loses what search had kept", async (version) => {
+    await leave(version);
     expect(((await dump(await opened())) as Rows)["words"]).toEqual([]);
   });
 

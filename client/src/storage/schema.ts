@@ -104,6 +104,13 @@ export const migrations: readonly Migration[] = [
       await transaction.objectStore("words").clear();
     },
   },
+  {
+    // Search keeps vowel signs, and has words in parts as one, too.
+    version: 12,
+    async migrate(_, transaction) {
+      await transaction.objectStore("words").clear();
+    },
+  },
 ];
 
 const version1 = [

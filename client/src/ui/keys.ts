@@ -109,7 +109,6 @@ export const shortcuts: readonly {
       ["↑", "With nothing written: edit my last message"],
       ["Esc", "Leave an answer or an edit"],
       ["↑ ↓", "From message to message; Tab and then ← → to what can be done with one"],
-      ["Page ↑ ↓", "The same, a screen at a time"],
       ["R", "Answer a message that these keys have led to"],
       ["E", "Edit a message of mine"],
       ["U", "Mark as unread from a message on"],

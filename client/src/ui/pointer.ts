@@ -18,7 +18,9 @@ export function watchPointer(): void {
   addEventListener(
     "keydown",
     ({ key, target }) => {
-      if (movesFocus.test(key) || (key === "Enter" && isInOverlay(target))) isPointing = false;
+      // A menu gives the focus back to where it was; what is chosen in Find leads elsewhere.
+      const isFound = key === "Enter" && target instanceof Element && target.role === "combobox";
+      if (isFound || (movesFocus.test(key) && !isInOverlay(target))) isPointing = false;
     },
     { capture: true },
   );
