@@ -57,14 +57,19 @@ export function watchSpaces(app: LiveApp, say: (line: string) => void): () => vo
 /** Says that it has everything, once after each time it was cut off. */
 function watchSpace(space: LiveSpace, say: (line: string) => void): () => void {
   let isTold = false;
+  const tell = async (): Promise<void> => {
+    // The list of notes follows its entries, by seconds where the machine is busy.
+    await space.catalog.untilCurrent();
+    const notes = counted(space.notes.get().length, "note");
+    const channels = counted(space.channels.get().length, "channel");
+    say(`“${space.name.get()}” is here in whole: ${notes}, ${channels}`);
+  };
   const look = (): void => {
     const { network, equal, missing, coming, devicesDirect } = space.sync.get();
     if (network.kind !== "connected" && devicesDirect === 0) isTold = false;
     else if (!isTold && equal && missing === 0 && coming === 0) {
       isTold = true;
-      const notes = counted(space.notes.get().length, "note");
-      const channels = counted(space.channels.get().length, "channel");
-      say(`“${space.name.get()}” is here in whole: ${notes}, ${channels}`);
+      void tell();
     }
   };
   return soonAfter(space.sync, look);
