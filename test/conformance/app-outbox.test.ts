@@ -375,7 +375,8 @@ it("a deletion that a page had no time for is written by the next one", async ()
   ana.tab.die();
   const noted = () => [...ana.browser.marks.keys()].filter((key) => key.includes("deleted"));
   expect(noted()).toHaveLength(1);
-  await another(ana);
+  const { channel } = await another(ana);
+  expect(channel.messages.get()).toMatchObject([{ isDeleted: true }]);
   await vi.waitFor(
     () => expect(ben.channel.messages.get()).toMatchObject([{ isDeleted: true }]),
     eventually,
@@ -415,23 +416,37 @@ it("a message that never left is taken back by deleting it, also for who goes to
   await waitsFor(ana, []);
 });
 
-it("but goes with its message, if that never left either", async () => {
-  const [ana] = await talking(world, "Ana");
-  await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
-  relay.stop();
-  await untilAlone(ana);
-  const { core } = ana.space;
-  await ana.channel.post("regretted");
-  await waitsFor(ana, ["regretted"]);
-  const { key } = itemOf(ana, "regretted");
-  const head = core.head.get();
-  ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
-  // A tab that is closed has no time to take it back.
-  ana.tab.hide();
-  await vi.waitFor(() => expect(core.head.get()).toBeGreaterThan(head), eventually);
-  expect(await ana.space.takeBack(key)).toMatchObject({ kind: "taken back" });
-  await vi.waitFor(() => expect(ana.space.sync.get().waiting).toBe(0), eventually);
-});
+it.each(["is out of sight", "is gone before the deletion is written", "is gone after that"])(
+  "and so it is where its page %s",
+  async (end) => {
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
+    relay.stop();
+    await untilAlone(ana);
+    await ana.channel.post("regretted");
+    await waitsFor(ana, ["regretted"]);
+    const { core } = ana.space;
+    const head = core.head.get();
+    if (end !== "is out of sight") {
+      vi.spyOn(ana.space, "takeBack").mockReturnValue(new Promise(() => {}));
+    }
+    ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
+    ana.tab.hide();
+    if (end !== "is gone before the deletion is written") {
+      await vi.waitFor(() => expect(core.head.get()).toBeGreaterThan(head), eventually);
+    }
+    if (end !== "is out of sight") ana.tab.die();
+    const next = end === "is out of sight" ? ana : await another(ana);
+    await vi.waitFor(() => {
+      expect([...ana.browser.marks.keys()].filter((key) => key.includes("deleted"))).toEqual([]);
+      expect(next.space.sync.get().waiting).toBe(0);
+    }, eventually);
+    await next.channel.post("thought over");
+    relay.start();
+    await shows(ben, ["thought over"]);
+    expect(ben.channel.messages.get()).toHaveLength(1);
+  },
+);
 
 it("a message is still listed behind hundreds of changes that came after it", async () => {
   const [ana] = await talking(world, "Ana", "Ben");

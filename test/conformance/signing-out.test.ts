@@ -120,3 +120,16 @@ it("of two that sign out each other while they are apart one stays", async () =>
   await vi.waitFor(() => expect(devices.get()).toMatchObject(only), eventually);
   expect(await left(browser)).toContain("spaces");
 });
+
+it("a page that is erased leaves nothing beside the database as it goes away", async () => {
+  const [{ browser, tab, channel }] = await talking(world, "Ana");
+  await channel.post("regretted");
+  const key = () => channel.messages.get()[0]?.key ?? "";
+  await vi.waitFor(() => expect(channel.nameOf(key())).toBeDefined(), eventually);
+  browser.marks.set("skein.just-read", "a note");
+  channel.remove(key());
+  channel.changeDraft({ text: "The key is under the pot" });
+  await tab.app.lock.erase();
+  tab.hide();
+  expect(Object.fromEntries(browser.marks)).toEqual({});
+});

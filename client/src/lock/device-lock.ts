@@ -10,6 +10,7 @@ import type { Key, Kv, Writing } from "@skein/shared/device/kv.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import type { RowSeal } from "@skein/shared/device/sealed-kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
+import { keysOf } from "../runtime/beside-database.ts";
 import { Cell } from "../runtime/observable.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import type { Cost } from "../backup/sealed-file.ts";
@@ -75,8 +76,8 @@ const silent: Omit<Kv, "close"> = {
   read: () => new Promise(() => {}),
   write: () => new Promise(() => {}),
 };
-/** What says where somebody was, by the ids of their spaces. */
-const places = /^skein\.(place|folders)\./;
+/** What says where somebody was, by the ids of their spaces and notes. */
+const places = /^skein\.(place\.|folders\.|just-read$)/;
 const stopsWithinMs = 50;
 const clearsWithinMs = 1_000;
 /** Other tabs answer at once, if they are awake. */
@@ -150,6 +151,8 @@ export class DeviceLock {
         }
       },
       setItem: (key, value) => {
+        // A page that is erased goes away in a hurry too.
+        if (this.#rows === silent) return;
         const row = this.#seal?.seal("marks", key, value);
         marks.setItem(key, row === undefined ? value : sealedMark + toHex(row.bytes));
       },
@@ -268,8 +271,7 @@ export class DeviceLock {
           begin(tx);
         });
         const { marks } = platform;
-        const left = Array.from({ length: marks?.length ?? 0 }, (_, at) => marks?.key(at) ?? "");
-        for (const key of left) {
+        for (const key of marks === undefined ? [] : keysOf(marks)) {
           if (key.startsWith(`${name}/`) || places.test(key)) marks?.removeItem(key);
         }
         // A tab that was opened meanwhile has read what was there.

@@ -35,7 +35,7 @@ import { ChannelWindow, type WindowRow } from "./channel-window.ts";
 import { isEditOf, KeptDraft } from "./draft.ts";
 import { FirstUnread, type Reading } from "./first-unread.ts";
 import { Cell, derived } from "./observable.ts";
-import { appliedMsMax, noteRemoval } from "./left-removals.ts";
+import { forgetRemoval, noteRemoval } from "./left-removals.ts";
 import { MessageViews, nameOfStamp, stampOfName } from "./message-views.ts";
 import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "./sending-faults.ts";
@@ -47,6 +47,9 @@ const unreadContext = 20;
 const unreadPage = 500;
 /** So many of the newest stand on any screen. */
 const inViewMessages = 6;
+
+/** Without a leading tab nothing is applied. */
+const appliedMsMax = 10_000;
 
 export interface ChannelOptions {
   readonly core: SpaceCore;
@@ -307,18 +310,14 @@ export class LiveChannel implements OpenChannel {
   remove(message: string): () => boolean {
     const stored = this.#window.message(message);
     if (stored === undefined) return () => false;
-    const { core } = this.#options;
     const name = this.#views.nameOf(stored);
     const remove = async (isLeaving: boolean) => {
-      // Who was never told of it need not be told that it is gone; but that takes its time.
-      const isSent = core.sent.get().sentTo >= stored.id.seq;
-      if (!isSent && !isLeaving && (await this.#options.takeBack(stored.id))) return;
-      const forget = isLeaving ? noteRemoval(core, this.id, name) : undefined;
+      if (isLeaving) return this.#removeInAHurry(stored);
+      if (await this.#takeBack(stored)) return;
       // The window may be elsewhere by now.
       await this.#amend(stored, "delete");
-      forget?.();
       // Where the channel is open anew, the message is hidden until that has heard.
-      if (this.#closed && !isLeaving) await core.untilApplied(core.head.get(), appliedMsMax);
+      if (this.#closed) await this.#untilApplied();
     };
     // So that it is not forgotten meanwhile how long the message stays.
     this.#amendments.know(stored);
@@ -330,6 +329,43 @@ export class LiveChannel implements OpenChannel {
       if (edit?.message === name && this.draft.get().edit === undefined) this.changeDraft({ edit });
       return true;
     };
+  }
+
+  /** Does what an earlier page had no time for. Resolves when every open channel has heard. */
+  async removeLeft(message: string): Promise<void> {
+    const stamp = stampOfName(message);
+    // It may have been written a moment before it was deleted.
+    await this.#untilApplied();
+    if (stamp !== undefined) await this.#amendments.readNamed([stamp]);
+    const stored = stamp && this.#amendments.named(stamp);
+    const isDone =
+      stored === undefined ||
+      (await this.#takeBack(stored)) ||
+      this.#amendments.of(stored).isDeleted;
+    if (!isDone) await this.#amend(stored, "delete");
+    forgetRemoval(this.#options.core, { channel: this.id, message });
+    await this.#untilApplied();
+  }
+
+  /** Taking back takes its time, and another tab may send the message meanwhile: so the deletion comes first. */
+  async #removeInAHurry(stored: StoredMessage): Promise<void> {
+    const { core } = this.#options;
+    const removal = { channel: this.id, message: this.#views.nameOf(stored) };
+    noteRemoval(core, removal);
+    await this.#amend(stored, "delete");
+    await this.#takeBack(stored);
+    forgetRemoval(core, removal);
+  }
+
+  /** Who was never told of a message need not be told that it is gone. False if others may have it. */
+  async #takeBack({ id }: StoredMessage): Promise<boolean> {
+    const { core, takeBack } = this.#options;
+    return core.sent.get().sentTo < id.seq && takeBack(id);
+  }
+
+  async #untilApplied(): Promise<void> {
+    const { core } = this.#options;
+    await core.untilApplied(core.head.get(), appliedMsMax);
   }
 
   async react(message: string, emoji: string, given: boolean): Promise<void> {

@@ -3,26 +3,13 @@
  * database: what that had no time for lies beside it, for the next page.
  */
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Draft } from "./api.ts";
-import type { Device } from "./device.ts";
+import { besideDatabase, forgetBeside } from "./beside-database.ts";
 import { decodeDraft, encodeDraft } from "./draft-form.ts";
 import { stampOfName } from "./message-views.ts";
 import { Cell, derived } from "./observable.ts";
-import type { Marks } from "./platform.ts";
 import type { SpaceCore } from "./space-core.ts";
-
-/** What lies beside the database, of all channels of a space. */
-const placeOf = ({ name }: Pick<Device, "name">, space: SpaceTag): string =>
-  `${name}/draft/${space}/`;
-
-/** Nothing of the space stays. */
-export function forgetDrafts(device: Pick<Device, "name" | "platform">, space: SpaceTag): void {
-  const { marks } = device.platform;
-  if (marks === undefined) return;
-  const keys = Array.from({ length: marks.length }, (_, at) => marks.key(at) ?? "");
-  for (const key of keys) if (key.startsWith(placeOf(device, space))) marks.removeItem(key);
-}
 
 /** Before these disappear: an edit that is not done has all the words of its message. */
 export async function forgetEdits(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<void> {
@@ -161,8 +148,7 @@ export class KeptDraft {
           device.troubles.writing("drafts", undefined);
           // Another tab may show these words, and Enter there would send them again.
           if (text === "") device.tabs.post({ kind: "draft", space: tag, channel: this.#channel });
-          if (this.#writing === 1)
-            besideDatabase(this.#core, this.#channel, (marks, key) => marks.removeItem(key));
+          if (this.#writing === 1) forgetBeside(this.#core, this.#channel);
         },
         (error: unknown) => {
           this.#kept = undefined;
@@ -170,20 +156,5 @@ export class KeptDraft {
         },
       )
       .finally(() => this.#writing--);
-  }
-}
-
-/** Written at once, and gone with the space. @param name for a draft its channel. */
-export function besideDatabase<T>(
-  { device, tag }: SpaceCore,
-  name: string,
-  act: (marks: Marks, key: string) => T,
-) {
-  try {
-    const { marks } = device.platform;
-    return marks && act(marks, `${placeOf(device, tag)}${name}`);
-  } catch {
-    // Full, or forbidden: then the database alone has it.
-    return undefined;
   }
 }

@@ -4,8 +4,8 @@ import { beginningWith } from "@skein/shared/device/key.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import type { BlobId, SpaceTag } from "@skein/shared/id/id.ts";
+import { forgetBeside, namesBeside } from "./beside-database.ts";
 import type { Device } from "./device.ts";
-import { forgetDrafts } from "./draft.ts";
 
 const kept: readonly string[] = [stores.meta, stores.spaces, stores.leadership];
 
@@ -24,7 +24,7 @@ export async function untilFilesAreSent(
 
 /** Takes away all that the device keeps of it, but for the record that says so. */
 export async function forgetSpace(device: Device, tag: SpaceTag): Promise<void> {
-  forgetDrafts(device, tag);
+  for (const name of namesBeside({ device, tag }, "")) forgetBeside({ device, tag }, name);
   const scope = deviceStores.filter((store) => !kept.includes(store));
   await device.kv.write(scope, "strict", async (tx) => {
     const { from, before } = beginningWith(tag);

@@ -29,7 +29,7 @@ export class Removals {
     if (!this.#removals.has(message)) {
       const timer = setTimeout(() => this.#finish(message, false), undoForMs);
       this.#removals.set(message, { timer, remove });
-      this.hidden.set(new Set([...this.hidden.get(), message]));
+      this.#hide(message);
     }
     return () => {
       if (this.#end(message) === undefined) return false;
@@ -38,15 +38,26 @@ export class Removals {
     };
   }
 
+  /** One that an earlier page has begun, and that nobody can take back. */
+  resume(message: string, removing: Promise<void>): void {
+    this.#hide(message);
+    this.#showAfter(message, removing);
+  }
+
   /** The page goes away, or the space: what was deleted is not to come back. */
   finish(): void {
     for (const message of [...this.#removals.keys()]) this.#finish(message, true);
   }
 
   #finish(message: string, isLeaving: boolean): void {
+    const removal = this.#end(message);
+    if (removal !== undefined) this.#showAfter(message, removal.remove(isLeaving));
+  }
+
+  /** Hidden until the deletion itself says so; shown again if it could not be written. */
+  #showAfter(message: string, removing: Promise<void>): void {
     const show = () => this.#show(message);
-    // Hidden until the deletion itself says so; shown again if it could not be written.
-    this.#end(message)?.remove(isLeaving).then(show, show);
+    removing.then(show, show);
   }
 
   #end(message: string): Removal | undefined {
@@ -54,6 +65,10 @@ export class Removals {
     clearTimeout(removal?.timer);
     this.#removals.delete(message);
     return removal;
+  }
+
+  #hide(message: string): void {
+    this.hidden.set(new Set([...this.hidden.get(), message]));
   }
 
   #show(message: string): void {

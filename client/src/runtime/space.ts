@@ -68,7 +68,7 @@ import { Conversations, conversationOf } from "./conversations.ts";
 import type { Waiting } from "./outbox.ts";
 import { PublishedNotes } from "./published-notes.ts";
 import { ReadMarks } from "./read-marks.ts";
-import { removeWhatIsLeft } from "./left-removals.ts";
+import { type LeftRemoval, leftRemovals } from "./left-removals.ts";
 import { Removals } from "./removals.ts";
 import { verifiedKey, verifiedValue } from "./safety.ts";
 import { type SendingFaults, sendingFaultsOf } from "./sending-faults.ts";
@@ -147,14 +147,14 @@ export class LiveSpace implements Space {
       const { network, peers } = link.status.get().spaces.get(tag) ?? {};
       return network !== undefined && network.kind !== "connected" && peers?.direct.length === 0;
     };
-    void Promise.all([core.ready, device.shown]).then(() => {
-      void this.#watchOutbox();
-      if (this.#closed || core.record.get().left !== undefined) return;
-      const finish = () => this.removals.finish();
-      removeWhatIsLeft(core, (channel) => this.openChannel(channel), finish).catch(
-        (error: unknown) => device.troubles.storage(`deleting ${tag}`, error),
+    const begun = Promise.all([core.ready, device.shown]);
+    void begun.then(() => this.#watchOutbox());
+    for (const left of leftRemovals(core)) {
+      this.removals.resume(
+        left.message,
+        begun.then(() => this.#removeLeft(left)),
       );
-    });
+    }
     const readOutgoing = () => {
       core.readOutgoing().then(
         () => device.troubles.storage(`files ${tag}`, undefined),
@@ -456,7 +456,7 @@ export class LiveSpace implements Space {
     return new Opened({ core, link: this.#link, notes: this.#notes, rows: this.notes, note });
   }
 
-  async openChannel(channel: DocumentId): Promise<OpenChannel> {
+  async openChannel(channel: DocumentId): Promise<LiveChannel> {
     const { core } = this;
     await Promise.all([
       core.device.privacy.know(this.tag, [channel]),
@@ -545,6 +545,20 @@ export class LiveSpace implements Space {
     if (replica !== this.core.log) return { kind: "too late" };
     const { takeBack } = await import("./taking-back.ts");
     return takeBack(this.core, Number(seq));
+  }
+
+  async #removeLeft({ channel, message }: LeftRemoval): Promise<void> {
+    if (this.#closed || this.core.record.get().left !== undefined) return;
+    let open: LiveChannel | undefined;
+    try {
+      open = await this.openChannel(channel);
+      await open.removeLeft(message);
+    } catch (error) {
+      // It stays noted, for the next page.
+      this.core.device.troubles.storage(`channel ${channel}`, error);
+    } finally {
+      open?.close();
+    }
   }
 
   async #watchOutbox(): Promise<void> {
