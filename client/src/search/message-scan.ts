@@ -8,7 +8,7 @@ import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { writtenTags } from "../notes/written-tags.ts";
 import { foundMax, isWhereSought, saysLink, type TextQuery } from "./text-query.ts";
-import { indexedTermsOf, termsOf } from "./words.ts";
+import { indexedTermsOf, spellingsOf, termsOf } from "./words.ts";
 
 /** A message as it is now. */
 export interface SaidMessage extends Stamp {
@@ -90,11 +90,12 @@ export class MessageScan {
     const meant = [...this.#stretches.values()]
       .filter(({ channel }) => isWhereSought(channel, query))
       .sort((a, b) => (a.to < b.to ? 1 : a.to > b.to ? -1 : 0));
-    const sought = soughtBy(query);
+    const spellings = spellingsOf(query.words).map((words) => soughtBy({ ...query, words }));
     let found: Found[] = [];
     for (const stretch of meant) {
       if (stretch.to < (found[foundMax.message - 1]?.lamport ?? 0)) break;
-      const more = foundIn(stretch, sought, query);
+      const all = spellings.flatMap((sought) => foundIn(stretch, sought, query));
+      const more = [...new Map(all.map((each) => [each.key, each])).values()];
       if (more.length === 0) continue;
       found = [...found, ...more]
         .sort((a, b) => (a.key < b.key ? 1 : -1))

@@ -69,6 +69,21 @@ it("a word in parts also by who types it as one", () => {
   expect(found(parted, "wi-fi-key")).toEqual([note, 1]);
 });
 
+it("and a word in one by who types it in parts", () => {
+  const whole = new TextIndex();
+  const texts = ["Dont email the WiFi key", "The Wi-Fi is down", "WiFi for 1000 people", "A wig"];
+  put(
+    whole,
+    texts.map((text, at) => ({ lamport: at + 1, text })),
+  );
+  whole.putNotes([{ id: note, text: texts[0] ?? "" }]);
+  expect(found(whole, "wi-fi")).toEqual([note, 3, 2, 1]);
+  expect(found(whole, "don’t e-mail key")).toEqual([note, 1]);
+  expect(found(whole, "1,000")).toEqual([3]);
+  expect(found(whole, "wi fi")).toEqual([2]);
+  expect(found(whole, "e-mail pears")).toEqual([]);
+});
+
 it("only what has all words, the last one perhaps begun", () => {
   expect(found(index, "plums sat")).toEqual([1]);
   expect(found(index, "plums sunday")).toEqual([]);

@@ -12,7 +12,7 @@ import {
   wordsOf,
 } from "./message-scan.ts";
 import { foundMax, isWhereSought, saysLink, saysTag, type TextQuery } from "./text-query.ts";
-import { indexedTermsOf, naming, termsOf } from "./words.ts";
+import { indexedTermsOf, naming, spellingsOf, termsOf } from "./words.ts";
 
 export interface IndexedNote {
   readonly id: DocumentId;
@@ -63,8 +63,14 @@ export class TextIndex {
     const hasWords = termsOf(words).length > 0;
     const isFiltered = Object.values(filters).some((each) => each !== undefined && each !== false);
     if (!hasWords && !isFiltered) return [];
+    const queries = spellingsOf(words).map((each) => ({
+      combineWith: "AND" as const,
+      queries: [each],
+    }));
     const notes = hasWords
-      ? this.#index.search(words).flatMap(({ id }) => this.#notes.get(id as string) ?? [])
+      ? this.#index
+          .search({ combineWith: "OR", queries })
+          .flatMap(({ id }) => this.#notes.get(id as string) ?? [])
       : [...this.#notes.values()];
     const ranked = notes.filter((note) => isMeant(note, query)).slice(0, foundMax.note);
     return [...ranked.map(({ id }) => id), ...this.#messages.find(query)];

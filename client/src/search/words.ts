@@ -70,6 +70,15 @@ export function indexedTermsOf(text: string): string[] {
   return terms;
 }
 
+/** What was typed, and where it has words in parts the same with each as one: a text is to have either. */
+export function spellingsOf(typed: string): string[] {
+  let [joined, done] = ["", 0];
+  for (const { term, at, end } of compoundsIn(typed)) {
+    [joined, done] = [joined + typed.slice(done, at) + term, end];
+  }
+  return done === 0 ? [typed] : [typed, joined + typed.slice(done)];
+}
+
 const plainCompound = /(?<![a-z0-9])[a-z0-9]+(?:(?:[-']|(?<=\d)[,.](?=\d))[a-z0-9]+)+/g;
 
 /** Marks that people leave out: accents, the points of Arabic and Hebrew, the nukta. Not the vowels of Hindi. */

@@ -68,6 +68,8 @@ export class TestParty implements ConnectionHost, ExchangeHost {
   tap: (frame: Uint8Array) => boolean = () => true;
   /** Public keys that it proves to whom it connects to. */
   proves: readonly Uint8Array[] = [];
+  /** What it asks to be let in for. */
+  mode: "read" | "write" = "write";
   /** Of a relay: when the next head is checked that can wait. */
   turnToCheck: () => Promise<void> | undefined = () => undefined;
   /** When what has come is stored. */
@@ -199,7 +201,7 @@ export class TestParty implements ConnectionHost, ExchangeHost {
       type: "hello",
       space: 3,
       tag,
-      mode: "write",
+      mode: this.mode,
       certificates: [new Uint8Array(214)],
       proof: new Uint8Array(64),
       replicas: this.proves.map((publicKey) => ({ publicKey, proof: new Uint8Array(64) })),

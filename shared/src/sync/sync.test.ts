@@ -43,6 +43,21 @@ describe("two devices and a relay", () => {
     expect(b.session?.equal).toBe(true);
   });
 
+  it("do not wait for what somebody has written who may only read by now", async () => {
+    const env = newEnv();
+    const ana = await Author.make();
+    const relay = new TestParty("relay", env);
+    // Her app knows of it, and sends none of her entries.
+    const a = new TestParty("device", env);
+    [a.mode, a.proves] = ["read", [ana.pair.publicKey]];
+    await ownAppend(a, await ana.write(3));
+    a.connect(relay);
+    await settle();
+    expect(relay.session?.holdsTo(ana.replica)).toBe(3);
+    expect(relay.exchange.holdings.to(ana.replica)).toBe(0);
+    expect(relay.session?.missing).toBe(0);
+  });
+
   it("catch up over a long log through the window, after a cut", async () => {
     const env = newEnv();
     const ana = await Author.make();
