@@ -384,6 +384,43 @@ it("a deletion that a page had no time for is written by the next one", async ()
   expect(noted()).toEqual([]);
 });
 
+it("or by a tab that stays open", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await another(ana);
+  await ana.channel.post("regretted");
+  await shows(ben, ["regretted"]);
+  await waitsFor(ana, []);
+  ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
+  ana.tab.hide();
+  ana.tab.die();
+  await vi.waitFor(
+    () => expect(ben.channel.messages.get()).toMatchObject([{ isDeleted: true }]),
+    eventually,
+  );
+});
+
+it("also where the disk was full when there was no undoing it any more", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.channel.post("regretted");
+  await shows(ben, ["regretted"]);
+  await waitsFor(ana, []);
+  ana.browser.full = true;
+  vi.useFakeTimers({ toFake: ["setTimeout"] });
+  try {
+    ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
+    vi.runOnlyPendingTimers();
+  } finally {
+    vi.useRealTimers();
+  }
+  ana.tab.die();
+  ana.browser.full = false;
+  await another(ana);
+  await vi.waitFor(
+    () => expect(ben.channel.messages.get()).toMatchObject([{ isDeleted: true }]),
+    eventually,
+  );
+});
+
 it("a deletion stays: the files of its message are gone with it", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ana.channel.post("regretted");
@@ -433,7 +470,7 @@ it.each(["is out of sight", "is gone before the deletion is written", "is gone a
     ana.channel.remove(ana.channel.messages.get()[0]?.key ?? "");
     ana.tab.hide();
     if (end !== "is gone before the deletion is written") {
-      await vi.waitFor(() => expect(core.head.get()).toBeGreaterThan(head), eventually);
+      await vi.waitUntil(() => core.head.get() > head, eventually);
     }
     if (end !== "is out of sight") ana.tab.die();
     const next = end === "is out of sight" ? ana : await another(ana);

@@ -190,6 +190,7 @@ it("a private channel is renamed, takes in somebody else with its history, and i
   cleos.close();
   const drafts = () => [...cleo.browser.marks.keys()].filter((key) => key.includes(tag));
   expect(drafts()).toHaveLength(1);
+  cleo.browser.marks.set(`skein.place.${tag}`, "a channel");
   cleo.browser.full = false;
   expect(await storesWith(cleo, tag)).toContain("messages");
 

@@ -120,3 +120,22 @@ it("a device that nobody touches locks by itself, in all tabs", async () => {
   }
   await vi.waitFor(() => expect(anew).toHaveBeenCalled(), eventually);
 });
+
+it("a draft that lies beside the database is sealed as well, and is there again", async () => {
+  const { browser, tab } = await arrive(world, "Ana");
+  const tag = await tab.app.createSpace("Orchard");
+  const text = "The key is under the pot";
+  const channel = await openGeneral(spaceOf(tab, tag));
+  browser.full = true;
+  channel.changeDraft({ text });
+  tab.hide();
+  await vi.waitFor(() => expect(tab.app.unsaved.get()).toBe(true), eventually);
+  tab.die();
+  browser.full = false;
+  const next = await browser.tab();
+  const beside = () => [...browser.marks.values()].join();
+  expect(beside()).toContain(text);
+  await next.app.lock.setPassphrase("four cups of tea", cost);
+  expect(beside()).not.toContain(text);
+  expect((await openGeneral(spaceOf(next, tag))).draft.get().text).toBe(text);
+});

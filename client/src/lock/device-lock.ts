@@ -10,7 +10,7 @@ import type { Key, Kv, Writing } from "@skein/shared/device/kv.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import type { RowSeal } from "@skein/shared/device/sealed-kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
-import { keysOf } from "../runtime/beside-database.ts";
+import { besidePlaceOf, keysOf } from "../runtime/beside-database.ts";
 import { Cell } from "../runtime/observable.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import type { Cost } from "../backup/sealed-file.ts";
@@ -328,8 +328,19 @@ export class DeviceLock {
       const { sealAll } = await loadSealed();
       const seal = await this.#sealOf(keys);
       for (const store of deviceStores) await sealAll(kv, store, seal, isClearRow);
+      this.#sealMarks();
       await this.#records.update(recordKey, (stored) => stored && { ...stored, isWhole });
     });
+  }
+
+  /** A draft lies beside the database until its channel is opened again. */
+  #sealMarks(): void {
+    const { marks } = this;
+    if (marks === undefined) return;
+    for (const key of keysOf(marks)) {
+      const value = key.startsWith(besidePlaceOf(this.#options.name)) ? marks.getItem(key) : null;
+      if (value !== null) marks.setItem(key, value);
+    }
   }
 
   #hear(message: Message): void {

@@ -15,6 +15,9 @@ interface Owner {
 export const keysOf = (marks: Marks): string[] =>
   Array.from({ length: marks.length }, (_, at) => marks.key(at) ?? "");
 
+/** What the keys of all spaces begin with. @param device its name. */
+export const besidePlaceOf = (device: string): string => `${device}/draft/`;
+
 /** Undefined where there is no such place. @param name for a draft its channel. */
 export function besideDatabase<T>(
   { device, tag }: Owner,
@@ -23,7 +26,7 @@ export function besideDatabase<T>(
 ): T | undefined {
   try {
     const { marks } = device.platform;
-    return marks && act(marks, `${device.name}/draft/${tag}/${name}`);
+    return marks && act(marks, `${besidePlaceOf(device.name)}${tag}/${name}`);
   } catch {
     // Full, or forbidden: then the database alone has it.
     return undefined;

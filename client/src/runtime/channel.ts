@@ -34,7 +34,7 @@ import { ChannelReceipts } from "./channel-receipts.ts";
 import { ChannelWindow, type WindowRow } from "./channel-window.ts";
 import { isEditOf, KeptDraft } from "./draft.ts";
 import { FirstUnread, type Reading } from "./first-unread.ts";
-import { Cell, derived } from "./observable.ts";
+import { Cell, derived, until } from "./observable.ts";
 import { forgetRemoval, noteRemoval } from "./left-removals.ts";
 import { MessageViews, nameOfStamp, stampOfName } from "./message-views.ts";
 import type { Removals } from "./removals.ts";
@@ -311,18 +311,10 @@ export class LiveChannel implements OpenChannel {
     const stored = this.#window.message(message);
     if (stored === undefined) return () => false;
     const name = this.#views.nameOf(stored);
-    const remove = async (isLeaving: boolean) => {
-      if (isLeaving) return this.#removeInAHurry(stored);
-      if (await this.#takeBack(stored)) return;
-      // The window may be elsewhere by now.
-      await this.#amend(stored, "delete");
-      // Where the channel is open anew, the message is hidden until that has heard.
-      if (this.#closed) await this.#untilApplied();
-    };
     // So that it is not forgotten meanwhile how long the message stays.
     this.#amendments.know(stored);
     const { edit } = this.draft.get();
-    const undo = this.#options.removals.begin(name, remove);
+    const undo = this.#options.removals.begin(name, () => this.#removeNow(stored));
     return () => {
       if (!undo()) return false;
       // An edit ends with its message, and comes back with it.
@@ -331,40 +323,28 @@ export class LiveChannel implements OpenChannel {
     };
   }
 
-  /** Does what an earlier page had no time for. Resolves when every open channel has heard. */
+  /** Does what another page had no time for. */
   async removeLeft(message: string): Promise<void> {
+    const { core } = this.#options;
     const stamp = stampOfName(message);
-    // It may have been written a moment before it was deleted.
-    await this.#untilApplied();
+    // It may have been written a moment before it was deleted, and a full disk applies nothing.
+    const head = core.head.get();
+    await until(core.vector, () => (core.vector.get().get(core.log) ?? 0) >= head);
     if (stamp !== undefined) await this.#amendments.readNamed([stamp]);
     const stored = stamp && this.#amendments.named(stamp);
-    const isDone =
-      stored === undefined ||
-      (await this.#takeBack(stored)) ||
-      this.#amendments.of(stored).isDeleted;
-    if (!isDone) await this.#amend(stored, "delete");
-    forgetRemoval(this.#options.core, { channel: this.id, message });
-    await this.#untilApplied();
+    if (stored === undefined) forgetRemoval(core, { channel: this.id, message });
+    else await this.#removeNow(stored);
   }
 
-  /** Taking back takes its time, and another tab may send the message meanwhile: so the deletion comes first. */
-  async #removeInAHurry(stored: StoredMessage): Promise<void> {
-    const { core } = this.#options;
+  /** Resolves when every open channel has heard. The page may go away at any point. */
+  async #removeNow(stored: StoredMessage): Promise<void> {
+    const { core, takeBack } = this.#options;
     const removal = { channel: this.id, message: this.#views.nameOf(stored) };
     noteRemoval(core, removal);
-    await this.#amend(stored, "delete");
-    await this.#takeBack(stored);
+    if (!this.#amendments.of(stored).isDeleted) await this.#amend(stored, "delete");
+    // Who was never told of it need not be told that it is gone. That takes its time and may fail, so it comes second.
+    if (core.sent.get().sentTo < stored.id.seq) await takeBack(stored.id);
     forgetRemoval(core, removal);
-  }
-
-  /** Who was never told of a message need not be told that it is gone. False if others may have it. */
-  async #takeBack({ id }: StoredMessage): Promise<boolean> {
-    const { core, takeBack } = this.#options;
-    return core.sent.get().sentTo < id.seq && takeBack(id);
-  }
-
-  async #untilApplied(): Promise<void> {
-    const { core } = this.#options;
     await core.untilApplied(core.head.get(), appliedMsMax);
   }
 

@@ -25,6 +25,9 @@ export async function untilFilesAreSent(
 /** Takes away all that the device keeps of it, but for the record that says so. */
 export async function forgetSpace(device: Device, tag: SpaceTag): Promise<void> {
   for (const name of namesBeside({ device, tag }, "")) forgetBeside({ device, tag }, name);
+  // Where somebody was in it (app-view.tsx, open-folders.ts).
+  for (const place of ["place", "folders"])
+    device.platform.marks?.removeItem(`skein.${place}.${tag}`);
   const scope = deviceStores.filter((store) => !kept.includes(store));
   await device.kv.write(scope, "strict", async (tx) => {
     const { from, before } = beginningWith(tag);

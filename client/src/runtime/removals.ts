@@ -13,8 +13,7 @@ interface Removal {
   readonly remove: Remove;
 }
 
-/** @param isLeaving the page may be gone in a moment. */
-export type Remove = (isLeaving: boolean) => Promise<void>;
+type Remove = () => Promise<void>;
 
 export class Removals {
   /** Names of those that are hidden, as quotes have them. */
@@ -27,7 +26,7 @@ export class Removals {
    */
   begin(message: string, remove: Remove): () => boolean {
     if (!this.#removals.has(message)) {
-      const timer = setTimeout(() => this.#finish(message, false), undoForMs);
+      const timer = setTimeout(() => this.#finish(message), undoForMs);
       this.#removals.set(message, { timer, remove });
       this.#hide(message);
     }
@@ -38,20 +37,21 @@ export class Removals {
     };
   }
 
-  /** One that an earlier page has begun, and that nobody can take back. */
-  resume(message: string, removing: Promise<void>): void {
+  /** One that another page has begun, and that nobody can take back. */
+  resume(message: string, remove: Remove): void {
+    if (this.hidden.get().has(message)) return;
     this.#hide(message);
-    this.#showAfter(message, removing);
+    this.#showAfter(message, remove());
   }
 
   /** The page goes away, or the space: what was deleted is not to come back. */
   finish(): void {
-    for (const message of [...this.#removals.keys()]) this.#finish(message, true);
+    for (const message of [...this.#removals.keys()]) this.#finish(message);
   }
 
-  #finish(message: string, isLeaving: boolean): void {
+  #finish(message: string): void {
     const removal = this.#end(message);
-    if (removal !== undefined) this.#showAfter(message, removal.remove(isLeaving));
+    if (removal !== undefined) this.#showAfter(message, removal.remove());
   }
 
   /** Hidden until the deletion itself says so; shown again if it could not be written. */

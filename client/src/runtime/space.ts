@@ -22,7 +22,6 @@ import type {
   MemberRow,
   NoteRow,
   Observable,
-  OpenChannel,
   OpenNote,
   OpenThread,
   OutboxItem,
@@ -68,7 +67,7 @@ import { Conversations, conversationOf } from "./conversations.ts";
 import type { Waiting } from "./outbox.ts";
 import { PublishedNotes } from "./published-notes.ts";
 import { ReadMarks } from "./read-marks.ts";
-import { type LeftRemoval, leftRemovals } from "./left-removals.ts";
+import { type LeftRemoval, watchLeftRemovals } from "./left-removals.ts";
 import { Removals } from "./removals.ts";
 import { verifiedKey, verifiedValue } from "./safety.ts";
 import { type SendingFaults, sendingFaultsOf } from "./sending-faults.ts";
@@ -149,12 +148,6 @@ export class LiveSpace implements Space {
     };
     const begun = Promise.all([core.ready, device.shown]);
     void begun.then(() => this.#watchOutbox());
-    for (const left of leftRemovals(core)) {
-      this.removals.resume(
-        left.message,
-        begun.then(() => this.#removeLeft(left)),
-      );
-    }
     const readOutgoing = () => {
       core.readOutgoing().then(
         () => device.troubles.storage(`files ${tag}`, undefined),
@@ -163,6 +156,7 @@ export class LiveSpace implements Space {
     };
     this.#undo.push(
       link.onLed(tag, readOutgoing),
+      watchLeftRemovals(core, this.removals, (left) => begun.then(() => this.#removeLeft(left))),
       device.platform.page.onHide(() => this.removals.finish()),
       core.record.subscribe(() => {
         if (core.record.get().left !== undefined) this.removals.finish();

@@ -68,6 +68,8 @@ export type TabMessage =
   | { readonly kind: "files freed"; readonly space: SpaceTag; readonly files: readonly BlobId[] }
   /** A draft has other files, or its words were sent: read it again. */
   | { readonly kind: "draft"; readonly space: SpaceTag; readonly channel: DocumentId }
+  /** A deletion is noted beside the database, by a page that may not live to write it. */
+  | { readonly kind: "removing"; readonly space: SpaceTag }
   /** The catalog's read model was written anew. */
   | { readonly kind: "catalog"; readonly space: SpaceTag }
   /** How it goes with the published notes that this device carries. */

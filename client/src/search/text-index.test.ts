@@ -80,6 +80,7 @@ it("and a word in one by who types it in parts", () => {
   expect(found(whole, "wi-fi")).toEqual([note, 3, 2, 1]);
   expect(found(whole, "don’t e-mail key")).toEqual([note, 1]);
   expect(found(whole, "1,000")).toEqual([3]);
+  expect(found(whole, "1.0")).toEqual([]);
   expect(found(whole, "wi fi")).toEqual([2]);
   expect(found(whole, "e-mail pears")).toEqual([]);
 });

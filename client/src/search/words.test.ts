@@ -78,3 +78,10 @@ it("an excerpt has the match near its beginning, in one line", () => {
   expect(excerptAround(`${text} Wi-Fi`, "wifi")).toContain("Wi-Fi");
   expect(excerptAround("Plums", "plum")).toBe("Plums");
 });
+
+it("a word in one is shown and marked for who typed it in parts", () => {
+  const text = `Everybody: ${"we walk and talk. ".repeat(20)}Send an email each evening`;
+  expect(excerptAround(text, "e-mail")).toContain("email");
+  const matches = marked(text, "e-mail").filter(({ isMatch }) => isMatch);
+  expect(matches).toMatchObject([{ text: "email" }]);
+});

@@ -74,9 +74,22 @@ export function indexedTermsOf(text: string): string[] {
 export function spellingsOf(typed: string): string[] {
   let [joined, done] = ["", 0];
   for (const { term, at, end } of compoundsIn(typed)) {
+    if (decimal.test(typed.slice(at, end))) continue;
     [joined, done] = [joined + typed.slice(done, at) + term, end];
   }
   return done === 0 ? [typed] : [typed, joined + typed.slice(done)];
+}
+
+/** 1.5 is not 15. */
+const decimal = /\d[,.](?!\d{3}(?!\d))/u;
+
+/** The terms of that spelling by which a text was found. */
+function soughtIn(text: string, typed: string): string[] {
+  const [parted = [], joined] = spellingsOf(typed).map(termsOf);
+  if (joined === undefined) return parted;
+  const terms = indexedTermsOf(text);
+  const isThere = (sought: string) => terms.some((term) => term.startsWith(sought));
+  return !parted.every(isThere) && joined.every(isThere) ? joined : parted;
 }
 
 const plainCompound = /(?<![a-z0-9])[a-z0-9]+(?:(?:[-']|(?<=\d)[,.](?=\d))[a-z0-9]+)+/g;
@@ -125,7 +138,7 @@ export interface Piece {
 export function marked(text: string, typed: string): Piece[] {
   const pieces: Piece[] = [];
   let shown = 0;
-  for (const { at, end } of matchesIn(text, termsOf(typed))) {
+  for (const { at, end } of matchesIn(text, soughtIn(text, typed))) {
     if (at < shown) continue;
     if (at > shown) pieces.push({ text: text.slice(shown, at), isMatch: false });
     pieces.push({ text: text.slice(at, end), isMatch: true });
@@ -151,7 +164,7 @@ const unitsMax = 200;
 
 /** A line of the text with a match near its beginning: the first of the longest word, which says most. */
 export function excerptAround(text: string, typed: string): string {
-  for (const sought of termsOf(typed).sort((a, b) => b.length - a.length)) {
+  for (const sought of soughtIn(text, typed).sort((a, b) => b.length - a.length)) {
     for (const words of [wordsIn(text), compoundsIn(text)]) {
       for (const { term, at } of words) if (term.startsWith(sought)) return excerptAt(text, at);
     }
