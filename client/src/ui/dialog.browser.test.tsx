@@ -1,8 +1,11 @@
-/** How a dialog is left besides by its button. */
+/** How a dialog is left besides by its button, and that it stays in its place. */
+import type { ReactNode } from "react";
 import { createRoot, type Root } from "react-dom/client";
 import { afterEach, expect, it, vi } from "vitest";
 import { page } from "vitest/browser";
 import { Dialog } from "./dialog.tsx";
+import { Switch } from "./field.tsx";
+import "./base.css";
 
 let root: Root;
 afterEach(() => {
@@ -12,12 +15,12 @@ afterEach(() => {
   document.body.replaceChildren();
 });
 
-async function opened() {
+async function opened(content: ReactNode = "Plums") {
   const onClose = vi.fn<() => void>();
   root = createRoot(document.body.appendChild(document.createElement("div")));
   root.render(
     <Dialog title="Thread" onClose={onClose}>
-      Plums
+      {content}
     </Dialog>,
   );
   await expect.element(page.getByRole("dialog")).toBeVisible();
@@ -52,4 +55,19 @@ it("is what the Back of a phone closes first", async () => {
   const onClose = await opened();
   watchers.at(-1)?.requestClose();
   expect(onClose).toHaveBeenCalledOnce();
+});
+
+it("on a phone scrolls a switch as a whole, so that a tap does not send it off the screen", async () => {
+  expect(innerWidth).toBeLessThan(640);
+  await opened(
+    <div style={{ paddingTop: "200vh" }}>
+      <Switch isOn={false} onChange={() => {}}>
+        Quiet hours
+      </Switch>
+    </div>,
+  );
+  document.querySelector(".switch")?.scrollIntoView({ block: "nearest" });
+  // Browsers scroll to what has the focus, and that is its hidden input.
+  const topOf = (selector: string) => document.querySelector(selector)!.getBoundingClientRect().top;
+  expect(Math.abs(topOf("input") - topOf(".switch"))).toBeLessThan(32);
 });
