@@ -169,6 +169,7 @@ async function walk(
 
   await ben.openChannel();
   await ben.say("Shall we plant the plums on Saturday? https://example.org/plums");
+  if (onPhone) await expect(lists.getByRole("link", { name: /Channels.*1 unread/ })).toBeVisible();
   await goTo("Channels");
   await screen.check("the list of channels, one unread");
   await page.getByRole("link", { name: /^Unread/ }).click();

@@ -26,6 +26,7 @@ import { SideBeside } from "./side-beside.tsx";
 import { SpaceSwitcher } from "./space-switcher.tsx";
 import { TroublesBar } from "./troubles-bar.tsx";
 import { UnreadLink } from "./unread-link.tsx";
+import { Unread } from "./unread.tsx";
 import "./space-view.css";
 
 const loadSide = () => import("./side-content.tsx");
@@ -221,6 +222,8 @@ function PhoneBar({ slim }: { readonly slim: boolean }) {
 }
 
 function PhoneTabs({ place }: Pick<SpaceViewProps, "place">) {
+  const space = useSpace();
+  const summary = useObservable(useWays().app.spaces).find(({ tag }) => tag === space.tag);
   const current: List =
     place.kind === "note"
       ? "notes"
@@ -242,6 +245,7 @@ function PhoneTabs({ place }: Pick<SpaceViewProps, "place">) {
         >
           {icon}
           {label}
+          {list === "channels" && <Unread count={summary?.unread ?? 0} />}
         </a>
       ))}
     </nav>
