@@ -20,6 +20,7 @@ import {
   inviteFrom,
   joined,
   openGeneral,
+  spaceOf,
   talking,
   type Talker,
   textsIn,
@@ -414,4 +415,22 @@ it("an author whose clock is years ahead leaves nothing lying about", async () =
   world.aheadMs += 8 * dayMs;
   ben.tab.app.connectNow();
   await expect.poll(async () => (await bodiesOf(ben)).hollow, eventually).toBe(1);
+});
+
+it("a conversation stays in the list when all that was said in it is gone", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const others = [ben.space.core.me];
+  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
+  const hers = await openGeneral(spaceOf(ana.tab, tag));
+  await spaceOf(ana.tab, tag).setStays(hers.id, 1);
+  await hers.post("Burn this");
+  const names = ({ space }: Talker) => space.conversations.get().map(({ name }) => name);
+  await vi.waitFor(() => expect(ben.space.conversations.get()[0]?.unread).toBe(1), eventually);
+  const his = spaceOf(ben.tab, tag);
+  daysLater(2, { ...ben, space: his });
+  const { models } = his.core.device;
+  await vi.waitFor(async () => expect((await models.channels(tag)).size).toBe(0), eventually);
+  ben.tab.close();
+  const back = await another(ben);
+  await vi.waitFor(() => expect(names(back)).toEqual(["Ana"]), eventually);
 });

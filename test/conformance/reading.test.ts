@@ -234,3 +234,17 @@ describe("the line before new messages", () => {
     expect(here.firstUnread.get()).toBe(keyOf(here, "first"));
   });
 });
+
+it("a conversation that somebody else began is called after them as soon as it is open", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const others = [ben.space.core.me];
+  const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others });
+  await (await openGeneral(spaceOf(ana.tab, tag))).post("Plums?");
+  await untilNews(ben.space, { count: 1 });
+  ben.tab.close();
+  // Nothing is counted before the page has shown what it was opened for.
+  const tab = await ben.browser.tab({ first: { space: tag, shown: new Promise(() => {}) } });
+  const talk = spaceOf(tab, tag);
+  await talk.openChannel(talk.core.documents.general);
+  expect(talk.conversation.get()?.kind).toBe("direct");
+});

@@ -6,6 +6,7 @@
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type {
   ChannelNews,
+  ChannelRow,
   ConversationRow,
   FoundTexts,
   Observable,
@@ -183,7 +184,7 @@ export type OwnView = Pick<ConversationRow, "unread" | "wanted" | "pinned" | "ar
 /** What a conversation is called, and who is in it. Undefined while nobody here knows, and once it is left. */
 export function conversationOf(
   core: SpaceCore,
-  topic: Observable<string | undefined>,
+  channel: Observable<Pick<ChannelRow, "topic" | "stays">>,
   own: Observable<OwnView>,
   hasWords: Observable<boolean>,
   settings: Observable<ReadonlyMap<string, string> | undefined>,
@@ -194,11 +195,12 @@ export function conversationOf(
     sameValue,
   );
   return derived(
-    [core.record, core.membership, core.registersVersion, topic, own, hasWords, verified],
+    [core.record, core.membership, core.registersVersion, channel, own, hasWords, verified],
     ({ kind, left, admission, isAskedFor }, membership, _registers, its, mine, isBegun, known) => {
       if ((kind !== "private" && kind !== "direct") || left !== undefined) return undefined;
-      // Until then it is an empty page that somebody else has opened.
-      const isWanted = isBegun || admission.kind === "founder" || isAskedFor === true;
+      // Until then it is an empty page that somebody else has opened. Where messages disappear none may be left.
+      const isUsed = isBegun || its.stays !== undefined;
+      const isWanted = isUsed || admission.kind === "founder" || isAskedFor === true;
       if (kind === "direct" && !isWanted) return undefined;
       // Whoever founds it knows already what the log is about to say. Nobody else reads along without being
       // seen by the others: those who were handed the keys and not named are in no conversation.
@@ -231,7 +233,7 @@ export function conversationOf(
           kind === "private"
             ? (membership.spaceName ?? core.record.get().name)
             : named || "Only you",
-        topic: its,
+        topic: its.topic,
         others,
         gone: gone.filter((id) => membership.members.get(id)?.removedBy === undefined),
         awaited: isBegun ? here.filter(isAwaited) : [],

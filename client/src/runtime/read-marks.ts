@@ -28,7 +28,7 @@ const none: VersionVector = new Map();
 export class ReadMarks {
   /** By channel; channels without unread messages are left out. */
   readonly news = new Cell<ReadonlyMap<DocumentId, ChannelNews>>(new Map());
-  /** Whether anybody has ever written anything in a channel. */
+  /** Whether any channel has had a message since this tab was opened. */
   readonly hasMessages = new Cell(false);
   readonly #core: SpaceCore;
   readonly #flags: UnreadFlags;
@@ -134,6 +134,13 @@ export class ReadMarks {
     };
   }
 
+  /** For who cannot wait until all is counted to know `hasMessages`. */
+  async lookForMessages(): Promise<void> {
+    if (this.hasMessages.get()) return;
+    const { device, tag } = this.#core;
+    if ((await device.models.channels(tag)).size > 0) this.hasMessages.set(true);
+  }
+
   close(): void {
     for (const undo of this.#undo) undo();
   }
@@ -206,9 +213,6 @@ export class ReadMarks {
     }
     this.#tookMs = clock.now() - beganMs;
     if (!sameValue(all, this.news.get())) this.news.set(all);
-    if (!this.hasMessages.get()) {
-      const { size } = await core.device.models.channels(core.tag);
-      this.hasMessages.set(size > 0);
-    }
+    await this.lookForMessages();
   }
 }

@@ -196,7 +196,7 @@ export class LiveSpace implements Space {
     );
     this.conversationAlone = conversationOf(
       core,
-      derived([general], (its) => its?.topic),
+      derived([general], (its) => ({ topic: its?.topic, stays: its?.stays }), sameValue),
       derived(
         [this.#marks.news, settingsByKey],
         (news, set) => {
@@ -457,6 +457,8 @@ export class LiveSpace implements Space {
       core.ready.then(() => core.know([{ kind: "read", document: channel }])),
       // How long a message stays is known before the first is written.
       this.catalog.painted,
+      // Until then a direct conversation would pass for the channel that everybody reads.
+      this.within && this.#marks.lookForMessages(),
     ]);
     return LiveChannel.open({
       core: this.core,
