@@ -14,9 +14,10 @@ import { BareButton } from "../ui/bare-button.tsx";
 import { counted, namesInWords } from "../ui/list-words.ts";
 import { useNow, useObservable } from "../ui/observable.ts";
 import { agoWords } from "../ui/time-words.ts";
+import { mentionsInOrder, whereWords } from "./inbox.ts";
 import "./while-away.css";
 
-/** The newest; who has more than this to catch up with reads the channels. */
+/** The oldest; who has more than this to catch up with reads the channels. */
 const mentionsMax = 50;
 
 type Place = Pick<ChannelNews, "channel" | "conversation" | "note">;
@@ -29,19 +30,19 @@ export function WhileAway() {
   const nowMs = useNow(60_000);
   useEffect(() => space.watchNews(), [space]);
   const conversations = useObservable(space.conversations);
-  const channelName = ({ channel, conversation, note }: Place) => {
+  const conversationOf = ({ conversation }: Place) =>
+    conversations.find((row) => row.space === conversation);
+  const channelName = (place: Place) => {
+    const { channel, conversation, note } = place;
     if (note !== undefined)
       return `comments on ${space.noteCommentedIn(channel)?.title || "Untitled"}`;
     return conversation === undefined
       ? `#${channels.find(({ id }) => id === channel)?.name ?? ""}`
-      : (conversations.find((row) => row.space === conversation)?.name ?? "");
+      : (conversationOf(place)?.name ?? "");
   };
   const memberName = (member: MemberId | undefined) =>
     members.find(({ id }) => id === member)?.name ?? "somebody";
-  // Oldest first: who reads one has read all that its author wrote before, and those would leave the list.
-  const mentions = news
-    .flatMap((of) => of.mentions.map((mention) => ({ ...mention, of })))
-    .sort((a, b) => a.atMs - b.atMs);
+  const mentions = mentionsInOrder(news);
   return (
     <div className="away">
       {mentions.length > 0 && (
@@ -58,8 +59,9 @@ export function WhileAway() {
                 message={message}
               >
                 <span className="away-head">
-                  <bdi className="away-name">{memberName(author)}</bdi> in{" "}
-                  <bdi>{channelName(of)}</bdi>, {agoWords(atMs, nowMs)}
+                  <bdi className="away-name">{memberName(author)}</bdi>{" "}
+                  <bdi>{whereWords(channelName(of), conversationOf(of))}</bdi>,{" "}
+                  {agoWords(atMs, nowMs)}
                 </span>
                 <bdi className="away-excerpt">{excerpt}</bdi>
               </Line>
