@@ -7,6 +7,7 @@ import { useHashLocation } from "wouter/use-hash-location";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "./runtime/api.ts";
 import { soughtMessage } from "./chat/sought-message.ts";
+import { threadInList } from "./comments/between.ts";
 import {
   documentOf,
   isComparison,
@@ -108,7 +109,7 @@ export function AppView({ app, invite }: AppViewProps) {
     [go],
   );
   useLetIn(app, beginning, enter);
-  useSoughtMessage(place, go);
+  useSoughtMessage(place, go, setSide);
   useLastPlace(place, space !== undefined, go);
   useDocumentTitle(app, place);
 
@@ -257,16 +258,20 @@ function useFocusBack(isFree: boolean): void {
   }, [isFree]);
 }
 
-/** An address that leads to a message (a notification's) opens its channel there, and is that of the channel then. */
-function useSoughtMessage(place: Place, go: Ways["go"]): void {
+/** An address that leads to a message or a comment (a notification's) opens it, and is that of its channel or note then. */
+function useSoughtMessage(place: Place, go: Ways["go"], setSide: Ways["setSide"]): void {
   const path = pathOf(place);
   useEffect(() => {
     const to = placeOf(path);
-    if (to.kind !== "channel" || to.message === undefined) return;
+    if (!("message" in to) || to.message === undefined) return;
     const { message, ...there } = to;
-    soughtMessage.set({ channel: to.channel, message });
+    if (to.kind === "channel") soughtMessage.set({ channel: to.channel, message });
+    else {
+      threadInList.set({ note: to.note, name: message });
+      setSide({ kind: "comments", note: to.note });
+    }
     go(there, { replace: true });
-  }, [path, go]);
+  }, [path, go, setSide]);
 }
 
 /** Opens a space where it was left on this device, on screens that show list and content side by side. */

@@ -11,6 +11,7 @@ import { Prng } from "@skein/shared/simulated/prng.ts";
 import { eventually, openGeneral, type Person, spaceOf, together } from "../support/app-people.ts";
 import { AppWorld, type Tab } from "../support/app-world.ts";
 import "../support/property-seed.ts";
+import { alsoOn } from "../support/second-device.ts";
 
 let world: AppWorld;
 beforeEach(() => {
@@ -244,4 +245,52 @@ it("the first words of a conversation are told of, though they come together wit
   world.notifyAfterMs = 1_000;
   await ana.browser.tab({ isUnattended: true });
   await vi.waitFor(() => expect(ana.browser.tray.heard).toEqual(["Ben: Plums?"]), eventually);
+});
+
+it("a talk of three is told of as one, also when one of them has left it", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  await wantNotifications(ana);
+  const { tray } = ana.browser;
+  const others = [ana.space.core.me, cleo.space.core.me];
+  const tag = await ben.tab.app.converse(ben.space.tag, { kind: "direct", others });
+  const talk = await say({ ...ben, space: spaceOf(ben.tab, tag) }, "Plums?");
+  const first = "Ben in your talk with Ben, Cleo: Plums?";
+  await vi.waitFor(() => expect(tray.lines).toEqual([first]), eventually);
+  await vi.waitFor(() => expect(cleo.space.conversations.get()).toHaveLength(1), eventually);
+  await cleo.tab.app.leave(tag);
+  await talk.post("Pears?");
+  const both = "2 messages in your talk with Ben, Cleo (left): Ben: Pears?";
+  await vi.waitFor(() => expect(tray.lines).toEqual([both]), eventually);
+});
+
+it("what somebody is reading on one device does not call them on another", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const plans = await ben.space.openChannel(await ben.space.createChannel("plans"));
+  const phone = await alsoOn(world, ana);
+  await wantNotifications(phone);
+  const open = await openGeneral(ana.space);
+  ana.space.setFocus(open.id);
+  const me = () => phone.space.members.get().find(({ isMe }) => isMe);
+  await vi.waitFor(() => expect(me()?.where).toBe(open.id), eventually);
+  await say(ben, "Before her eyes");
+  await plans.post("Where she does not look");
+  await vi.waitFor(() => expect(open.messages.get()).toHaveLength(1), eventually);
+  // Reading takes its time.
+  await pause();
+  open.markRead(open.messages.get()[0]?.key ?? "");
+  const { heard } = phone.browser.tray;
+  await vi.waitFor(() => expect(heard).not.toEqual([]), eventually);
+  expect(heard).toEqual(["Ben in #plans: Where she does not look"]);
+});
+
+it("a notification of a comment leads to the comment", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await wantNotifications(ana);
+  const note = await ben.space.createNote("Plans");
+  const comments = await ben.space.openComments(note);
+  await comments.channel.post("Why?");
+  await vi.waitFor(() => expect(ana.space.news.get()).toHaveLength(1), eventually);
+  const address = `/#/s/${ana.space.tag}/n/${note}/m/${ana.space.news.get()[0]?.first}`;
+  await vi.waitFor(() => expect(ana.browser.tray.addresses).toEqual([address]), eventually);
+  comments.close();
 });

@@ -27,6 +27,14 @@ it("a notification says who, where, and a line of the newest", () => {
   );
 });
 
+it("a mention is not hidden by what is said after it", () => {
+  const three = [said("Cleo", "Hello"), said("Ana", "@Ben?", true), said("Cleo", "Lunch")];
+  expect(about(three)).toEqual({
+    title: "Ana mentions you in #general (3 messages)",
+    body: "Cleo: Lunch",
+  });
+});
+
 it("a direct conversation is called after the others in it", () => {
   const direct = { channel: "Ana", isDirect: true };
   expect(about([said("Ana", "Plums")], direct).title).toBe("Ana");

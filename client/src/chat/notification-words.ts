@@ -51,8 +51,11 @@ export function notificationWords(about: Notified): {
     : counted(count, "message");
   const names = [...new Set(messages.map((message) => message.author || "Somebody"))];
   const body = text === "" ? namesInWords(names) : `${author}: ${text}`;
-  const title = isOfTwo ? `${many} from ${about.channel}` : `${many} in ${place}`;
-  return { title, body };
+  if (isOfTwo) return { title: `${many} from ${about.channel}`, body };
+  const mention = messages.findLast(({ namesMe }) => namesMe);
+  if (mention === undefined) return { title: `${many} in ${place}`, body };
+  const who = mention.author || "Somebody";
+  return { title: `${who} mentions you in ${place} (${many.toLowerCase()})`, body };
 }
 
 function placeWords({ channel, note, space, isDirect }: Notified): string {

@@ -36,8 +36,10 @@ import type { LiveSpace } from "./space.ts";
 import type { LeaderStatus } from "./status.ts";
 import { putTold, readTold, type Told } from "./told-rows.ts";
 
-/** What comes together is told together, and what was read elsewhere at once is not told at all. */
+/** What comes together is told together. */
 const gatherMs = 1_000;
+/** Who is at another device has read by then what stands before their eyes, and this one has heard of it. */
+const readElsewhereMs = 3_000;
 /** Whoever was away gets all that was said meanwhile first, but not for ever. */
 const catchUpMsMax = 20_000;
 const countMax = 999;
@@ -191,6 +193,12 @@ export class Notifier {
     const { core, tag } = space;
     await Promise.all([core.ready, settled()]);
     const applied = core.vector.get();
+    const isWanted = deviceNotifiesOf(this.#options.notifies.get()) !== "off";
+    if (isWanted && !onlookers.areThere && isLookedAtElsewhere(space)) {
+      // What comes meanwhile is beyond `applied`, and waits its turn.
+      await new Promise((done) => setTimeout(done, readElsewhereMs));
+      if (this.#closed) return;
+    }
     const kept = await readTold(device.kv, leaderEpoch, tag);
     if (kept === "fenced") return;
     const notifies = deviceNotifiesOf(this.#options.notifies.get());
@@ -219,7 +227,11 @@ export class Notifier {
         if (found === undefined) continue;
         const { notification, ids } = found;
         shown.delete(notification.tag);
-        const isNews = !isQuiet && ids.some(({ replica, seq }) => !covers(told, replica, seq));
+        const isNews =
+          !isQuiet &&
+          ids.some(
+            ({ replica, seq }) => covers(applied, replica, seq) && !covers(told, replica, seq),
+          );
         // One that was swept away comes back for nothing but news.
         if ((isNews || before !== undefined) && !sameValue(before, notification) && !this.#closed)
           await port.show(notification, isNews);
@@ -295,14 +307,15 @@ export class Notifier {
     const path = pathOf(
       note === undefined
         ? { kind: "channel", space: tag, channel, message: first.message }
-        : { kind: "note", space: tag, note: note.id },
+        : { kind: "note", space: tag, note: note.id, message: first.message },
     );
     const notification: SystemNotification = {
       ...notificationWords({
         channel: row?.name,
         note: note && (note.title.trim() || "Untitled"),
         isDirect: row !== undefined && space.conversation.get()?.kind === "direct",
-        isGroup: (space.conversation.get()?.others.length ?? 0) > 1,
+        // Who has left it is still in its name, and has its keys.
+        isGroup: core.membership.get().members.size > 2,
         // Conversations stand in other spaces, and are known by their own names.
         space:
           this.#options.summaries.get().length > 1 && !space.within ? space.name.get() : undefined,
@@ -325,6 +338,11 @@ export class Notifier {
   #tagOf(space: SpaceTag, channel = ""): string {
     return `${this.#options.device.name} ${space} ${channel}`;
   }
+}
+
+function isLookedAtElsewhere({ members }: LiveSpace): boolean {
+  const me = members.get().find(({ isMe }) => isMe);
+  return me?.presence === "online" && me.where !== undefined;
 }
 
 const isOfMessages = ({ operations }: ReadyEntry): boolean =>

@@ -13,6 +13,7 @@ describe("a place", () => {
     { kind: "space", space, list: "archive" },
     { kind: "space", space, list: "unread" },
     { kind: "note", space, note: document },
+    { kind: "note", space, note: document, message: `17@${space}:4:0` },
     { kind: "channel", space, channel: document },
     { kind: "channel", space, channel: document, message: `17@${space}:4:0` },
   ])("survives the way into the address and back: %j", (place) => {

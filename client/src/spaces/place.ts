@@ -9,7 +9,13 @@ export type List = "notes" | "channels" | "members" | "trash" | "archive" | "unr
 export type Place =
   | { readonly kind: "start" }
   | { readonly kind: "space"; readonly space: SpaceTag; readonly list: List | undefined }
-  | { readonly kind: "note"; readonly space: SpaceTag; readonly note: DocumentId }
+  | {
+      readonly kind: "note";
+      readonly space: SpaceTag;
+      readonly note: DocumentId;
+      /** A comment on it, as below. */
+      readonly message?: string;
+    }
   | {
       readonly kind: "channel";
       readonly space: SpaceTag;
@@ -19,18 +25,16 @@ export type Place =
     };
 
 const pattern =
-  /^\/s\/([0-9a-f]{32})(?:\/(?:(notes|channels|members|trash|archive|unread)|n\/([0-9a-f]{16})|c\/([0-9a-f]{16})(?:\/m\/([0-9a-f@:]+))?))?\/?$/;
+  /^\/s\/([0-9a-f]{32})(?:\/(?:(notes|channels|members|trash|archive|unread)|(?:n\/([0-9a-f]{16})|c\/([0-9a-f]{16}))(?:\/m\/([0-9a-f@:]+))?))?\/?$/;
 
 /** Anything that is not an address of ours is the start. */
 export function placeOf(path: string): Place {
   const match = pattern.exec(path);
   if (match === null) return { kind: "start" };
   const space = match[1] as SpaceTag;
-  if (match[3] !== undefined) return { kind: "note", space, note: match[3] as DocumentId };
-  if (match[4] !== undefined) {
-    const channel = match[4] as DocumentId;
-    return { kind: "channel", space, channel, ...(match[5] && { message: match[5] }) };
-  }
+  const at = { space, ...(match[5] && { message: match[5] }) };
+  if (match[3] !== undefined) return { kind: "note", note: match[3] as DocumentId, ...at };
+  if (match[4] !== undefined) return { kind: "channel", channel: match[4] as DocumentId, ...at };
   return { kind: "space", space, list: match[2] as List | undefined };
 }
 
@@ -41,11 +45,13 @@ export function pathOf(place: Place): string {
     case "space":
       return `/s/${place.space}${place.list === undefined ? "" : `/${place.list}`}`;
     case "note":
-      return `/s/${place.space}/n/${place.note}`;
+      return `/s/${place.space}/n/${place.note}${messagePath(place.message)}`;
     case "channel":
-      return `/s/${place.space}/c/${place.channel}${place.message ? `/m/${place.message}` : ""}`;
+      return `/s/${place.space}/c/${place.channel}${messagePath(place.message)}`;
   }
 }
+
+const messagePath = (message: string | undefined): string => (message ? `/m/${message}` : "");
 
 export function documentOf(place: Place): DocumentId | undefined {
   if (place.kind === "note") return place.note;
