@@ -142,12 +142,25 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await expect(b.page.getByRole("link", { name: /Ana.*pinned/ })).toBeVisible();
   await b.page.getByRole("button", { name: "More about Ana" }).last().click();
   await b.page.getByRole("menuitem", { name: "Disappearing messages" }).click();
+  await expect(b.page.getByText("Choose a number of days")).toBeVisible();
   await b.page.getByLabel("New messages stay").selectOption("7 days");
+  await expect(b.page.getByText("Then they are gone")).toBeVisible();
   await b.page.getByRole("button", { name: "Save" }).click();
   await expect(a.page.getByText("Ben set messages to disappear after 7 days")).toBeVisible();
   await expect(a.page.getByRole("button", { name: "Disappears after 7 days" })).toBeVisible();
+  // That button goes with what it says, and the keys go on in the composer.
+  await a.composer.press("ArrowLeft");
+  await a.page.getByRole("button", { name: "Disappears after 7 days" }).press("Enter");
+  await a.page.getByLabel("New messages stay").selectOption("For ever");
+  await a.page.getByRole("button", { name: "Save" }).press("Enter");
+  await expect(a.composer).toBeFocused();
   // Its files stay its own while she looks at a note.
   await a.page.getByRole("button", { name: "Files", exact: true }).click();
   await a.openNote("Welcome");
   await expect(a.page.getByRole("heading", { name: /^Files in/ })).toHaveText("Files in Ben");
+
+  // The address in a notification of a comment opens the comments.
+  await b.openNote("Welcome");
+  await b.page.evaluate(() => (location.hash += "/m/1@00:1:0"));
+  await expect(b.page.getByLabel("Comment on the whole note")).toBeVisible();
 });

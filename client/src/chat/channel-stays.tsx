@@ -14,6 +14,13 @@ export function useStays(channel: DocumentId): ChannelStays | undefined {
   return useShown(useSpace().channels, (all) => all.find(({ id }) => id === channel)?.stays);
 }
 
+/** In place of the words of a message that is answered. Of one that has disappeared nothing is left that would tell. */
+export function NotHere({ channel }: { readonly channel: DocumentId }) {
+  return useStays(channel) === undefined
+    ? "A message that is not on this device"
+    : "A message that has disappeared, or is not on this device";
+}
+
 export function StaysLine({ stays: { days, setBy } }: { readonly stays: ChannelStays }) {
   const by = useObservable(useSpace().members).find(({ id }) => id === setBy);
   return (

@@ -247,7 +247,14 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
         </p>
       )}
       {isWaiting && <WaitingForFiles />}
-      {isAbout && <WritingAbout isEdit={edited !== undefined} message={about} onLeave={leave} />}
+      {isAbout && (
+        <WritingAbout
+          channel={channel.id}
+          isEdit={edited !== undefined}
+          message={about}
+          onLeave={leave}
+        />
+      )}
       {attached && (
         <Failure what="What you chose">
           <Meanwhile>

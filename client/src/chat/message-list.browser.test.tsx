@@ -3,7 +3,7 @@ import { createRoot, type Root } from "react-dom/client";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { userEvent } from "vitest/browser";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
-import type { App, Message, OpenChannel, Receipt, Space } from "../runtime/api.ts";
+import type { App, ChannelRow, Message, OpenChannel, Receipt, Space } from "../runtime/api.ts";
 import { Cell } from "../runtime/observable.ts";
 import { type Side, SpaceContext, type Ways, WaysContext } from "../ui/app-context.ts";
 import { attention } from "../ui/attention.ts";
@@ -153,6 +153,7 @@ class FakeChannel implements OpenChannel {
 let root: Root | undefined;
 let sides: (Side | undefined)[] = [];
 let sought: string[] = [];
+let channels: Partial<ChannelRow>[] = [];
 
 function show(channel: OpenChannel): HTMLElement {
   const frame = document.body.appendChild(document.createElement("div"));
@@ -171,7 +172,7 @@ function draw(channel: OpenChannel, wanted?: Sought): void {
     setSide: (side) => void sides.push(side),
   };
   const space = {
-    channels: new Cell([]),
+    channels: new Cell(channels),
     members: new Cell([]),
     myRole: new Cell("owner"),
   } as unknown as Space;
@@ -205,6 +206,7 @@ async function still(): Promise<void> {
 beforeEach(() => {
   sides = [];
   sought = [];
+  channels = [];
   attention.set(false);
 });
 
@@ -600,4 +602,13 @@ describe("the keyboard", () => {
     await userEvent.keyboard("{Enter}");
     await expect.poll(() => row("r:1999:0")?.matches(":focus")).toBe(true);
   });
+});
+
+it("where messages disappear, an answer says that its question may have", async () => {
+  const channel = new FakeChannel(5);
+  channels = [{ id: channel.id, stays: { days: 1, setBy: "ana" as MemberId, setMs: startMs } }];
+  const answers = { message: "gone", state: "not here", authorName: "", text: "" } as const;
+  channel.messages.set([{ ...message(1), answers }]);
+  show(channel);
+  await expect.poll(() => document.querySelector(".quote")?.textContent).toContain("disappeared");
 });

@@ -1,6 +1,9 @@
 /** The message that another one answers, in a line above it; pressing it leads there. */
+import type { ReactNode } from "react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainName } from "../files/file-words.ts";
 import type { Message, Quote } from "../runtime/api.ts";
+import { NotHere } from "./channel-stays.tsx";
 import { plainWords } from "./markdown.ts";
 import { useConversing } from "./writing.ts";
 import { BareButton } from "../ui/bare-button.tsx";
@@ -12,9 +15,11 @@ const unitsMax = 300;
 const readMax = 3_000;
 
 export function MessageQuote({
+  channel,
   quote,
   isStop,
 }: {
+  readonly channel: DocumentId;
   readonly quote: Quote;
   readonly isStop: boolean;
 }) {
@@ -28,19 +33,19 @@ export function MessageQuote({
     >
       <span className="visually-hidden">Answers </span>
       {quote.authorName !== "" && <bdi className="quote-author">{quote.authorName}</bdi>}
-      <bdi className="quote-words">{quotedWords(quote)}</bdi>
+      <bdi className="quote-words">{quotedWords(quote, channel)}</bdi>
     </BareButton>
   );
 }
 
-function quotedWords({ state, text }: Quote): string {
+function quotedWords({ state, text }: Quote, channel: DocumentId): ReactNode {
   switch (state) {
     case "here":
       return excerpt(text);
     case "deleted":
       return "Message deleted";
     case "not here":
-      return "A message that is not on this device";
+      return <NotHere channel={channel} />;
   }
 }
 

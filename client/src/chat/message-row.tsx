@@ -126,7 +126,9 @@ export const MessageRow = memo(function MessageRow({
           </time>
         </p>
       )}
-      {message.answers && <MessageQuote quote={message.answers} isStop={isStop} />}
+      {message.answers && (
+        <MessageQuote channel={channel.id} quote={message.answers} isStop={isStop} />
+      )}
       {message.isDeleted ? (
         <p className="message-gone">
           Message deleted

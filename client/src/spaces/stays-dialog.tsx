@@ -7,9 +7,17 @@ import { useSpace } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice, TextField } from "../ui/field.tsx";
+import { isLedByPointer } from "../ui/pointer.ts";
 
 const offered = [0, 1, 7, 30, 90];
 const own = "own";
+/** By then the focus is back where it was, if that is still there. */
+const focusAfterMs = 100;
+
+const forEverHint =
+  "Choose a number of days to have them disappear for everybody. What was written to disappear does so whatever you choose now.";
+const daysHint =
+  "Then they are gone from everybody’s devices, with their files, and from the relay: whoever was away all that time never sees them. Until then, whoever joins later, or on a new device, may see only the latest of them. What was written before stays as it is. Nothing keeps people from copying a message while it is there.";
 
 export interface StaysDialogProps {
   readonly channel: DocumentId;
@@ -32,7 +40,12 @@ export function StaysDialog({ channel, onClose }: StaysDialogProps) {
     if (!isDays) return setProblem(`A whole number of days, from 1 to ${expiryDaysMax}.`);
     if (days === before) return onClose();
     setBusy(true);
-    space.setStays(channel, days).then(onClose, () => {
+    const saved = () => {
+      onClose();
+      // The button beside the composer may have led here, and is gone then.
+      if (days === 0 && !isLedByPointer()) setTimeout(focusComposer, focusAfterMs);
+    };
+    space.setStays(channel, days).then(saved, () => {
       setBusy(false);
       setProblem("That could not be saved. Please try again.");
     });
@@ -71,12 +84,7 @@ export function StaysDialog({ channel, onClose }: StaysDialogProps) {
             problem={problem}
           />
         )}
-        <p className="field-hint">
-          Then they are gone from everybody’s devices, with their files, and from the relay: whoever
-          was away all that time never sees them. Until then, whoever joins later, or on a new
-          device, may see only the latest of them. What was written before stays as it is. Nothing
-          keeps people from copying a message while it is there.
-        </p>
+        <p className="field-hint">{choice === "0" ? forEverHint : daysHint}</p>
         {choice !== own && problem !== undefined && (
           <p className="field-problem" role="alert">
             {problem}
@@ -90,4 +98,9 @@ export function StaysDialog({ channel, onClose }: StaysDialogProps) {
       </form>
     </Dialog>
   );
+}
+
+function focusComposer(): void {
+  if (document.activeElement !== document.body) return;
+  document.querySelector<HTMLElement>(".composer-field")?.focus();
 }
