@@ -73,6 +73,35 @@ it("a change is as old as it is, though its entry says no time", async () => {
   expect(await age(await another(ana))).toBe(2);
 });
 
+it("what waits stands in the order in which it was written, and in the words that were shown", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { channel, space } = ana;
+  await channel.post("sent");
+  await space.core.untilSent(space.core.head.get() + space.core.pending);
+  await vi.waitFor(() => expect(space.sync.get().waiting).toBe(0), eventually);
+  relay.stop();
+  await untilAlone(ana);
+  await channel.post("first");
+  await waitsFor(ana, ["first"]);
+  // Too soon for the entries to say the time again.
+  world.aheadMs += 1_000;
+  await channel.post("Plums");
+  await waitsFor(ana, ["first", "Plums"]);
+  const plums = channel.messages.get().at(-1)?.key ?? "";
+  await channel.edit(plums, "Pears");
+  await waitsFor(ana, ["first", "Plums", "Pears"]);
+  await channel.edit(plums, `**See** [the plan](https://a.example/${"b".repeat(100)})`);
+  const object = await (
+    await space.files()
+  ).keep(new Blob(["bees"]), () => {}, new AbortController().signal);
+  await channel.post("", undefined, [
+    { name: "__bees__\u202Egpj.exe", object, preview: undefined },
+  ]);
+  await channel.pin(plums, true);
+  await waitsFor(ana, ["first", "Plums", "Pears", "See the plan", "__bees__gpj.exe", ""]);
+  expect(space.outbox.get().at(-1)).toMatchObject({ kind: "amendment", does: "pin" });
+});
+
 it("what never left is taken back for good, in every tab, and the rest goes out in order", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ben.channel.post("a question");

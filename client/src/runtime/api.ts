@@ -23,7 +23,7 @@ import type { TextQuery } from "../search/text-query.ts";
 import type { Awareness } from "y-protocols/awareness";
 import type * as Y from "yjs";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
-import type { Version } from "@skein/shared/crdt/op/amendment.ts";
+import type { Amendment, Version } from "@skein/shared/crdt/op/amendment.ts";
 import type { Connections } from "@skein/shared/gossip/connections.ts";
 import type { DeviceId, DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { ChannelStays } from "@skein/shared/space/catalog-view.ts";
@@ -891,6 +891,8 @@ export interface OutboxItem {
   readonly conversation?: SpaceTag;
   /** `unreadable`: this device's disk has spoilt it, so that it can neither be sent nor told. */
   readonly kind: "message" | "amendment" | "note" | "structure" | "membership" | "unreadable";
+  /** Of an amendment. */
+  readonly does?: Amendment["kind"];
   /** First words of a message or of what it says now, an emoji; the note's title. */
   readonly label: string;
   readonly sinceMs: number;

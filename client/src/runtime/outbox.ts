@@ -10,9 +10,12 @@ import { postKind, postOf } from "@skein/shared/chat/post.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { canBeTakenBack, readUnhanded, type Unhanded } from "@skein/shared/device/hollowing.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
+import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
+import { plainWords } from "../chat/markdown.ts";
+import { plainName } from "../files/file-words.ts";
 import type { OutboxItem } from "./api.ts";
 import { updateKind } from "./operation-kinds.ts";
 import { type Cell, Soon } from "./observable.ts";
@@ -24,6 +27,8 @@ const itemsMax = 2_000;
 /** What is on its way and arrives at once never shows. */
 const lookAfterMs = 400;
 const labelUnitsMax = 80;
+/** With the addresses of links among those, which are not shown. */
+const readUnitsMax = 1_000;
 /** Entries, one try after the other: at last more than anybody writes between two that say the time. */
 const lookedBack = [8, 64, 512];
 
@@ -179,7 +184,14 @@ export class Outbox {
 
   #tell(): void {
     const seqs = [...this.#known.keys()].sort((a, b) => a - b);
-    const items = seqs.flatMap((seq) => this.#known.get(seq) ?? []);
+    // Most entries say no time, and lists go by age: an edit would stand before its message.
+    let sinceMs = 0;
+    const items = seqs
+      .flatMap((seq) => this.#known.get(seq) ?? [])
+      .map((item) => {
+        sinceMs = Math.max(sinceMs, item.sinceMs);
+        return { ...item, sinceMs };
+      });
     this.#waiting.set({ items, silent: seqs.length - items.length });
   }
 
@@ -193,22 +205,29 @@ export class Outbox {
     let isNote = false;
     let isFile = false;
     let atMs: number | undefined;
+    let does: OutboxItem["does"];
+    const names: string[] = [];
     for (const operation of plain?.operations ?? []) {
       this.#clockMs = timeIn(operation) ?? this.#clockMs;
       isNote ||= operation.kind === updateKind;
       if (isAmendment(operation.kind)) {
         isAmended = true;
-        label ||= wordsOf(operation).slice(0, labelUnitsMax).toWellFormed();
+        const op = amendmentOf(operation);
+        does ??= op?.kind;
+        label ||= wordsOf(op);
       }
       if (operation.kind === fileKind) {
-        label ||= fileOf(operation)?.name ?? "";
+        const file = fileOf(operation);
+        // Names are no Markdown.
+        if (file?.standsIn === true) names.push(plainName(file.name));
+        label ||= file?.name ?? "";
         isFile = true;
       }
       if (operation.kind !== postKind) continue;
       isPost = true;
       const post = postOf(operation);
       if (post === undefined) continue;
-      label ||= post.text.slice(0, labelUnitsMax).toWellFormed();
+      label ||= firstWords(post.text);
       atMs ??= post.timeMs;
     }
     if (plain?.operations.every((operation) => operation.kind === clockKind) ?? true) {
@@ -222,7 +241,9 @@ export class Outbox {
     else if (document === documents.membership) kind = "membership";
     const sinceMs = atMs ?? this.#clockMs ?? device.env.clock.now();
     const canTakeBack = hasStayed && canBeTakenBack(entry);
-    return { key: `${replica}:${seq}`, document, kind, label, sinceMs, canTakeBack };
+    if (names.length > 0) label = names.join(", ").slice(0, labelUnitsMax).toWellFormed();
+    const item = { key: `${replica}:${seq}`, document, kind, label, sinceMs, canTakeBack };
+    return kind === "amendment" && does !== undefined ? { ...item, does } : item;
   }
 }
 
@@ -231,10 +252,12 @@ function timeIn({ kind, payload }: RawOperation): number | undefined {
   return isMalformed(timeMs) ? undefined : timeMs;
 }
 
+const firstWords = (text: string): string =>
+  plainWords(text.slice(0, readUnitsMax)).slice(0, labelUnitsMax).toWellFormed();
+
 /** What an amendment says; nothing of those that only point at a message. */
-function wordsOf(operation: RawOperation): string {
-  const op = amendmentOf(operation);
+function wordsOf(op: Amendment | undefined): string {
   if (op === undefined) return "";
-  if (op.kind === "edit") return op.text;
+  if (op.kind === "edit") return firstWords(op.text);
   return op.kind === "react" || op.kind === "unreact" ? op.emoji : "";
 }

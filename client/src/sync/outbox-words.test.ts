@@ -26,6 +26,13 @@ it("nothing is said twice of an item", () => {
   expect(asideOf(item("structure", "catalog"), 0)).not.toMatch(/hange/);
 });
 
+it("a change without words says which one it is", () => {
+  const change = item("amendment", "general");
+  expect(labelOf({ ...change, does: "delete" })).toBe("Deletion of a message");
+  expect(asideOf({ ...change, does: "delete" }, 0)).toBe("just now");
+  expect(asideOf({ ...change, does: "unreact", label: "👍" }, 0)).toMatch(/^Reaction removed, /);
+});
+
 it("whoever looks is told why it waits, and until when", () => {
   const waiting = { kind: "waiting", relay: "a", retryAtMs: 8_000, reason: "" } as const;
   expect(reasonWords(waiting, 0)).toBe("The relay cannot be reached. Next try in 8 s.");

@@ -14,15 +14,27 @@ const kindWords: Readonly<Record<OutboxItem["kind"], string>> = {
   unreadable: "Can no longer be read, nor sent",
 };
 
+/** Else nobody could tell which of them they cancel. */
+const doesWords: Readonly<Partial<Record<NonNullable<OutboxItem["does"]>, string>>> = {
+  edit: "Edit",
+  delete: "Deletion of a message",
+  react: "Reaction",
+  unreact: "Reaction removed",
+  pin: "Message pinned",
+  unpin: "Message unpinned",
+};
+
+const whatOf = ({ kind, does }: OutboxItem): string => (does && doesWords[does]) ?? kindWords[kind];
+
 /** What it is about, as far as it can be told. */
-export const labelOf = ({ label, kind }: OutboxItem): string =>
-  kind === "note" || label === "" ? kindWords[kind] : label;
+export const labelOf = (item: OutboxItem): string =>
+  item.kind === "note" || item.label === "" ? whatOf(item) : item.label;
 
 /** What else is to be said: how long it has been waiting, and what it is where its label is not that. */
 export function asideOf(item: OutboxItem, nowMs: number): string {
   const ago = agoWords(item.sinceMs, nowMs);
-  const isSaid = item.kind === "message" || labelOf(item) === kindWords[item.kind];
-  return isSaid ? ago : `${kindWords[item.kind]}, ${ago}`;
+  const isSaid = item.kind === "message" || labelOf(item) === whatOf(item);
+  return isSaid ? ago : `${whatOf(item)}, ${ago}`;
 }
 
 /** One line of the outbox. */
