@@ -98,6 +98,7 @@ it("a file reaches others when they look at it, and its message is sent when the
   await vi.waitFor(isStored, eventually);
   expect(here.sync.get()).toMatchObject({ waiting: 1, sendsFiles: true, equal: false });
   expect(receipt.get()).toMatchObject({ level: "waiting", waitsFor: "file" });
+  expect(mine.info(mine.messages.get().at(-1)?.key ?? "").get().sentByMs).toBeUndefined();
   const transfers = (await there.files()).place(file.object);
   (await there.files()).fetch(file.object);
   await vi.waitFor(

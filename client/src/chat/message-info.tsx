@@ -117,7 +117,9 @@ function Members({ info }: { readonly info: MessageInfo }) {
       })}
       <Unseen />
       {info.members.length === 0 && (
-        <p className="panel-quiet">Nobody else was in this space when it was written.</p>
+        <p className="panel-quiet">
+          Nobody else was here when it was written, or they have gone before it reached them.
+        </p>
       )}
     </>
   );

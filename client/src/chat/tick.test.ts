@@ -43,7 +43,9 @@ describe("the tick of a message", () => {
 
   it("says what of a message is only here", () => {
     const waiting = receipt("waiting");
-    expect(tickOf({ ...waiting, waitsFor: "file" }).sentence).toMatch(/^Waiting: its file/);
+    expect(tickOf({ ...waiting, waitsFor: "file" }).sentence).toBe(
+      "Waiting: its file is only on this device yet",
+    );
   });
 
   it("stays as it is for a change that is only here, and does not call that safe", () => {

@@ -35,7 +35,7 @@ function tickOfMessage({ level, delivered, read, of, sharing, reason, waitsFor }
   if (level === "waiting") {
     const sentence =
       waitsFor === "file"
-        ? "Waiting: its file is on its way, and only on this device yet"
+        ? "Waiting: its file is only on this device yet"
         : "Waiting, only on this device";
     return { glyph: "clock", label: undefined, sentence };
   }

@@ -130,7 +130,7 @@ export class ChannelReceipts {
   }
 
   #info(key: string): MessageInfo {
-    const { core, message } = this.#options;
+    const { core, message, files } = this.#options;
     const stored = message(key);
     if (stored === undefined) return { members: [], myOtherDevices: [], sentByMs: undefined };
     const info = core.ledger.info(core.roster, this.#inquiry(stored));
@@ -151,7 +151,8 @@ export class ChannelReceipts {
         devices: devicesOf(each.devices),
       })),
       myOtherDevices: devicesOf(info.myOtherDevices),
-      sentByMs: info.sentByMs,
+      // That is when its words left. Its files may be only here still, and nobody notes when they follow.
+      sentByMs: files(stored).length === 0 ? info.sentByMs : undefined,
     };
   }
 }
