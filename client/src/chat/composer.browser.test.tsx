@@ -1,4 +1,5 @@
 /** The composer in a channel of the real app, without a network: what is being written, whatever happens beside it. */
+import type { ReactNode } from "react";
 import { createRoot, type Root } from "react-dom/client";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { page, userEvent } from "vitest/browser";
@@ -6,6 +7,7 @@ import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { StorageDialog } from "../files/storage-dialog.tsx";
 import { type LiveApp, openApp } from "../runtime/app.ts";
 import { encodeDraft } from "../runtime/draft-form.ts";
 import type { FilePlace } from "../runtime/files.ts";
@@ -69,11 +71,14 @@ afterEach(() => {
 });
 
 /** @param channel undefined for some other place. */
-async function show(channel: DocumentId | undefined): Promise<void> {
+async function show(channel: DocumentId | undefined, beside?: ReactNode): Promise<void> {
   const ways = { app, go: () => {}, show: () => {}, side: undefined, setSide: () => {} };
   root.render(
     <WaysContext value={ways}>
-      <SpaceContext value={space}>{channel && <ChannelView id={channel} />}</SpaceContext>
+      <SpaceContext value={space}>
+        {channel && <ChannelView id={channel} />}
+        {beside}
+      </SpaceContext>
       <Notices />
     </WaysContext>,
   );
@@ -209,6 +214,28 @@ it("a message that waits for its file leaves an edit alone that was begun meanwh
   await expect.element(edited).toHaveValue("Plums!");
   await userEvent.keyboard("{Escape}");
   await expect.element(composer).toHaveValue("");
+});
+
+it("a message that has waited for its file leaves the focus where it has gone meanwhile", async () => {
+  await say("Plums");
+  const seal = await chooseSlowFile();
+  await composer.fill("The letter");
+  await userEvent.keyboard("{Enter}");
+  await pressAt("Plums", "");
+  seal();
+  await expect.element(waiting("The letter"), eventually).toBeInTheDocument();
+  await expect.element(message("Plums")).toHaveFocus();
+});
+
+it("who takes a file out goes on writing, and why one was refused goes with the next message", async () => {
+  (await chooseSlowFile())();
+  await page.getByRole("button", { name: "Do not send letter.txt" }).click();
+  await expect.element(composer).toHaveFocus();
+  const film = Object.defineProperty(new File([], "film.mp4"), "size", { value: 1e9 });
+  await choose(app, space, general, [film]);
+  await expect.element(page.getByRole("alert")).toBeVisible();
+  await say("Too large");
+  await expect.element(page.getByRole("alert")).not.toBeInTheDocument();
 });
 
 it("words that are added to a file say that they are only here", async () => {
@@ -407,6 +434,58 @@ it("a picture that was copied from a page is pasted; of a table the words are", 
   };
   expect([isTaken("table.bin", "Peas\t3"), isTaken("bees.bin")]).toEqual([false, true]);
   await expect.element(page.getByText("bees.bin"), eventually).toBeVisible();
+});
+
+it("files that are pasted or dropped into an edit wait for the next message, and say so", async () => {
+  await say("Plums");
+  await pressAt("Plums", "e");
+  const [clipboardData, dataTransfer] = [new DataTransfer(), new DataTransfer()];
+  clipboardData.items.add(new File(["bytes"], "pasted.bin"));
+  dataTransfer.items.add(new File(["bytes"], "dropped.bin"));
+  await expect.element(edited).toHaveFocus();
+  edited.element().dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+  edited.element().dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+  await expect
+    .element(page.getByText(/^2 files wait for your next message/), eventually)
+    .toBeVisible();
+  await userEvent.keyboard("{Escape}");
+  await expect.element(page.getByText("pasted.bin")).toBeVisible();
+});
+
+it("a picture of any shape can be pressed and leaves room for words; a long name shows its end", async () => {
+  const pictureOf = (name: string, width: number, height: number) => {
+    const canvas = Object.assign(document.createElement("canvas"), { width, height });
+    const bytes = Uint8Array.from(atob(canvas.toDataURL().split(",")[1] ?? ""), (letter) =>
+      letter.charCodeAt(0),
+    );
+    return new File([bytes], name);
+  };
+  const report = new File(["bytes"], `${"report ".repeat(12)}.exe`);
+  const pictures = [pictureOf("tall", 20, 2_000), pictureOf("wide", 2_000, 10)];
+  await choose(app, space, general, [...pictures, report]);
+  await page.getByRole("button", { name: "Send", exact: true }).click();
+  const picture = (name: string) => page.getByRole("button", { name: `Picture ${name}` });
+  await expect.element(picture("tall"), eventually).toBeInTheDocument();
+  const heights = ["tall", "wide"].map((name) => picture(name).element() as HTMLElement);
+  const name = message("report").getByText(report.name).element();
+  expect(heights.map(({ offsetHeight }) => offsetHeight)).toEqual([280, 24]);
+  expect(name.scrollWidth).toBe(name.clientWidth);
+});
+
+it("who removes a file from this device keeps their place in the list", async () => {
+  (await chooseSlowFile())();
+  await page.getByRole("button", { name: "Send", exact: true }).click();
+  await expect.element(waiting("letter.txt"), eventually).toBeInTheDocument();
+  const freed = Promise.withResolvers<undefined>();
+  const free = vi.spyOn(await space.files(), "free").mockReturnValue(freed.promise);
+  await show(undefined, <StorageDialog onClose={() => {}} />);
+  const remove = page.getByRole("button", { name: "Remove letter.txt from this device" });
+  await remove.click();
+  await userEvent.keyboard("{Enter}");
+  freed.resolve(undefined);
+  await expect.element(page.getByText(/^Nothing was removed/)).toBeVisible();
+  await expect.element(remove).toHaveFocus();
+  expect(free).toHaveBeenCalledOnce();
 });
 
 it("a file that has to be fetched first is saved when it has come, wherever one is by then", async () => {

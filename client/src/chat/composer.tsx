@@ -86,6 +86,9 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const isEmpty = text.trim() === "" && !hasFiles;
   const take = (files: Iterable<File>) =>
     attempt(chooseFiles(app, space, channel.id, files), "The file could not be read.");
+  const goOn = () => {
+    if (hasMouse()) field.current?.focus();
+  };
 
   useEffect(() => {
     const back = app.shown.then(() => followChosen(space, channel.id));
@@ -173,6 +176,8 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
     if (edited === undefined && waitingForFiles.get().has(channel.id)) return;
     if (edited !== undefined && text === before) return leave();
     isBusy.current = true;
+    const focused = document.activeElement;
+    attached?.problem.set(undefined);
     setCompletion(undefined);
     const said = saidNotes(text, notes.get());
     const saying = edited
@@ -204,7 +209,8 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
       })
       .finally(() => {
         isBusy.current = false;
-        field.current?.focus();
+        // Not from wherever somebody has gone while it waited for its files.
+        if ([focused, document.body].includes(document.activeElement)) field.current?.focus();
       });
   };
 
@@ -255,10 +261,10 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
           onLeave={leave}
         />
       )}
-      {attached && (
+      {chosenFiles && (
         <Failure what="What you chose">
           <Meanwhile>
-            <ChosenList chosen={attached} />
+            <ChosenList chosen={chosenFiles} isEditing={edited !== undefined} onRemoved={goOn} />
           </Meanwhile>
         </Failure>
       )}
@@ -285,7 +291,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
                 // The same file may be chosen again.
                 target.value = "";
                 // Enter is to send it, and not to ask for another.
-                if (hasMouse()) field.current?.focus();
+                goOn();
               }}
             />
             <IconButton label="Attach files" onPress={() => picker.current?.click()}>
@@ -317,7 +323,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
           }
           onBlur={() => setCompletion(undefined)}
           onPaste={(event) => {
-            const files = edited === undefined && pastedFiles(event.clipboardData);
+            const files = pastedFiles(event.clipboardData);
             if (!files) return;
             event.preventDefault();
             take(files);

@@ -37,6 +37,15 @@ it("what is too large, or too much for one message, is refused before it is read
   expect(chosen.all.get().map(({ name }) => name)).toEqual(["one"]);
 });
 
+it("where several are refused, none goes unnamed", () => {
+  const { chosen } = chosenFiles();
+  chosen.add(
+    [fileOf("one", 2 * million), fileOf("letter", 8), fileOf("two", 3 * million)],
+    million,
+  );
+  expect(chosen.problem.get()).toMatch(/^“one” has 2.0 MB.* Left out: “one” and “two”.$/);
+});
+
 it("nothing is sent without a file that could not be kept", async () => {
   const { said, chosen } = chosenFiles(() => Promise.reject(new Error("gone")));
   chosen.add([fileOf("letter", 8)], million);

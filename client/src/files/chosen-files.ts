@@ -14,7 +14,8 @@ import { piecesOf } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceFiles } from "../runtime/files.ts";
 import { Cell } from "../runtime/observable.ts";
-import { bytesInWords } from "../ui/list-words.ts";
+import { bytesInWords, namesInWords } from "../ui/list-words.ts";
+import { plainName } from "./file-words.ts";
 import { previewPixelsMax } from "./picture-kind.ts";
 import { previewOf } from "./preview.ts";
 import { largestChoices } from "./sizes.ts";
@@ -86,12 +87,15 @@ export class ChosenFiles {
   }
 
   add(chosen: readonly File[], bytesMax: number): void {
-    this.problem.set(undefined);
+    let why: string | undefined;
+    const refused: string[] = [];
     for (const file of chosen) {
       const problem = this.#problemWith(file, bytesMax);
+      why ??= problem;
       if (problem === undefined) this.#begin(file);
-      else this.problem.set(problem);
+      else refused.push(`“${plainName(file.name)}”`);
     }
+    this.problem.set(refused.length > 1 ? `${why} Left out: ${namesInWords(refused)}.` : why);
   }
 
   remove(id: number): void {

@@ -1,14 +1,22 @@
 /** Above the composer: the files that go with the next message. */
 import { FileText, X } from "lucide-react";
 import { IconButton } from "../ui/button.tsx";
-import { bytesInWords } from "../ui/list-words.ts";
+import { bytesInWords, counted } from "../ui/list-words.ts";
 import { useObservable } from "../ui/observable.ts";
 import type { ChosenFile, ChosenFiles } from "./chosen-files.ts";
 import { plainName } from "./file-words.ts";
 import { largeBytes } from "./sizes.ts";
 import "./chosen-list.css";
 
-export function ChosenList({ chosen }: { readonly chosen: ChosenFiles }) {
+export interface ChosenListProps {
+  readonly chosen: ChosenFiles;
+  /** They are not for what is written at the moment. */
+  readonly isEditing: boolean;
+  /** One was taken out, and its button with it. */
+  readonly onRemoved: () => void;
+}
+
+export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
   const all = useObservable(chosen.all);
   const problem = useObservable(chosen.problem);
   return (
@@ -18,7 +26,13 @@ export function ChosenList({ chosen }: { readonly chosen: ChosenFiles }) {
           {problem}
         </p>
       )}
-      {all.length > 0 && (
+      {all.length > 0 && isEditing && (
+        <output className="composer-about">
+          {counted(all.length, "file waits", "files wait")} for your next message: an edit changes
+          words only.
+        </output>
+      )}
+      {all.length > 0 && !isEditing && (
         <ul className="chosen" aria-label="Files to send">
           {all.map((file) => (
             <li key={file.id} className="chosen-file" aria-busy={file.state.kind === "keeping"}>
@@ -33,7 +47,10 @@ export function ChosenList({ chosen }: { readonly chosen: ChosenFiles }) {
               </p>
               <IconButton
                 label={`Do not send ${plainName(file.name)}`}
-                onPress={() => chosen.remove(file.id)}
+                onPress={() => {
+                  chosen.remove(file.id);
+                  onRemoved();
+                }}
               >
                 <X aria-hidden />
               </IconButton>

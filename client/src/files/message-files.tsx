@@ -52,6 +52,18 @@ interface FileProps {
 
 /** On a screen of any size it leaves room for words. */
 const [widthMax, heightMax] = [320, 280];
+/** It can be seen and pressed: of a long strip only the middle is shown. */
+const [widthMin, heightMin] = [48, 24];
+
+function sizeOf({ width, height }: Preview) {
+  const scale = Math.min(1, widthMax / width, heightMax / height);
+  return {
+    width: Math.max(widthMin, Math.round(width * scale)),
+    aspectRatio: `${width}/${height}`,
+    minHeight: heightMin,
+    maxHeight: heightMax,
+  };
+}
 
 export interface PictureProps extends FileProps {
   readonly preview: Preview;
@@ -67,8 +79,6 @@ export function Picture(props: PictureProps) {
   const sending = useObservable(useMemo(() => files.sending(file), [files, file]));
   const [isOpen, setOpen] = useState(false);
   const name = plainName(file.name);
-  const { width, height } = preview;
-  const scale = Math.min(1, widthMax / width, heightMax / height);
   const coming = place.kind === "away" ? place.transfer : undefined;
   const why = coming?.stands && transferWords(coming);
   if (isNone) return <FileCard files={files} file={file} isStop={isStop} />;
@@ -78,12 +88,7 @@ export function Picture(props: PictureProps) {
         className="file-picture"
         aria-label={why ? `Picture ${name}. ${why}` : `Picture ${name}`}
         excludeFromTabOrder={!isStop}
-        {...(!isTile && {
-          style: {
-            width: Math.max(48, Math.round(width * scale)),
-            aspectRatio: `${width}/${height}`,
-          },
-        })}
+        {...(!isTile && { style: sizeOf(preview) })}
         onPress={() => setOpen(true)}
       >
         {picture !== undefined && <img src={picture} alt="" />}

@@ -55,6 +55,8 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
   }, [lists]);
 
   const free = async (listed: readonly KeptFile[]) => {
+    // A button that is disabled meanwhile would lose the focus.
+    if (isBusy) return;
     setBusy(true);
     try {
       const freed = await Promise.all(
@@ -88,7 +90,6 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
               </span>
               <IconButton
                 label={`Remove ${plainName(listed.file.name)} from this device`}
-                isDisabled={isBusy}
                 onPress={() => void free([listed])}
               >
                 <X aria-hidden />
