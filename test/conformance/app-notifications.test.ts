@@ -294,3 +294,13 @@ it("a notification of a comment leads to the comment", async () => {
   await vi.waitFor(() => expect(ana.browser.tray.addresses).toEqual([address]), eventually);
   comments.close();
 });
+
+it("nothing of a space that was left stays on the screen", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await wantNotifications(ana);
+  const { tray } = ana.browser;
+  await say(ben, "Between us");
+  await expect.poll(() => tray.shown(), eventually).toHaveLength(1);
+  await ana.tab.app.leave(ana.space.tag);
+  await expect.poll(() => tray.shown(), eventually).toEqual([]);
+});

@@ -115,6 +115,9 @@ export class Notifier {
       for (const each of undo) each();
       this.#watched.delete(space);
       this.#asked.delete(space);
+      this.#takeAway(space.tag).catch((error: unknown) =>
+        this.#options.device.troubles.storage("notifications", error),
+      );
     }
     for (const space of spaces) {
       const { core } = space;
@@ -197,7 +200,7 @@ export class Notifier {
     if (isWanted && !onlookers.areThere && isLookedAtElsewhere(space)) {
       // What comes meanwhile is beyond `applied`, and waits its turn.
       await new Promise((done) => setTimeout(done, readElsewhereMs));
-      if (this.#closed) return;
+      if (this.#closed || !this.#watched.has(space)) return;
     }
     const kept = await readTold(device.kv, leaderEpoch, tag);
     if (kept === "fenced") return;
@@ -252,6 +255,14 @@ export class Notifier {
     // Who switches them on again later is not told of what came until then.
     const after = isOn ? { seen: isAway ? row.seen : applied, told } : undefined;
     if (!sameValue(kept, after)) await putTold(device.kv, leaderEpoch, tag, after);
+  }
+
+  /** Of a space that this device has no more. */
+  async #takeAway(space: SpaceTag): Promise<void> {
+    const { port } = this.#options;
+    for (const { tag } of await port.shown()) {
+      if (tag.startsWith(this.#tagOf(space))) await port.close(tag);
+    }
   }
 
   /** Somebody wants to come in, and this person may let them. */
