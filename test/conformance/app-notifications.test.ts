@@ -283,6 +283,25 @@ it("what somebody is reading on one device does not call them on another", async
   expect(heard).toEqual(["Ben in #plans: Where she does not look"]);
 });
 
+it("a mention that is edited in while the device waits for that is told of", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const plans = await ben.space.openChannel(await ben.space.createChannel("plans"));
+  const phone = await alsoOn(world, ana);
+  await wantNotifications(phone);
+  const { heard } = phone.browser.tray;
+  await plans.post("one");
+  await vi.waitFor(() => expect(heard).toHaveLength(1), eventually);
+  await pause();
+  const open = await openGeneral(ana.space);
+  ana.space.setFocus(open.id);
+  const me = () => phone.space.members.get().find(({ isMe }) => isMe);
+  await vi.waitFor(() => expect(me()?.where).toBe(open.id), eventually);
+  await plans.post("two");
+  await pause();
+  await plans.edit(plans.messages.get().at(-1)?.key ?? "", "two @Ana");
+  await vi.waitFor(() => expect(heard.at(-1)).toContain("Ben mentions you"), eventually);
+});
+
 it("a notification of a comment leads to the comment", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await wantNotifications(ana);

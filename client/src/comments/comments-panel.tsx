@@ -70,10 +70,11 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
     if (commentedWords.get() === undefined) selectedWords.get()?.();
     return () => {
       threadInText.set(undefined);
-      threadInList.set(undefined);
+      // One of another note is for the panel that takes this one's place.
+      if (threadInList.get()?.note === note) threadInList.set(undefined);
       commentedWords.set(undefined);
     };
-  }, []);
+  }, [note]);
   useEffect(() => {
     if (hasOlder) attempt(channel.loadOlder(), "Older comments could not be read.");
   }, [hasOlder, channel, threads]);

@@ -8,7 +8,7 @@ import type { Removals } from "./removals.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 const mark = "deleted ";
-/** A page that lives on is done by then. Where it is not, the message is deleted twice, which does no harm. */
+/** A page that lives on is done by then. Where it is not, a second deletion goes out, also of what was taken back. */
 const doneWithinMs = 2_000;
 
 export interface LeftRemoval {

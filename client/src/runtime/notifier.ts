@@ -230,11 +230,7 @@ export class Notifier {
         if (found === undefined) continue;
         const { notification, ids } = found;
         shown.delete(notification.tag);
-        const isNews =
-          !isQuiet &&
-          ids.some(
-            ({ replica, seq }) => covers(applied, replica, seq) && !covers(told, replica, seq),
-          );
+        const isNews = !isQuiet && ids.some(({ replica, seq }) => !covers(told, replica, seq));
         // One that was swept away comes back for nothing but news.
         if ((isNews || before !== undefined) && !sameValue(before, notification) && !this.#closed)
           await port.show(notification, isNews);
@@ -309,7 +305,7 @@ export class Notifier {
     const news = await newsIn(core, channel, mark, { countMax });
     const isForAll = row?.notify !== "mentions";
     const messages = news.messages.filter(
-      ({ stored: { id }, namesMe }) =>
+      ({ stored, namedBy: id = stored.id, namesMe }) =>
         covers(now.applied, id.replica, id.seq) && (namesMe || isForAll),
     );
     const [first, newest] = [messages[0], messages.at(-1)];
