@@ -145,8 +145,10 @@ const { values, positionals: filters } = parseArgs({
 
 /** The programs that are running; a signal to us ends them, then us. */
 const running = new Set<ChildProcess>();
+let isStopped = false;
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
   process.on(signal, () => {
+    isStopped = true;
     const stopped = [...running].map(({ pid }) => stopTree(pid));
     void Promise.all(stopped).finally(() => process.exit(130));
   });
@@ -443,6 +445,8 @@ async function run(
   args: readonly string[],
   { quiet = false, env = {} }: { quiet?: boolean; env?: NodeJS.ProcessEnv } = {},
 ): Promise<{ code: number; output: string; late?: string }> {
+  // A suite that a signal has ended is followed by the next, which would outlive us.
+  if (isStopped) return { code: 1, output: "", late: "the run was stopped before it" };
   const leftMs = totalMsMax - (performance.now() - startedAtMs);
   const limitMs = Math.min(suite.limitMs, leftMs);
   if (limitMs <= 0) return { code: 1, output: "", late: "the run was out of time before it" };
