@@ -34,7 +34,7 @@ import { ChannelReceipts } from "./channel-receipts.ts";
 import { ChannelWindow, type WindowRow } from "./channel-window.ts";
 import { isEditOf, KeptDraft } from "./draft.ts";
 import { FirstUnread, type Reading } from "./first-unread.ts";
-import { Cell, derived, until } from "./observable.ts";
+import { Cell, derived } from "./observable.ts";
 import { forgetRemoval, noteRemoval } from "./left-removals.ts";
 import { MessageViews, nameOfStamp, stampOfName } from "./message-views.ts";
 import type { Removals } from "./removals.ts";
@@ -328,8 +328,7 @@ export class LiveChannel implements OpenChannel {
     const { core } = this.#options;
     const stamp = stampOfName(message);
     // It may have been written a moment before it was deleted, and a full disk applies nothing.
-    const head = core.head.get();
-    await until(core.vector, () => (core.vector.get().get(core.log) ?? 0) >= head);
+    await core.untilApplied(core.head.get());
     if (stamp !== undefined) await this.#amendments.readNamed([stamp]);
     const stored = stamp && this.#amendments.named(stamp);
     if (stored === undefined) forgetRemoval(core, { channel: this.id, message });

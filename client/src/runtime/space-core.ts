@@ -482,8 +482,8 @@ export class SpaceCore {
     this.#registersChanged();
   }
 
-  /** Resolves once own entries up to `seq` are in the read models, or after a while: nobody may lead. */
-  async untilApplied(seq: number, msMax: number): Promise<void> {
+  /** Resolves once own entries up to `seq` are in the read models, or after `msMax`: nobody may lead. */
+  async untilApplied(seq: number, msMax?: number): Promise<void> {
     const isApplied = () => (this.vector.get().get(this.log) ?? 0) >= seq;
     if (isApplied()) return;
     await new Promise<void>((done) => {
@@ -492,7 +492,7 @@ export class SpaceCore {
         stop();
         done();
       };
-      const timer = setTimeout(finish, msMax);
+      const timer = msMax === undefined ? undefined : setTimeout(finish, msMax);
       const stop = this.vector.subscribe(() => {
         if (isApplied()) finish();
       });
