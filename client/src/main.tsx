@@ -10,6 +10,7 @@ import { watchInstall } from "./install.ts";
 import type { LockedDoor } from "./lock/device-lock.ts";
 import type { App } from "./runtime/api.ts";
 import { openApp } from "./runtime/app.ts";
+import { browserPlatform } from "./runtime/platform.ts";
 import { placeOf, takeInvite } from "./spaces/place.ts";
 import { watchAttention } from "./ui/attention.ts";
 import { afterFrames } from "./ui/frames.ts";
@@ -30,7 +31,8 @@ if (obstacle === undefined) await start();
 else root.render(<Gate obstacle={obstacle} />);
 
 async function start(): Promise<void> {
-  watchAttention();
+  const platform = browserPlatform();
+  watchAttention(platform.page.active);
   watchRegions();
   watchPointer();
   watchInstall();
@@ -39,6 +41,7 @@ async function start(): Promise<void> {
   const place = placeOf(location.hash.slice(1));
   try {
     const app = await openApp({
+      platform,
       first: { space: place.kind === "start" ? undefined : place.space, shown: shown.promise },
       unlock: askForPassphrase,
       onLocked: () => location.reload(),

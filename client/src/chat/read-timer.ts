@@ -1,6 +1,6 @@
 /**
  * Decides when a message counts as read: in view for one whole second without a break, while the person
- * is looking (window focused, page visible, nothing on top). Time comes in with every event, so that it
+ * is looking (ui/attention.ts). Time comes in with every event, so that it
  * runs and is tested without a clock.
  */
 

@@ -1016,7 +1016,7 @@ export interface OpenChannel {
   /** Computed for what is asked only. */
   receipt(message: string): Observable<Receipt>;
   info(message: string): Observable<MessageInfo>;
-  /** The view has shown it for a second, focused, with nothing on top. */
+  /** The view has shown it for a second to somebody who was looking. */
   markRead(message: string): void;
   /**
    * Before which message new ones begin, for `reach`: the first that was unread when the channel was opened,

@@ -38,7 +38,7 @@ import type { Linking, LinkingRefusal } from "./linking.ts";
 import { LeaderLink } from "./leader-link.ts";
 import { Cell, derived, nested } from "./observable.ts";
 import { ReadPrivacy } from "./read-privacy.ts";
-import { browserPlatform, type NotifyPermission, type Platform } from "./platform.ts";
+import type { NotifyPermission, Platform } from "./platform.ts";
 import type { PersonalSettings } from "./settings.ts";
 import type { SpaceCore } from "./space-core.ts";
 import { LiveSpace } from "./space.ts";
@@ -65,8 +65,7 @@ export interface FirstSight {
 }
 
 export interface AppOptions {
-  /** The browser's, unless a test brings its own. */
-  readonly platform?: Platform;
+  readonly platform: Platform;
   readonly onBug?: (error: unknown) => void;
   /** Where somebody waits for the first paint. */
   readonly first?: FirstSight;
@@ -77,8 +76,8 @@ export interface AppOptions {
 }
 
 /** Rejects with `CannotOpenDatabase`, or with `NewerRecord` where a newer version has written. */
-export async function openApp(options: AppOptions = {}): Promise<LiveApp> {
-  const platform = options.platform ?? browserPlatform();
+export async function openApp(options: AppOptions): Promise<LiveApp> {
+  const { platform } = options;
   const onBug = options.onBug ?? reportError;
   const name = databaseName(platform.replica);
   const relay = relayOrigin(platform.origin);

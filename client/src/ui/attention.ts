@@ -1,26 +1,26 @@
 /**
- * Whether the person is looking at the page: the window has the focus, the page is visible and nothing
- * lies on top. Only then may anything count as read.
+ * Whether the person is looking at the page: it is visible and in front, they have touched it lately, and nothing
+ * lies on top. Only then may anything count as read: a window that was left open reads for nobody.
  */
 import { useEffect } from "react";
+import type { Observable } from "../runtime/api.ts";
 import { Cell } from "../runtime/observable.ts";
 
 let overlays = 0;
-
-function isLooking(): boolean {
-  return overlays === 0 && document.visibilityState === "visible" && document.hasFocus();
-}
+let isActive = false;
 
 export const attention = new Cell(false);
 
-const update = () => attention.set(isLooking());
+const update = () => attention.set(isActive && overlays === 0);
 
-/** Begins to watch; once, when the app starts. */
-export function watchAttention(): void {
-  addEventListener("focus", update);
-  addEventListener("blur", update);
-  document.addEventListener("visibilitychange", update);
-  update();
+/** Begins to watch; once, when the app starts. @param active that of the page, by which presence and notifications go too. */
+export function watchAttention(active: Observable<boolean>): void {
+  const look = () => {
+    isActive = active.get();
+    update();
+  };
+  active.subscribe(look);
+  look();
 }
 
 /** For everything that covers content while it is open: dialogs, sheets, menus. */
