@@ -6,6 +6,7 @@ import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } fr
 import { useHashLocation } from "wouter/use-hash-location";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "./runtime/api.ts";
+import { placeKeysOf } from "./runtime/place-keys.ts";
 import { soughtMessage } from "./chat/sought-message.ts";
 import { threadInList } from "./comments/between.ts";
 import {
@@ -283,7 +284,7 @@ function useLastPlace(place: Place, exists: boolean, go: Ways["go"]): void {
   const isRoot = place.kind === "space" && place.list === undefined;
   useEffect(() => {
     if (tag === undefined || !exists) return;
-    const key = `skein.place.${tag}`;
+    const key = placeKeysOf(tag).lastPlace;
     try {
       if (document !== undefined) localStorage.setItem(key, path);
       else if (isRoot && !started.current.has(tag) && matchMedia("(width >= 640px)").matches) {

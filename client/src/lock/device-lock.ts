@@ -14,6 +14,7 @@ import { besidePlaceOf, keysOf } from "../runtime/beside-database.ts";
 import { Cell } from "../runtime/observable.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import type { Cost } from "../backup/sealed-file.ts";
+import { isPlaceKey } from "../runtime/place-keys.ts";
 import type { Marks, Platform } from "../runtime/platform.ts";
 import type { KeysUnderPassphrase } from "./passphrase.ts";
 
@@ -76,8 +77,6 @@ const silent: Omit<Kv, "close"> = {
   read: () => new Promise(() => {}),
   write: () => new Promise(() => {}),
 };
-/** What says where somebody was, by the ids of their spaces and notes. */
-const places = /^skein\.(place\.|folders\.|just-read$)/;
 const stopsWithinMs = 50;
 const clearsWithinMs = 1_000;
 /** Other tabs answer at once, if they are awake. */
@@ -272,7 +271,7 @@ export class DeviceLock {
         });
         const { marks } = platform;
         for (const key of marks === undefined ? [] : keysOf(marks)) {
-          if (key.startsWith(`${name}/`) || places.test(key)) marks?.removeItem(key);
+          if (key.startsWith(`${name}/`) || isPlaceKey(key)) marks?.removeItem(key);
         }
         // A tab that was opened meanwhile has read what was there.
         this.#post({ kind: "erasing" });

@@ -6,6 +6,7 @@ import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import type { BlobId, SpaceTag } from "@skein/shared/id/id.ts";
 import { forgetBeside, namesBeside } from "./beside-database.ts";
 import type { Device } from "./device.ts";
+import { placeKeysOf } from "./place-keys.ts";
 
 const kept: readonly string[] = [stores.meta, stores.spaces, stores.leadership];
 
@@ -25,9 +26,7 @@ export async function untilFilesAreSent(
 /** Takes away all that the device keeps of it, but for the record that says so. */
 export async function forgetSpace(device: Device, tag: SpaceTag): Promise<void> {
   for (const name of namesBeside({ device, tag }, "")) forgetBeside({ device, tag }, name);
-  // Where somebody was in it (app-view.tsx, open-folders.ts).
-  for (const place of ["place", "folders"])
-    device.platform.marks?.removeItem(`skein.${place}.${tag}`);
+  for (const key of Object.values(placeKeysOf(tag))) device.platform.marks?.removeItem(key);
   const scope = deviceStores.filter((store) => !kept.includes(store));
   await device.kv.write(scope, "strict", async (tx) => {
     const { from, before } = beginningWith(tag);

@@ -1,0 +1,15 @@
+import { afterEach, expect, it } from "vitest";
+import { RememberedIds } from "./remembered-ids.ts";
+
+const key = "remembered ids";
+afterEach(() => localStorage.removeItem(key));
+
+it("the next page knows what each of two tabs has changed", () => {
+  new RememberedIds(key).set("a", true);
+  const [one, other] = [new RememberedIds(key), new RememberedIds(key)];
+  one.set("a", false);
+  other.set("b", true);
+  one.set("c", true);
+  expect(one.ids.get()).toEqual(new Set(["c"]));
+  expect(new RememberedIds(key).ids.get()).toEqual(new Set(["b", "c"]));
+});
