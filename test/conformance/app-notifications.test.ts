@@ -302,7 +302,7 @@ it("a mention that is edited in while the device waits for that is told of", asy
   await vi.waitFor(() => expect(heard.at(-1)).toContain("Ben mentions you"), eventually);
 });
 
-it("a notification of a comment leads to the comment", async () => {
+it("a notification of a comment leads to the comment, and a mention in one is counted", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   await wantNotifications(ana);
   const note = await ben.space.createNote("Plans");
@@ -311,6 +311,12 @@ it("a notification of a comment leads to the comment", async () => {
   await vi.waitFor(() => expect(ana.space.news.get()).toHaveLength(1), eventually);
   const address = `/#/s/${ana.space.tag}/n/${note}/m/${ana.space.news.get()[0]?.first}`;
   await vi.waitFor(() => expect(ana.browser.tray.addresses).toEqual([address]), eventually);
+  // Of comments only those count on the icon, and in the title, that name this person.
+  await comments.channel.post("Do you know, @Ana?");
+  await expect.poll(() => ana.space.news.get()[0]?.count, eventually).toBe(2);
+  await expect.poll(() => ana.browser.tray.count, eventually).toBe(1);
+  await ben.space.trashNote(note, true);
+  await expect.poll(() => ana.browser.tray.count, eventually).toBe(0);
   comments.close();
 });
 

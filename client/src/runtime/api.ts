@@ -181,7 +181,7 @@ export interface SpacePutAway {
 export interface SpaceSummary {
   readonly tag: SpaceTag;
   readonly name: string;
-  /** As far as this person wants to be called for it. */
+  /** As far as this person wants to be called for it; of comments those that name them. */
   readonly unread: number;
 }
 

@@ -277,11 +277,13 @@ export class LiveSpace implements Space {
     this.#undo.push(() => ending.close());
     this.sharesReads = derived([device.privacy.sharing(tag)], (sharing) => sharing?.shares ?? true);
     this.summary = derived(
-      [this.name, this.channels, this.inner.unread],
-      (name, channels, inner) => ({
+      [this.name, this.channels, this.inner.unread, this.news],
+      (name, channels, inner, news) => ({
         tag,
         name,
-        unread: channels.reduce((sum, { wanted }) => sum + wanted, inner),
+        unread:
+          channels.reduce((sum, { wanted }) => sum + wanted, inner) +
+          news.reduce((sum, { note, mentions }) => sum + (note ? mentions.length : 0), 0),
       }),
       sameValue,
     );
