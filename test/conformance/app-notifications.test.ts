@@ -329,3 +329,19 @@ it("nothing of a space that was left stays on the screen", async () => {
   await ana.tab.app.leave(ana.space.tag);
   await expect.poll(() => tray.shown(), eventually).toEqual([]);
 });
+
+it("nor what was on its way to the screen when the space was left", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await wantNotifications(ana);
+  const { tray } = ana.browser;
+  const { show } = tray;
+  tray.show = async (...what) => {
+    await ana.tab.app.leave(ana.space.tag);
+    await expect.poll(() => ana.tab.app.space(ana.space.tag), eventually).toBeUndefined();
+    await pause();
+    await show(...what);
+  };
+  await say(ben, "Between us");
+  await expect.poll(() => tray.heard, eventually).toHaveLength(1);
+  await expect.poll(() => tray.lines, eventually).toEqual([]);
+});

@@ -114,10 +114,8 @@ export class Notifier {
       if (spaces.includes(space)) continue;
       for (const each of undo) each();
       this.#watched.delete(space);
-      this.#asked.delete(space);
-      this.#takeAway(space.tag).catch((error: unknown) =>
-        this.#options.device.troubles.storage("notifications", error),
-      );
+      // In its turn: something of it may be on its way to the screen.
+      this.#ask(space, 0);
     }
     for (const space of spaces) {
       const { core } = space;
@@ -172,7 +170,7 @@ export class Notifier {
       if (!onlookers.areThere && this.#isCatchingUp(space, asked)) continue;
       this.#asked.delete(space);
       try {
-        await this.#tell(space);
+        await (this.#watched.has(space) ? this.#tell(space) : this.#takeAway(space.tag));
         device.troubles.storage("notifications", undefined);
       } catch (error) {
         // The next change is occasion enough to try again.
