@@ -3,8 +3,10 @@ import type { ReactNode } from "react";
 import { createRoot, type Root } from "react-dom/client";
 import { afterEach, expect, it, vi } from "vitest";
 import { page } from "vitest/browser";
+import { BareButton } from "./bare-button.tsx";
 import { Dialog } from "./dialog.tsx";
 import { Switch } from "./field.tsx";
+import { Menu } from "./menu.tsx";
 import "./base.css";
 
 let root: Root;
@@ -32,6 +34,19 @@ it("does not stay over the page that somebody goes back to", async () => {
   const onClose = await opened();
   history.back();
   await expect.poll(() => onClose).toHaveBeenCalledOnce();
+});
+
+it("nor does a menu stay over where a notification leads", async () => {
+  root = createRoot(document.body.appendChild(document.createElement("div")));
+  root.render(
+    <Menu label="More" groups={[[{ id: "mute", label: "Mute", onAction: () => {} }]]}>
+      <BareButton>More</BareButton>
+    </Menu>,
+  );
+  await page.getByRole("button", { name: "More" }).click();
+  await expect.element(page.getByRole("menu")).toBeVisible();
+  location.hash = "elsewhere";
+  await expect.element(page.getByRole("menu")).not.toBeInTheDocument();
 });
 
 it("is what the Back of a phone closes first", async () => {

@@ -1,5 +1,5 @@
 /** Dialogs in the middle, sheets from the side. Nothing that the app needs to be painted first. */
-import { useEffect, useEffectEvent, type ReactNode } from "react";
+import { useEffect, type ReactNode } from "react";
 import { Dialog as AriaDialog, Heading, Modal, ModalOverlay } from "react-aria-components";
 import { X } from "lucide-react";
 import { IconButton } from "./button.tsx";
@@ -16,24 +16,6 @@ function useEscape(onClose: () => void): void {
     document.addEventListener("keydown", press);
     return () => document.removeEventListener("keydown", press);
   }, [onClose]);
-}
-
-/** Not in Safari, nor in TypeScript's library. https://html.spec.whatwg.org/#closewatcher */
-declare const CloseWatcher: (new (options: { signal: AbortSignal }) => EventTarget) | undefined;
-
-/** Android's Back closes it, and nothing else. Where Back goes to another page, it does not stay over that. */
-function useBack(onClose: () => void): void {
-  const close = useEffectEvent(onClose);
-  useEffect(() => {
-    const quit = new AbortController();
-    const { signal } = quit;
-    addEventListener("popstate", () => close(), { signal });
-    // With a keyboard it would hear Escape, which is seen to.
-    if (typeof CloseWatcher !== "undefined" && matchMedia("(pointer: coarse)").matches) {
-      new CloseWatcher({ signal }).addEventListener("close", () => close());
-    }
-    return () => quit.abort();
-  }, []);
 }
 
 export interface DialogProps {
@@ -55,7 +37,6 @@ export function Dialog({
   hidesTitle = false,
 }: DialogProps) {
   useEscape(onClose);
-  useBack(onClose);
   return (
     <ModalOverlay
       className={`scrim scrim-${place}`}
@@ -67,7 +48,7 @@ export function Dialog({
     >
       <Modal className={place === "side" ? "sheet" : `dialog dialog-${size}`}>
         <AriaDialog className="dialog-body" aria-label={title}>
-          <Covers />
+          <Covers onClose={onClose} />
           {!hidesTitle && (
             <div className="dialog-head">
               <Heading slot="title" level={2} className="dialog-title">

@@ -33,7 +33,7 @@ export function MenuPopover({
 }: Pick<MenuProps, "label" | "groups" | "placement"> & Opened) {
   return (
     <Popover {...place(opened)} placement={placement} aria-label={label}>
-      <Covers />
+      <Covers onClose={() => opened.onOpenChange(false)} />
       <AriaMenu
         className="menu"
         aria-label={label}
@@ -71,7 +71,7 @@ export function PanelPopover({
 }: Pick<PanelProps, "label" | "content"> & Opened) {
   return (
     <Popover {...place(opened)} placement="bottom end">
-      <Covers />
+      <Covers onClose={() => opened.onOpenChange(false)} />
       <AriaDialog className="panel-popover" aria-label={label}>
         {content(() => opened.onOpenChange(false))}
       </AriaDialog>
