@@ -57,16 +57,7 @@ export function NotificationSettings() {
         <Switch isOn={quiet !== undefined} onChange={(on) => setQuiet(on ? night : undefined)}>
           Quiet hours
         </Switch>
-        {quiet !== undefined && (
-          <div className="quiet-hours">
-            <Time
-              label="From"
-              value={quiet.from}
-              onChange={(from) => setQuiet({ ...quiet, from })}
-            />
-            <Time label="to" value={quiet.to} onChange={(to) => setQuiet({ ...quiet, to })} />
-          </div>
-        )}
+        {quiet !== undefined && <Hours kept={quiet} onChange={setQuiet} />}
         <p className="field-hint">
           Then none of your devices notifies you. What comes meanwhile is there as unread.
         </p>
@@ -75,31 +66,39 @@ export function NotificationSettings() {
   );
 }
 
-interface TimeProps {
-  readonly label: string;
-  readonly value: string;
-  readonly onChange: (value: string) => void;
+interface HoursProps {
+  readonly kept: QuietHours;
+  readonly onChange: (hours: QuietHours) => void;
 }
 
-function Time({ label, value, onChange }: TimeProps) {
-  // The setting follows when it is on the disk: put back meanwhile, the field would forget the digit before.
-  const [typed, setTyped] = useState<string>();
+function Hours({ kept, onChange }: HoursProps) {
+  // The setting follows when it is on the disk: put back meanwhile, it would undo the digit or the field before.
+  const [typed, setTyped] = useState<QuietHours>();
+  const shown = typed ?? kept;
+  const field = (end: keyof QuietHours) => (
+    <input
+      className="input"
+      type="time"
+      required
+      value={shown[end]}
+      onChange={({ target: { value } }) => {
+        const now = { ...shown, [end]: value };
+        setTyped(now);
+        // Empty while only a part of it is typed.
+        if (value !== "") onChange({ from: now.from || kept.from, to: now.to || kept.to });
+      }}
+    />
+  );
   return (
-    <label>
-      {label}
-      <input
-        className="input"
-        type="time"
-        required
-        value={typed ?? value}
-        onBlur={() => setTyped(undefined)}
-        onChange={(event) => {
-          setTyped(event.target.value);
-          // Empty while only a part of it is typed.
-          if (event.target.value !== "") onChange(event.target.value);
-        }}
-      />
-    </label>
+    <div
+      className="quiet-hours"
+      onBlur={({ currentTarget, relatedTarget }) => {
+        if (!currentTarget.contains(relatedTarget)) setTyped(undefined);
+      }}
+    >
+      <label>From{field("from")}</label>
+      <label>to{field("to")}</label>
+    </div>
   );
 }
 
