@@ -148,6 +148,9 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await b.page.getByRole("button", { name: "Save" }).click();
   await expect(a.page.getByText("Ben set messages to disappear after 7 days")).toBeVisible();
   await expect(a.page.getByRole("button", { name: "Disappears after 7 days" })).toBeVisible();
+  // As an old notification does.
+  await b.page.evaluate(() => (location.hash += "/m/1@00:1:0"));
+  await expect(b.page.getByText("That message has disappeared, or is not")).toBeVisible();
   // That button goes with what it says, and the keys go on in the composer.
   await a.composer.press("ArrowLeft");
   await a.page.getByRole("button", { name: "Disappears after 7 days" }).press("Enter");

@@ -53,12 +53,17 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
     });
     attempt(led, "The messages there could not be read. Try again.");
   }, []);
+  // Of one that has disappeared nothing is left that would tell.
+  const notHere =
+    row?.stays === undefined
+      ? "That message is not on this device yet."
+      : "That message has disappeared, or is not on this device yet.";
   const seek = useCallback(
     (message: string) => {
       if (openChannel === undefined) return;
-      lead(openChannel.reach(message), "That message is not on this device yet.");
+      lead(openChannel.reach(message), notHere);
     },
-    [openChannel, lead],
+    [openChannel, lead, notHere],
   );
   const filesOf = side?.kind === "files" ? side.channel : id;
   useEffect(() => {
