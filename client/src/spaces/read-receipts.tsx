@@ -16,9 +16,9 @@ export function ReadReceipts() {
         <InSpace key={tag} tag={tag} name={name} />
       ))}
       <p className="field-hint">
-        Where this is off, nobody sees what you have read, and you do not see what they have. When
-        you turn it on again they see how far you have read by then. A device of yours that is
-        offline follows when it connects.
+        Where this is off, nobody sees what you read from then on, and you do not see what they have
+        read. When you turn it on again they see how far you have read by then. A device of yours
+        that is offline follows when it connects.
       </p>
     </fieldset>
   );
