@@ -79,6 +79,9 @@ test("who joins by a link to read along finds no place to write, forges nothing,
   await removeAndSay("While Ben is there");
   await expect(told).toBeVisible();
   expect(await back.messages()).toEqual(["Who is there?", "While Ben is away"]);
+  await ana.tab.tick("Who is there?").click();
+  const info = page.getByRole("complementary", { name: "Message info" });
+  await expect(info.getByRole("listitem")).toHaveText([/Ben.*no longer a member/]);
 });
 
 /** In a page, before the app: keeps the sockets that it opens. */

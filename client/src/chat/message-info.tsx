@@ -101,7 +101,9 @@ function Members({ info }: { readonly info: MessageInfo }) {
                   <Avatar id={member.member} name={member.name} size={24} />
                   <span className="sync-words">
                     <bdi className="sync-label">{names.get(member.member) ?? member.name}</bdi>
-                    <span className="sync-aside">{memberWords(member, nowMs)}</span>
+                    <span className="sync-aside">
+                      {memberWords(member, names.has(member.member), nowMs)}
+                    </span>
                     {member.devices.length > 1 &&
                       member.devices.map((device, at) => (
                         <span key={device.replica} className="sync-aside">
@@ -218,12 +220,18 @@ const timeLeft = (untilMs: number, nowMs: number): string =>
     ? untilWords(untilMs, nowMs)
     : counted(Math.round((untilMs - nowMs) / dayMs), "day");
 
-function memberWords(member: MessageInfo["members"][number], nowMs: number): string {
+function memberWords(
+  member: MessageInfo["members"][number],
+  isHere: boolean,
+  nowMs: number,
+): string {
   const when = member.byMs === undefined ? "" : byWords(member.byMs, nowMs);
   // Others' marks would stay away for ever, and nobody should wait for them.
   const isSilent = member.level === "delivered" && !member.sharesReads;
   const silent = isSilent ? "does not tell what they read" : "";
-  const words = [when, silent].filter((part) => part !== "").join(", ");
+  const words = [when, isHere ? silent : "no longer a member"]
+    .filter((part) => part !== "")
+    .join(", ");
   return words || (member.level === "waiting" ? "not on a device yet" : "");
 }
 
