@@ -62,6 +62,25 @@ test("ticks and message info tell each step when it is true, and not before", as
   await ben.tab.page.keyboard.press("Escape");
   await expect(ana.tab.tick("three")).toHaveAccessibleName(/Read by everyone/);
 
+  // Who misses a message is offered notifications, and is told of the next one.
+  const offer = ana.tab.page.getByRole("button", { name: "Notify me" });
+  const anas = await attentionOf(ana.tab);
+  await expect(offer).toBeHidden();
+  await anas.away();
+  await ben.tab.say("Ana?");
+  await expect(offer).toBeVisible();
+  await anas.back();
+  await expect(ben.tab.tick("Ana?")).toHaveAccessibleName(/Read by everyone/);
+  await ana.context.grantPermissions(["notifications"]);
+  await offer.click();
+  await expect(ana.tab.page.getByText("Notifications are on")).toBeVisible();
+  await expect(offer).toBeHidden();
+  await ana.tab.page.getByRole("button", { name: "Close notice" }).click();
+  await anas.away();
+  await ben.tab.say("Still there?");
+  await expect.poll(() => notificationsOf(ana.tab.page)).toEqual(["Ben in #general"]);
+  await anas.back();
+
   // A third member who has gone home: the one who is there has read it, she has not got it.
   const cleo = await arrive(browser, relay, "Cleo");
   await cleo.tab.join(link);

@@ -1,11 +1,14 @@
 /** What is wrong or worth knowing for the whole tab, above what is open. Never a pop-up. */
-import { useState, type ReactNode } from "react";
+import { useEffect, useState, type ReactNode } from "react";
 import { MonitorSmartphone, X } from "lucide-react";
 import type { Trouble } from "../runtime/api.ts";
-import { useSpace, useWays } from "../ui/app-context.ts";
+import { Cell } from "../runtime/observable.ts";
+import { useApp, useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
+import { isElsewhere } from "../ui/attention.ts";
 import { Button, IconButton } from "../ui/button.tsx";
-import { useNow, useObservable } from "../ui/observable.ts";
+import { later, Meanwhile } from "../ui/later.tsx";
+import { useNow, useObservable, useShown } from "../ui/observable.ts";
 import { dayWords, sameDay } from "../ui/time-words.ts";
 import { Shape } from "../ui/shape.tsx";
 import { waitingUpdate } from "../updates.ts";
@@ -30,7 +33,31 @@ export function TroublesBar({ isTalking }: { readonly isTalking: boolean }) {
           </span>
         </p>
       )}
+      <MissedLine />
     </Troubles>
+  );
+}
+
+// Where it cannot be loaded the settings still have the switch.
+const NotifyOffer = later(() =>
+  import("./notify-offer.tsx").then(
+    (part) => part.NotifyOffer,
+    () => () => null,
+  ),
+);
+const hasMissed = new Cell(false);
+
+/** It comes while the person is elsewhere, so nothing moves under their hand. */
+function MissedLine() {
+  const unread = useShown(useApp().spaces, (all) => all.reduce((sum, one) => sum + one.unread, 0));
+  useEffect(() => {
+    if (unread > 0 && isElsewhere()) hasMissed.set(true);
+  }, [unread]);
+  if (!useObservable(hasMissed)) return null;
+  return (
+    <Meanwhile>
+      <NotifyOffer />
+    </Meanwhile>
   );
 }
 

@@ -13,6 +13,9 @@ export const attention = new Cell(false);
 
 const update = () => attention.set(isActive && overlays === 0);
 
+/** Not for something that lies on top: they are at another window, or at none. */
+export const isElsewhere = (): boolean => !isActive;
+
 /** Begins to watch; once, when the app starts. @param active that of the page, by which presence and notifications go too. */
 export function watchAttention(active: Observable<boolean>): void {
   const look = () => {
