@@ -97,6 +97,19 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await expect(
     b.page.getByRole("button", { name: "Picture plums.png" }).locator("img"),
   ).toBeVisible();
+  // It fits into the window; in its actual size the arrow keys move it, and a click makes it fit again.
+  await b.page.getByRole("button", { name: "Picture plums.png" }).click();
+  const viewer = b.page.getByRole("dialog", { name: "plums.png" });
+  const [large, actual] = [viewer.getByRole("img"), viewer.getByRole("group")];
+  await viewer.getByRole("button", { name: "Actual size" }).waitFor();
+  await expect(viewer).toBeInViewport({ ratio: 1 });
+  await viewer.getByRole("button", { name: "Actual size" }).press("Enter");
+  await expect(large).toHaveJSProperty("clientHeight", a.page.viewportSize()?.height);
+  await b.page.keyboard.press("ArrowDown");
+  await expect(actual).not.toHaveJSProperty("scrollTop", 0);
+  await actual.click();
+  await expect(large).toBeInViewport({ ratio: 1 });
+  await b.page.keyboard.press("Escape");
   const [saved] = await Promise.all([
     b.page.waitForEvent("download"),
     b.page.getByRole("button", { name: "Save letter.txt" }).click(),

@@ -1,5 +1,5 @@
-/** A picture as large as the screen lets it be; until it has come, the small one. */
-import { Download } from "lucide-react";
+/** A picture as large as the screen lets it be, or in its actual size; until it has come, the small one. */
+import { Download, ZoomIn, ZoomOut } from "lucide-react";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { SpaceFiles } from "../runtime/files.ts";
 import { Button } from "../ui/button.tsx";
@@ -10,6 +10,7 @@ import { previewPixelsMax } from "./picture-kind.ts";
 import { saveFile } from "./save-file.ts";
 import { usePicture } from "./use-picture.ts";
 import { useTryNow } from "./use-try-now.ts";
+import { useZoom } from "./use-zoom.ts";
 import "./picture-dialog.css";
 
 export interface PictureDialogProps {
@@ -26,19 +27,40 @@ export function PictureDialog({ files, file, onMessage, onClose }: PictureDialog
   const name = plainName(file.name);
   const transfer = place.kind === "away" ? place.transfer : undefined;
   const tryNow = useTryNow(transfer?.stands);
+  const { frame, image, size, toggle, toggleAt } = useZoom(picture);
   return (
     <Dialog title={name} size="wide" onClose={onClose}>
-      <div className="dialog-content picture-dialog">
+      <div className="dialog-content picture-dialog" data-size={size}>
         {isNone ? (
           <p>This file is no picture that can be shown, whatever its message says.</p>
         ) : (
-          shown !== undefined && <img src={shown} alt={name} />
+          <div
+            ref={frame}
+            className="picture-frame"
+            {...(size === "actual" && {
+              role: "group",
+              "aria-label": "In its actual size. Arrow keys move it",
+              tabIndex: 0,
+            })}
+          >
+            {/* Keys have the button below. */}
+            {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions */}
+            {shown !== undefined && <img ref={image} src={shown} alt={name} onClick={toggleAt} />}
+          </div>
         )}
         <div className="dialog-actions">
           <p className="picture-state" aria-live="polite">
             {transfer === undefined ? bytesInWords(file.object.size) : transferWords(transfer)}
           </p>
           {tryNow && <Button onPress={tryNow}>Try now</Button>}
+          {size !== "whole" && (
+            <Button
+              icon={size === "actual" ? <ZoomOut aria-hidden /> : <ZoomIn aria-hidden />}
+              onPress={toggle}
+            >
+              {size === "actual" ? "Fit to window" : "Actual size"}
+            </Button>
+          )}
           {onMessage && (
             <Button
               look="quiet"
