@@ -154,6 +154,11 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await b.page.getByRole("menuitem", { name: "Pin to the top" }).click();
   await expect(b.page.getByRole("link", { name: /Ana.*pinned/ })).toBeVisible();
   await b.page.getByRole("button", { name: "More about Ana" }).last().click();
+  await b.page.getByRole("menuitem", { name: "Mute" }).click();
+  await expect(
+    b.page.getByRole("link", { name: /Ana.*muted/ }).locator(".lucide-bell-off"),
+  ).toBeVisible();
+  await b.page.getByRole("button", { name: "More about Ana" }).last().click();
   await b.page.getByRole("menuitem", { name: "Disappearing messages" }).click();
   await expect(b.page.getByText("Choose a number of days")).toBeVisible();
   await b.page.getByLabel("New messages stay").selectOption("7 days");

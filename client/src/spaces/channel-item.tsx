@@ -1,5 +1,5 @@
 /** A channel or a conversation in the lists. */
-import { Hash, Lock, Pin, Users } from "lucide-react";
+import { BellOff, Hash, Lock, Pin, Users } from "lucide-react";
 import type { ChannelRow, ConversationRow } from "../runtime/api.ts";
 import { SpaceContext, useApp, useSpace } from "../ui/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";
@@ -63,8 +63,9 @@ export function ChannelItem({
         )}
         <bdi className={`row-label${wanted > 0 ? " row-unread" : ""}`}>{name}</bdi>
         {conversation?.kind === "private" && <span className="visually-hidden">, private</span>}
-        {pinned && <Pin className="row-pin" aria-hidden />}
+        {pinned && <Pin className="row-sign" aria-hidden />}
         {pinned && <span className="visually-hidden">, pinned</span>}
+        {notify === "none" && <BellOff className="row-sign" aria-hidden />}
         {notify === "none" && <span className="visually-hidden">, muted</span>}
         <Unread count={unread} isQuiet={wanted === 0} />
       </a>
