@@ -1,4 +1,4 @@
-/** That messages of a channel disappear: where somebody has set it, and where the next one is written. */
+/** That messages of a channel disappear: where somebody has set it, at those that do, and where the next one is written. */
 import { Timer } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelStays } from "@skein/shared/space/catalog-view.ts";
@@ -31,20 +31,36 @@ export function StaysLine({ stays: { days, setBy } }: { readonly stays: ChannelS
   );
 }
 
-/** Beside the composer; nothing where messages stay. */
+/** What is set now does not tell: a message keeps the time that it was written with. */
+export function Disappears() {
+  return (
+    <span className="message-time stays-sign">
+      <Timer aria-hidden />
+      disappears
+    </span>
+  );
+}
+
+/** Below the messages; nothing where messages stay. */
 export function StaysHint({ channel }: { readonly channel: DocumentId }) {
   const { show } = useWays();
   const space = useSpace();
   const days = useStays(channel)?.days ?? 0;
   const mayWrite = useMayWrite();
-  if (days === 0 || !mayWrite) return null;
-  return (
-    <BareButton
-      className="stays-hint"
-      onPress={() => show({ kind: "stays", channel, space: space.tag })}
-    >
+  if (days === 0) return null;
+  const words = (
+    <>
       <Timer aria-hidden />
       Disappears after {counted(days, "day")}
+    </>
+  );
+  if (!mayWrite) return <span className="stays-sign">{words}</span>;
+  return (
+    <BareButton
+      className="stays-sign stays-hint"
+      onPress={() => show({ kind: "stays", channel, space: space.tag })}
+    >
+      {words}
     </BareButton>
   );
 }

@@ -186,6 +186,23 @@ it("an edit ends with its message, and what was written before it goes on", asyn
   await expect.poll(onDisk, eventually).toBe("half a sen");
 });
 
+it("a message that will disappear says so, whatever is set later; who only reads is told what is set", async () => {
+  await say("Quinces");
+  await space.setStays(general, 7);
+  await expect.element(page.getByText(/Disappears after 7 days/), eventually).toBeVisible();
+  await say("Plums");
+  await space.setStays(general, 0);
+  await expect.element(page.getByText(/set messages to stay/), eventually).toBeVisible();
+  await expect.element(message("Plums").getByText("disappears")).toBeVisible();
+  expect(message("Quinces").getByText("disappears").elements()).toEqual([]);
+  await space.setStays(general, 1);
+  await show(undefined);
+  vi.spyOn(space.myRole, "get").mockReturnValue("reader");
+  await show(general, <textarea />);
+  await expect.element(page.getByText(/^You can read what is said/), eventually).toBeVisible();
+  await expect.element(page.getByText("Disappears after 1 day")).toBeVisible();
+});
+
 it("a message that has disappeared is not shown as what is edited", async () => {
   await space.setStays(general, 7);
   await expect.element(page.getByText(/Disappears after 7 days/), eventually).toBeVisible();

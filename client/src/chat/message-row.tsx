@@ -11,6 +11,7 @@ import { useMayWrite } from "../ui/may-write.ts";
 import { useLate, useObservable } from "../ui/observable.ts";
 import { Shape } from "../ui/shape.tsx";
 import { clockTime } from "../ui/time-words.ts";
+import { Disappears } from "./channel-stays.tsx";
 import { MessageActions } from "./message-actions.tsx";
 import { MessageQuote } from "./message-quote.tsx";
 import { MessageReactions } from "./message-reactions.tsx";
@@ -124,6 +125,7 @@ export const MessageRow = memo(function MessageRow({
           <time className="message-time" dateTime={new Date(atMs).toISOString()}>
             {time}
           </time>
+          {message.expiresMs !== undefined && <Disappears />}
         </p>
       )}
       {message.answers && (

@@ -43,6 +43,13 @@ describe("the rows of a channel", () => {
     expect(rowsOf([], undefined)).toEqual([]);
   });
 
+  it("keep what disappears in runs of its own, which a message that is being saved does not break", () => {
+    const going = (key: string) => ({ ...message(key, "ana", noon), expiresMs: noon + minute });
+    const saving = { ...message("d", "ana", noon), pending: true };
+    const messages = [message("a", "ana", noon), going("b"), going("c"), saving, going("e")];
+    expect(drawn(rowsOf([...messages, message("f", "ana", noon)], undefined))).toBe("|ABcdeF");
+  });
+
   it("group what one author wrote without a pause", () => {
     const messages = [
       message("a", "ana", noon),

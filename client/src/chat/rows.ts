@@ -67,5 +67,8 @@ function placeOf({ atMs, isForEver, hasOlder, hasNewer }: SetStays, messages: re
 
 function continues(before: Message, message: Message): boolean {
   if (before.author !== message.author || before.authorName !== message.authorName) return false;
+  // The head of a run says whether it disappears. Of what is still being saved that is not known.
+  const isAlike = (before.expiresMs === undefined) === (message.expiresMs === undefined);
+  if (!isAlike && !before.pending && !message.pending) return false;
   return Math.abs(message.atMs - before.atMs) <= runPauseMsMax;
 }
