@@ -14,7 +14,7 @@ import { attempt } from "../ui/attempt.ts";
 import { BareButton } from "../ui/bare-button.tsx";
 import { IconButton } from "../ui/button.tsx";
 import { isComposing, isPlain, isSending } from "../ui/keys.ts";
-import { bytesInWords } from "../ui/list-words.ts";
+import { bytesInWords, bytesOverInWords } from "../ui/list-words.ts";
 import { Failure } from "../ui/failure.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
 import { useLate, useMaybeObservable, useObservable } from "../ui/observable.ts";
@@ -387,7 +387,7 @@ function problemWords(result: Exclude<PostResult, { kind: "posted" }>): string {
     case "empty":
       return "There is nothing to send.";
     case "too long":
-      return `This is ${bytesInWords(result.bytes)}; a message holds ${bytesInWords(result.bytesMax)}. Send it in parts, or put it into a note.`;
+      return `This is ${bytesOverInWords(result.bytes, result.bytesMax)}; a message holds ${bytesInWords(result.bytesMax)}. Send it in parts, or put it into a note.`;
     case "not text":
       return "This contains characters that are not text. Remove them and try again.";
   }

@@ -29,7 +29,7 @@ it("what is too large, or too much for one message, is refused before it is read
   const slice = vi.spyOn(film, "slice");
   chosen.add([film], 100 * million);
   expect(chosen.problem.get()).toBe(
-    "“film.mp4” has 100 MB; a file may have 100 MB. Settings can allow more.",
+    "“film.mp4” has just over 100 MB; a file may have 100 MB. Settings can allow more.",
   );
   expect([slice.mock.calls, chosen.all.get()]).toEqual([[], []]);
   chosen.add([fileOf("one", 200 * million), fileOf("two", 200 * million)], 250 * million);

@@ -14,7 +14,7 @@ import { piecesOf } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceFiles } from "../runtime/files.ts";
 import { Cell } from "../runtime/observable.ts";
-import { bytesInWords, namesInWords } from "../ui/list-words.ts";
+import { bytesInWords, bytesOverInWords, namesInWords } from "../ui/list-words.ts";
 import { plainName } from "./file-words.ts";
 import { previewPixelsMax } from "./picture-kind.ts";
 import { previewOf } from "./preview.ts";
@@ -139,7 +139,7 @@ export class ChosenFiles {
     const all = this.all.get();
     if (size > bytesMax) {
       const more = bytesMax < greatest ? " Settings can allow more." : "";
-      return `“${name}” has ${bytesInWords(size)}; a file may have ${bytesInWords(bytesMax)}.${more}`;
+      return `“${name}” has ${bytesOverInWords(size, bytesMax)}; a file may have ${bytesInWords(bytesMax)}.${more}`;
     }
     if (all.length >= filesMax) return `A message has up to ${filesMax} files. Send these first.`;
     const pieces = [...all, { size }].reduce((sum, each) => sum + piecesOf(each.size) + 1, 0);

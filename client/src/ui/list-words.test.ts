@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { bytesInWords, counted, namesInWords } from "./list-words.ts";
+import { bytesInWords, bytesOverInWords, counted, namesInWords } from "./list-words.ts";
 
 describe("names in words", () => {
   it.each([
@@ -17,6 +17,11 @@ it("one is not many", () => {
   expect(counted(1, "device")).toBe("1 device");
   expect(counted(0, "device")).toBe("0 devices");
   expect(counted(1_200, "entry", "entries")).toBe("1,200 entries");
+});
+
+it("what is too much never reads the same as its limit", () => {
+  expect(bytesOverInWords(100_400_000, 100e6)).toBe("just over 100 MB");
+  expect(bytesOverInWords(100_600_000, 100e6)).toBe("101 MB");
 });
 
 it("bytes come in the unit that fits", () => {

@@ -22,3 +22,9 @@ export function bytesInWords(bytes: number): string {
   if (bytes < 1e9) return `${(bytes / 1e6).toFixed(bytes < 1e7 ? 1 : 0)} MB`;
   return `${(bytes / 1e9).toFixed(1)} GB`;
 }
+
+/** Of more than is allowed: rounded, it may be the very limit. */
+export function bytesOverInWords(bytes: number, bytesMax: number): string {
+  const words = bytesInWords(bytes);
+  return words === bytesInWords(bytesMax) ? `just over ${words}` : words;
+}

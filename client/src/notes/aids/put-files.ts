@@ -4,7 +4,7 @@ import { type AttachedFile, fileNameOf, nameOfObject } from "@skein/shared/chat/
 import { previewOf } from "../../files/preview.ts";
 import { largestOf, largestSetting } from "../../files/sizes.ts";
 import type { App, OpenNote, Space } from "../../runtime/api.ts";
-import { bytesInWords } from "../../ui/list-words.ts";
+import { bytesInWords, bytesOverInWords } from "../../ui/list-words.ts";
 import type { FileAttributes } from "../editor/note-file.ts";
 import { Place } from "../editor/place.ts";
 
@@ -30,7 +30,7 @@ export async function putFiles(
     for (const file of chosen) {
       const name = fileNameOf(file.name);
       if (file.size > bytesMax) {
-        refused = `“${name}” has ${bytesInWords(file.size)}; a file may have ${bytesInWords(bytesMax)}.`;
+        refused = `“${name}” has ${bytesOverInWords(file.size, bytesMax)}; a file may have ${bytesInWords(bytesMax)}.`;
         continue;
       }
       try {
