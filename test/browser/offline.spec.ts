@@ -100,6 +100,16 @@ test("working offline by choice holds everything back until it is switched off",
 
   const outbox = await ana.tab.openOutbox();
   await ana.tab.say("thought better of");
+  // The words of an edit that is cancelled come back with Undo.
+  await expect(ana.tab.tick("thought better of")).toHaveAccessibleName(/^Waiting/);
+  await ana.tab.composer.press("ArrowUp");
+  await ana.tab.page.getByLabel("Edited message").fill("thought better of it");
+  await ana.tab.page.keyboard.press("Enter");
+  await outbox.getByRole("button", { name: "Do not send “thought better of it”" }).click();
+  await expect(ana.tab.message("thought better of it")).toBeHidden();
+  await ana.tab.page.getByRole("button", { name: "Undo" }).click();
+  await expect(outbox).toContainText("thought better of it");
+  await expect(ana.tab.message("thought better of it")).toContainText("edited");
   await outbox.getByRole("button", { name: "Do not send “thought better of”" }).press("Enter");
   await expect(ana.tab.message("thought better of")).toBeHidden();
   await expect(outbox).toContainText("Only on this device (1)");

@@ -142,6 +142,26 @@ it("what never left is taken back for good, in every tab, and the rest goes out 
   await vi.waitFor(() => expect(again.space.sync.get()).toMatchObject({ equal: true }), eventually);
 });
 
+it("an edit that is taken back can be made again, unless a later one stands in its place", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { channel, space } = ana;
+  await channel.post("Plums");
+  await space.core.untilSent(space.core.head.get() + space.core.pending);
+  await vi.waitFor(() => expect(space.sync.get().waiting).toBe(0), eventually);
+  relay.stop();
+  await untilAlone(ana);
+  for (const words of ["Pears", "Quinces"])
+    await channel.edit(channel.messages.get()[0]?.key ?? "", words);
+  await waitsFor(ana, ["Pears", "Quinces"]);
+  expect(await space.takeBack(itemOf(ana, "Pears").key)).toMatchObject({ text: undefined });
+  const taken = await space.takeBack(itemOf(ana, "Quinces").key);
+  if (taken.kind !== "taken back") throw new Error(taken.kind);
+  expect(taken.text).toBe("Quinces");
+  await shows(ana, ["Plums"]);
+  await channel.edit(taken.edits ?? "", "Quinces");
+  await shows(ana, ["Quinces"]);
+});
+
 it("what became of a message is taken back, too, and files go with theirs", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ben.channel.post("a question");

@@ -902,12 +902,14 @@ export interface OutboxItem {
 
 export type TakenBack =
   /**
-   * `text` of a message, to be written again; undefined if it was none. `answers` and `files`: what it answered and
-   * had, for `OpenChannel.post`. Files stay here until they are said again or discarded (`SpaceFiles`).
+   * `text` of a message, or of the last edit of the message `edits`, to be written again; else undefined. `answers`
+   * and `files`: what it answered and had, for `OpenChannel.post`. Files stay here until they are said again or
+   * discarded (`SpaceFiles`).
    */
   | {
       readonly kind: "taken back";
       readonly text: string | undefined;
+      readonly edits: string | undefined;
       readonly answers: string | undefined;
       readonly files: readonly AttachedFile[];
     }

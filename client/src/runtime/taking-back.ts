@@ -21,10 +21,12 @@ const appliedWithinMs = 1_500;
 export async function takeBack(core: SpaceCore, seq: number): Promise<TakenBack> {
   const { device, tag } = core;
   await core.untilApplied(core.head.get(), appliedWithinMs);
-  const entries = await withChanges(core, seq);
+  const [first, ...later] = await ownFrom(core, seq);
+  // With what its author made of its message since: nobody would see that, and it would leave all the same.
+  const entries = first ? [first, ...later.filter((entry) => changes(core, first, entry))] : [];
   const hollow = await whileAway(core, () => makeHollow(device.kv, device.suite, tag, entries));
   if (hollow === undefined || hollow.length === 0) return { kind: "too late" };
-  const operations = hollow.flatMap(({ plain }) => plain?.operations ?? []);
+  const operations = operationsOf(hollow);
   const files = operations.flatMap((operation) =>
     operation.kind === fileKind ? (fileOf(operation) ?? []) : [],
   );
@@ -36,24 +38,24 @@ export async function takeBack(core: SpaceCore, seq: number): Promise<TakenBack>
   tellHollow(core, hollow);
   const isMessage = operations.some((operation) => postOf(operation) !== undefined);
   const said = operations.flatMap(wordsOf).slice(files.some(({ standsIn }) => standsIn) ? 1 : 0);
-  const text = isMessage ? (said.at(-1) ?? "") : undefined;
-  return { kind: "taken back", text, answers: operations.flatMap(answeredBy)[0], files };
+  const [answers] = namedBy("answer", operations);
+  // Made again, an edit would take the place of those that were made after it.
+  const editedLater = namedBy("edit", operationsOf(later));
+  const edits = isMessage
+    ? undefined
+    : namedBy("edit", operations).find((name) => !editedLater.includes(name));
+  const text = isMessage || edits !== undefined ? (said.at(-1) ?? "") : undefined;
+  return { kind: "taken back", text, edits, answers, files };
 }
 
-/**
- * The entry, and what its author made of its message since: nobody would see that, and it would leave all the
- * same. Oldest first.
- */
-async function withChanges(core: SpaceCore, seq: number): Promise<readonly OpenedEntry[]> {
+/** Oldest first, as far as they can be read. */
+async function ownFrom(core: SpaceCore, seq: number): Promise<readonly OpenedEntry[]> {
   const found: OpenedEntry[] = [];
   try {
     for (let next = seq; next <= core.head.get();) {
       const opened = await openOwn(core, next);
       if (opened.length === 0) break;
-      for (const entry of opened) {
-        const [message] = found;
-        if (message === undefined || changes(core, message, entry)) found.push(entry);
-      }
+      for (const entry of opened) found.push(entry);
       next += opened.length;
     }
   } catch (error) {
@@ -75,11 +77,12 @@ function changes(core: SpaceCore, message: OpenedEntry, { plain }: OpenedEntry):
   return plain?.operations.every(isOf) ?? false;
 }
 
-/** The message that it says another one answers. */
-function answeredBy(operation: RawOperation): readonly string[] {
-  const op = amendmentOf(operation);
-  return op?.kind === "answer" ? [nameOfStamp(op.message)] : [];
-}
+const operationsOf = (entries: readonly OpenedEntry[]): readonly RawOperation[] =>
+  entries.flatMap(({ plain }) => plain?.operations ?? []);
+
+/** The messages that they answer, or edit. */
+const namedBy = (kind: "answer" | "edit", operations: readonly RawOperation[]): readonly string[] =>
+  operations.map(amendmentOf).flatMap((op) => (op?.kind === kind ? nameOfStamp(op.message) : []));
 
 /** What a message says by it: the last counts. */
 function wordsOf(operation: RawOperation): readonly string[] {

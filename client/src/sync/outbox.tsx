@@ -175,17 +175,18 @@ async function takeBack(space: Space, { key, document }: OutboxItem): Promise<vo
   }
 }
 
-/** At the end: what stands in its place does nothing any more. */
+/** A message stands at the end then: what stands in its place does nothing any more. */
 async function writeAgain(
   space: Space,
   document: DocumentId,
-  { text = "", answers, files }: Taken,
+  { text = "", edits, answers, files }: Taken,
 ): Promise<void> {
   const lost = files.length > 0 ? await (await space.files()).say(files) : [];
   if (lost.length > 0) throw new Error("files are not here any more");
   const channel = await space.openChannel(document);
-  await channel.post(text, answers, files);
-  channel.close();
+  const writing =
+    edits === undefined ? channel.post(text, answers, files) : channel.edit(edits, text);
+  await writing.finally(() => channel.close());
 }
 
 /** Its files are kept while it can be undone. Where this tab does not live so long they go a day later. */
