@@ -419,6 +419,9 @@ it("a file on its way can be tried again now, or stopped with its message", asyn
   const connectNow = vi.spyOn(app, "connectNow");
   await again.click();
   expect(connectNow).toHaveBeenCalledOnce();
+  // When the button goes, the keys go on from its message.
+  await app.setOffline(true);
+  await expect.element(message("letter.txt"), eventually).toHaveFocus();
   await page.getByRole("button", { name: "Stop sending, and delete the message" }).click();
   await expect.element(message("Message deleted")).toBeVisible();
 });

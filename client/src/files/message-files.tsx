@@ -9,6 +9,7 @@ import { BareButton } from "../ui/bare-button.tsx";
 import { IconButton } from "../ui/button.tsx";
 import { bytesInWords } from "../ui/list-words.ts";
 import { Failure } from "../ui/failure.tsx";
+import { Fleeting } from "../ui/fleeting.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
 import { useObservable } from "../ui/observable.ts";
 import { plainName, transferWords } from "./file-words.ts";
@@ -128,9 +129,11 @@ function TryNow({ transfer, name, isStop }: StateProps) {
   const tryNow = useTryNow(transfer.stands);
   return (
     tryNow && (
-      <IconButton label={`Try ${name} again now`} excludeFromTabOrder={!isStop} onPress={tryNow}>
-        <RotateCw aria-hidden />
-      </IconButton>
+      <Fleeting>
+        <IconButton label={`Try ${name} again now`} excludeFromTabOrder={!isStop} onPress={tryNow}>
+          <RotateCw aria-hidden />
+        </IconButton>
+      </Fleeting>
     )
   );
 }

@@ -5,6 +5,7 @@ import type { SpaceFiles } from "../runtime/files.ts";
 import { Button } from "../ui/button.tsx";
 import { bytesInWords } from "../ui/list-words.ts";
 import { Dialog } from "../ui/dialog.tsx";
+import { Fleeting } from "../ui/fleeting.tsx";
 import { plainName, transferWords } from "./file-words.ts";
 import { previewPixelsMax } from "./picture-kind.ts";
 import { saveFile } from "./save-file.ts";
@@ -52,7 +53,11 @@ export function PictureDialog({ files, file, onMessage, onClose }: PictureDialog
           <p className="picture-state" aria-live="polite">
             {transfer === undefined ? bytesInWords(file.object.size) : transferWords(transfer)}
           </p>
-          {tryNow && <Button onPress={tryNow}>Try now</Button>}
+          {tryNow && (
+            <Fleeting>
+              <Button onPress={tryNow}>Try now</Button>
+            </Fleeting>
+          )}
           {size !== "whole" && (
             <Button
               icon={size === "actual" ? <ZoomOut aria-hidden /> : <ZoomIn aria-hidden />}

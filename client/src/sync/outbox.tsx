@@ -2,7 +2,7 @@
  * What exists only on this device, by conversation and note, oldest first: why it is still here, when it is
  * tried again, and taking back what nobody can have yet.
  */
-import { useRef } from "react";
+import { type RefObject, useRef } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Standstill } from "@skein/shared/device/file-transfers.ts";
 import { standstillWords } from "../files/file-words.ts";
@@ -12,6 +12,7 @@ import { faultWords, storageCaution } from "../spaces/trouble-words.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Button } from "../ui/button.tsx";
+import { Fleeting } from "../ui/fleeting.tsx";
 import { tell } from "../ui/notices.tsx";
 import { useNow, useObservable } from "../ui/observable.ts";
 import { Shape } from "../ui/shape.tsx";
@@ -52,7 +53,7 @@ export function Outbox() {
         </p>
       ) : (
         <>
-          <Reason />
+          <Reason heading={heading} />
           {caution !== undefined && <p className="panel-quiet">{caution}</p>}
           {groupsOf(shown).map(({ document, items }) => (
             <section key={document} className="outbox-group" aria-label={titleOf(document)}>
@@ -77,28 +78,35 @@ export function Outbox() {
       )}
       {/* Without a connection the reason above is theirs, too. */}
       {filesStand && (filesStand !== "offline" || outbox.length === 0) && (
-        <FileReason stands={filesStand} />
+        <FileReason stands={filesStand} heading={heading} />
       )}
     </section>
   );
 }
 
-function FileReason({ stands }: { readonly stands: Standstill }) {
+interface ReasonProps {
+  /** Where the focus goes when the button does. */
+  readonly heading: RefObject<HTMLElement | null>;
+}
+
+function FileReason({ stands, heading }: ReasonProps & { readonly stands: Standstill }) {
   const tryNow = useTryNow(stands);
   return (
     <p className="sync-line">
       <span className="sync-words">A file waits. {standstillWords(stands, "out")}.</span>
       {tryNow && (
-        <Button size="small" label="Try now to send files" onPress={tryNow}>
-          Try now
-        </Button>
+        <Fleeting heir={heading}>
+          <Button size="small" label="Try now to send files" onPress={tryNow}>
+            Try now
+          </Button>
+        </Fleeting>
       )}
     </p>
   );
 }
 
 /** Why nothing has left, and what can be done about it now. */
-function Reason() {
+function Reason({ heading }: ReasonProps) {
   const { app } = useWays();
   const space = useSpace();
   const { network, mayOnlyRead } = useObservable(space.sync);
@@ -111,15 +119,17 @@ function Reason() {
           : reasonWords(network, nowMs)}
       </span>
       {network.kind === "waiting" && (
-        <Button
-          size="small"
-          onPress={() => {
-            app.connectNow();
-            space.syncNow();
-          }}
-        >
-          Try now
-        </Button>
+        <Fleeting heir={heading}>
+          <Button
+            size="small"
+            onPress={() => {
+              app.connectNow();
+              space.syncNow();
+            }}
+          >
+            Try now
+          </Button>
+        </Fleeting>
       )}
     </p>
   );

@@ -1,0 +1,25 @@
+/** A button that is there only for a while, like "Try now". If it has the focus when it goes, that stays near. */
+import { type ReactNode, type RefObject, useLayoutEffect, useRef } from "react";
+
+export interface FleetingProps {
+  readonly children: ReactNode;
+  /** Stands before it, and gets the focus; else the message, panel or dialog around it does. */
+  readonly heir?: RefObject<HTMLElement | null>;
+}
+
+export function Fleeting({ children, heir }: FleetingProps) {
+  const around = useRef<HTMLSpanElement>(null);
+  useLayoutEffect(() => {
+    const [element, named] = [around.current, heir?.current];
+    // Called while it is still in the page. Afterwards nothing tells where the focus was.
+    return () => {
+      if (element?.contains(document.activeElement) !== true) return;
+      (named ?? element.closest<HTMLElement>("[tabindex]"))?.focus({ preventScroll: true });
+    };
+  }, [heir]);
+  return (
+    <span ref={around} style={{ display: "contents" }}>
+      {children}
+    </span>
+  );
+}
