@@ -656,11 +656,14 @@ it("that is refused says why, in the space too, and goes at once when somebody a
   };
   const receipt = await send(inner, await openGeneral(inner), "", [picture]);
   const sending = (await inner.files()).sending(picture);
+  const onNames = vi.fn<(names: readonly string[]) => void>();
+  (await inner.files()).watchStanding("no room there", onNames);
   await vi.waitFor(() => {
     // The picture itself is there.
     expect(inner.core.outgoing.get().size).toBe(1);
     expect(sending.get()?.stands).toBe("no room there");
     expect(ana.space.sync.get().filesStand).toBe("no room there");
+    expect(onNames).toHaveBeenLastCalledWith(["plums.png"]);
   }, eventually);
 
   hasRoom = true;
@@ -671,6 +674,7 @@ it("that is refused says why, in the space too, and goes at once when somebody a
     timeout: 7_000,
   });
   expect(ana.space.sync.get().filesStand).toBeUndefined();
+  await vi.waitFor(() => expect(onNames).toHaveBeenLastCalledWith([]), eventually);
 });
 
 it("that waits keeps its space from being put away, and so does what is written meanwhile", async () => {

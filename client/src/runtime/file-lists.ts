@@ -1,5 +1,5 @@
 /** Files as lists: those of a channel, and those that take up room on this device. */
-import { type AttachedFile, fileKind, nameOfObject } from "@skein/shared/chat/file.ts";
+import { type AttachedFile, fileKind, nameOfObject, objectsOf } from "@skein/shared/chat/file.ts";
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { signedId } from "@skein/shared/crdt/op/amendment.ts";
 import { type ChannelFile, filesAfter } from "@skein/shared/device/file-rows.ts";
@@ -82,9 +82,27 @@ export async function filesWhere(
   shelf: FileShelf,
   isHere: boolean,
 ): Promise<readonly ListedFile[]> {
-  const { kv } = core.device;
   const kept = new Set<BlobId>();
   for (const file of await shelf.all()) if (isWhole(file)) kept.add(nameOfObject(file.object));
+  return filesThat(core, ({ object }) => kept.has(nameOfObject(object)) === isHere);
+}
+
+/** The files of which those objects are the whole or the preview, the largest first. */
+export async function filesOf(
+  core: SpaceCore,
+  objects: readonly BlobId[],
+): Promise<readonly ListedFile[]> {
+  if (objects.length === 0) return [];
+  return filesThat(core, (file) =>
+    objectsOf(file).some((object) => objects.includes(nameOfObject(object))),
+  );
+}
+
+async function filesThat(
+  core: SpaceCore,
+  isMeant: (file: AttachedFile) => boolean,
+): Promise<readonly ListedFile[]> {
+  const { kv } = core.device;
   const files: ListedFile[] = [];
   let after: Parameters<typeof filesAfter>[2];
   for (;;) {
@@ -92,7 +110,7 @@ export async function filesWhere(
     const placed = await kv.read([stores.files], (tx) =>
       filesAfter(tx, core.tag, from, readAtOnce),
     );
-    const meant = placed.filter(({ file }) => kept.has(nameOfObject(file.object)) === isHere);
+    const meant = placed.filter(({ file }) => isMeant(file));
     for (const each of meant) {
       const listed = await listedFile(core, each);
       if (listed !== undefined) files.push(listed);

@@ -15,12 +15,19 @@ import {
 } from "@skein/shared/crypto/sealed-object.ts";
 import { DraftFiles } from "@skein/shared/device/draft-files.ts";
 import { FileShelf, isWhole, partPieces } from "@skein/shared/device/file-shelf.ts";
-import type { Transfer } from "@skein/shared/device/file-transfers.ts";
+import type { Standstill, Transfer } from "@skein/shared/device/file-transfers.ts";
 import type { OrderKey } from "@skein/shared/chat/order-key.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { pieceIdOf } from "@skein/shared/log/blob.ts";
 import type { Observable } from "./api.ts";
-import { changesFiles, type FilePage, filesIn, filesWhere, type ListedFile } from "./file-lists.ts";
+import {
+  changesFiles,
+  type FilePage,
+  filesIn,
+  filesOf,
+  filesWhere,
+  type ListedFile,
+} from "./file-lists.ts";
 import type { LeaderLink } from "./leader-link.ts";
 import { Cell, derived, Events, sameValue, Soon } from "./observable.ts";
 import { partsEveryMs, type SpaceCore } from "./space-core.ts";
@@ -212,6 +219,30 @@ export class SpaceFiles {
       },
       sameValue,
     );
+  }
+
+  /** Tells, until what this returns is called, the names of the files that do not go out for that reason. */
+  watchStanding(stands: Standstill, onNames: (names: readonly string[]) => void): () => void {
+    const standing = derived(
+      [this.#transfers, this.#core.outgoing],
+      (transfers, outgoing) =>
+        [...outgoing].filter((name) => transfers.get(name)?.stands === stands),
+      sameValue,
+    );
+    let turn = 0;
+    const look = async () => {
+      const mine = ++turn;
+      // That files wait can be said without their names.
+      const listed = await filesOf(this.#core, standing.get()).catch(() => []);
+      if (mine === turn) onNames(listed.map(({ file }) => file.name));
+    };
+    // A file goes out before its message is applied.
+    const undos = [standing, this.changes].map((each) => each.subscribe(() => void look()));
+    void look();
+    return () => {
+      turn++;
+      for (const undo of undos) undo();
+    };
   }
 
   /** Whichever tab leads, until it is here or nobody looks at it any more: then call what this returns. */

@@ -1,7 +1,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { expect, it } from "vitest";
 import type { OutboxItem } from "../runtime/api.ts";
-import { asideOf, groupsOf, labelOf, reasonWords, linesOf } from "./outbox-words.ts";
+import { asideOf, groupsOf, labelOf, reasonWords, linesOf, waitingWords } from "./outbox-words.ts";
 
 const item = (kind: OutboxItem["kind"], document: string, label = ""): OutboxItem => ({
   ...{ kind, label, document: document as DocumentId },
@@ -37,6 +37,14 @@ it("whoever looks is told why it waits, and until when", () => {
   const waiting = { kind: "waiting", relay: "a", retryAtMs: 8_000, reason: "" } as const;
   expect(reasonWords(waiting, 0)).toBe("The relay cannot be reached. Next try in 8 s.");
   expect(reasonWords({ kind: "off" }, 0)).toMatch(/^You work offline/);
+});
+
+it("files that wait are named, as far as their names are known", () => {
+  expect([[], ["a\u202E.png"], ["a", "b", "c", "d"]].map(waitingWords)).toEqual([
+    "A file waits.",
+    "“a.png” waits.",
+    "“a”, “b” and 2 others wait.",
+  ]);
 });
 
 it("the changes of a note are one line, where the first of them stood", () => {

@@ -1,7 +1,9 @@
 /** The words of the outbox, and its order. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { plainName } from "../files/file-words.ts";
 import type { Network, OutboxItem } from "../runtime/api.ts";
 import { faultWords } from "../spaces/trouble-words.ts";
+import { namesInWords } from "../ui/list-words.ts";
 import { agoWords, untilWords } from "../ui/time-words.ts";
 
 /** Under the name of the conversation or note. */
@@ -62,6 +64,11 @@ export const groupsOf = <Item extends OutboxItem>(items: readonly Item[]): reado
     document,
     items: group,
   }));
+
+export function waitingWords(files: readonly string[]): string {
+  const names = namesInWords(files.map((name) => `“${plainName(name)}”`));
+  return `${names || "A file"} ${files.length > 1 ? "wait" : "waits"}.`;
+}
 
 export function reasonWords(network: Network, nowMs: number): string {
   switch (network.kind) {

@@ -17,7 +17,16 @@ import { tell } from "../ui/notices.tsx";
 import { useNow, useObservable } from "../ui/observable.ts";
 import { Shape } from "../ui/shape.tsx";
 import { useTitles } from "../ui/titles.ts";
-import { asideOf, groupsOf, labelOf, type Line, linesOf, reasonWords } from "./outbox-words.ts";
+import {
+  asideOf,
+  groupsOf,
+  labelOf,
+  type Line,
+  linesOf,
+  reasonWords,
+  waitingWords,
+} from "./outbox-words.ts";
+import { useStandingFiles } from "./use-standing-files.ts";
 import "./outbox.css";
 
 /** More than this nobody reads; the count is in the heading. */
@@ -91,9 +100,12 @@ interface ReasonProps {
 
 function FileReason({ stands, heading }: ReasonProps & { readonly stands: Standstill }) {
   const tryNow = useTryNow(stands);
+  const names = useStandingFiles(stands);
   return (
     <p className="sync-line">
-      <span className="sync-words">A file waits. {standstillWords(stands, "out")}.</span>
+      <span className="sync-words">
+        {waitingWords(names)} {standstillWords(stands, "out")}.
+      </span>
       {tryNow && (
         <Fleeting heir={heading}>
           <Button size="small" label="Try now to send files" onPress={tryNow}>
