@@ -77,6 +77,7 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await a.page.getByLabel("Find an emoji").fill("waving hand");
   await a.page.getByRole("gridcell", { name: "Waving hand" }).click();
   await expect(a.composer).toHaveValue("Both 👋🏾");
+  await expect(a.composer).toBeFocused();
   await a.composer.fill("Both");
   const picker = a.page.getByLabel("Files to send", { exact: true }).first();
   await picker.setInputFiles([letter, { name: "plums.png", mimeType: "image/png", buffer: photo }]);

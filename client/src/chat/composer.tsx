@@ -16,6 +16,7 @@ import { IconButton } from "../ui/button.tsx";
 import { isComposing, isPlain, isSending } from "../ui/keys.ts";
 import { bytesInWords, bytesOverInWords } from "../ui/list-words.ts";
 import { Failure } from "../ui/failure.tsx";
+import { focusWhenFree } from "../ui/focus-when-free.ts";
 import { later, Meanwhile } from "../ui/later.tsx";
 import { useLate, useMaybeObservable, useObservable } from "../ui/observable.ts";
 import { troubleWords } from "../spaces/trouble-words.ts";
@@ -37,8 +38,6 @@ import { WritingAbout } from "./writing-about.tsx";
 import "./composer.css";
 
 const ChosenList = later(async () => (await import("../files/chosen-list.tsx")).ChosenList);
-
-const focusAfterMs = 100;
 
 /** Channels in which a message waits for its files, which may take longer than its composer stays. */
 const waitingForFiles = new Cell<ReadonlySet<DocumentId>>(new Set());
@@ -144,8 +143,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
     };
     caretAfter.current = from + emoji.length;
     change(`${text.slice(0, from)}${emoji}${text.slice(to)}`);
-    // The button that opened the list takes the focus back first.
-    setTimeout(() => field.current?.focus(), focusAfterMs);
+    focusWhenFree(() => field.current);
   };
 
   const leave = () => {

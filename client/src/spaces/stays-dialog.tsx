@@ -7,12 +7,11 @@ import { useSpace } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice, TextField } from "../ui/field.tsx";
+import { focusWhenFree } from "../ui/focus-when-free.ts";
 import { isLedByPointer } from "../ui/pointer.ts";
 
 const offered = [0, 1, 7, 30, 90];
 const own = "own";
-/** By then the focus is back where it was, if that is still there. */
-const focusAfterMs = 100;
 
 const forEverHint =
   "Choose a number of days to have them disappear for everybody. What was written to disappear does so whatever you choose now.";
@@ -29,6 +28,7 @@ export function StaysDialog({ channel, onClose }: StaysDialogProps) {
   const [before] = useState(
     () => space.channels.get().find(({ id }) => id === channel)?.stays?.days ?? 0,
   );
+  const [isFromHint] = useState(() => document.activeElement?.matches(".stays-hint") === true);
   const [choice, setChoice] = useState(offered.includes(before) ? `${before}` : own);
   const [typed, setTyped] = useState(`${before || 14}`);
   const [busy, setBusy] = useState(false);
@@ -42,8 +42,10 @@ export function StaysDialog({ channel, onClose }: StaysDialogProps) {
     setBusy(true);
     const saved = () => {
       onClose();
-      // The button beside the composer may have led here, and is gone then.
-      if (days === 0 && !isLedByPointer()) setTimeout(focusComposer, focusAfterMs);
+      // The button beside the composer goes with what it said: the focus cannot return there.
+      if (isFromHint && days === 0 && !isLedByPointer()) {
+        focusWhenFree(() => document.querySelector(".composer-field"));
+      }
     };
     space.setStays(channel, days).then(saved, () => {
       setBusy(false);
@@ -98,9 +100,4 @@ export function StaysDialog({ channel, onClose }: StaysDialogProps) {
       </form>
     </Dialog>
   );
-}
-
-function focusComposer(): void {
-  if (document.activeElement !== document.body) return;
-  document.querySelector<HTMLElement>(".composer-field")?.focus();
 }
