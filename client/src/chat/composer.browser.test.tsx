@@ -472,6 +472,15 @@ it("files that are pasted or dropped into an edit wait for the next message, and
   await expect.element(page.getByText("pasted.bin")).toBeVisible();
 });
 
+it("a folder that has no size is not taken for an empty file", async () => {
+  const folder = new File([], "Holiday");
+  // As in Chromium, where its slices are read without complaint.
+  vi.spyOn(folder, "arrayBuffer").mockRejectedValue(new DOMException("", "NotFoundError"));
+  await choose(app, space, general, [folder, new File([], "empty.txt")]);
+  await expect.element(page.getByText(/^“Holiday” could not be read/), eventually).toBeVisible();
+  await expect.element(page.getByText("empty.txt")).toBeVisible();
+});
+
 it("a picture of any shape can be pressed and leaves room for words; a long name shows its end", async () => {
   const pictureOf = (name: string, width: number, height: number) => {
     const canvas = Object.assign(document.createElement("canvas"), { width, height });

@@ -98,6 +98,8 @@ export class SpaceFiles {
    * cannot be read or kept, or with `signal`.
    */
   async keep(file: Readable, onBytes: (bytes: number) => void, signal: AbortSignal) {
+    // On some disks a folder has no size. Its slices are empty; only to read the whole fails.
+    if (file.size === 0 && file instanceof Blob) await file.arrayBuffer();
     const { env, suite } = this.#core.device;
     const key = env.random.bytes(objectKeyBytes);
     const seal = await pieceSealer(suite, key, file.size);
