@@ -46,6 +46,15 @@ it("where several are refused, none goes unnamed", () => {
   expect(chosen.problem.get()).toMatch(/^“one” has 2.0 MB.* Left out: “one” and “two”.$/);
 });
 
+it("nor where some turn out later to be folders", async () => {
+  const { chosen } = chosenFiles(() => Promise.reject(new Error("a folder")));
+  chosen.add([fileOf("film", 2 * million), fileOf("June", 8), fileOf("July", 8)], million);
+  await chosen.say();
+  expect(chosen.problem.get()).toMatch(
+    /^“film” has 2.0 MB.* “June” could not be read.* Left out: “film”, “June” and “July”.$/,
+  );
+});
+
 it("nothing is sent without a file that could not be kept", async () => {
   const { said, chosen } = chosenFiles(() => Promise.reject(new Error("gone")));
   chosen.add([fileOf("letter", 8)], million);

@@ -87,15 +87,21 @@ export class ChosenFiles {
   }
 
   add(chosen: readonly File[], bytesMax: number): void {
-    let why: string | undefined;
+    // Some are refused at once, others when they are read: the first reason of either kind is told.
+    const whys: { atOnce?: string; later?: string } = {};
     const refused: string[] = [];
+    const refuse = (when: keyof typeof whys, { name }: File, why: string) => {
+      whys[when] ??= why;
+      refused.push(`“${plainName(name)}”`);
+      const all = refused.length > 1 ? ` Left out: ${namesInWords(refused)}.` : "";
+      this.problem.set(Object.values(whys).join(" ") + all);
+    };
+    this.problem.set(undefined);
     for (const file of chosen) {
       const problem = this.#problemWith(file, bytesMax);
-      why ??= problem;
-      if (problem === undefined) this.#begin(file);
-      else refused.push(`“${plainName(file.name)}”`);
+      if (problem === undefined) this.#begin(file, (why) => refuse("later", file, why));
+      else refuse("atOnce", file, problem);
     }
-    this.problem.set(refused.length > 1 ? `${why} Left out: ${namesInWords(refused)}.` : why);
   }
 
   remove(id: number): void {
@@ -148,7 +154,7 @@ export class ChosenFiles {
       : undefined;
   }
 
-  #begin(file: File): void {
+  #begin(file: File, onFailed: (why: string) => void): void {
     const id = this.#next++;
     // Behind those that were chosen before the page was loaded, and before those that are chosen later.
     const place = Date.now() + id;
@@ -162,7 +168,7 @@ export class ChosenFiles {
       if (quit.signal.aborted) return true;
       this.#forget(id);
       const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
-      this.problem.set(
+      onFailed(
         isFull
           ? `There is no room for “${name}” on this device.`
           : `“${name}” could not be read. Folders cannot be sent, and a file that has changed must be chosen again.`,
