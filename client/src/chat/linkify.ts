@@ -2,6 +2,7 @@
  * Finds web addresses in plain text. The text itself is never changed and never becomes HTML: the view
  * draws each segment as a text node, links inside an anchor whose address passed `safeAddress`.
  */
+import { parseUrl } from "../parse-url.ts";
 import { isWordBefore, unspaced } from "./word-edges.ts";
 
 export interface Segment {
@@ -19,7 +20,7 @@ const brackets: Readonly<Record<string, string>> = { ")": "(", "]": "[", "}": "{
 
 /** The address if it is a web or mail address and nothing else; undefined for scripts, data and the like. */
 export function safeAddress(address: string): string | undefined {
-  const url = URL.parse(/^www\./iu.test(address) ? `https://${address}` : address);
+  const url = parseUrl(/^www\./iu.test(address) ? `https://${address}` : address);
   if (url === null || !protocols.has(url.protocol)) return undefined;
   return url.protocol !== "mailto:" && url.hostname === "" ? undefined : url.href;
 }
@@ -89,7 +90,7 @@ function isOwnAddress(seen: string, { href, hostname, pathname }: URL): boolean 
   if (hostname === "") return seen === pathname || seen === href;
   // Letters of other scripts can look like those of any host.
   if (hostname.includes("xn--") && !seen.includes(hostname)) return false;
-  const claimed = URL.parse(/^(?:https?|mailto):/iu.test(seen) ? seen : `https://${seen}`);
+  const claimed = parseUrl(/^(?:https?|mailto):/iu.test(seen) ? seen : `https://${seen}`);
   return claimed?.hostname === hostname && claimed.username === "";
 }
 

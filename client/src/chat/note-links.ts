@@ -3,6 +3,7 @@
  * note whatever that is called later, and shows the title that it has then.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { parseUrl } from "../parse-url.ts";
 import type { App, NoteRow, Space } from "../runtime/api.ts";
 import { placeOf } from "../spaces/place.ts";
 import { notesIn } from "./markdown.ts";
@@ -84,6 +85,6 @@ export const movedNotes = (text: string, ids: ReadonlyMap<string, DocumentId>): 
 
 /** Of an address that was copied from the app: the note of this space that it leads to. */
 export function noteAt(href: string, { tag }: Space): DocumentId | undefined {
-  const place = placeOf(URL.parse(href)?.hash.slice(1) ?? "");
+  const place = placeOf(parseUrl(href)?.hash.slice(1) ?? "");
   return place.kind === "note" && place.space === tag ? place.note : undefined;
 }

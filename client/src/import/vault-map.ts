@@ -1,5 +1,6 @@
 /** Where the links of a text lead, among all that came with it: by path, by name, or by the id that Notion gives. */
 import { splitName } from "../export/file-names.ts";
+import { parseUrl } from "../parse-url.ts";
 
 export interface Item {
   readonly path: string;
@@ -68,7 +69,7 @@ export class VaultMap<Known extends Item> {
   }
 
   #atNotion(address: string): Known | undefined {
-    const url = URL.parse(address);
+    const url = parseUrl(address);
     const isNotion = url !== null && /(?:^|\.)notion\.(?:so|site)$/u.test(url.hostname);
     const id = isNotion
       ? /([0-9a-f]{32})$/iu.exec(url.pathname.replaceAll("-", ""))?.[1]

@@ -5,6 +5,7 @@
  */
 import { useEffect, useRef, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { parseUrl } from "../parse-url.ts";
 import type { InvitePreview, InviteRefusal } from "../runtime/api.ts";
 import { useWays } from "../ui/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";
@@ -221,7 +222,7 @@ function Preview({ preview, busy, onBack, onJoin }: PreviewProps) {
 }
 
 function hostOf(relay: string): string {
-  return URL.parse(relay)?.host || relay;
+  return parseUrl(relay)?.host || relay;
 }
 
 /** A colour for a space that has no id yet: from its name. */

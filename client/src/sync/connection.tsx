@@ -1,4 +1,5 @@
 /** How this device is connected in a space: with its relay, and directly; and the switch that ends both. */
+import { parseUrl } from "../parse-url.ts";
 import type { Network } from "../runtime/api.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
@@ -74,7 +75,7 @@ export function Connection() {
 
 /** The relay's name comes as an address or as a bare host, which parses as an address without one. */
 function hostOf(relay: string): string {
-  return URL.parse(relay)?.host || relay;
+  return parseUrl(relay)?.host || relay;
 }
 
 function shapeOf(network: Network): "equal" | "saving" | "alert" | "offline" {

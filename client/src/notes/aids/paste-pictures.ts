@@ -4,6 +4,7 @@
  */
 import { isEmoji } from "@skein/shared/chat/amendment.ts";
 import { headBytes, pictureKind } from "../../files/picture-kind.ts";
+import { parseUrl } from "../../parse-url.ts";
 import { counted } from "../../ui/list-words.ts";
 import { isLinkAddress } from "../editor/links.ts";
 import type { FileAttributes } from "../editor/note-file.ts";
@@ -124,6 +125,6 @@ const escaped = (text: string): string =>
     .replaceAll('"', "&quot;");
 
 const nameIn = (address: string): string =>
-  URL.parse(address)
+  parseUrl(address)
     ?.pathname.split("/")
     .findLast((part) => part !== "") ?? "Picture";

@@ -5,11 +5,12 @@
  */
 import { Extension, InputRule } from "@tiptap/core";
 import { segmentsOf } from "../../chat/linkify.ts";
+import { parseUrl } from "../../parse-url.ts";
 
 /** Web and mail addresses in full; nothing relative, no scripts, no data. */
 export function isLinkAddress(address: string | null | undefined): boolean {
   if (typeof address !== "string" || !/^(?:https?|mailto):/iu.test(address)) return false;
-  const url = URL.parse(address);
+  const url = parseUrl(address);
   return url !== null && (url.protocol === "mailto:" || url.hostname !== "");
 }
 
