@@ -60,8 +60,9 @@ const endOfInstall = (worker: ServiceWorker): Promise<ServiceWorkerState> =>
 async function register(): Promise<void> {
   const { serviceWorker } = navigator;
   const registration = await installed();
-  // Without a controller this is the first install, and there is no older version to replace.
-  let controlled = serviceWorker.controller !== null;
+  // At the first install there is no older version to replace: there is no controller, or, in WebKit, it is
+  // already the worker that has yet to take over.
+  let { controller } = serviceWorker;
   let askedHere = false;
 
   const offer = (reload: () => void) => {
@@ -69,7 +70,7 @@ async function register(): Promise<void> {
   };
   const look = () => {
     const { waiting } = registration;
-    if (waiting === null || !controlled) return;
+    if (waiting === null || controller === null || waiting === controller) return;
     offer(() => {
       askedHere = true;
       send(waiting, { kind: "take over" });
@@ -80,8 +81,10 @@ async function register(): Promise<void> {
     registration.installing?.addEventListener("statechange", look);
   });
   serviceWorker.addEventListener("controllerchange", () => {
-    if (!controlled) controlled = true;
-    else if (askedHere) location.reload();
+    const before = controller;
+    ({ controller } = serviceWorker);
+    if (before === null || before === controller) return;
+    if (askedHere) location.reload();
     else offer(() => location.reload());
   });
 
