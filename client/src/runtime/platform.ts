@@ -115,7 +115,6 @@ const idleAfterMs = 3 * 60_000;
 const touches = ["pointerdown", "pointermove", "keydown", "wheel", "focus"] as const;
 
 export function browserPlatform(): Platform {
-  const { storage } = navigator;
   return {
     origin: location.origin,
     replica: replicaIn(location.search),
@@ -129,19 +128,24 @@ export function browserPlatform(): Platform {
     newPeerSocket: "browser",
     fetch: (address, init) => fetch(address, init),
     loadAutomerge: async () => (await import("./automerge-wasm.ts")).loadAutomerge(),
-    storage: {
-      async estimate() {
-        const { usage, quota } = await storage.estimate();
-        return { usedBytes: usage, quotaBytes: quota };
-      },
-      persisted: () => storage.persisted(),
-      persist: () => storage.persist(),
-      isPrivate: () => isPrivate(storage),
-    },
+    storage: browserStorage(navigator.storage),
     loadNotifications: async () =>
       (await import("./browser-notifications.ts")).browserNotifications(),
     marks: localMarks(),
     describe: () => navigator.userAgent,
+  };
+}
+
+/** @param storage undefined in WebKitGTK. */
+export function browserStorage(storage: StorageManager | undefined): StoragePort {
+  return {
+    async estimate() {
+      const room = await storage?.estimate();
+      return { usedBytes: room?.usage, quotaBytes: room?.quota };
+    },
+    persisted: async () => storage?.persisted() ?? false,
+    persist: async () => storage?.persist() ?? false,
+    isPrivate: async () => storage !== undefined && isPrivate(storage),
   };
 }
 

@@ -15,10 +15,10 @@ const unknown: StorageState = {
 
 export class StorageWatch {
   readonly state = new Cell<StorageState>(unknown);
-  readonly #platform: Platform;
+  readonly #platform: Pick<Platform, "storage" | "marks">;
   readonly #mark: string;
 
-  constructor(platform: Platform, database: string) {
+  constructor(platform: Pick<Platform, "storage" | "marks">, database: string) {
     this.#platform = platform;
     this.#mark = `${database}/kept`;
   }
