@@ -56,6 +56,13 @@ export function webSuiteContract(platformName: string): void {
   bulkContract(`web suite on ${platformName}`, () => webSuite());
 
   describe(`web suite on ${platformName}`, () => {
+    test("signs with a seed that begins with a zero, also where the browser refuses those", async () => {
+      const suite = await webSuite(refusing(isSeedWithZero, "DataError"));
+      const { publicKey, secret } = await suite.signingPairFromSeed(seed);
+      const signature = await suite.sign(secret, "skein/test/1", seed);
+      expect(await suite.verify(publicKey, "skein/test/1", seed, signature)).toBe(true);
+    });
+
     test("takes over seeds that were stored before the browser learnt the curves", async () => {
       const old = await webSuite(without(["Ed25519", "X25519"]));
       const signing = await old.newSigningPair();
@@ -80,16 +87,21 @@ const isExtractable = (key: StorableKey) => key instanceof Uint8Array || key.ext
 /** The platform's own `crypto`, as it was before it had these curves. */
 function without(curves: readonly string[]): Crypto {
   const lacks = (algorithm: unknown) => typeof algorithm === "string" && curves.includes(algorithm);
-  const refuse = () => {
-    throw new DOMException("Unrecognized name.", "NotSupportedError");
-  };
+  return refusing((args) => args.some(lacks), "NotSupportedError");
+}
+
+/** In PKCS #8 the seed is the last 32 bytes. */
+const isSeedWithZero = ([format, bytes]: readonly unknown[]) =>
+  format === "pkcs8" && bytes instanceof Uint8Array && bytes.at(-32) === 0;
+
+function refusing(isRefused: (args: readonly unknown[]) => boolean, refusal: string): Crypto {
   const { subtle } = crypto;
   const older = new Proxy(subtle, {
     get(target, property) {
       const method: unknown = Reflect.get(target, property);
       if (typeof method !== "function") return method;
       return async (...args: unknown[]): Promise<unknown> => {
-        if (args.some(lacks)) refuse();
+        if (isRefused(args)) throw new DOMException("Refused.", refusal);
         return (await Reflect.apply(method, target, args)) as unknown;
       };
     },

@@ -241,12 +241,13 @@ function sealing(subtle: SubtleCrypto): Sealing {
   };
 }
 
-/** Whether the browser has the curve, and keeps its keys through the clone that storing them is. */
+/**
+ * Whether the browser has the curve, and keeps its keys through the clone that storing them is, which WebKit does
+ * not for X25519. The secret begins with a zero: WebKitGTK can neither import nor make those, one in 256.
+ */
 async function isNative(subtle: SubtleCrypto, curve: CurveName): Promise<boolean> {
   try {
-    const usages: KeyUsage[] = curve === "Ed25519" ? ["sign", "verify"] : ["deriveBits"];
-    const pair = (await subtle.generateKey(curve, false, usages)) as CryptoKeyPair;
-    structuredClone(pair.privateKey);
+    structuredClone(await importSecret(subtle, curve, new Uint8Array(secretBytes).fill(1, 1)));
     return true;
   } catch {
     return false;
