@@ -117,3 +117,7 @@ it("a toolbar is one stop of the Tab key, at the button where somebody was", asy
   expect(await focused("{Shift>}{Tab}{/Shift}")).toBe("two");
   expect(await focused("{Shift>}{Tab}{/Shift}")).toBe("before");
 });
+
+it("a button says that it takes the focus: Safari gives it to no other, by click or by Tab", () => {
+  expect(page.getByText("plain").element().getAttribute("tabindex")).toBe("0");
+});

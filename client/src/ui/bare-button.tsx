@@ -38,7 +38,8 @@ export function BareButton({
     <button
       type={type}
       disabled={isDisabled}
-      tabIndex={excludeFromTabOrder ? -1 : undefined}
+      // Unless it is said, Safari passes a button by with Tab, and a click takes the focus to what is around it.
+      tabIndex={excludeFromTabOrder || isDisabled ? -1 : 0}
       data-tip={tip?.words}
       data-tip-keys={tip?.keys}
       onClick={onPress}

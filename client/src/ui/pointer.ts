@@ -1,7 +1,7 @@
 /**
  * What browsers do not tell buttons and links, or not all of them alike, for all of them at once:
  * `data-hovered` while a mouse is on one, for CSS's `:hover` stays where a finger has tapped; and the focus goes to
- * a button that is clicked, which Safari leaves out, so that it can come back there when a dialog closes.
+ * a link or a plain button that is clicked, which Safari leaves out, so that it can come back there when a dialog closes.
  */
 import { isInOverlay } from "./keys.ts";
 
