@@ -322,6 +322,18 @@ it("on a touch screen Enter breaks the line, and the button or Control with it s
   await expect.element(waiting("Pears"), eventually).toBeInTheDocument();
 });
 
+it("the newest message stays in view above a field that is measured to grow, as in Safari", async () => {
+  vi.spyOn(CSS, "supports").mockReturnValue(false);
+  composer.element().style.setProperty("field-sizing", "fixed");
+  await say("Plums ".repeat(400).trim());
+  await userEvent.keyboard("a{Shift>}{Enter}{Enter}{Enter}{/Shift}");
+  const log = page.getByRole("log").element();
+  const belowPx = () => Math.round(log.scrollHeight - log.scrollTop - log.clientHeight);
+  await expect.poll(belowPx, eventually).toBe(0);
+  await userEvent.keyboard("b");
+  expect(belowPx()).toBe(0);
+});
+
 it("the list of names goes with the message that is sent past it", async () => {
   await composer.click();
   await userEvent.keyboard("Plums for @An");

@@ -371,9 +371,13 @@ function WaitingForFiles() {
 
 /** Where the browser does not do it: to measure lays the page out twice more for every key. */
 function grow(field: HTMLTextAreaElement | null): void {
-  if (field === null || CSS.supports("field-sizing", "content")) return;
+  const box = field?.parentElement;
+  if (!field || !box || CSS.supports("field-sizing", "content")) return;
+  // Or the list above would be longer for that moment, and be left scrolled back by as much.
+  box.style.minHeight = `${box.offsetHeight}px`;
   field.style.height = "auto";
   field.style.height = `${field.scrollHeight}px`;
+  box.style.minHeight = "";
 }
 
 function problemWords(result: Exclude<PostResult, { kind: "posted" }>): string {
