@@ -47,7 +47,7 @@ export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) 
     });
   const copy = (text: () => string | Promise<string>, said: string) =>
     run(async () => {
-      const isCopied = await copyText(await text());
+      const isCopied = await copyText(text());
       return isCopied ? said : "Your browser did not allow it to be copied.";
     });
   const print = () => {

@@ -160,14 +160,11 @@ function Diagnostics() {
       <Button
         size="small"
         onPress={() => {
-          app
-            .diagnostics()
-            .then(copyText)
-            .then(
-              (copied) =>
-                tell(copied ? "Diagnostics are on the clipboard." : "The browser refused to copy."),
-              () => tell("The diagnostics could not be made."),
-            );
+          copyText(app.diagnostics()).then(
+            (copied) =>
+              tell(copied ? "Diagnostics are on the clipboard." : "The browser refused to copy."),
+            () => tell("The diagnostics could not be made."),
+          );
         }}
       >
         Copy diagnostics
