@@ -402,6 +402,15 @@ async function lab(page: Page, screen: Screens): Promise<void> {
 /** They only repeat the label of what they belong to. */
 const tooltips = '[data-overlay-container]:has(> [role="tooltip"])';
 
+/** Fields for fingers with letters under 16 px. */
+function zoomedInto(): string[] {
+  if (!matchMedia("(pointer: coarse)").matches) return [];
+  const untyped = "[type=checkbox], [type=radio], [type=range], [type=file]";
+  return [...document.querySelectorAll(`input:not(${untyped}), textarea, select, .ProseMirror`)]
+    .filter((field) => parseFloat(getComputedStyle(field).fontSize) < 16)
+    .map(({ className }) => className);
+}
+
 class Screens {
   readonly #page: Page;
 
@@ -428,6 +437,7 @@ class Screens {
       () => document.documentElement.scrollWidth - innerWidth,
     );
     expect.soft(wider, `${what} is wider than the window by`).toBeLessThanOrEqual(0);
+    expect.soft(await this.#page.evaluate(zoomedInto), `an iPhone zooms into ${what}`).toEqual([]);
   }
 }
 
