@@ -160,6 +160,12 @@ it("an edit that is taken back can be made again, unless a later one stands in i
   await shows(ana, ["Plums"]);
   await channel.edit(taken.edits ?? "", "Quinces");
   await shows(ana, ["Quinces"]);
+  // Nor where the message was deleted meanwhile: nobody would see the words, and they would leave all the same.
+  channel.remove(channel.messages.get()[0]?.key ?? "");
+  channel.close();
+  await waitsFor(ana, ["Quinces", ""]);
+  const again = await space.openChannel(channel.id);
+  await expect(again.edit(taken.edits ?? "", "Medlars")).rejects.toThrow("not here any more");
 });
 
 it("what became of a message is taken back, too, and files go with theirs", async () => {

@@ -298,7 +298,9 @@ export class LiveChannel implements OpenChannel {
   async edit(message: string, text: string): Promise<PostResult> {
     const { core } = this.#options;
     const stored = await this.#stored(message);
-    if (stored === undefined) throw new Error("the message is not here any more");
+    if (stored === undefined || this.#amendments.of(stored).isDeleted) {
+      throw new Error("the message is not here any more");
+    }
     const stamp = this.#amendments.stampOf(stored);
     const drafted = draftEdit(stamp, text, core.device.env.clock.now());
     if (drafted.kind === "refused") return drafted;
