@@ -7,7 +7,7 @@ import { NoteView } from "../notes/note-view.tsx";
 import { MembersList } from "../presence/members-list.tsx";
 import { SyncPill } from "../sync/sync-pill.tsx";
 import { SpaceContext, useSpace, useWays, type Side } from "../ui/app-context.ts";
-import { attention } from "../ui/attention.ts";
+import { inFront } from "../ui/attention.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { BareButton } from "../ui/bare-button.tsx";
 import { Failure } from "../ui/failure.tsx";
@@ -83,13 +83,13 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
   );
 }
 
-/** Tells the space where this person is, while they are looking. */
+/** Tells the space where this person is, while it is in front. */
 function useFocusOf(space: Space, place: Place): void {
   const document = documentOf(place);
-  const looking = useObservable(attention);
+  const isInFront = useObservable(inFront);
   useEffect(() => {
-    space.setFocus(looking ? document : undefined);
-  }, [space, document, looking]);
+    space.setFocus(isInFront ? document : undefined);
+  }, [space, document, isInFront]);
   useEffect(() => () => space.setFocus(undefined), [space]);
 }
 

@@ -1,6 +1,7 @@
 import { afterEach, expect, it, vi } from "vitest";
+import { Cell } from "../runtime/observable.ts";
 import { browserPlatform } from "../runtime/platform.ts";
-import { attention, watchAttention } from "./attention.ts";
+import { attention, inFront, watchAttention } from "./attention.ts";
 
 afterEach(() => {
   vi.useRealTimers();
@@ -17,4 +18,13 @@ it("nobody looks at a window that was left open, until somebody touches it", () 
   expect(attention.get()).toBe(false);
   document.body.dispatchEvent(new PointerEvent("pointermove"));
   expect(attention.get()).toBe(true);
+});
+
+it("such a window is in front all the same, until another one is", () => {
+  const hasFocus = vi.spyOn(document, "hasFocus").mockReturnValue(true);
+  watchAttention(new Cell(false));
+  expect([attention.get(), inFront.get()]).toEqual([false, true]);
+  hasFocus.mockReturnValue(false);
+  dispatchEvent(new FocusEvent("blur"));
+  expect(inFront.get()).toBe(false);
 });

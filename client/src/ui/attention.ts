@@ -11,7 +11,13 @@ let isActive = false;
 
 export const attention = new Cell(false);
 
-const update = () => attention.set(isActive && overlays === 0);
+/** The same, touched or not: who watches others write is still in the note, and is sent their cursors. */
+export const inFront = new Cell(false);
+
+function update(): void {
+  attention.set(isActive && overlays === 0);
+  inFront.set(document.hasFocus() && overlays === 0);
+}
 
 /** Not for something that lies on top: they are at another window, or at none. */
 export const isElsewhere = (): boolean => !isActive;
@@ -23,6 +29,7 @@ export function watchAttention(active: Observable<boolean>): void {
     update();
   };
   active.subscribe(look);
+  addEventListener("blur", update);
   look();
 }
 
