@@ -42,6 +42,12 @@ it("tasks are ticked by Ctrl+Enter", async () => {
   expect(isDone()).toBe(false);
 });
 
+it("code is not checked for its spelling", () => {
+  const { editor } = open("<pre><code>const</code></pre><p>or <code>let</code></p>");
+  const isChecked = [...editor.view.dom.querySelectorAll("code")].map((code) => code.spellcheck);
+  expect(isChecked).toEqual([false, false]);
+});
+
 it("Tab indents code, and leaves it there", async () => {
   const { editor, at } = open("<pre><code>peas</code></pre>");
   at("peas", 0);

@@ -39,13 +39,16 @@ import { NoteLink } from "./note-link.ts";
 import { NoteTable } from "./table.ts";
 import { toggleParts } from "./toggle.ts";
 
+/** Code is in no dictionary. */
+const unchecked = { HTMLAttributes: { spellcheck: "false" } };
+
 export const noteKit: Extensions = [
   Document,
   Paragraph,
   Text,
   Heading,
   Blockquote,
-  CodeBlock,
+  CodeBlock.configure(unchecked),
   HardBreak,
   HorizontalRule,
   BulletList,
@@ -65,7 +68,7 @@ export const noteKit: Extensions = [
   Bold,
   Italic,
   Strike,
-  Code,
+  Code.configure(unchecked),
   ...colourMarks,
   Link,
   Dropcursor.configure({ color: false, class: "drop-cursor" }),
