@@ -112,7 +112,8 @@ export const realEnv = (crypto: Crypto): Env => ({
 
 /** Without a touch for so long a person counts as away. */
 const idleAfterMs = 3 * 60_000;
-const touches = ["pointerdown", "pointermove", "keydown", "wheel", "focus"] as const;
+/** Screen readers and dictation click and write without a pointer or keys. */
+const touches = ["pointerdown", "pointermove", "keydown", "wheel", "focus", "click", "input"];
 
 export function browserPlatform(): Platform {
   return {

@@ -16,7 +16,7 @@ export const inFront = new Cell(false);
 
 function update(): void {
   attention.set(isActive && overlays === 0);
-  inFront.set(document.hasFocus() && overlays === 0);
+  inFront.set(document.visibilityState === "visible" && document.hasFocus() && overlays === 0);
 }
 
 /** Not for something that lies on top: they are at another window, or at none. */
@@ -30,6 +30,7 @@ export function watchAttention(active: Observable<boolean>): void {
   };
   active.subscribe(look);
   addEventListener("blur", update);
+  document.addEventListener("visibilitychange", update);
   look();
 }
 
