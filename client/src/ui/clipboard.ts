@@ -3,12 +3,15 @@
  * the click, so a text that has yet to be made is handed over as its promise. If that fails, this does.
  */
 export async function copyText(text: string | Promise<string>): Promise<boolean> {
+  const type = "text/plain";
+  // Chromium takes nothing but blobs before 133.
+  const made = typeof text === "string" ? text : text.then((words) => new Blob([words], { type }));
   try {
-    if (typeof text === "string") await navigator.clipboard.writeText(text);
-    else await navigator.clipboard.write([new ClipboardItem({ "text/plain": text })]);
+    if (typeof made === "string") await navigator.clipboard.writeText(made);
+    else await navigator.clipboard.write([new ClipboardItem({ [type]: made })]);
     return true;
   } catch {
-    await text;
+    await made;
     return false;
   }
 }
