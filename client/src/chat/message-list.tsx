@@ -311,6 +311,8 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
         ref={scroller}
         className="log"
         role="log"
+        // Firefox would stop at whatever scrolls, before the message that Tab leads to.
+        tabIndex={-1}
         aria-label={`Messages in ${name}`}
         // Rows that are drawn because somebody scrolls are no news; those that arrive at the bottom are.
         aria-live={settled && !away ? "polite" : "off"}
