@@ -12,6 +12,7 @@ const whole = {
   indexedDB: {},
   BroadcastChannel: {},
   WebSocket: {},
+  Promise,
 };
 
 describe("the app", () => {
@@ -38,6 +39,12 @@ describe("the app", () => {
     expect(renderToStaticMarkup(<Gate obstacle={obstacle!} />)).toContain(
       "web cryptography, web locks",
     );
+  });
+
+  it("tells a browser that is too old which ones will do, instead of staying blank", () => {
+    const obstacle = obstacleIn({ ...whole, Promise: {} });
+    expect(obstacle).toEqual({ kind: "unsupported", missing: ["the JavaScript of 2024"] });
+    expect(renderToStaticMarkup(<Gate obstacle={obstacle!} />)).toContain("iOS from 17.5");
   });
 
   it("says why it could not open its storage, as text", () => {

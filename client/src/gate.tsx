@@ -20,6 +20,7 @@ interface Surroundings {
   readonly indexedDB?: unknown;
   readonly BroadcastChannel?: unknown;
   readonly WebSocket?: unknown;
+  readonly Promise: { readonly withResolvers?: unknown };
 }
 
 /** Why the app cannot run here; undefined when it can. */
@@ -33,6 +34,7 @@ export function obstacleIn(surroundings: Surroundings): Obstacle | undefined {
     ["IndexedDB", surroundings.indexedDB],
     ["broadcast channels", surroundings.BroadcastChannel],
     ["web sockets", surroundings.WebSocket],
+    ["the JavaScript of 2024", surroundings.Promise.withResolvers],
   ];
   const missing = parts.filter(([, there]) => there === undefined).map(([name]) => name);
   return missing.length === 0 ? undefined : { kind: "unsupported", missing };
@@ -67,8 +69,8 @@ export function Gate({ obstacle }: { readonly obstacle: Obstacle }) {
     <Page title="This browser lacks something Skein needs">
       <p>Missing: {obstacle.missing.join(", ")}.</p>
       <p>
-        A current Firefox, Chrome, Edge or Safari has all of it. Some need a window that is not
-        private.
+        Chrome and Edge from 123, Firefox from 128 and Safari or iOS from 17.5 on have all of it.
+        Some need a window that is not private.
       </p>
     </Page>
   );
