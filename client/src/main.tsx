@@ -13,6 +13,7 @@ import { openApp } from "./runtime/app.ts";
 import { browserPlatform } from "./runtime/platform.ts";
 import { placeOf, takeInvite } from "./spaces/place.ts";
 import { watchAttention } from "./ui/attention.ts";
+import { watchForcedColours } from "./ui/forced-colours.ts";
 import { afterFrames } from "./ui/frames.ts";
 import { watchPointer } from "./ui/pointer.ts";
 import { watchRegions } from "./ui/regions.ts";
@@ -35,6 +36,7 @@ async function start(): Promise<void> {
   watchAttention(platform.page.active);
   watchRegions();
   watchPointer();
+  watchForcedColours();
   watchInstall();
   refuseFilesBesideFields();
   const shown = Promise.withResolvers<void>();
