@@ -2,10 +2,11 @@
  * One project per kind of test, so that scripts/test.ts can run and count them one by one. Unit tests
  * stand beside what they test; what crosses packages is in test/.
  */
-import { playwright } from "@vitest/browser-playwright";
+import { playwright, type PlaywrightProviderOptions } from "@vitest/browser-playwright";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { headlessLaunchOptions } from "./scripts/chromium.ts";
+import { firefoxLaunchOptions } from "./scripts/firefox.ts";
 
 const setupFiles = ["./test/support/property-seed.ts"];
 const seedWanted = process.env["SKEIN_SEED"] ?? "1";
@@ -58,6 +59,44 @@ function nodeProject(name: string, include: string[], testTimeoutMs = 10_000) {
   };
 }
 
+function browserProject(
+  name: "chromium" | "firefox",
+  launchOptions: NonNullable<PlaywrightProviderOptions["launchOptions"]>,
+  ownSetupFiles: string[] = [],
+) {
+  return {
+    optimizeDeps: {
+      entries: browserTests,
+      // The scan misses what our own packages import; what is found later reloads a running test.
+      include: [
+        "fast-check",
+        "@skein/shared > @noble/ciphers/aes.js",
+        "@skein/shared > @noble/hashes/hkdf.js",
+      ],
+    },
+    test: {
+      name,
+      include: browserTests,
+      setupFiles: [...setupFiles, ...ownSetupFiles],
+      globalSetup: ["./test/support/open-rooms.ts"],
+      testTimeout: 20_000,
+      // Of the windows of one Firefox only one has the focus.
+      fileParallelism: name !== "firefox",
+      // Below the ephemeral range; vite takes the next one if this is in use.
+      api: { port: 21_000 + Math.floor(Math.random() * 9_000) },
+      browser: {
+        enabled: true,
+        headless: true,
+        ui: false,
+        screenshotFailures: false,
+        traceView: false,
+        provider: playwright({ launchOptions }),
+        instances: [{ browser: name }],
+      },
+    },
+  };
+}
+
 export default defineConfig({
   test: {
     silent: "passed-only",
@@ -80,35 +119,8 @@ export default defineConfig({
           experimental: { viteModuleRunner: false, nodeLoader: false },
         },
       },
-      {
-        optimizeDeps: {
-          entries: browserTests,
-          // The scan misses what our own packages import; what is found later reloads a running test.
-          include: [
-            "fast-check",
-            "@skein/shared > @noble/ciphers/aes.js",
-            "@skein/shared > @noble/hashes/hkdf.js",
-          ],
-        },
-        test: {
-          name: "chromium",
-          include: browserTests,
-          setupFiles,
-          globalSetup: ["./test/support/open-rooms.ts"],
-          testTimeout: 20_000,
-          // Below the ephemeral range; vite takes the next one if this is in use.
-          api: { port: 21_000 + Math.floor(Math.random() * 9_000) },
-          browser: {
-            enabled: true,
-            headless: true,
-            ui: false,
-            screenshotFailures: false,
-            traceView: false,
-            provider: playwright({ launchOptions: headlessLaunchOptions() }),
-            instances: [{ browser: "chromium" }],
-          },
-        },
-      },
+      browserProject("chromium", headlessLaunchOptions()),
+      browserProject("firefox", firefoxLaunchOptions(), ["./test/support/firefox-setup.ts"]),
     ],
   },
 });

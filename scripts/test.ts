@@ -6,6 +6,7 @@
  *   npm test                                    everything
  *   npm test -- --only unit,house               some suites
  *   npm test -- --only unit shared/src/log      some files of them
+ *   npm test -- --only firefox,firefox-app      the same in Firefox, for which the usual run has no time
  */
 import { spawn, spawnSync, type ChildProcess } from "node:child_process";
 import { existsSync, globSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -14,6 +15,7 @@ import { basename, delimiter, dirname, join } from "node:path";
 import { parseArgs } from "node:util";
 import { findProgram } from "../test/support/local-server.ts";
 import { findChromium, findHeadlessShell } from "./chromium.ts";
+import { findFirefox } from "./firefox.ts";
 
 interface Suite {
   readonly name: string;
@@ -24,6 +26,8 @@ interface Suite {
   /** The same, but it does without. */
   readonly prefers?: readonly (keyof typeof tools)[];
   readonly limitMs: number;
+  /** It runs only where `--only` names it. */
+  readonly isExtra?: boolean;
   /** It leaves processors idle, so it runs while that suite does; what it says comes afterwards. */
   readonly beside?: string;
   readonly run: (suite: Suite, isAside: boolean) => Promise<Outcome>;
@@ -53,6 +57,7 @@ const tools = {
     isThere: () => findHeadlessShell() !== undefined,
     packages: ["chromium-headless-shell"],
   },
+  firefox: { isThere: () => findFirefox() !== undefined, packages: ["firefox-esr"] },
   postgres: { isThere: () => findProgram("postgres") !== undefined, packages: ["postgresql"] },
   redis: { isThere: () => findProgram("redis-server") !== undefined, packages: ["redis-server"] },
   haproxy: { isThere: () => findProgram("haproxy") !== undefined, packages: ["haproxy"] },
@@ -120,7 +125,23 @@ const suites: readonly Suite[] = [
     needs: ["chromium"],
     prefers: ["headlessShell", "postgres", "redis"],
     limitMs: 900_000,
-    run: playwright,
+    run: playwright("test/browser/playwright.config.ts"),
+  },
+  {
+    name: "firefox",
+    files: ["client/src/**/*.browser.test.{ts,tsx}"],
+    needs: ["firefox"],
+    limitMs: 600_000,
+    isExtra: true,
+    run: vitest(["firefox"]),
+  },
+  {
+    name: "firefox-app",
+    files: ["test/browser/**/*.spec.ts"],
+    needs: ["firefox"],
+    limitMs: 900_000,
+    isExtra: true,
+    run: playwright("test/browser/firefox.config.ts"),
   },
 ];
 
@@ -215,7 +236,7 @@ function removeOldRuns(): void {
 }
 
 function choose(only: string | undefined): readonly Suite[] | string {
-  if (only === undefined) return suites;
+  if (only === undefined) return suites.filter(({ isExtra }) => isExtra !== true);
   const wanted = only.split(",");
   const unknown = wanted.filter((name) => !suites.some((suite) => suite.name === name));
   if (unknown.length === 0) return suites.filter((suite) => wanted.includes(suite.name));
@@ -353,21 +374,22 @@ interface PlaywrightSuite {
   }[];
 }
 
-async function playwright(suite: Suite): Promise<Outcome> {
-  const built = await run(suite, process.execPath, [join(root, "scripts/build.ts")]);
-  if (built.code !== 0) return failure(`${suite.name}: the client does not build`);
+function playwright(config: string): Suite["run"] {
+  return async (suite) => {
+    const built = await run(suite, process.execPath, [join(root, "scripts/build.ts")]);
+    if (built.code !== 0) return failure(`${suite.name}: the client does not build`);
 
-  const file = join(runFolder, `${suite.name}.json`);
-  const config = "test/browser/playwright.config.ts";
-  const output = join(runFolder, suite.name);
-  const args = ["test", `--config=${config}`, `--output=${output}`, "--pass-with-no-tests"];
-  const env = { PLAYWRIGHT_JSON_OUTPUT_FILE: file };
-  const { code, late } = await run(suite, "playwright", [...args, ...filters], { env });
-  const found = readReport<PlaywrightReport>(file);
-  const failures = (found?.suites ?? []).flatMap((inner) => failedSpecs(inner, "test/browser"));
-  failures.push(...troubleBeside(suite, failures.length, code, found, late));
-  const { expected = 0, skipped = 0 } = found?.stats ?? {};
-  return { passed: expected, failed: failures.length, skipped, failures };
+    const file = join(runFolder, `${suite.name}.json`);
+    const output = join(runFolder, suite.name);
+    const args = ["test", `--config=${config}`, `--output=${output}`, "--pass-with-no-tests"];
+    const env = { PLAYWRIGHT_JSON_OUTPUT_FILE: file };
+    const { code, late } = await run(suite, "playwright", [...args, ...filters], { env });
+    const found = readReport<PlaywrightReport>(file);
+    const failures = (found?.suites ?? []).flatMap((inner) => failedSpecs(inner, "test/browser"));
+    failures.push(...troubleBeside(suite, failures.length, code, found, late));
+    const { expected = 0, skipped = 0 } = found?.stats ?? {};
+    return { passed: expected, failed: failures.length, skipped, failures };
+  };
 }
 
 function failedSpecs(suite: PlaywrightSuite, path: string): string[] {

@@ -137,6 +137,8 @@ it("who comes back to a draft goes on at its end", async () => {
 it("who looks elsewhere comes back to where they were reading, unless that was the end", async () => {
   const channel = await space.openChannel(general);
   await Promise.all(Array.from({ length: 150 }, (_, number) => channel.post(`plum ${number}.`)));
+  await vi.waitUntil(() => channel.messages.get().every(({ pending }) => !pending), eventually);
+  await space.core.untilApplied(space.core.head.get());
   await channel.reachDay(0);
   const sought = channel.messages.get().find(({ text }) => text === "plum 20.")?.key;
   const name = channel.nameOf(sought ?? "") ?? "";

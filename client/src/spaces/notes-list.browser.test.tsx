@@ -1,7 +1,7 @@
 /** Notes and folders are moved by keys and by the mouse, where they stand on the page. */
 import { createRoot } from "react-dom/client";
 import { expect, it, onTestFinished } from "vitest";
-import { page, userEvent } from "vitest/browser";
+import { page, server, userEvent } from "vitest/browser";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
 import type { Place } from "@skein/shared/space/catalog.ts";
@@ -90,22 +90,26 @@ it("Ctrl+Shift and an arrow move a note among others, into a folder and out of i
   await expect.poll(rows).toEqual(["Beds", "Bees", "Wax"]);
 });
 
-it("notes are dragged into a folder and to another place among others", async () => {
-  const rows = show([noteOf("Hives", "folder"), noteOf("Honey"), noteOf("Combs")]);
-  const row = (name: string) => page.getByRole("link", { name });
-  const folder = page.getByRole("button", { name: "Hives", exact: true });
-  await expect.element(folder).toBeVisible();
-  // What moves them is loaded after the first paint.
-  await expect
-    .poll(
-      async () => {
-        if (rows()[1] === "Honey") await userEvent.dragAndDrop(row("Honey"), folder);
-        return rows();
-      },
-      { timeout: 10_000 },
-    )
-    .toEqual(["Hives", "Hives/Honey", "Combs"]);
-  await userEvent.dragAndDrop(row("Combs"), folder, { targetPosition: { x: 20, y: 2 } });
-  await expect.poll(rows).toEqual(["Combs", "Hives", "Hives/Honey"]);
-  expect(document.querySelector("[data-drop]")).toBeNull();
-});
+// WebDriver begins no drag in Firefox.
+it.skipIf(server.browser === "firefox")(
+  "notes are dragged into a folder and to another place among others",
+  async () => {
+    const rows = show([noteOf("Hives", "folder"), noteOf("Honey"), noteOf("Combs")]);
+    const row = (name: string) => page.getByRole("link", { name });
+    const folder = page.getByRole("button", { name: "Hives", exact: true });
+    await expect.element(folder).toBeVisible();
+    // What moves them is loaded after the first paint.
+    await expect
+      .poll(
+        async () => {
+          if (rows()[1] === "Honey") await userEvent.dragAndDrop(row("Honey"), folder);
+          return rows();
+        },
+        { timeout: 10_000 },
+      )
+      .toEqual(["Hives", "Hives/Honey", "Combs"]);
+    await userEvent.dragAndDrop(row("Combs"), folder, { targetPosition: { x: 20, y: 2 } });
+    await expect.poll(rows).toEqual(["Combs", "Hives", "Hives/Honey"]);
+    expect(document.querySelector("[data-drop]")).toBeNull();
+  },
+);

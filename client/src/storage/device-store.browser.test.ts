@@ -131,45 +131,49 @@ describe("the transactions of a device", () => {
     await dispose();
   });
 
-  test("fail as quota when the browser gives no more room, and leave nothing", async () => {
-    const buckets = (navigator as unknown as { storageBuckets: StorageBuckets }).storageBuckets;
-    const bucketName = freshName();
-    const bucket = await buckets.open(bucketName, { quota: 1_000_000 });
-    vi.stubGlobal("indexedDB", bucket.indexedDB);
-    const kv = await opened("full");
-    try {
-      const store = new KvDeviceStore(kv, testSuite);
-      const log = new TestLog(ana);
-      const epoch = await store.takeLeadership();
-      await store.append(space, [log.run(1)]);
-      const before = await dump(kv);
+  // Only Chromium lets a page have less room.
+  test.runIf("storageBuckets" in navigator)(
+    "fail as quota when the browser gives no more room, and leave nothing",
+    async () => {
+      const buckets = (navigator as unknown as { storageBuckets: StorageBuckets }).storageBuckets;
+      const bucketName = freshName();
+      const bucket = await buckets.open(bucketName, { quota: 1_000_000 });
+      vi.stubGlobal("indexedDB", bucket.indexedDB);
+      const kv = await opened("full");
+      try {
+        const store = new KvDeviceStore(kv, testSuite);
+        const log = new TestLog(ana);
+        const epoch = await store.takeLeadership();
+        await store.append(space, [log.run(1)]);
+        const before = await dump(kv);
 
-      const tip = log.fork();
-      const many = Array.from({ length: 40 }, () => tip.run(1, { bodyBytes: 60_000 }));
-      const told = new TestSpace();
-      for (let count = 0; count < 100; count++) {
-        told.write(ana, documents.channel, [post("x".repeat(16_000))]);
-      }
-      const after = advanced(nothingApplied, told.entries);
-      const attempts = [
-        async () => store.append(space, many),
-        async () => store.apply(space, epoch, nothingApplied, told.entries, after),
-      ];
-      for (const attempt of attempts) {
-        const failure: unknown = await attempt().catch((error: unknown) => error);
-        expect(failure).toBeInstanceOf(KvFailure);
-        expect(failure).toMatchObject({ kind: "quota" });
-        expect(await dump(kv)).toEqual(before);
-      }
+        const tip = log.fork();
+        const many = Array.from({ length: 40 }, () => tip.run(1, { bodyBytes: 60_000 }));
+        const told = new TestSpace();
+        for (let count = 0; count < 100; count++) {
+          told.write(ana, documents.channel, [post("x".repeat(16_000))]);
+        }
+        const after = advanced(nothingApplied, told.entries);
+        const attempts = [
+          async () => store.append(space, many),
+          async () => store.apply(space, epoch, nothingApplied, told.entries, after),
+        ];
+        for (const attempt of attempts) {
+          const failure: unknown = await attempt().catch((error: unknown) => error);
+          expect(failure).toBeInstanceOf(KvFailure);
+          expect(failure).toMatchObject({ kind: "quota" });
+          expect(await dump(kv)).toEqual(before);
+        }
 
-      const [outcome] = await store.append(space, [log.run(1)]);
-      expect(outcome).toEqual({ kind: "held", head: log.head, news: true });
-    } finally {
-      kv.close();
-      vi.unstubAllGlobals();
-      await buckets.delete(bucketName);
-    }
-  });
+        const [outcome] = await store.append(space, [log.run(1)]);
+        expect(outcome).toEqual({ kind: "held", head: log.head, news: true });
+      } finally {
+        kv.close();
+        vi.unstubAllGlobals();
+        await buckets.delete(bucketName);
+      }
+    },
+  );
 });
 
 /** https://developer.chrome.com/docs/web-platform/storage-buckets: a small disk within the disk. */

@@ -1,5 +1,6 @@
 /** Playwright's `test`, that leaves no page open behind a test, and has a relay that need not be started for each. */
 import { test as base } from "@playwright/test";
+import { giveEachItsFirefox } from "./firefox.ts";
 import { RelayProcess } from "./relay-process.ts";
 
 interface OfTest {
@@ -12,6 +13,13 @@ interface OfWorker {
 }
 
 export const test = base.extend<OfTest, OfWorker>({
+  browser: [
+    async ({ browser, browserName }, use) => {
+      if (browserName === "firefox") giveEachItsFirefox(browser);
+      await use(browser);
+    },
+    { scope: "worker" },
+  ],
   // One test's tabs, were they left open, would go on working beside every later test of their worker.
   closing: [
     async ({ browser }, use) => {

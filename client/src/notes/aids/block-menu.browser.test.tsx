@@ -2,7 +2,7 @@
 import { Editor } from "@tiptap/core";
 import { createRoot } from "react-dom/client";
 import { expect, it, onTestFinished } from "vitest";
-import { page, userEvent } from "vitest/browser";
+import { page, server, userEvent } from "vitest/browser";
 import { noteKit } from "../editor/note-kit.ts";
 import { BlockHandle, BlockMenu } from "./block-handle.tsx";
 import { SelectionTools } from "./selection-tools.tsx";
@@ -44,25 +44,29 @@ it("moves, copies, changes and deletes the block with the caret, which stays in 
   await expect.poll(() => document.activeElement).toBe(editor.view.dom);
 });
 
-it("a block is dragged by the grip beside it, and so is an item of a list", async () => {
-  const list = "<ul><li><p>four</p></li><li><p>five</p></li></ul>";
-  const { editor, said } = open(lines + list, (made) => <BlockHandle editor={made} />);
-  const drag = async (words: string, behind: string) => {
-    await userEvent.hover(page.getByText(words));
-    const grip = page.getByRole("button", { name: "This block: drag it, or press for more" });
-    await expect.element(grip).toBeVisible();
-    const { height } = page.getByText(behind).element().getBoundingClientRect();
-    const targetPosition = { x: 4, y: height - 2 };
-    await userEvent.dragAndDrop(grip, page.getByText(behind), { targetPosition });
-  };
-  await drag("one", "two");
-  await expect
-    .poll(said)
-    .toEqual(["paragraph two", "paragraph one", "paragraph three", "bulletList fourfive"]);
-  await drag("four", "five");
-  await expect.poll(() => said()[3]).toBe("bulletList fivefour");
-  expect(editor.view.dragging).toBeNull();
-});
+// WebDriver begins no drag in Firefox.
+it.skipIf(server.browser === "firefox")(
+  "a block is dragged by the grip beside it, and so is an item of a list",
+  async () => {
+    const list = "<ul><li><p>four</p></li><li><p>five</p></li></ul>";
+    const { editor, said } = open(lines + list, (made) => <BlockHandle editor={made} />);
+    const drag = async (words: string, behind: string) => {
+      await userEvent.hover(page.getByText(words));
+      const grip = page.getByRole("button", { name: "This block: drag it, or press for more" });
+      await expect.element(grip).toBeVisible();
+      const { height } = page.getByText(behind).element().getBoundingClientRect();
+      const targetPosition = { x: 4, y: height - 2 };
+      await userEvent.dragAndDrop(grip, page.getByText(behind), { targetPosition });
+    };
+    await drag("one", "two");
+    await expect
+      .poll(said)
+      .toEqual(["paragraph two", "paragraph one", "paragraph three", "bulletList fourfive"]);
+    await drag("four", "five");
+    await expect.poll(() => said()[3]).toBe("bulletList fivefour");
+    expect(editor.view.dragging).toBeNull();
+  },
+);
 
 it("selected words have their tools also where the text took the focus just as these were loaded", async () => {
   const { editor } = open(lines, (made) => (

@@ -1,0 +1,21 @@
+/** The same tests in Firefox, as far as Playwright can do there what they ask: `npm test -- --only firefox-app`. */
+import { defineConfig } from "@playwright/test";
+import { firefoxLaunchOptions } from "../../scripts/firefox.ts";
+import chromium from "./playwright.config.ts";
+
+const inChromiumAlone = {
+  "they start or steer Chromium itself": [/(copies|crash|first-minute|ticks|trouble)\.spec/],
+  "they watch a page's sockets": [/blind\.spec/, /one socket|frozen leader|replica=b/],
+  "they wait for a download": [/messages\.spec/, /a backup brings/],
+  "a double click arrives as two single ones": [/every screen/],
+  "they type in two windows of one browser at once": [/hour-apart\.spec/],
+};
+
+export default defineConfig({
+  ...chromium,
+  projects: [{ name: "firefox" }],
+  grepInvert: Object.values(inChromiumAlone).flat(),
+  // Each person is a whole Firefox.
+  workers: 1,
+  use: { ...chromium.use, browserName: "firefox", launchOptions: firefoxLaunchOptions() },
+});

@@ -1,0 +1,4 @@
+/** Before each file of tests that runs in Firefox. */
+import { inputAsPeopleDo } from "./firefox-input.ts";
+
+inputAsPeopleDo();
