@@ -54,6 +54,48 @@ describe("in a browser without getAllRecords", () => {
   kvContract("IndexedDB", forContract);
 });
 
+describe("where promises go on late, as in Firefox while a window is opened", () => {
+  afterEach(() => vi.restoreAllMocks());
+
+  test("nothing of a transaction is committed, rather than its first half", async () => {
+    const { kv, dispose } = await forContract();
+    const [store = ""] = contractStores;
+    // oxlint-disable-next-line typescript/unbound-method -- it is called with its request
+    const listen = IDBRequest.prototype.addEventListener;
+    const late = vi.spyOn(IDBRequest.prototype, "addEventListener");
+    late.mockImplementation(function (this: IDBRequest, type, listener, options) {
+      // Without options idb listens, to resolve its promise.
+      const hear = (event: Event) => setTimeout(listener as EventListener, 100, event);
+      listen.call(this, type, options === undefined ? hear : listener, options);
+    });
+    const failure: unknown = await kv
+      .write([store], "strict", async (tx) => {
+        tx.put(store, "entry", 1);
+        await tx.get(store, "head");
+        tx.put(store, "head", 1);
+      })
+      .catch((error: unknown) => error);
+    late.mockRestore();
+    expect(await kv.read([store], (tx) => tx.get(store, "entry"))).toBeUndefined();
+    expect(failure).toBeInstanceOf(KvFailure);
+    await dispose();
+  });
+
+  test("an upgrade is whole all the same: none of its steps waits for one", async () => {
+    const name = freshName();
+    let hasWaited = false;
+    let wasWhole = false;
+    const steps: Migration[] = [
+      { version: 0.5, migrate: () => queueMicrotask(() => void (hasWaited = true)) },
+      ...migrations,
+      { version: migrations.length + 1, migrate: () => void (wasWhole = !hasWaited) },
+    ];
+    (await opened({ name, migrations: steps })).close();
+    expect(wasWhole).toBe(true);
+    await deleteDB(name);
+  });
+});
+
 /** A database as an older or newer version of the app, or another program, left it. */
 async function plainDatabase(name: string, version: number): Promise<IDBPDatabase> {
   return openDB(name, version, { upgrade: (database) => void database.createObjectStore("a") });

@@ -4,9 +4,10 @@
  * at once, so that no tab is ever stuck behind another.
  *
  * The trap of IndexedDB is that a transaction commits itself as soon as nothing is asked of it: a
- * body that awaits anything but the transaction's own reads finds it over.
+ * body that awaits anything but the transaction's own reads finds it over. So does one whose promises go on
+ * late, as all of a page's do in Firefox while it is inside `window.open`: see `Access.#read`.
  */
-import { type IDBPDatabase, type IDBPTransaction, openDB } from "idb";
+import { type IDBPDatabase, type IDBPTransaction, openDB, unwrap } from "idb";
 import { tightened } from "@skein/shared/device/copy.ts";
 import { compareKeys } from "@skein/shared/device/key.ts";
 import {
@@ -93,7 +94,9 @@ async function migrate(
   transaction: IDBPTransaction<unknown, string[], "versionchange">,
 ): Promise<void> {
   for (const step of steps) {
-    if (step.version > oldVersion) await step.migrate(database, transaction);
+    const waiting = step.version > oldVersion ? step.migrate(database, transaction) : undefined;
+    // Not even for a moment otherwise: the upgrade might be committed meanwhile, with half of its stores.
+    if (waiting !== undefined) await waiting;
   }
 }
 
@@ -195,7 +198,7 @@ class Access implements Writing {
   }
 
   async get(store: string, key: Key): Promise<unknown> {
-    return this.#noting(this.#transaction.objectStore(store).get(key as IDBValidKey));
+    return this.#read(this.#transaction.objectStore(store).get(key as IDBValidKey));
   }
 
   async range(
@@ -210,24 +213,22 @@ class Access implements Writing {
     const objects: Objects & NewerObjects = this.#transaction.objectStore(store);
     if (objects.getAllRecords !== undefined) {
       const direction = range.reverse === true ? "prev" : "next";
-      const records = await this.#noting(
-        objects.getAllRecords({ query: bounds, count, direction }),
-      );
+      const records = await this.#read(objects.getAllRecords({ query: bounds, count, direction }));
       return records.map(({ key, value }) => ({ key, value }));
     }
     if (range.reverse === true && range.limit !== undefined) {
       const rows: { key: Key; value: unknown }[] = [];
-      let cursor = await this.#noting(objects.openCursor(bounds, "prev"));
+      let cursor = await this.#read(objects.openCursor(bounds, "prev"));
       while (cursor !== null) {
         rows.push({ key: cursor.key as Key, value: cursor.value });
         if (rows.length === range.limit) break;
-        cursor = await this.#noting(cursor.continue());
+        cursor = await this.#read(cursor.continue());
       }
       return rows;
     }
     const [keys, values] = await Promise.all([
-      this.#noting(objects.getAllKeys(bounds, count)),
-      this.#noting(objects.getAll(bounds, count)),
+      this.#read(objects.getAllKeys(bounds, count)),
+      this.#read(objects.getAll(bounds, count)),
     ]);
     const rows = values.map((value: unknown, index) => ({ key: keys[index] as Key, value }));
     return range.reverse === true ? rows.reverse() : rows;
@@ -260,6 +261,23 @@ class Access implements Writing {
   #request(store: string, ask: (objects: Objects) => Promise<unknown> | undefined): void {
     const request = ask(this.#transaction.objectStore(store));
     if (request !== undefined) void this.#noting(request).catch(() => undefined);
+  }
+
+  /**
+   * Promises go on between two listeners of a request. Where they have not, the body cannot ask anything more in time,
+   * and what it has written so far would be committed without the rest.
+   */
+  async #read<T>(request: Promise<T>): Promise<T> {
+    let isHeard = false;
+    const look = () => {
+      if (isHeard) return;
+      this.failure ??= new Error("the browser has held up a transaction");
+      abort(this.#transaction);
+    };
+    unwrap(request).addEventListener("success", look, { once: true });
+    const value = await this.#noting(request);
+    isHeard = true;
+    return value;
   }
 
   async #noting<T>(request: Promise<T>): Promise<T> {

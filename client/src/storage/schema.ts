@@ -10,7 +10,7 @@ export interface Migration {
   readonly version: number;
   /**
    * Runs inside the upgrade's transaction and awaits nothing but that. What it throws leaves the
-   * database as it was.
+   * database as it was. Better it awaits nothing at all: Firefox may commit the upgrade meanwhile (idb-kv.ts).
    */
   readonly migrate: (
     database: IDBPDatabase,
@@ -100,18 +100,22 @@ export const migrations: readonly Migration[] = [
     // Search makes other words of the same texts; the next one keeps them anew. A channel's newest pending segment
     // says where it ends, which those of before do without.
     version: 11,
-    async migrate(_, transaction) {
-      await transaction.objectStore("words").clear();
-    },
+    migrate: forgetWords,
   },
   {
     // Search keeps vowel signs, and has words in parts as one, too.
     version: 12,
-    async migrate(_, transaction) {
-      await transaction.objectStore("words").clear();
-    },
+    migrate: forgetWords,
   },
 ];
+
+/** Should it fail, the upgrade does. */
+function forgetWords(...[, transaction]: Parameters<Migration["migrate"]>): void {
+  transaction
+    .objectStore("words")
+    .clear()
+    .catch(() => undefined);
+}
 
 const version1 = [
   "meta",

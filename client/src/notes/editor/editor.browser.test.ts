@@ -656,7 +656,7 @@ describe("a link with the caret", () => {
       content.push([node("paragraph", {}, words)]);
       words.format(8, 4, { link: { href: "https://example.org/bees" } });
     });
-    const opened = vi.spyOn(globalThis, "open").mockReturnValue(null);
+    const opened = vi.spyOn(HTMLAnchorElement.prototype, "click").mockReturnValue();
     open.push({ destroy: () => opened.mockRestore() });
     const { editor } = at.editor()!;
     const root = createRoot(at.element.appendChild(document.createElement("div")));
@@ -671,7 +671,9 @@ describe("a link with the caret", () => {
       );
     await expect.poll(() => tool("Open")?.textContent).toBe("Open example.org/bees");
     await userEvent.click(tool("Open")!);
-    expect(opened.mock.lastCall?.[0]).toBe("https://example.org/bees");
+    expect(opened.mock.contexts).toMatchObject([
+      { href: "https://example.org/bees", target: "_blank", rel: "noopener noreferrer" },
+    ]);
     await userEvent.click(tool("Remove")!);
     expect(prose(at).querySelector("a")).toBeNull();
     await expect.poll(() => tool("Open")).toBeUndefined();

@@ -14,8 +14,11 @@ export function isLinkAddress(address: string | null | undefined): boolean {
   return url !== null && (url.protocol === "mailto:" || url.hostname !== "");
 }
 
-export function openLink(address: string): void {
-  if (isLinkAddress(address)) open(address, "_blank", "noopener,noreferrer");
+/** Not by `window.open`, during which Firefox lets no transaction of the database go on (storage/idb-kv.ts). */
+export function openLink(href: string): void {
+  if (!isLinkAddress(href)) return;
+  const how = { href, target: "_blank", rel: "noopener noreferrer" };
+  Object.assign(document.createElement("a"), how).click();
 }
 
 export interface LinkKeysOptions {
