@@ -5,7 +5,10 @@ import chromium from "./playwright.config.ts";
 
 const inChromiumAlone = {
   "they start or steer Chromium itself": [/(copies|crash|first-minute|ticks|trouble)\.spec/],
-  "they watch a page's sockets": [/blind\.spec/, /one socket|frozen leader|replica=b/],
+  "they watch a page's sockets": [
+    /blind\.spec/,
+    /one socket|frozen leader|replica=b|forges nothing/,
+  ],
   "they wait for a download": [/messages\.spec/, /a backup brings/],
   "a double click arrives as two single ones": [/every screen/],
   "they type in two windows of one browser at once": [/hour-apart\.spec/],

@@ -395,6 +395,10 @@ async function lab(page: Page, screen: Screens): Promise<void> {
   await page.getByRole("combobox").fill("lab");
   await page.keyboard.press("Enter");
   await expect(page.getByTestId("lab-verdict")).toBeVisible();
+  // Switches are drawn by backgrounds, which contrast themes take away.
+  await page.emulateMedia({ forcedColors: "active" });
+  await expect(page.locator(".switch-track").first()).toHaveCSS("outline-style", "solid");
+  await page.emulateMedia({ forcedColors: "none" });
   await page.getByRole("switch", { name: "Line between Ana and the relay" }).click();
   await screen.check("the lab, in two parts");
 }

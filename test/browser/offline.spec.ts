@@ -84,9 +84,6 @@ test("working offline by choice holds everything back until it is switched off",
   await ben.tab.openChannel();
   await ana.tab.openOutbox();
   const workOffline = ana.tab.page.getByRole("switch", { name: "Work offline" });
-  // It is drawn by backgrounds, which contrast themes take away.
-  await ana.tab.page.emulateMedia({ forcedColors: "active" });
-  await expect(ana.tab.page.locator(".switch-track")).toHaveCSS("outline-style", "solid");
   await workOffline.press("Space");
   await expect(ana.tab.syncPill).toHaveText(/^Offline, nothing waiting/);
   await ana.tab.say("kept back");
