@@ -272,7 +272,8 @@ class Access implements Writing {
     const look = () => {
       if (isHeard) return;
       this.failure ??= new Error("the browser has held up a transaction");
-      abort(this.#transaction);
+      // One that only reads may have asked all that it needs.
+      if (this.#transaction.mode === "readwrite") abort(this.#transaction);
     };
     unwrap(request).addEventListener("success", look, { once: true });
     const value = await this.#noting(request);
