@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { readUnhanded } from "@skein/shared/device/hollowing.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
+import { lastSeq } from "@skein/shared/log/entry.ts";
 import { handingLock } from "@skein/client/runtime/handing.ts";
 import {
   another,
@@ -241,13 +242,16 @@ it("what may have left cannot be taken back, whatever happened since", async () 
   await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
   // The relay has it in its hands, and never says that it is stored.
   const append = relay.store.append.bind(relay.store);
-  let arrived = 0;
-  relay.store.append = async () => {
-    arrived++;
+  const arrived: number[] = [];
+  relay.store.append = async (space, runs) => {
+    if (space === ana.space.tag) arrived.push(...runs.map(lastSeq));
     throw new Error("the store is out of reach");
   };
   await ana.channel.post("on its way");
-  await vi.waitFor(() => expect(arrived).toBeGreaterThan(0), eventually);
+  await waitsFor(ana, ["on its way"]);
+  // This entry, and not one that was still to go before it, or in another space.
+  const seq = Number(itemOf(ana, "on its way").key.split(":")[1]);
+  await vi.waitFor(() => expect(Math.max(...arrived)).toBeGreaterThanOrEqual(seq), eventually);
   relay.stop();
   await untilAlone(ana);
   await waitsFor(ana, ["on its way"]);
