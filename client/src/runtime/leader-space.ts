@@ -21,16 +21,14 @@ import {
   type KeyContent,
   type Plea,
 } from "@skein/shared/gossip/whisper-content.ts";
-import {
-  type DocumentId,
-  type EpochId,
-  type MemberId,
-  prefixOf,
-  type RegisterName,
-  type ReplicaId,
-  type SpaceTag,
+import type {
+  DocumentId,
+  EpochId,
+  MemberId,
+  RegisterName,
+  ReplicaId,
+  SpaceTag,
 } from "@skein/shared/id/id.ts";
-import { dependenciesMax } from "@skein/shared/log/plain.ts";
 import type { LogHead, Split, StoredRegister } from "@skein/shared/log/store.ts";
 import type { Mode } from "@skein/shared/protocol/messages.ts";
 import type { Signal } from "@skein/shared/protocol/signal.ts";
@@ -38,7 +36,6 @@ import { readReplicaBase, Replica, type ReplicaHost } from "@skein/shared/replic
 import { Effects } from "@skein/shared/sync/effects.ts";
 import type { Listed } from "@skein/shared/sync/comparison.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import { encodeMembershipOperation } from "@skein/shared/space/membership-operation.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
 import type { Handover } from "@skein/shared/space/handover.ts";
 import { PassingOn } from "@skein/shared/sync/passing-on.ts";
@@ -46,30 +43,28 @@ import type { Sleeper } from "../transport/alarm.ts";
 import type { PeerSpace } from "../transport/peer-mesh.ts";
 import type { Network } from "./api.ts";
 import { CarriedSignals } from "./carried-signals.ts";
+import { ComingIn } from "./coming-in.ts";
 import { ConnectionWatch } from "./connection-watch.ts";
 import { type AwarenessNews, LeaderPresence } from "./leader-presence.ts";
 import { LeaderExpiry } from "./leader-expiry.ts";
 import { ForkWatch } from "./leader-forks.ts";
+import { HoleWatch } from "./leader-holes.ts";
 import { LeaderFiles } from "./leader-files.ts";
 import { FirstDevices } from "./further-devices.ts";
 import { Handing } from "./handing.ts";
+import { KeptReceipts } from "./kept-receipts.ts";
 import { shownKeys } from "./key-record.ts";
 import { LeaderKeys } from "./leader-keys.ts";
 import { LeaderMarks } from "./leader-marks.ts";
 import { LeaderReceipts } from "./leader-receipts.ts";
 import { LeaderSight } from "./leader-sight.ts";
 import { LeaderSnapshots, noticeNameOf } from "./leader-snapshots.ts";
-import { Soon, until } from "./observable.ts";
+import { until } from "./observable.ts";
 import { changeKind, updateKind } from "./operation-kinds.ts";
-import { putReceiptRow } from "./receipt-rows.ts";
-import { hasLeftBy } from "./leaving.ts";
 import { deviceTopics, type SpaceCore } from "./space-core.ts";
 import { type StateComparison, stateComparisonOf } from "./state-comparison.ts";
-import type { HoleFact, PeerFacts, SpaceStatus } from "./status.ts";
+import type { PeerFacts, SpaceStatus } from "./status.ts";
 import type { Wish } from "./tabs.ts";
-
-/** What is known of receipts is written at most so often. */
-const keepReceiptsEveryMs = 250;
 
 export interface LeaderSpaceHost {
   /** The status may be another. */
@@ -131,12 +126,6 @@ async function replayParked(
   }
 }
 
-/** Of a space that takes longer to come, a newcomer does not know everything when they come in. */
-const comesInAfterMs = 10_000;
-
-/** How long others have to bring damaged entries again before a person hears of it. */
-const holeToldAfterMs = 3_000;
-
 export class LeaderSpace implements ReplicaHost, Sleeper {
   readonly core: SpaceCore;
   readonly replica: Replica;
@@ -152,24 +141,20 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   readonly #snapshots: LeaderSnapshots;
   readonly #host: LeaderSpaceHost;
   readonly #noticeName: RegisterName;
-  readonly #leaderEpoch: number;
   readonly #effects: Effects;
   readonly #desk: RegisterDesk;
   readonly #receipts: LeaderReceipts;
+  readonly #keptReceipts: KeptReceipts;
+  readonly #comingIn: ComingIn;
   readonly #sight: LeaderSight;
   readonly #firstDevices: FirstDevices;
   /** Own registers by their opaque name, as far as they were written or read back. */
   readonly #topics: Map<RegisterName, RegisterTopic>;
   readonly #forks = new ForkWatch();
+  readonly #holes = new HoleWatch();
   readonly #passingOn: PassingOn;
   #lookedAtMs = Number.NEGATIVE_INFINITY;
-  readonly #holes = new Map<ReplicaId, { readonly sinceMs: number; told: boolean }>();
   readonly #undo: (() => void)[] = [];
-  readonly #keepReceipts: Soon;
-  /** Since when somebody is there to hear of what there is in the space. */
-  #metAtMs = Number.POSITIVE_INFINITY;
-  #comesIn = false;
-  #receiptsKept: string | undefined;
   #closed = false;
 
   /** Reads what the database holds of the space. */
@@ -211,7 +196,6 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     const { env, suite, store, onBug } = device;
     this.core = core;
     this.#host = host;
-    this.#leaderEpoch = leaderEpoch;
     this.#noticeName = noticeName;
     this.#desk = desk;
     this.#topics = topics;
@@ -221,10 +205,6 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       core,
       () => host.personal(),
       () => this.replica.isAtRest && this.#isLevel,
-    );
-    this.#keepReceipts = new Soon(
-      () => this.#putReceipts(),
-      (run) => setTimeout(() => void device.typing.shortPause().then(run), keepReceiptsEveryMs),
     );
     const shelf = new SnapshotShelf(device.kv, tag);
     this.replica = new Replica(
@@ -247,6 +227,18 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       },
       base,
     );
+    this.#comingIn = new ComingIn({
+      core,
+      desk,
+      replica: this.replica,
+      effects: this.#effects,
+      isMet: () => this.#isMet,
+      hasAll: () => {
+        const { missing, unknownDevices } = this.#backlog();
+        return missing + unknownDevices === 0 && this.#isLevel;
+      },
+      onChanged: () => host.onChanged(),
+    });
     this.#snapshots = new LeaderSnapshots({
       core,
       leaderEpoch,
@@ -365,16 +357,11 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       keep: (document, vector) => host.keepMark(document, vector),
     });
     this.#firstDevices.look();
-    const keep = () => this.#keepReceipts.ask();
+    this.#keptReceipts = new KeptReceipts(core, leaderEpoch);
     this.#undo.push(
       core.onWritten.on(({ head, run }) => this.replica.ownAppended(head, run)),
-      core.device.platform.page.onHide(() => {
-        this.#putReceipts();
-        this.replica.beforeLeaving();
-      }),
+      core.device.platform.page.onHide(() => this.replica.beforeLeaving()),
       core.membership.subscribe(() => this.#firstDevices.look()),
-      core.sent.subscribe(keep),
-      core.registersVersion.subscribe(keep),
     );
   }
 
@@ -448,7 +435,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       unknownDevices,
       forks: this.#forks.facts(this.#logs, (log) => this.#isForked(log), this.#nowMs()),
       ownLog: this.replica.ownLog,
-      holes: this.#lastingHoles(),
+      holes: this.#holes.facts(this.replica.exchange.holes, this.replica.applied.vector),
       snapshots: this.#snapshots.facts,
       presence: this.presence.facts(),
       ignored: this.presence.ignored,
@@ -581,7 +568,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   }
 
   wakeAtMs(): number {
-    let wake = Math.min(
+    return Math.min(
       this.replica.wakeAtMs(),
       this.presence.wakeAtMs(),
       this.#snapshots.keeper.wakeAtMs(),
@@ -590,13 +577,10 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       this.keys.wakeAtMs(),
       this.carried.wakeAtMs(),
       this.#isMet ? this.#receipts.wakeAtMs() : Number.POSITIVE_INFINITY,
+      this.#comingIn.wakeAtMs(),
+      this.#holes.wakeAtMs(),
+      this.#forks.wakeAtMs(this.#lookedAtMs),
     );
-    for (const { sinceMs, told } of this.#holes.values()) {
-      if (!told) wake = Math.min(wake, sinceMs + holeToldAfterMs);
-    }
-    const waits = !this.#isIn && !this.#comesIn && this.#isMet;
-    if (waits) wake = Math.min(wake, this.#metAtMs + comesInAfterMs);
-    return Math.min(wake, this.#forks.wakeAtMs(this.#lookedAtMs));
   }
 
   tick(): void {
@@ -608,13 +592,9 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.keys.tick();
     this.carried.tick();
     if (this.#isMet) this.#receipts.tick();
-    this.#comeIn();
+    this.#comingIn.tick();
     const now = this.#nowMs();
-    for (const hole of this.#holes.values()) {
-      if (hole.told || now < hole.sinceMs + holeToldAfterMs) continue;
-      hole.told = true;
-      this.#host.onChanged();
-    }
+    if (this.#holes.tick(now)) this.#host.onChanged();
     const isForkDue = this.#forks.wakeAtMs(this.#lookedAtMs) <= now;
     this.#lookedAtMs = now;
     if (isForkDue) this.#host.onChanged();
@@ -622,8 +602,8 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
 
   close(): void {
     if (this.#closed) return;
-    this.#putReceipts();
     this.#closed = true;
+    this.#keptReceipts.close();
     for (const undo of this.#undo) undo();
     this.#effects.close();
     this.presence.close();
@@ -662,7 +642,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   }
 
   onChanged(): void {
-    this.#comeIn();
+    this.#comingIn.tick();
     this.#firstDevices.look();
     this.#host.onChanged();
   }
@@ -721,60 +701,6 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     return [...this.replica.exchange.sessions].some((session) => session.isFollowing);
   }
 
-  /** A newcomer says who they are once everything is here. See `SpaceCore.introduce`. */
-  #comeIn(): void {
-    const { core } = this;
-    if (this.#isIn || this.#comesIn) return;
-    if (!this.#isMet) return;
-    const now = this.#nowMs();
-    this.#metAtMs = Math.min(this.#metAtMs, now);
-    const { missing, unknownDevices } = this.#backlog();
-    const hasAll = missing + unknownDevices === 0 && this.#isLevel;
-    // Who was lowered is no newcomer, and never level while they hold what no relay takes.
-    if (!hasAll && !core.isIntroduced && now < this.#metAtMs + comesInAfterMs) return;
-    this.#comesIn = true;
-    const comes = core.mayWrite ? core.introduce() : this.#comeInToRead();
-    this.#effects.start(comes, () => {
-      // Who is allowed to write later comes in once more.
-      this.#comesIn = false;
-    });
-  }
-
-  /** Others know who we are, or will as soon as they hear of us. */
-  get #isIn(): boolean {
-    const { core } = this;
-    const { left, removed } = core.record.get();
-    if (left === "gone" || left === "away" || removed !== undefined) return true;
-    if (core.mayWrite) return core.isIntroduced;
-    const said = this.#desk.introduction;
-    return said !== undefined && (left !== "leaving" || hasLeftBy(core, said));
-  }
-
-  /** A register says what the first entry of a log would (shared/space/membership.ts, rule 10). */
-  async #comeInToRead(): Promise<void> {
-    const { core, replica } = this;
-    const leaves = core.record.get().left === "leaving";
-    const operations = [
-      ...(await core.admission()),
-      ...(leaves ? [encodeMembershipOperation({ kind: "remove", member: core.me, cut: [] })] : []),
-    ];
-    const { frontier, lamport } = replica.applied;
-    const deps = frontier
-      .slice(0, dependenciesMax)
-      .map(({ replica: log, seq }) => ({ replica: prefixOf(log), seq }));
-    this.#desk.introduce({
-      // Those of before: a joining is void that knows of its link's being revoked.
-      deps: this.#desk.introduction?.deps ?? deps,
-      // Leaving follows every role that they were given, and coming back their leaving.
-      lamport:
-        leaves || core.hasLeft ? Math.max(lamport, core.membership.get().spokenAt) + 1 : lamport,
-      document: core.documents.membership,
-      operations,
-    });
-    replica.tick();
-    this.#host.onChanged();
-  }
-
   #isForked(log: ReplicaId): boolean {
     return this.replica.exchange.isForked(log);
   }
@@ -813,10 +739,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   }
 
   onHoles(replica: ReplicaId): void {
-    if (!this.replica.exchange.holes.has(replica)) this.#holes.delete(replica);
-    else if (!this.#holes.has(replica)) {
-      this.#holes.set(replica, { sinceMs: this.core.device.env.clock.now(), told: false });
-    }
+    this.#holes.saw(replica, this.replica.exchange.holes.has(replica), this.#nowMs());
     this.#host.onChanged();
     // The next comparison tries again.
     this.#effects.start(
@@ -824,19 +747,6 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       () => {},
       () => {},
     );
-  }
-
-  /** What a relay gives back at once is not worth a word. */
-  #lastingHoles(): readonly HoleFact[] {
-    const facts: HoleFact[] = [];
-    for (const [replica, holes] of this.replica.exchange.holes) {
-      if (this.#holes.get(replica)?.told !== true) continue;
-      const appliedTo = this.replica.applied.vector.get(replica) ?? 0;
-      for (const { first, last } of holes) {
-        facts.push({ replica, first, last, applied: appliedTo >= last });
-      }
-    }
-    return facts;
   }
 
   onStoreTrouble(error: unknown): void {
@@ -888,21 +798,5 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#files.connected();
     this.#expiry.connected();
     this.#receipts.met(present, wasCutOff);
-  }
-
-  #putReceipts(): void {
-    if (this.#closed) return;
-    const { device, tag, sent, ledger } = this.core;
-    const { storedTo } = sent.get();
-    // It is as large as there are devices in channels, and most registers say nothing of own entries.
-    const version = `${storedTo} ${ledger.revision}`;
-    if (version === this.#receiptsKept) return;
-    this.#receiptsKept = version;
-    putReceiptRow(device.kv, this.#leaderEpoch, tag, { storedTo, ledger: ledger.state }).catch(
-      () => {
-        // Derived: it is learned again, and the next change writes it.
-        this.#receiptsKept = undefined;
-      },
-    );
   }
 }
