@@ -1,0 +1,620 @@
+/**
+ * One device in a world of membership.ts: what it holds and lets through, by the gate and the causal delivery that
+ * ship, what an honest person does with it, and what the one who cheats does.
+ */
+import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
+import { entriesWithin, type VersionVector } from "@skein/shared/clock/version-vector.ts";
+import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
+import type { Role } from "@skein/shared/crypto/access-keys.ts";
+import type { Identity } from "@skein/shared/crypto/identity.ts";
+import type { SigningPair } from "@skein/shared/crypto/suite.ts";
+import { type DeliveredEntry, Delivery, type OpenedEntry } from "@skein/shared/device/delivery.ts";
+import {
+  type DocumentId,
+  type EpochId,
+  type MemberId,
+  prefixOf,
+  type ReplicaId,
+} from "@skein/shared/id/id.ts";
+import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
+import type { Forger } from "./forger.ts";
+import { closingFor } from "@skein/shared/space/closing.ts";
+import {
+  inviteCodeHash,
+  type InviteToken,
+  newInviteToken,
+} from "@skein/shared/space/invite-link.ts";
+import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
+import {
+  encodeMembershipOperation,
+  inviteId,
+  membershipKinds,
+  type MembershipOperation,
+  type SeenLog,
+} from "@skein/shared/space/membership-operation.ts";
+import { sha256 } from "@skein/shared/crypto/sha256.ts";
+import { unsaidSight, withSight } from "@skein/shared/space/membership-sight.ts";
+import {
+  mayGiveRole,
+  mayInvite,
+  mayRemove,
+  type Membership,
+} from "@skein/shared/space/membership.ts";
+import { numberOfRole, seedsForRole } from "@skein/shared/crypto/access-keys.ts";
+import { type DeviceKeys, type HeldKeys, NoKeys, SimKeys } from "./sim-keys.ts";
+import { contentKeyBytes, epochIdOf } from "@skein/shared/crypto/keyring.ts";
+import type { World } from "./membership.ts";
+
+const devicesMax = 9;
+/** Few, so that logs wait for each other as large ones do. */
+const aheadMax = 3;
+const roles: readonly Role[] = ["reader", "editor", "editor", "owner"];
+
+/** What a seed shows to be wrong. */
+export class Broken extends Error {}
+
+export interface Person {
+  readonly identity: Identity;
+  readonly member: MemberId;
+  /** Does whatever it likes, and has the keys of a member. */
+  readonly cheats: boolean;
+  /** By which they came. */
+  readonly links: Set<Link>;
+}
+
+interface Installation {
+  readonly device: Identity;
+  readonly pair: SigningPair;
+  readonly introduction: Uint8Array;
+}
+
+export interface Link {
+  readonly pair: SigningPair;
+  readonly role: Role;
+  readonly codeHash: Uint8Array;
+  readonly by: Device;
+  readonly firstKeys: HeldKeys;
+  /** As its maker has put them at the relay last. */
+  keys: HeldKeys;
+  /** What it is sealed under, where the code that ships keeps it up. */
+  readonly token: InviteToken | undefined;
+  /** Content keys that were ever brought to the relay for it afterwards, in hexadecimal. */
+  readonly renewedWith: Set<string>;
+}
+
+export class Device {
+  readonly person: Person;
+  readonly replica: ReplicaId;
+  readonly gate: MembershipGate;
+  readonly keys: DeviceKeys;
+  readonly #world: World;
+  readonly #introduction: Uint8Array;
+  readonly #delivery: Delivery;
+  /** How much of each log this device has. */
+  readonly #held = new Map<ReplicaId, number>();
+  readonly #scouted = new Map<ReplicaId, number>();
+  readonly #openedTo = new Map<ReplicaId, number>();
+  /** Says who they are, as their log's first entry does, whatever makes them write. */
+  coming: (() => Promise<void>) | undefined;
+  #taking: Promise<void> = Promise.resolve();
+
+  constructor(
+    world: World,
+    person: Person,
+    { device, pair, introduction }: Installation,
+    held: HeldKeys,
+  ) {
+    const replica = replicaIdOf(world.suite, pair.publicKey);
+    this.#world = world;
+    this.person = person;
+    this.replica = replica;
+    this.#introduction = introduction;
+    this.gate = new MembershipGate(world.context);
+    const nothing = { version: 0, vector: new Map(), frontier: [], lamport: 0 };
+    this.#delivery = new Delivery(nothing, (entry) =>
+      entry.replica === replica ? "through" : this.gate.passes(entry),
+    );
+    world.logs.set(replica, []);
+    const holder = {
+      makesKeys: !person.cheats,
+      ...{ me: person.member, replica, pair, device, membershipDocument: world.membership },
+      append: (operations: readonly RawOperation[]) => this.#append(world.membership, operations),
+      withSight: (operation: MembershipOperation) => this.#withSight(operation),
+      admission: () => (world.logs.get(replica)?.[0]?.plain?.operations ?? []).slice(0, 2),
+      supposing: this.gate.supposing.bind(this.gate),
+      sentTo: () => world.atRelay.get(replica) ?? 0,
+      forgedPlea: (keys: HeldKeys) => this.#forgedPlea(keys),
+      reconsider: () => void this.#takeIn(),
+      isLevel: () => this.#isLevel,
+      hasStrangers: () => this.#hasStrangers,
+      locked: () => this.locked,
+    };
+    this.knownInPeace = this.gate.membership;
+    world.stage.inPeace.push(() => (this.knownInPeace = this.gate.membership));
+    this.keys = world.fault.withoutKeys
+      ? new NoKeys(holder, { ...held, seeds: world.space.seeds })
+      : new SimKeys(world.stage, world.relay, holder, this.gate.membership, held);
+  }
+
+  /** What this device knew of members when it had nothing more to do by itself. */
+  knownInPeace: Membership;
+
+  get locked(): ReadonlyMap<ReplicaId, EpochId> {
+    const { suite } = this.#world;
+    return new Map([...this.lacking].map(([log, key]) => [log, epochIdOf(suite, fromHex(key))]));
+  }
+
+  /** By log, the content key of the first entry that this device holds and cannot open, in hexadecimal. */
+  get lacking(): ReadonlyMap<ReplicaId, string> {
+    const lacking = [...this.#held].flatMap(([log, held]) => {
+      const next = this.#opened(log, held) + 1;
+      const key = this.#world.sealedUnder.get(nameOf({ replica: log, seq: next }));
+      if (next > held || key === undefined) return [];
+      return [[log, key] as const];
+    });
+    return new Map(lacking);
+  }
+
+  get #isLevel(): boolean {
+    return [...this.#world.atRelay].every(([log, to]) => (this.#held.get(log) ?? 0) >= to);
+  }
+
+  get #hasStrangers(): boolean {
+    const { memberByReplica } = this.gate.membership;
+    return [...this.#held].some(
+      ([log, to]) => !memberByReplica.has(log) && this.appliedTo(log) < to,
+    );
+  }
+
+  get #me() {
+    return this.gate.membership.members.get(this.person.member);
+  }
+
+  get isHere(): boolean {
+    return this.#me?.hasLeft === false;
+  }
+
+  get hasLeftByWord(): boolean {
+    return this.#me?.hasLeft === true && this.#me.removedBy === undefined;
+  }
+
+  get mayWrite(): boolean {
+    const me = this.#me;
+    return me !== undefined && !me.hasLeft && me.role !== "reader";
+  }
+
+  get #applied(): VersionVector {
+    return this.#delivery.state.vector;
+  }
+
+  /** A copy. */
+  get read(): VersionVector {
+    return new Map(this.#applied);
+  }
+
+  heldTo(log: ReplicaId): number {
+    return this.#held.get(log) ?? 0;
+  }
+
+  appliedTo(log: ReplicaId): number {
+    return this.#delivery.appliedTo(log);
+  }
+
+  get drawn(): string {
+    const { members, reach } = this.gate.membership;
+    const lines = [...members.values()].map(({ id, role, hasLeft, removedBy }) =>
+      [id, role, hasLeft, removedBy].join(),
+    );
+    return [...lines, ...[...reach].map(String).sort()].join("\n");
+  }
+
+  get shown(): string {
+    return [...this.#applied].map(String).sort().join("\n");
+  }
+
+  // What people do
+
+  async begin(): Promise<void> {
+    const { coming } = this;
+    this.coming = undefined;
+    await coming?.();
+  }
+
+  comeIn(coming: MembershipOperation, past?: Past): Promise<void> {
+    const operations = [{ kind: "introduce", payload: this.#introduction } as const, coming];
+    return this.#append(this.#world.membership, operations.map(encodeMembershipOperation), past);
+  }
+
+  async invite(role: Role): Promise<void> {
+    const pair = await this.#world.suite.newSigningPair();
+    const { suite, dice, fault, links } = this.#world;
+    const token = fault.tricks === true ? newInviteToken(dice) : undefined;
+    const codeHash = token === undefined ? dice.bytes(16) : inviteCodeHash(suite, token.code);
+    const keys = this.#keysFor(role);
+    // Nobody can hand on more than they hold, whatever they may.
+    if (keys === undefined) return;
+    const renewedWith = new Set<string>();
+    links.push({ pair, role, codeHash, by: this, keys, firstKeys: keys, token, renewedWith });
+    if (token !== undefined) this.keys.keepUp(inviteId(pair.publicKey), token);
+    await this.#word({
+      ...{ kind: "invite", publicKey: pair.publicKey, role, codeHash },
+      ...{ expiresMs: undefined, uses: undefined },
+    });
+  }
+
+  /** As an invite has them. */
+  #keysFor(role: Role): HeldKeys | undefined {
+    const { certificates, contentKeys, seeds } = this.keys.held;
+    if (numberOfRole[role] > numberOfRole[seeds.role]) return undefined;
+    return { certificates, contentKeys, seeds: seedsForRole(seeds, role) };
+  }
+
+  /** Links outlive a change of keys (renewed-invites.ts). */
+  renewLinks(): void {
+    if (this.keys.held.ahead !== undefined || this.#world.fault.tricks === true) return;
+    for (const link of this.#world.links) {
+      const { invites } = this.gate.membership;
+      const invite = invites.find(({ codeHash }) => toHex(codeHash) === toHex(link.codeHash));
+      if (link.by === this && invite?.revoked === false)
+        link.keys = this.#keysFor(link.role) ?? link.keys;
+    }
+  }
+
+  /** Something that the app offers to this person. */
+  async act(): Promise<void> {
+    const { dice, people, devices, links } = this.#world;
+    const { membership } = this.gate;
+    const { member } = this.person;
+    const me = this.#me;
+    if (me === undefined || me.hasLeft) return;
+    const whom = dice.pick(people).member;
+    const what = dice.fraction();
+    if (what < 0.45) {
+      if (this.mayWrite) await this.#write();
+    } else if (what < 0.6) {
+      if (!mayRemove(membership, member, whom)) return;
+      if (!(await this.keys.change({ kind: "remove", member: whom, cut: [] }))) return;
+      if (this.gate.membership.members.get(whom)?.hasLeft !== true) {
+        throw new Broken("who is removed stays");
+      }
+    } else if (what < 0.82) {
+      const role = dice.pick(roles);
+      if (!mayGiveRole(membership, member, whom) || !this.#world.mayBe(whom, role)) return;
+      const wasOut = membership.members.get(whom)?.hasLeft === true;
+      const { read } = this;
+      if (!(await this.keys.change({ kind: "role", member: whom, role }))) return;
+      if (wasOut) {
+        this.#world.given(whom, this, read);
+        // They are given keys also if they have left meanwhile by their own word.
+        this.#overrule((member) => member === whom);
+      }
+      const now = this.gate.membership.members.get(whom);
+      // Who leaves at the same time has left.
+      if (now?.role !== role || now.removedBy !== undefined) {
+        throw new Broken("who is given a role has another");
+      }
+    } else if (what < 0.9) {
+      const role = dice.pick(roles);
+      if (mayInvite(me.role, role)) await this.invite(role);
+    } else if (what < 0.97) {
+      if (devices.length < devicesMax) {
+        const isNew = dice.chance(0.5);
+        const person = isNew ? await this.#world.newPerson(false) : dice.pick(people);
+        const link = dice.pick(links);
+        const isOut = membership.members.get(person.member)?.hasLeft === true;
+        // Whoever has a link has the space: somebody who was removed has only those by which they came.
+        const isFetched = this.#world.fault.onlyAtRelay !== true || this.keys.isInside;
+        const mayCome = !isOut || person.links.has(link);
+        if (isFetched && mayCome && this.#world.mayBe(person.member, link.role)) {
+          await this.#world.join(person, this, link);
+        }
+      }
+    } else await this.keys.leave();
+  }
+
+  /** Something that only a modified app does, whatever this person may. */
+  async cheat(): Promise<void> {
+    const { dice, people, logs, fault, forger } = this.#world;
+    if (fault.forges === true && forger.dice.chance(0.6)) return this.#forge(forger);
+    if (fault.tricks === true && forger.dice.chance(0.5)) return this.#trick(forger);
+    const whom = dice.pick(people).member;
+    const seen = (seq: number): SeenLog[] => [...logs.keys()].map((replica) => ({ replica, seq }));
+    const claimed = dice.pick([[], seen(1), seen(1_000_000)]);
+    const knowing: MembershipOperation = { kind: "seen", logs: claimed };
+    const past = dice.chance(0.5) ? { lamport: dice.between(1, 5), deps: [] } : {};
+    const what = dice.fraction();
+    if (what < 0.5) await this.#write(past);
+    else if (what < 0.65) await this.#say(knowing);
+    else {
+      const operation: MembershipOperation =
+        what < 0.8
+          ? { kind: "remove", member: whom, cut: claimed }
+          : { kind: "role", member: whom, role: dice.pick(roles) };
+      const operations = [operation, knowing].map(encodeMembershipOperation);
+      await this.#append(this.#world.membership, operations, past);
+    }
+  }
+
+  async #forge(forger: Forger): Promise<void> {
+    const { people, membership: document, relay, fault } = this.#world;
+    const { membership } = this.gate;
+    const { held } = this.keys;
+    const members = people.map(({ member }) => member);
+    const hasKeys = fault.withoutKeys !== true;
+    const what = forger.dice.fraction();
+    const lamport = forger.lamport(entriesWithin(this.#applied));
+    if (what < 0.2) await this.#write({ lamport });
+    else if (what < 0.5 || !hasKeys) {
+      const past = forger.dice.chance(0.5) ? { lamport } : {};
+      await this.#append(document, [forger.word(members, membership)], past);
+    } else if (what < 0.8) {
+      await this.#append(document, [await forger.epoch(held, membership)]);
+    } else if (!(await relay.isNewest(held))) {
+      // Whoever has an owner's newest keys can shut out everybody (docs/security.md).
+      for (const order of await forger.order(held, membership)) await this.keys.order(order);
+    }
+  }
+
+  async #trick(forger: Forger): Promise<void> {
+    const { membership: document, madeUp, devices } = this.#world;
+    const { membership } = this.gate;
+    const what = forger.dice.fraction();
+    if (what < 0.45) {
+      // Their app gives it to whoever says that they lack it.
+      const key = forger.dice.bytes(contentKeyBytes);
+      madeUp.add(toHex(key));
+      this.keys.keepToRead(key);
+      await this.#write({ key: toHex(key) });
+    } else if (what < 0.9) {
+      const { operation, contentKey } = await forger.rootless(this.keys.held, membership);
+      await this.#append(document, [operation]);
+      // An owner's word for it is taken where no relay knows better (signed-epochs.ts).
+      this.#world.onOwnersWord.set(toHex(contentKey), this.person.member);
+    } else {
+      const { replica } = forger.dice.pick(devices);
+      await this.#write({ deps: [{ replica: prefixOf(replica), seq: 1_000_000 }] });
+    }
+  }
+
+  #forgedPlea(held: HeldKeys): Uint8Array | undefined {
+    const { forger, people, fault, logs } = this.#world;
+    if (fault.forges !== true || !this.person.cheats || forger.dice.chance(0.3)) return undefined;
+    const admission = logs.get(this.replica)?.[0]?.plain?.operations.slice(0, 2) ?? [];
+    const others = people.map(({ member }) => member).filter((each) => each !== this.person.member);
+    return forger.plea(held, admission, others);
+  }
+
+  /** Answers whether there was anything to say. */
+  async saySight(): Promise<boolean> {
+    if (!this.mayWrite) return false;
+    const unsaid = this.#world.fault.unsaidSight ?? unsaidSight;
+    const logs = unsaid(this.gate.membership, this.#applied);
+    if (logs.length > 0) await this.#word({ kind: "seen", logs });
+    // Where there are keys the app itself sees to it.
+    const isOwner = this.#me?.role === "owner" && this.#world.fault.withoutKeys === true;
+    const close = this.#world.fault.closingFor ?? closingFor;
+    const closing = isOwner ? close(this.gate.membership) : undefined;
+    if (closing !== undefined) await this.#word(closing);
+    return logs.length > 0 || closing !== undefined;
+  }
+
+  #word(operation: MembershipOperation): Promise<void> {
+    return this.#append(this.#world.membership, this.#withSight(operation));
+  }
+
+  #withSight(operation: MembershipOperation): readonly RawOperation[] {
+    const sight = this.#world.fault.withSight ?? withSight;
+    return sight(operation, this.gate.membership, this.#applied).map(encodeMembershipOperation);
+  }
+
+  #say(...operations: readonly MembershipOperation[]): Promise<void> {
+    return this.#append(this.#world.membership, operations.map(encodeMembershipOperation));
+  }
+
+  async #write(past: Forged = {}): Promise<void> {
+    const { honest, tooLate, logs, channel } = this.#world;
+    const isOut = ({ gate, mayWrite }: Device) => {
+      const author = gate.membership.members.get(this.person.member);
+      return mayWrite && (author === undefined || author.role === "reader");
+    };
+    const others = honest.filter(({ mayWrite }) => mayWrite);
+    const seq = (logs.get(this.replica)?.length ?? 0) + 1;
+    if (others.length > 0 && others.every(isOut) && !tooLate.has(this.replica)) {
+      tooLate.set(this.replica, seq);
+    }
+    await this.#append(channel, [{ kind: 0x30, payload: Uint8Array.of(1) }], past);
+  }
+
+  async #append(
+    document: DocumentId,
+    operations: readonly RawOperation[],
+    { key, ...past }: Forged = {},
+  ): Promise<void> {
+    if (operations[0]?.kind !== membershipKinds.introduce) await this.begin();
+    const { frontier, lamport } = this.#delivery.state;
+    const own = this.#world.logs.get(this.replica) ?? [];
+    const { member } = this.person;
+    const isOwner = ({ gate }: Device) => gate.membership.members.get(member)?.role === "owner";
+    if (!this.#world.honest.some(isOwner)) {
+      this.#world.idle.set(nameOf({ replica: this.replica, seq: own.length + 1 }), member);
+    }
+    const others = frontier.filter(({ replica }) => replica !== this.replica);
+    const deps = others.map(({ replica, seq }) => ({ replica: prefixOf(replica), seq }));
+    const { spokenAt } = this.gate.membership;
+    // Who comes in says nothing of others.
+    const isWord = document === this.#world.membership && own.length > 0;
+    const after = isWord ? Math.max(lamport, spokenAt) : lamport;
+    const plain = { deps, lamport: after + 1, document, operations, ...past };
+    const seq = own.length + 1;
+    const nonces = new Map<number, Uint8Array>();
+    own.push({
+      replica: this.replica,
+      seq,
+      hash: sha256(new TextEncoder().encode(`${this.replica}:${seq}`)),
+      plain,
+      nonces,
+      openedAt: 1,
+    });
+    this.#world.sealed({ replica: this.replica, seq }, this, key);
+    this.#held.set(this.replica, seq);
+    await this.#takeIn();
+    this.#note();
+  }
+
+  // What comes from others
+
+  /** Some of what the other has and this device has not. */
+  async hear(other: Device, share: number): Promise<void> {
+    for (const [log, held] of other.#held) {
+      const own = this.#held.get(log) ?? 0;
+      // Keys change with a removal: nobody passes on what was written after it but to who knows of it.
+      const refusedFrom = this.#world.tooLate.get(log) ?? Infinity;
+      const to = this.#mayWrite(log) ? Math.min(held, refusedFrom - 1) : held;
+      if (to > own) this.#held.set(log, own + Math.ceil((to - own) * share));
+    }
+    await this.#takeIn();
+    this.#note();
+    // Keys that came with it are there before anybody writes on; who comes in says so first.
+    const isIn = (this.#world.logs.get(this.replica)?.length ?? 0) > 0;
+    if (isIn) await this.#world.stage.calm();
+  }
+
+  /** Comes to the relay, and exchanges entries there if it is let in. */
+  async visitRelay(share: number): Promise<void> {
+    const { atRelay } = this.#world;
+    if (!(await this.keys.visit())) return;
+    atRelay.set(this.replica, this.#world.logs.get(this.replica)?.length ?? 0);
+    for (const [log, to] of atRelay) {
+      const own = this.#held.get(log) ?? 0;
+      if (to > own) this.#held.set(log, own + Math.ceil((to - own) * share));
+    }
+    this.renewLinks();
+    await this.#takeIn();
+    this.#note();
+    await this.#world.stage.calm();
+  }
+
+  #mayWrite(log: ReplicaId): boolean {
+    const { memberByReplica, reach } = this.gate.membership;
+    return !memberByReplica.has(log) || !reach.has(log);
+  }
+
+  /** One after the other: keys that have just come may open more at any time. */
+  #takeIn(): Promise<void> {
+    this.#taking = this.#taking.then(() => this.#takeInNow());
+    return this.#taking;
+  }
+
+  /** How much of a log this device has and can open. */
+  #opened(log: ReplicaId, to: number): number {
+    if (log === this.replica) return to;
+    let opened = this.#openedTo.get(log) ?? 0;
+    while (opened < to) {
+      const key = this.#world.sealedUnder.get(nameOf({ replica: log, seq: opened + 1 })) ?? "";
+      if (!this.keys.opens(key)) break;
+      opened++;
+    }
+    this.#openedTo.set(log, opened);
+    return opened;
+  }
+
+  async #takeInNow(): Promise<void> {
+    const delivered: DeliveredEntry[] = [];
+    for (let isNew = true; isNew;) {
+      isNew = false;
+      for (const [log, held] of this.#held) {
+        const to = this.#opened(log, held);
+        this.#delivery.know(log);
+        while (this.#delivery.waiting(log) < aheadMax && this.#delivery.nextSeq(log) <= to) {
+          const entry = this.#world.logs.get(log)?.[this.#delivery.nextSeq(log) - 1];
+          if (entry === undefined) throw new Error("an entry that nobody has written");
+          await this.#examine([entry]);
+          this.#delivery.add(entry);
+          isNew = true;
+        }
+      }
+      for (const [log, held] of this.#held) {
+        if (this.#delivery.isHeldBack(log)) await this.#scout(log, this.#opened(log, held));
+      }
+      this.gate.cameOut(entriesWithin(this.#applied));
+      const taken = this.#delivery.take(1_000);
+      delivered.push(...taken);
+      this.#noteReturns(taken);
+      if (taken.length > 0) isNew = true;
+      // Without keys no log stands still for good, and the rules have to do without this.
+      if (isNew || !this.#world.stage.hasKeys || (this.keys.isInside && !this.#isLevel)) continue;
+      for (const [log, held] of this.#held) {
+        if (await this.#scout(log, this.#opened(log, held))) isNew = true;
+      }
+    }
+    this.keys.know(this.gate.membership, delivered);
+  }
+
+  /** Half of what somebody says can let another one in again, and the other half send them away. */
+  #noteReturns(taken: readonly DeliveredEntry[]): void {
+    const { reach } = this.gate.membership;
+    for (const { entry } of this.person.cheats ? [] : taken) {
+      if (!reach.has(entry.replica)) this.#world.tooLate.delete(entry.replica);
+    }
+  }
+
+  /**
+   * As `Replica` does it: a log that is held back, or stands still when nothing more is coming, is read to its end for
+   * what it says of members. Answers whether there was more of it.
+   */
+  async #scout(log: ReplicaId, to: number): Promise<boolean> {
+    const first = Math.max(this.#delivery.nextSeq(log), (this.#scouted.get(log) ?? 0) + 1);
+    if (first > to) return false;
+    this.#scouted.set(log, to);
+    await this.#examine((this.#world.logs.get(log) ?? []).slice(first - 1, to));
+    return true;
+  }
+
+  #examine(entries: readonly OpenedEntry[]): Promise<void> {
+    this.keys.examine(entries);
+    return this.gate.examine(entries);
+  }
+
+  #note(): void {
+    if (this.person.cheats) return;
+    const { owners, tooLate, idle } = this.#world;
+    const { members, reach, events } = this.gate.membership;
+    for (const { id, role, hasLeft } of members.values()) {
+      if (role !== "owner") continue;
+      if (!hasLeft) owners.add(id);
+      for (const [entry, author] of idle) if (author === id) idle.delete(entry);
+    }
+    for (const event of events) {
+      if (event.kind !== "removed") continue;
+      this.#world.removals.set(nameOf(event.id), { ...event.id, member: event.member });
+    }
+    // Whoever is a member to somebody who has read of their removal is to read what there is.
+    this.#overrule((member) => members.get(member)?.hasLeft === false);
+    // Whoever is let in again brings along what they wrote meanwhile.
+    for (const log of tooLate.keys()) if (!reach.has(log)) tooLate.delete(log);
+  }
+
+  /** Of removals that this device has read. */
+  #overrule(isIn: (member: MemberId) => boolean): void {
+    const { removals, overruled, secrets } = this.#world;
+    for (const [name, { member, replica, seq }] of removals) {
+      // Of who was removed as well it is read and not applied.
+      const readTo = Math.max(this.appliedTo(replica), this.#scouted.get(replica) ?? 0);
+      if (overruled.has(name) || readTo < seq || !isIn(member)) continue;
+      overruled.add(name);
+      for (const [key, { id }] of secrets.get(member) ?? []) {
+        if (nameOf(id) === name) secrets.get(member)?.delete(key);
+      }
+    }
+  }
+}
+
+export const nameOf = ({ replica, seq }: SeenLog): string => `${replica}:${seq}`;
+
+/** `key` in hexadecimal. */
+type Forged = Partial<Past> & { readonly key?: string };
+
+export interface Past {
+  readonly lamport: number;
+  readonly deps: NonNullable<OpenedEntry["plain"]>["deps"];
+}
