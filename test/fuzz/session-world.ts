@@ -188,7 +188,7 @@ export class World {
   }
 }
 
-/** See test/simulation/schedule.ts: Node runs a tick only when no promise has a reaction left. */
+/** See shared/src/simulated/schedule.ts: Node runs a tick only when no promise has a reaction left. */
 const allPromises = (): Promise<void> => new Promise((resolve) => process.nextTick(resolve));
 
 /** Nothing grows beyond its limit, whoever asks for it. */
