@@ -323,6 +323,19 @@ describe("typing", () => {
     expect(at.written().length).toBeGreaterThan(0);
   });
 
+  it.each(["see `code`", "**bold**", "www.example.org "])(
+    "keeps %j that comes at once, as from dictation, and all that stands behind it",
+    async (words) => {
+      const at = bench((content) => content.push([paragraph("all that was there before")]));
+      await userEvent.click(prose(at));
+      await userEvent.keyboard("{Home}");
+      // oxlint-disable-next-line typescript/no-deprecated -- Nothing else types as a browser does.
+      document.execCommand("insertText", false, words);
+      await expect.poll(() => prose(at).textContent).toBe(`${words}all that was there before`);
+      expect(at.content.toJSON()).toContain(`${words}all that was there before`);
+    },
+  );
+
   it("has lines under words, a marker, and colours that show by their names alone", async () => {
     const at = bench((content) => {
       const words = text("red, odd.");

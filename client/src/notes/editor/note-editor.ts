@@ -3,6 +3,7 @@
  * comes from the shared document, so that no Trusted Types sink is touched outside a paste.
  */
 import { Editor } from "@tiptap/core";
+import type { EditorProps } from "@tiptap/pm/view";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import type * as Y from "yjs";
 import type { OpenNote } from "../../runtime/api.ts";
@@ -75,6 +76,7 @@ export function noteEditor(options: NoteEditorOptions): NoteEditor | undefined {
       },
       scrollThreshold: 64,
       scrollMargin: 64,
+      handleTextInput: keepFromInputRules,
     },
     onBeforeCreate: ({ editor: made }) => {
       makePatient(made.schema, () => queueMicrotask(options.onStranger));
@@ -96,6 +98,23 @@ export function noteEditor(options: NoteEditorOptions): NoteEditor | undefined {
   }
   return { editor, destroy };
 }
+
+/**
+ * Tiptap's input rules take it that all but the last letter of what they match stands in the note already. Of words
+ * that come at once (dictation, a keyboard's suggestion, a text expander) they would lose these, and delete or mark
+ * those behind the caret instead. While something is composed they do nothing by themselves.
+ */
+const keepFromInputRules: NonNullable<EditorProps["handleTextInput"]> = (
+  view,
+  _from,
+  _to,
+  text,
+  plainly,
+) => {
+  if (text.length === 1 || view.composing) return false;
+  view.dispatch(plainly());
+  return true;
+};
 
 /**
  * With every change anywhere on the screen React notes where the selection is in a text that can be written in, and
