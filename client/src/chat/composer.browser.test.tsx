@@ -14,6 +14,7 @@ import type { FilePlace } from "../runtime/files.ts";
 import { Cell } from "../runtime/observable.ts";
 import { browserPlatform } from "../runtime/platform.ts";
 import type { LiveSpace } from "../runtime/space.ts";
+import { Outbox } from "../sync/outbox.tsx";
 import { SpaceContext, WaysContext } from "../ui/app-context.ts";
 import { Notices } from "../ui/notices.tsx";
 import { watchPointer } from "../ui/pointer.ts";
@@ -176,6 +177,31 @@ it("a deletion can be undone from elsewhere", async () => {
   await expect.element(message("Plums")).not.toBeInTheDocument();
   await page.getByRole("button", { name: "Undo" }).click();
   await expect.element(message("Plums")).toBeVisible();
+});
+
+it("a cancelled edit comes back by Undo, but not over one that was made since", async () => {
+  await say("Plums");
+  await show(general, <Outbox />);
+  const edit = async (before: string, after: string) => {
+    await pressAt(before, "e");
+    await edited.fill(after);
+    await userEvent.keyboard("{Enter}");
+    await expect.element(message(after), eventually).toBeVisible();
+  };
+  const press = async (name: string) => {
+    const button = page.getByRole("button", { name });
+    await expect.element(button, eventually).toBeInTheDocument();
+    (button.element() as HTMLElement).click();
+  };
+  await edit("Plums", "Pears");
+  await press("Do not send “Pears”");
+  await press("Undo");
+  await expect.element(message("Pears"), eventually).toBeVisible();
+  await press("Do not send “Pears”");
+  await edit("Plums", "Quinces");
+  await press("Undo");
+  await expect.element(page.getByText(/edited since/), eventually).toBeVisible();
+  await expect.element(message("Quinces")).toBeVisible();
 });
 
 it("an edit ends with its message, and what was written before it goes on", async () => {

@@ -910,6 +910,8 @@ export type TakenBack =
       readonly kind: "taken back";
       readonly text: string | undefined;
       readonly edits: string | undefined;
+      /** With `edits`: whether a later edit stands there by now. */
+      readonly isReplaced: (() => Promise<boolean>) | undefined;
       readonly answers: string | undefined;
       readonly files: readonly AttachedFile[];
     }

@@ -9,9 +9,10 @@ import { makeHollow } from "@skein/shared/device/hollowing.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import type { TakenBack } from "./api.ts";
+import { ChannelAmendments } from "./channel-amendments.ts";
 import { whileAway } from "./handing.ts";
 import { tellHollow } from "./hollow-entries.ts";
-import { nameOfStamp } from "./message-views.ts";
+import { nameOfStamp, stampOfName } from "./message-views.ts";
 import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "./space-core.ts";
 
@@ -45,7 +46,27 @@ export async function takeBack(core: SpaceCore, seq: number): Promise<TakenBack>
     ? undefined
     : namedBy("edit", operations).find((name) => !editedLater.includes(name));
   const text = isMessage || edits !== undefined ? (said.at(-1) ?? "") : undefined;
-  return { kind: "taken back", text, edits, answers, files };
+  const isReplaced = edits === undefined ? undefined : () => isEditedAfter(core, edits, first);
+  return { kind: "taken back", text, edits, isReplaced, answers, files };
+}
+
+/** Whether the message of that name has an edit that would have won over the one in `entry`. */
+async function isEditedAfter(
+  core: SpaceCore,
+  message: string,
+  entry: OpenedEntry | undefined,
+): Promise<boolean> {
+  const [stamp, plain] = [stampOfName(message), entry?.plain];
+  if (stamp === undefined || plain === undefined) return false;
+  await core.untilApplied(core.head.get(), appliedWithinMs);
+  const amendments = new ChannelAmendments(core, plain.document);
+  await amendments.readNamed([stamp]);
+  const stored = amendments.named(stamp);
+  if (stored === undefined) return false;
+  const amended = amendments.of(stored);
+  return amended.amendments.some(
+    (each) => each.op.kind === "edit" && amended.mayChange(each) && each.lamport >= plain.lamport,
+  );
 }
 
 /** Oldest first, as far as they can be read. */

@@ -201,8 +201,9 @@ async function takeBack(space: Space, { key, document }: OutboxItem): Promise<vo
 async function writeAgain(
   space: Space,
   document: DocumentId,
-  { text = "", edits, answers, files }: Taken,
+  { text = "", edits, isReplaced, answers, files }: Taken,
 ): Promise<void> {
+  if (await isReplaced?.()) return tell("The message has been edited since, and stays as it is.");
   const lost = files.length > 0 ? await (await space.files()).say(files) : [];
   if (lost.length > 0) throw new Error("files are not here any more");
   const channel = await space.openChannel(document);
