@@ -313,6 +313,12 @@ describe("message info", () => {
       byMs: 2_500,
     });
   });
+
+  it("counts the device that wrote it among my others, when it is looked at on another one", () => {
+    expect(ledgerOf().info(roster, message(3, { author: myPhone })).myOtherDevices).toEqual([
+      { replica: myPhone, reach: "delivered", byMs: undefined },
+    ]);
+  });
 });
 
 describe("a trail", () => {

@@ -145,17 +145,14 @@ export function deriveMessageInfo(
 ): MessageInfo {
   const { document, author, seq } = inquiry;
   const devicesOf = (member: MemberId): DeviceInfo[] =>
-    roster
-      .replicasOf(member)
-      .filter((replica) => replica !== roster.signerOf(author))
-      .map((replica) => {
-        const reach = reachOf(evidence, roster, inquiry, replica);
-        const byMs =
-          reach === "read"
-            ? evidence.readByMs(document, replica, author, seq)
-            : evidence.deliveredByMs(replica, author, seq);
-        return { replica, reach, byMs };
-      });
+    roster.replicasOf(member).map((replica) => {
+      const reach = reachOf(evidence, roster, inquiry, replica);
+      const byMs =
+        reach === "read"
+          ? evidence.readByMs(document, replica, author, seq)
+          : evidence.deliveredByMs(replica, author, seq);
+      return { replica, reach, byMs };
+    });
 
   const members = others(evidence, roster, inquiry).map((member): MemberInfo => {
     const devices = devicesOf(member);
@@ -183,13 +180,16 @@ const others = (evidence: Evidence, roster: Roster, inquiry: Inquiry): MemberId[
 
 function reachOf(
   evidence: Evidence,
-  { self }: Roster,
+  roster: Roster,
   { document, author, seq, durable }: Inquiry,
   replica: ReplicaId,
 ): Reach {
   if (evidence.readTo(document, replica, author) >= seq) return "read";
   if (evidence.deliveredTo(replica, author) >= seq) return "delivered";
-  return replica === self && durable ? "delivered" : "waiting";
+  // Who wrote it has it, whatever their clock has told so far.
+  return durable && (replica === roster.self || replica === roster.signerOf(author))
+    ? "delivered"
+    : "waiting";
 }
 
 function levelOf(
