@@ -665,6 +665,12 @@ it("that is refused says why, in the space too, and goes at once when somebody a
     expect(ana.space.sync.get().filesStand).toBe("no room there");
     expect(onNames).toHaveBeenLastCalledWith(["plums.png"]);
   }, eventually);
+  // The files of the space are not gone through again for a name that is known.
+  const reads = vi.spyOn(inner.core.device.kv, "read");
+  const { changes } = await inner.files();
+  changes.set(changes.get() + 1);
+  expect(reads).not.toHaveBeenCalled();
+  reads.mockRestore();
 
   hasRoom = true;
   // In a tab that does not lead. By itself it would be tried after a quarter of a minute.

@@ -93,10 +93,11 @@ export async function filesOf(
   objects: readonly BlobId[],
 ): Promise<readonly ListedFile[]> {
   if (objects.length === 0) return [];
-  return filesThat(core, (file) =>
-    objectsOf(file).some((object) => objects.includes(nameOfObject(object))),
-  );
+  return filesThat(core, (file) => hasAny(file, objects));
 }
+
+export const hasAny = (file: AttachedFile, objects: readonly BlobId[]): boolean =>
+  objectsOf(file).some((object) => objects.includes(nameOfObject(object)));
 
 async function filesThat(
   core: SpaceCore,

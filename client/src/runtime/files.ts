@@ -26,6 +26,7 @@ import {
   filesIn,
   filesOf,
   filesWhere,
+  hasAny,
   type ListedFile,
 } from "./file-lists.ts";
 import type { LeaderLink } from "./leader-link.ts";
@@ -232,11 +233,17 @@ export class SpaceFiles {
       sameValue,
     );
     let turn = 0;
+    let named: readonly AttachedFile[] = [];
     const look = async () => {
       const mine = ++turn;
+      const objects = standing.get();
+      // To find one takes all files of the space.
+      const unnamed = objects.filter((object) => !named.some((file) => hasAny(file, [object])));
       // That files wait can be said without their names.
-      const listed = await filesOf(this.#core, standing.get()).catch(() => []);
-      if (mine === turn) onNames(listed.map(({ file }) => file.name));
+      const listed = await filesOf(this.#core, unnamed).catch(() => []);
+      if (mine !== turn) return;
+      named = [...named, ...listed.map(({ file }) => file)].filter((file) => hasAny(file, objects));
+      onNames(named.map(({ name }) => name));
     };
     // A file goes out before its message is applied.
     const undos = [standing, this.changes].map((each) => each.subscribe(() => void look()));
