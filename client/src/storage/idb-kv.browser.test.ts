@@ -57,9 +57,7 @@ describe("in a browser without getAllRecords", () => {
 describe("where promises go on late, as in Firefox while a window is opened", () => {
   afterEach(() => vi.restoreAllMocks());
 
-  test("nothing of a transaction is committed, rather than its first half", async () => {
-    const { kv, dispose } = await forContract();
-    const [store = ""] = contractStores;
+  function holdUp() {
     // oxlint-disable-next-line typescript/unbound-method -- it is called with its request
     const listen = IDBRequest.prototype.addEventListener;
     const late = vi.spyOn(IDBRequest.prototype, "addEventListener");
@@ -68,6 +66,13 @@ describe("where promises go on late, as in Firefox while a window is opened", ()
       const hear = (event: Event) => setTimeout(listener as EventListener, 100, event);
       listen.call(this, type, options === undefined ? hear : listener, options);
     });
+    return late;
+  }
+
+  test("nothing of a transaction is committed, rather than its first half", async () => {
+    const { kv, dispose } = await forContract();
+    const [store = ""] = contractStores;
+    const late = holdUp();
     const failure: unknown = await kv
       .write([store], "strict", async (tx) => {
         tx.put(store, "entry", 1);
@@ -78,6 +83,22 @@ describe("where promises go on late, as in Firefox while a window is opened", ()
     late.mockRestore();
     expect(await kv.read([store], (tx) => tx.get(store, "entry"))).toBeUndefined();
     expect(failure).toBeInstanceOf(KvFailure);
+    await dispose();
+  });
+
+  test("one that only reads is run again, though not for ever", async () => {
+    const { kv, dispose } = await forContract();
+    const [store = ""] = contractStores;
+    await kv.write([store], "strict", async (tx) => tx.put(store, "head", 1));
+    const late = holdUp();
+    const read = (between: () => void) =>
+      kv.read([store], async (tx) => {
+        await tx.get(store, "entry");
+        between();
+        return tx.get(store, "head");
+      });
+    await expect(read(() => {})).rejects.toBeInstanceOf(KvFailure);
+    expect(await read(() => late.mockRestore())).toBe(1);
     await dispose();
   });
 

@@ -124,6 +124,10 @@ interface NewerObjects {
   }): Promise<readonly { readonly key: Key; readonly value: unknown }[]>;
 }
 
+const heldUp = "the browser has held up a transaction";
+/** A page that goes on has come out of what held it up: once is enough, unless it is held up anew. */
+const readsAgainMax = 3;
+
 class IdbKv implements Kv {
   readonly #database: IDBPDatabase;
 
@@ -132,7 +136,11 @@ class IdbKv implements Kv {
   }
 
   async read<T>(stores: readonly string[], body: (tx: Reading) => Promise<T>): Promise<T> {
-    const { value } = await run(() => this.#database.transaction([...stores], "readonly"), body);
+    const { value } = await run(
+      () => this.#database.transaction([...stores], "readonly"),
+      body,
+      readsAgainMax,
+    );
     return value;
   }
 
@@ -157,10 +165,12 @@ class IdbKv implements Kv {
 /**
  * `begin` is called before anything is awaited: the order of calls is the order of effects. What was read is
  * true before the transaction is over, and only what was written needs to wait for that.
+ * @param againMax how often it is begun anew where the browser has held it up.
  */
 async function run<T>(
   begin: () => Transaction,
   body: (tx: Writing) => Promise<T>,
+  againMax = 0,
 ): Promise<{ readonly value: T; readonly settled: Promise<KvFailure | undefined> }> {
   let transaction: Transaction;
   try {
@@ -184,6 +194,7 @@ async function run<T>(
     const cause: unknown = access.failure ?? transaction.error;
     abort(transaction);
     await settled;
+    if (cause === heldUp && againMax > 0) return run(begin, body, againMax - 1);
     throw cause === null ? error : failureOf(cause);
   }
 }
@@ -271,7 +282,7 @@ class Access implements Writing {
     let isHeard = false;
     const look = () => {
       if (isHeard) return;
-      this.failure ??= new Error("the browser has held up a transaction");
+      this.failure ??= heldUp;
       // One that only reads may have asked all that it needs.
       if (this.#transaction.mode === "readwrite") abort(this.#transaction);
     };

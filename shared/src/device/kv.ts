@@ -47,7 +47,8 @@ export interface Kv {
    * Runs `body` in one transaction over `stores`. The body awaits nothing but the transaction's
    * own reads (an IndexedDB transaction commits itself otherwise). Write transactions over a
    * common store run one after the other, across all tabs. Resolves with the body's value once
-   * committed (`strict`: on disk); rejects with `KvFailure` and without effect otherwise.
+   * committed (`strict`: on disk); rejects with `KvFailure` and without effect otherwise. A body
+   * that only reads may be run again, so it changes nothing outside itself.
    */
   read<T>(stores: readonly string[], body: (tx: Reading) => Promise<T>): Promise<T>;
   write<T>(
