@@ -638,6 +638,23 @@ it("of a conversation counts as only on this device where people look: in the sp
   await vi.waitFor(() => expect(sync.get().sendsFiles).toBe(false), eventually);
 });
 
+it("can lose its words by an edit, and is quoted by its name then", async () => {
+  const [ana] = await together(world, "Ana");
+  const channel = await openGeneral(ana.space);
+  await send(ana.space, channel, "For Ben", [await chosen(ana.space, "letter.txt", "Dear Ben")]);
+  await vi.waitFor(() => expect(channel.messages.get()[0]?.pending).toBe(false), eventually);
+  const key = channel.messages.get()[0]?.key ?? "";
+  await channel.edit(key, " ");
+  await channel.post("Which one?", key);
+  const earlier = [{ text: "For Ben" }];
+  expect(channel.messages.get()).toMatchObject([
+    { text: "", earlier },
+    { answers: { text: "letter.txt" } },
+  ]);
+  await channel.edit(key, "For Cleo");
+  expect(channel.messages.get()[0]).toMatchObject({ text: "For Cleo", earlier });
+});
+
 it("that is refused says why, in the space too, and goes at once when somebody asks for another try", async () => {
   const [ana] = await together(world, "Ana");
   const { app } = ana.tab;

@@ -283,7 +283,7 @@ it("who takes a file out goes on writing, and why one was refused goes with the 
   await expect.element(page.getByRole("alert")).not.toBeInTheDocument();
 });
 
-it("words that are added to a file say that they are only here", async () => {
+it("words that are added to a file say that they are only here, and can be taken away", async () => {
   (await chooseSlowFile())();
   await composer.click();
   await userEvent.keyboard("{Enter}");
@@ -296,6 +296,12 @@ it("words that are added to a file say that they are only here", async () => {
   await expect
     .element(message("For Ben").getByText("only on this device", { exact: true }), eventually)
     .toBeVisible();
+  await pressAt("For Ben", "e");
+  await edited.clear();
+  await userEvent.keyboard("{Enter}");
+  await expect.element(message("For Ben"), eventually).not.toBeInTheDocument();
+  await pressAt("letter.txt", "e");
+  await expect.element(edited).toHaveValue("");
 });
 
 it("a message that waits for its file is sent once, though its channel was left meanwhile", async () => {

@@ -82,7 +82,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   // An edit changes words, not files.
   const attached = edited === undefined ? chosenFiles : undefined;
   const hasFiles = (useMaybeObservable(attached?.all)?.length ?? 0) > 0;
-  const isEmpty = text.trim() === "" && !hasFiles;
+  const isEmpty = text.trim() === "" && !(edited ? about?.files.length : hasFiles);
   const take = (files: Iterable<File>) =>
     attempt(chooseFiles(app, space, channel.id, files), "The file could not be read.");
   const goOn = () => {

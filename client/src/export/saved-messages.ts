@@ -1,5 +1,10 @@
 /** The messages of a channel as `space.json` has them. */
-import { type AttachedFile, filesMax, type PlacedFile } from "@skein/shared/chat/file.ts";
+import {
+  type AttachedFile,
+  filesMax,
+  type PlacedFile,
+  wordsSaid,
+} from "@skein/shared/chat/file.ts";
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type AmendedMessage, pinnedIn, signedId } from "@skein/shared/crdt/op/amendment.ts";
@@ -30,8 +35,11 @@ export async function savedMessages(
     const files: SavedFile[] = [];
     for (const { file } of attached) files.push(await save(file));
     const edited = versions.length > 1;
-    // Nobody has said the name that stands there in place of a file.
-    const isSaid = edited || !attached.some(({ file }) => file.standsIn);
+    const said = wordsSaid(
+      textOf(amended),
+      versions.length - 1,
+      attached.map(({ file }) => file),
+    );
     const answers = amended.answers && places.get(nameOf(amended.answers));
     const reactions = amended.reactions.map(({ emoji, members }) => ({
       emoji,
@@ -41,7 +49,7 @@ export async function savedMessages(
     messages.push({
       at: new Date(shownMs(message.timeMs)).toISOString(),
       author: savedName(core, core.memberOf(core.signerOf(message.id.replica))),
-      text: isSaid ? textOf(amended) : "",
+      text: said,
       ...(files.length > 0 && { files }),
       ...(answers !== undefined && { answers }),
       ...(edited && { edited }),

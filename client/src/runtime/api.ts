@@ -998,7 +998,10 @@ export interface OpenChannel {
    * @param files that `SpaceFiles.say` was told of; then there need not be a text.
    */
   post(text: string, answered?: string, files?: readonly AttachedFile[]): Promise<PostResult>;
-  /** Says `text` instead of what a message of mine says, by its key or name. Rejects where that is gone or deleted. */
+  /**
+   * Says `text` instead of what a message of mine says, by its key or name; beside files that may be nothing. Rejects
+   * where that is gone or deleted.
+   */
   edit(message: string, text: string): Promise<PostResult>;
   /**
    * Hides a message of mine at once, and deletes it for everybody a few seconds later, or when the page

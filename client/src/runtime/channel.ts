@@ -8,6 +8,7 @@ import {
   encodeFile,
   fileKind,
   fileOf,
+  namesOf,
   type PlacedFile,
 } from "@skein/shared/chat/file.ts";
 import { draftPost, postOf } from "@skein/shared/chat/post.ts";
@@ -253,7 +254,7 @@ export class LiveChannel implements OpenChannel {
     const { env } = core.device;
     const timeMs = env.clock.now();
     const standsIn = files.length > 0 && text.trim() === "";
-    const said = standsIn ? files.map(({ name }) => name).join(", ") : text;
+    const said = standsIn ? namesOf(files) : text;
     const drafted = draftPost(said, timeMs);
     if (drafted.kind === "refused") return Promise.resolve(drafted);
     const key = `${core.device.tabs.id}:${this.#written++}`;
@@ -302,7 +303,8 @@ export class LiveChannel implements OpenChannel {
       throw new Error("the message is not here any more");
     }
     const stamp = this.#amendments.stampOf(stored);
-    const drafted = draftEdit(stamp, text, core.device.env.clock.now());
+    const said = text.trim() === "" ? namesOf(this.#amendments.filesOf(stored)) : text;
+    const drafted = draftEdit(stamp, said, core.device.env.clock.now());
     if (drafted.kind === "refused") return drafted;
     this.#options.onTyping(false);
     await this.#append(stored, drafted.operation);

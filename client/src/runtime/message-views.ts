@@ -3,7 +3,7 @@
  * object for as long as nothing of it changes.
  */
 import { compareStamps, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
-import type { FileOperation } from "@skein/shared/chat/file.ts";
+import { type FileOperation, wordsSaid } from "@skein/shared/chat/file.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import { expiresAtMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
@@ -90,9 +90,8 @@ export class MessageViews {
     if (amended.isDeleted || this.#hidden.get().has(message))
       return { message, state: "deleted", authorName, text: "" };
     const text = amended.versions.at(-1)?.text ?? "";
-    const standsIn = this.#amendments.filesOf(stored).some((file) => file.standsIn);
-    const isNames = standsIn && amended.versions.length === 1;
-    return { message, state: "here", authorName, text: isNames ? plainName(text) : text };
+    const said = wordsSaid(text, amended.versions.length - 1, this.#amendments.filesOf(stored));
+    return { message, state: "here", authorName, text: said || plainName(text) };
   }
 
   /** What has become of a message, as views show it. */
@@ -116,12 +115,11 @@ export class MessageViews {
     }
     const { versions, reactions, message } = amended;
     const files = this.#amendments.filesOf(message);
-    // Nobody has said the name that stands there in place of a file.
-    const said = files.some(({ standsIn }) => standsIn) ? versions.slice(1) : versions;
     return {
       isDeleted,
-      earlier: said
+      earlier: versions
         .slice(0, -1)
+        .filter(({ text }, version) => wordsSaid(text, version, files) !== "")
         .map((version) => ({ text: version.text, timeMs: shownMs(version.timeMs) })),
       reactions: reactions.map(({ emoji, members }) => ({
         emoji,
@@ -154,14 +152,15 @@ export class MessageViews {
     const author = stored === undefined ? core.me : core.memberOf(stored.id.replica);
     const amended = stored && this.#amendments.of(stored);
     const more = this.#amended(key, amended);
-    const versions = amended?.versions.length ?? 1;
-    const isSaid = versions > 1 || !more.files.some(({ standsIn }) => standsIn);
+    const versions = amended?.versions ?? [{ text }];
     const message: Message = {
       key,
       author,
       authorName: this.#nameOfAuthor(author),
       isMine: author === core.me,
-      text: more.isDeleted || !isSaid ? "" : (amended?.versions.at(-1)?.text ?? text),
+      text: more.isDeleted
+        ? ""
+        : wordsSaid(versions.at(-1)?.text ?? "", versions.length - 1, more.files),
       atMs: shownMs(timeMs),
       pending: stored === undefined,
       ...more,

@@ -1,6 +1,6 @@
 /** Takes back what was written here and has never left this device. Loaded when somebody asks for it. */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
-import { fileKind, fileOf, objectsOf } from "@skein/shared/chat/file.ts";
+import { fileKind, fileOf, objectsOf, wordsSaid } from "@skein/shared/chat/file.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
@@ -38,7 +38,9 @@ export async function takeBack(core: SpaceCore, seq: number): Promise<TakenBack>
   }
   tellHollow(core, hollow);
   const isMessage = operations.some((operation) => postOf(operation) !== undefined);
-  const said = operations.flatMap(wordsOf).slice(files.some(({ standsIn }) => standsIn) ? 1 : 0);
+  const said = operations
+    .flatMap(wordsOf)
+    .map((words, version) => wordsSaid(words, version, files));
   const [answers] = namedBy("answer", operations);
   // Made again, an edit would take the place of those that were made after it.
   const editedLater = namedBy("edit", operationsOf(later));

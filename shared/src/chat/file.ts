@@ -123,3 +123,11 @@ function readFlag(reader: Reader): boolean {
   if (flag > 1) throw new Malformed(`a flag of ${flag}`);
   return flag === 1;
 }
+
+/** The text of a message whose author says nothing beside its files. */
+export const namesOf = (files: readonly AttachedFile[]): string =>
+  files.map(({ name }) => name).join(", ");
+
+/** What its author said by a version of a message, 0 for its post: nothing where the names of its files stand in. */
+export const wordsSaid = (text: string, version: number, files: readonly FileOperation[]): string =>
+  (version === 0 ? files.some(({ standsIn }) => standsIn) : text === namesOf(files)) ? "" : text;
