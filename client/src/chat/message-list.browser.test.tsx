@@ -452,6 +452,17 @@ describe("the list stands", () => {
     await expect.poll(below).toBeLessThanOrEqual(2);
   });
 
+  it("at the bottom when that moves before the list has heard of its own scrolling", async () => {
+    const frame = show(new FakeChannel(100));
+    await still();
+    // The list follows at the end of one frame, and is told of that in the next.
+    const between = () => (frame.style.height = "200px");
+    frame.addEventListener("scroll", between, { capture: true, once: true });
+    frame.style.height = "400px";
+    await expect.poll(() => log().clientHeight).toBe(200);
+    await expect.poll(below).toBeLessThanOrEqual(2);
+  });
+
   it("at the bottom when the room for it shrinks", async () => {
     const frame = show(new FakeChannel(100));
     await still();

@@ -79,6 +79,8 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   const scroller = useRef<HTMLDivElement>(null);
   const list = useRef<VirtualizerHandle>(null);
   const atBottom = useRef(true);
+  /** Where the list has last scrolled to by itself. */
+  const ownTop = useRef<number>(undefined);
   const { part, shift } = useMoves(rows, () =>
     atBottom.current ? undefined : list.current?.findItemIndex(list.current.scrollOffset),
   );
@@ -98,6 +100,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     if (element === null) return;
     atBottom.current = true;
     element.scrollTop = element.scrollHeight;
+    ownTop.current = element.scrollTop;
   }, []);
   const keepBottom = useCallback(() => {
     if (atBottom.current) toBottom();
@@ -189,6 +192,8 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   const onScroll = useCallback(() => {
     const element = scroller.current;
     if (element === null) return;
+    // Of its own scrolling it hears a frame later. If the bottom has moved by then, nobody has left it.
+    if (element.scrollTop === ownTop.current) keepBottom();
     const below = belowIn(element);
     atBottom.current = below <= bottomPx && !channel.hasNewer.get();
     setAway(!atBottom.current);
@@ -196,7 +201,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     if (atBottom.current) setUnseen(0);
     lookForLine();
     loadMore();
-  }, [channel, lookForLine, loadMore]);
+  }, [channel, keepBottom, lookForLine, loadMore]);
   // Nothing scrolls for who is near the top already, is led to where they are, or sees the whole list.
   useEffect(() => {
     const timer = setTimeout(() => {
