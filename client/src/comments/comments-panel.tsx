@@ -63,6 +63,7 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   const hasOlder = useObservable(channel.hasOlder);
   const places = useObservable(threadPlaces);
   const sought = useObservable(threadInList);
+  const news = useObservable(useSpace().news).find((each) => each.note === note);
   const mayWrite = useMayWrite();
   const [showsResolved, setShowsResolved] = useState(false);
   const [watch] = useState(() => new ReadWatch((key) => channel.markRead(key)));
@@ -87,8 +88,9 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   });
   const resolved = threads.filter(({ mark }) => mark.isResolved);
   const soughtName = sought?.note === note ? sought.name : undefined;
-  const isSought = ({ name, messages }: CommentThread) =>
-    name === soughtName || messages.some(({ key }) => channel.nameOf(key) === soughtName);
+  const has = ({ messages }: CommentThread, name: string | undefined) =>
+    name !== undefined && messages.some(({ key }) => channel.nameOf(key) === name);
+  const isSought = (thread: CommentThread) => thread.name === soughtName || has(thread, soughtName);
   // Search leads to resolved ones, too. One that is resolved while it is looked at goes out of sight as any does.
   const [ledTo, setLedTo] = useState<typeof sought>();
   const soughtThread = soughtName === undefined ? undefined : threads.find(isSought);
@@ -96,11 +98,22 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
     setLedTo(sought);
     if (soughtThread.mark.isResolved) setShowsResolved(true);
   }
+  // What is counted as unread is to be seen, also where it is resolved, and not to go while it is being read.
+  const [standsOut, setStandsOut] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const letStandOut = (some: readonly CommentThread[], isSo: boolean) =>
+    setStandsOut(new Map([...standsOut, ...some.map(({ name }) => [name, isSo] as const)]));
+  const unread = news ? [news.first, ...news.mentions.map(({ message }) => message)] : [];
+  const unseen = resolved.filter(
+    (thread) => !standsOut.has(thread.name) && unread.some((name) => has(thread, name)),
+  );
+  if (unseen.length > 0) letStandOut(unseen, true);
+  const shownResolved = resolved.filter(({ name }) => showsResolved || standsOut.get(name));
   // A thread goes into the other list, and its button with it: the keyboard follows as far as that is shown.
   const moving = useRef<string>(undefined);
   const toggle = useRef<HTMLDivElement>(null);
   const onResolve = (thread: CommentThread) => {
     moving.current = thread.name;
+    letStandOut([thread], false);
     comments.resolve(thread, !thread.mark.isResolved);
   };
   useEffect(() => {
@@ -140,15 +153,22 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
         <>
           <div ref={toggle}>
             {" "}
-            <Button size="small" look="quiet" onPress={() => setShowsResolved(!showsResolved)}>
+            <Button
+              size="small"
+              look="quiet"
+              onPress={() => {
+                if (showsResolved) letStandOut(resolved, false);
+                setShowsResolved(!showsResolved);
+              }}
+            >
               {showsResolved
                 ? "Hide what is resolved"
                 : `${counted(resolved.length, "comment")} resolved`}
             </Button>
           </div>
-          {showsResolved && (
+          {shownResolved.length > 0 && (
             <ol className="threads" aria-label="Resolved comments">
-              {resolved.map(show)}
+              {shownResolved.map(show)}
             </ol>
           )}
         </>
