@@ -4,6 +4,7 @@ import type { ChannelNews, OpenChannel, Space } from "@skein/client/runtime/api.
 import { farMessages } from "@skein/client/runtime/far-messages.ts";
 import { levelKey, levelValue } from "@skein/client/runtime/notify-settings.ts";
 import { newsIn } from "@skein/client/runtime/new-messages.ts";
+import { markingPast } from "@skein/client/spaces/inbox.ts";
 import { eventually, openGeneral, spaceOf, together, untilKept } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 
@@ -32,6 +33,28 @@ describe("what is unread", () => {
     await there.post(`Analysis: ${"and so on ".repeat(40)}@channel bring keys`);
     const excerpt: unknown = expect.stringMatching(/@channel bring keys$/u);
     await untilNews(ana.space, { mentions: [expect.objectContaining({ excerpt })] });
+  });
+
+  it("stays for mentions that somebody was led past, until they have seen them", async () => {
+    const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+    const there = await openGeneral(ben.space);
+    for (const text of ["@Ana, keys", "@Ana, gloves", "@Ana, seeds"]) await there.post(text);
+    await untilNews(cleo.space, { count: 3 });
+    await (await openGeneral(cleo.space)).post("And a spade");
+    await untilNews(ana.space, { count: 4 });
+    await untilKept(ana.space, ben.space);
+    const news = ana.space.news.get()[0]!;
+    const here = await openGeneral(ana.space);
+    const onSeen = markingPast(news, news.mentions[2]?.message)(here);
+    const sees = (text: string) => onSeen(keyOf(here, text));
+    sees("@Ana, seeds");
+    sees("And a spade");
+    await untilNews(ana.space, { count: 3, mentions: news.mentions });
+    sees("@Ana, keys");
+    await untilNews(ana.space, { count: 2 });
+    expect(ana.space.news.get()[0]?.mentions).toEqual(news.mentions.slice(1));
+    sees("@Ana, gloves");
+    await untilNone(ana.space);
   });
 
   it("goes with deletions, says whom it names now, and leads to the first of it", async () => {

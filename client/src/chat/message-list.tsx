@@ -24,6 +24,7 @@ import { ReadWatch } from "./read-watch.ts";
 import { placeIn, watchPlace } from "./reading-place.ts";
 import { rowsOf, type Row } from "./rows.ts";
 import { useMoves } from "./row-moves.ts";
+import { soughtMessage } from "./sought-message.ts";
 import { useUnreadLine } from "./unread-line.ts";
 import { markUnread, mayChange, removeMessage, useConversing } from "./writing.ts";
 import "./message-list.css";
@@ -86,7 +87,10 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   );
   // Virtua counts from the top of what scrolls: not told, it leaves out rows that are in view.
   const [abovePx, measureAbove] = useHeight();
-  const [watch] = useState(() => new ReadWatch((key) => channel.markRead(key)));
+  const [watch] = useState(
+    () =>
+      new ReadWatch(soughtMessage.get()?.marking?.(channel) ?? ((key) => channel.markRead(key))),
+  );
 
   // Where the reader is
 

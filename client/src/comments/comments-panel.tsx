@@ -66,7 +66,9 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   const news = useObservable(useSpace().news).find((each) => each.note === note);
   const mayWrite = useMayWrite();
   const [showsResolved, setShowsResolved] = useState(false);
-  const [watch] = useState(() => new ReadWatch((key) => channel.markRead(key)));
+  const [watch] = useState(
+    () => new ReadWatch(sought?.marking?.(channel) ?? ((key) => channel.markRead(key))),
+  );
   useEffect(() => {
     if (commentedWords.get() === undefined) selectedWords.get()?.();
     return () => {

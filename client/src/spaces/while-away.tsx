@@ -14,7 +14,7 @@ import { BareButton } from "../ui/bare-button.tsx";
 import { counted, namesInWords } from "../ui/list-words.ts";
 import { useNow, useObservable } from "../ui/observable.ts";
 import { agoWords } from "../ui/time-words.ts";
-import { mentionsInOrder, whereWords } from "./inbox.ts";
+import { markingPast, mentionsInOrder, whereWords } from "./inbox.ts";
 import "./while-away.css";
 
 /** The oldest; who has more than this to catch up with reads the channels. */
@@ -112,13 +112,14 @@ function amount({ count, isMore, authors }: ChannelNews): string {
 
 interface LineProps {
   readonly sign: ReactNode;
-  readonly of: Place;
+  readonly of: ChannelNews;
   /** Where it leads; undefined for the channel as it opens. */
   readonly message: string | undefined;
   readonly children: ReactNode;
 }
 
-function Line({ sign, of: { channel, conversation, note }, message, children }: LineProps) {
+function Line({ sign, of, message, children }: LineProps) {
+  const { channel, conversation, note } = of;
   const space = useSpace();
   const { go, setSide } = useWays();
   return (
@@ -126,12 +127,13 @@ function Line({ sign, of: { channel, conversation, note }, message, children }: 
       <BareButton
         className="away-line"
         onPress={() => {
+          const marking = markingPast(of, message);
           if (note !== undefined) {
-            threadInList.set(message === undefined ? undefined : { note, name: message });
+            threadInList.set(message === undefined ? undefined : { note, name: message, marking });
             go({ kind: "note", space: space.tag, note });
             return setSide({ kind: "comments", note });
           }
-          if (message !== undefined) soughtMessage.set({ channel, message });
+          if (message !== undefined) soughtMessage.set({ channel, message, marking });
           go({ kind: "channel", space: conversation ?? space.tag, channel });
         }}
       >
