@@ -11,6 +11,7 @@ import {
   inviteFrom,
   joined,
   openGeneral,
+  spaceOf,
   textsIn,
   together,
   untilKept,
@@ -197,4 +198,22 @@ it("a founder who was made a reader is told why their last words stay here, and 
   await ana.tab.app.leave(ana.space.tag);
   await untilMembers(ben.space, 1);
   await vi.waitFor(() => expect(ana.tab.app.space(ana.space.tag)).toBeUndefined(), eventually);
+});
+
+it("a reader puts the space away without what cannot be sent, but only by saying so", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const { tag } = ben.space;
+  ben.browser.online.set(false);
+  await (await openGeneral(ben.space)).post("Written on the train");
+  await ben.tab.app.putAway(tag);
+  await ana.space.setRole(ben.space.core.me, "reader");
+  await untilNewKeys(ana.space, 2);
+  ben.browser.online.set(true);
+  await vi.waitFor(() => expect(ben.space.sync.get().mayOnlyRead).toBe(true), eventually);
+  await new Promise((done) => setTimeout(done, 1_000));
+  expect(ben.tab.app.space(tag)).toBeDefined();
+  ben.space.giveUpUnsent();
+  await vi.waitFor(() => expect(ben.tab.app.away.get()).toHaveLength(1), eventually);
+  expect(await ben.tab.app.bringBack(tag)).toBe(true);
+  await untilMembers(spaceOf(ben.tab, tag), 2);
 });

@@ -64,8 +64,10 @@ async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
   const { status } = around;
   const isLeaving = core.record.get().left === "leaving";
   const { untilFilesAreSent } = await import("./forget-space.ts");
+  const isUnsentGivenUp = () => core.givesUp.get() && core.mayOnlyRead;
   // Who puts it away still sees the space, and what stands in the way. Who has left does not, and would wait for ever.
   const isGivenUp = (file: BlobId): boolean => {
+    if (isUnsentGivenUp()) return true;
     const { stands } = status.get().spaces.get(core.tag)?.transfers.get(file) ?? {};
     return isLeaving && (isShutOut(core, status) || (stands !== undefined && !passing.has(stands)));
   };
@@ -80,7 +82,9 @@ async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
         until(core.record, isRemoved),
         untilLeftAsReader(core, around),
       ]).then(() => true)
-    : new Promise<boolean>(() => {});
+    : until(derived([core.givesUp, core.record], isUnsentGivenUp), isUnsentGivenUp).then(
+        () => true,
+      );
   // Who may only read says so in a register, which the leading tab writes.
   if (isLeaving) await Promise.race([shutOut, until(core.record, () => core.mayWrite)]);
   if (isLeaving && core.mayWrite) {

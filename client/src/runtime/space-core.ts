@@ -111,6 +111,8 @@ export class SpaceCore {
   readonly membership: Cell<Membership>;
   /** Own entries that are committed, by whichever tab. */
   readonly head = new Cell(0);
+  /** See `Space.giveUpUnsent`. */
+  readonly givesUp = new Cell(false);
   readonly vector = new Cell<VersionVector>(new Map());
   readonly sent = new Cell<SentMarks>({ sentTo: 0, storedTo: 0 });
   /** Files of own messages, by name, that only this device has in whole. */

@@ -538,6 +538,10 @@ export class LiveSpace implements Space {
     return importVault(place, vault, options);
   }
 
+  giveUpUnsent(): void {
+    this.core.givesUp.set(true);
+  }
+
   async takeBack(item: string): Promise<TakenBack> {
     const [replica, seq] = item.split(":");
     if (replica !== this.core.log) return { kind: "too late" };

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
+import { counted } from "../ui/list-words.ts";
 import { tell } from "../ui/notices.tsx";
 import { useObservable } from "../ui/observable.ts";
 import { awaitedWords } from "./awaited-words.ts";
@@ -17,6 +18,9 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   const role = useObservable(space.myRole);
   const awaited = awaitedWords(useObservable(space.conversations), members);
   const ending = useObservable(space.ending);
+  const { waiting, mayOnlyRead } = useObservable(space.sync);
+  const isReader = role === "reader" || mayOnlyRead;
+  const losesUnsent = isReader && waiting > 0;
   const [busy, setBusy] = useState<"here" | "everywhere">();
   const [failed, setFailed] = useState(false);
   const others = members.filter(({ isMe }) => !isMe);
@@ -24,13 +28,15 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
 
   const part = (where: "here" | "everywhere") => {
     setBusy(where);
+    // Also what they have cancelled would wait for ever.
+    if (where === "here" && isReader) space.giveUpUnsent();
     const parting = where === "here" ? app.putAway(space.tag) : app.leave(space.tag);
     parting.then(
       () => {
         onClose();
         tell(
           where === "here"
-            ? `${name} goes from this device as soon as everything in it is elsewhere.`
+            ? `${name} goes from this device${losesUnsent ? "" : " as soon as everything in it is elsewhere"}.`
             : `You left ${name}.`,
         );
         const [next] = app.spaces.get();
@@ -55,12 +61,16 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
           <div>
             <h3>Delete from this device</h3>
             <p className="parting-words">
-              You stay a member, and your other devices keep it. What you wrote here is sent first;
-              until then it stays. You can open the space on this device again, from the list of
-              spaces, for as long as a relay or another device has it.
+              You stay a member, and your other devices keep it.{" "}
+              {losesUnsent
+                ? `You may only read here now, so ${counted(waiting, "change")} of yours cannot be sent, and will be lost.`
+                : "What you wrote here is sent first; until then it stays."}{" "}
+              You can open the space on this device again, from the list of spaces, for as long as a
+              relay or another device has it.
             </p>
           </div>
           <Button
+            {...(losesUnsent && { look: "danger" })}
             isBusy={busy === "here"}
             isDisabled={busy !== undefined}
             onPress={() => part("here")}
