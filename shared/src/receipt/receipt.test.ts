@@ -62,7 +62,6 @@ describe("a receipt", () => {
       read: 0,
       of: 2,
       sharing: 2,
-      otherDevices: 0,
     });
   });
 
@@ -84,7 +83,7 @@ describe("a receipt", () => {
     });
     ledger.noteMark(general, bens, upTo(3), 2_000);
     const receipt = ledger.receipt(roster, message(3));
-    expect(receipt).toMatchObject({ level: "sent", delivered: 1, read: 1, otherDevices: 2 });
+    expect(receipt).toMatchObject({ level: "sent", delivered: 1, read: 1 });
   });
 
   it("is delivered, then read, when that is true of everyone", () => {
@@ -137,7 +136,7 @@ describe("a receipt", () => {
     const ledger = ledgerOf();
     ledger.noteClock(myPhone, upTo(3), 1_000);
     const receipt = ledger.receipt(roster, message(3));
-    expect(receipt).toMatchObject({ level: "sent", delivered: 0, read: 0, otherDevices: 1 });
+    expect(receipt).toMatchObject({ level: "sent", delivered: 0, read: 0 });
   });
 
   it("never takes this device for another party", () => {

@@ -34,8 +34,6 @@ export interface Receipt {
   readonly of: number;
   /** Those of them who tell what they have read. */
   readonly sharing: number;
-  /** Devices besides the author's that are known to hold it, mine included. */
-  readonly otherDevices: number;
 }
 
 export type Reach = "waiting" | "delivered" | "read";
@@ -112,26 +110,18 @@ export interface Evidence {
 export function deriveReceipt(evidence: Evidence, roster: Roster, inquiry: Inquiry): Receipt {
   const [delivered, read] = [new Set<MemberId>(), new Set<MemberId>()];
   const audience = others(evidence, roster, inquiry);
-  let otherDevices = 0;
-  for (const member of [roster.me, ...audience]) {
+  for (const member of audience) {
     for (const replica of roster.replicasOf(member)) {
-      if (replica === roster.signerOf(inquiry.author)) continue;
       const reach = reachOf(evidence, roster, inquiry, replica);
       if (reach === "waiting") continue;
-      otherDevices++;
       delivered.add(member);
       if (reach === "read") read.add(member);
     }
   }
-  delivered.delete(roster.me);
-  read.delete(roster.me);
 
   const tells = (each: MemberId) => roster.sharesReads(each) && !roster.hasLeft(each);
   const sharing = audience.filter((each) => read.has(each) || tells(each)).length;
-  const counts = {
-    ...{ delivered: delivered.size, read: read.size, of: audience.length },
-    ...{ sharing, otherDevices },
-  };
+  const counts = { delivered: delivered.size, read: read.size, of: audience.length, sharing };
   // What another device of mine wrote and this one holds is on two devices.
   const isHere = inquiry.durable && roster.signerOf(inquiry.author) !== roster.self;
   const isStored = isHere || evidence.storedTo(inquiry.author) >= inquiry.seq;
