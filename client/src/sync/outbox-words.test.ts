@@ -35,7 +35,7 @@ it("a change without words says which one it is", () => {
 
 it("whoever looks is told why it waits, and until when", () => {
   const waiting = { kind: "waiting", relay: "a", retryAtMs: 8_000, reason: "" } as const;
-  expect(reasonWords(waiting, 0)).toBe("The relay cannot be reached. Next try in 8 s.");
+  expect(reasonWords(waiting, 0)).toBe("The relay cannot be reached. Next try in 8\u00A0s.");
   expect(reasonWords({ kind: "off" }, 0)).toMatch(/^You work offline/);
 });
 

@@ -47,7 +47,7 @@ describe("the sync pill says", () => {
     ["Offline, 1 change saved on this device", { network: { kind: "off" }, waiting: 1 }],
     ["Offline, nothing waiting", { network: { kind: "off" } }],
     ["Connected, nobody else online", {}],
-    ["Reconnecting, next try in 8 s", { network: retrying }],
+    ["Reconnecting, next try in 8\u00A0s", { network: retrying }],
     ["Connecting", { network: { kind: "connecting", relay } }],
     ["Needs attention: a file cannot be sent", { waiting: 1, filesStand: "no room there" }],
     ["Syncing, 1 left", { waiting: 1, filesStand: "offline" }],
@@ -73,7 +73,9 @@ describe("the sync pill says", () => {
     expect(words(direct)).toBe("Up to date with 3 devices");
     expect(words(direct, { online: false })).toBe("Up to date with 3 devices");
     expect(words({ ...direct, missing: 4, equal: false })).toBe("Syncing, 4 left");
-    expect(words({ ...direct, waiting: 2, equal: false })).toBe("Reconnecting, next try in 8 s");
+    expect(words({ ...direct, waiting: 2, equal: false })).toBe(
+      "Reconnecting, next try in 8\u00A0s",
+    );
     expect(words({ ...direct, network: { kind: "off" } })).toBe("Offline, nothing waiting");
   });
 

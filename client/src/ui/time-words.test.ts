@@ -52,10 +52,10 @@ it("what is long ago has its year, and what a clock says of the far future is no
 
 describe("how long until", () => {
   it.each([
-    [now - hour, "1 s"],
-    [now + 7_200, "8 s"],
-    [now + 300 * second, "5 min"],
-    [now + 5 * hour, "5 h"],
+    [now - hour, "1\u00A0s"],
+    [now + 7_200, "8\u00A0s"],
+    [now + 300 * second, "5\u00A0min"],
+    [now + 5 * hour, "5\u00A0h"],
   ])("%i is in %s", (atMs, words) => {
     expect(untilWords(atMs, now)).toBe(words);
   });
@@ -73,7 +73,7 @@ describe("the end of an invite", () => {
     [undefined, "never expires"],
     [now, "expired"],
     [now + 7 * 24 * hour, "expires in 7 days"],
-    [now + 30 * hour, "expires in 30 h"],
+    [now + 30 * hour, "expires in 30\u00A0h"],
   ])("%s: %s", (atMs, words) => {
     expect(expiryWords(atMs, now)).toBe(words);
   });

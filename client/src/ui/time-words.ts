@@ -106,9 +106,9 @@ function dateWords(atMs: number, nowMs: number): string {
 /** How long until: "8 s", "3 min", "2 h". Never less than one second. */
 export function untilWords(atMs: number, nowMs: number): string {
   const leftMs = Math.max(secondMs, atMs - nowMs);
-  if (leftMs < 90 * secondMs) return `${Math.ceil(leftMs / secondMs)} s`;
-  if (leftMs < 90 * minuteMs) return `${Math.round(leftMs / minuteMs)} min`;
-  return `${Math.round(leftMs / hourMs)} h`;
+  if (leftMs < 90 * secondMs) return `${Math.ceil(leftMs / secondMs)}\u00A0s`;
+  if (leftMs < 90 * minuteMs) return `${Math.round(leftMs / minuteMs)}\u00A0min`;
+  return `${Math.round(leftMs / hourMs)}\u00A0h`;
 }
 
 /** "in 6 days", "in 3 h", or "expired": for invites. */
