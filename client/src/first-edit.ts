@@ -3,21 +3,15 @@
  * device. Before that there is nothing worth a question.
  */
 import { install } from "./install.ts";
+import { oncePerDevice } from "./once.ts";
 import type { App } from "./runtime/api.ts";
 import { tell } from "./ui/notices.tsx";
 
-const flag = "skein.first-edit";
-let done = false;
+const asking = oncePerDevice("skein.first-edit");
 
 export function firstEdit(app: App): void {
-  if (done) return;
-  done = true;
-  try {
-    if (localStorage.getItem(flag) !== null) return;
-    localStorage.setItem(flag, "1");
-  } catch {
-    // Then it is asked once per tab.
-  }
+  if (asking.isDone()) return;
+  asking.setDone();
   void ask(app);
 }
 

@@ -4,6 +4,7 @@
  */
 import { useEffect } from "react";
 import { Bell, X } from "lucide-react";
+import { oncePerDevice } from "../once.ts";
 import { deviceKey, deviceValue } from "../runtime/notify-settings.ts";
 import { Cell } from "../runtime/observable.ts";
 import { useWays } from "../ui/app-context.ts";
@@ -13,7 +14,7 @@ import { Button, IconButton } from "../ui/button.tsx";
 import { tell } from "../ui/notices.tsx";
 import { useObservable } from "../ui/observable.ts";
 
-const flag = "skein.notify-offered";
+const offering = oncePerDevice("skein.notify-offered");
 /** Once it was seen it stands in this tab until it is answered, in whichever space. */
 const offer = new Cell<"none" | "unseen" | "seen" | "over">("none");
 
@@ -27,7 +28,7 @@ export function NotifyOffer() {
       (permission) => {
         const before = offer.get();
         if (before === "over") return;
-        if (permission !== "default" || (before !== "seen" && wasSeen())) offer.set("over");
+        if (permission !== "default" || (before !== "seen" && offering.isDone())) offer.set("over");
         else if (isLooking) see();
         else if (before === "none") offer.set("unseen");
       },
@@ -63,19 +64,7 @@ export function NotifyOffer() {
   );
 }
 
-function wasSeen(): boolean {
-  try {
-    return localStorage.getItem(flag) !== null;
-  } catch {
-    return false;
-  }
-}
-
 function see(): void {
   offer.set("seen");
-  try {
-    localStorage.setItem(flag, "1");
-  } catch {
-    // Then it is offered once per tab.
-  }
+  offering.setDone();
 }
