@@ -287,7 +287,7 @@ function useLastPlace(place: Place, exists: boolean, go: Ways["go"]): void {
     const key = placeKeysOf(tag).lastPlace;
     try {
       if (document !== undefined) localStorage.setItem(key, path);
-      else if (isRoot && !started.current.has(tag) && matchMedia("(width >= 640px)").matches) {
+      else if (isRoot && !started.current.has(tag) && matchMedia("(width >= 40em)").matches) {
         const last = placeOf(localStorage.getItem(key) ?? "");
         if (last.kind !== "start" && last.space === tag) go(last, { replace: true });
       }

@@ -2,10 +2,10 @@
 import { useSyncExternalStore } from "react";
 import type { Observable } from "../runtime/api.ts";
 
-/** One pane and bottom tabs. */
-const phone = "(width < 640px)";
+/** One pane and bottom tabs. 640 px with letters of the usual size; larger ones need more. */
+const phone = "(width < 40em)";
 /** The right side lies over the content instead of beside it. */
-const narrow = "(width < 900px)";
+const narrow = "(width < 56.25em)";
 
 function useMedia(query: string): boolean {
   return useSyncExternalStore(
