@@ -46,6 +46,10 @@ for (const { kind, options } of [
     await ben.tab.join(link);
     await walk(newcomer, ben.tab, screen, kind === "phone");
     await lab(newcomer.page, screen);
+    // As in the browser's settings, where 16 is usual.
+    const browserOf = await context.newCDPSession(newcomer.page);
+    await browserOf.send("Page.setFontSizes", { fontSizes: { standard: 32 } });
+    await expect(newcomer.page.locator("body")).toHaveCSS("font-size", "30px");
     await context.close();
     await ben.context.close();
   });
@@ -445,6 +449,31 @@ class Screens {
   }
 }
 
+/** A window of 1280 by 720 at 400 %, in a channel that ends with “third” and “fourth”. */
+async function zoomedIn(tab: DeviceTab): Promise<void> {
+  const { page, composer } = tab;
+  const { keyboard } = page;
+  const whole = { ratio: 0.98 };
+  await page.getByRole("button", { name: "Close message info" }).press("Enter");
+  await page.setViewportSize({ width: 320, height: 180 });
+  await expect(page.getByRole("button", { name: "Back to channels" })).toBeInViewport(whole);
+  await tab.message("fourth").press("ArrowUp");
+  await expect(tab.message("third").getByText("third")).toBeInViewport(whole);
+  await expect(composer).toBeInViewport(whole);
+  await tab.message("third").getByRole("button", { name: "More actions" }).press("Enter");
+  await expect(page.getByRole("menu")).toBeInViewport(whole);
+  await keyboard.press("Escape");
+  await expect(page.getByRole("menu")).toBeHidden();
+  await page.getByRole("button", { name: "Emoji", exact: true }).press("Enter");
+  await expect(page.getByRole("button", { name: "No skin tone" })).toBeInViewport(whole);
+  await keyboard.press("Escape");
+  await expect(page.getByRole("dialog")).toBeHidden();
+  await composer.pressSequentially("@");
+  await expect(page.getByRole("listbox", { name: "Members" })).toBeInViewport(whole);
+  await composer.clear();
+  await page.setViewportSize({ width: 1_280, height: 720 });
+}
+
 test("a conversation is led, and a note written, by keyboard alone", async ({ browser }) => {
   test.slow();
   const { ana, ben } = await pairUp(browser, relay);
@@ -535,6 +564,7 @@ test("a conversation is led, and a note written, by keyboard alone", async ({ br
   await keyboard.press("Escape");
   await expect(page.getByRole("dialog")).toBeHidden();
   await expect.poll(region).toBe("sidebar");
+  await zoomedIn(ana.tab);
 
   await keyboard.press("Control+k");
   await keyboard.type("settings");
