@@ -1,0 +1,19 @@
+/** Sheets that few load stand apart from the components that they speak of: a renamed class would go unnoticed. */
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+
+const source = join(import.meta.dirname, "../../client/src");
+const apart = ["ui/forced-colours.css", "ui/low-window.css"];
+
+function classesIn(sheet: string): string[] {
+  const rules = readFileSync(join(source, sheet), "utf8").replaceAll(/\/\*.*?\*\//gsu, "");
+  return rules.match(/\.[a-z][\w-]*/gu) ?? [];
+}
+
+it.each(apart)("every class in %s is one that a component's own sheet has", (sheet) => {
+  const own = globSync("**/*.css", { cwd: source }).filter((file) => !apart.includes(file));
+  const known = new Set(own.flatMap(classesIn));
+  expect(classesIn(sheet)).not.toEqual([]);
+  expect(classesIn(sheet).filter((name) => !known.has(name))).toEqual([]);
+});
