@@ -72,9 +72,11 @@ test("ticks and message info tell each step when it is true, and not before", as
   await anas.back();
   await expect(ben.tab.tick("Ana?")).toHaveAccessibleName(/Read by everyone/);
   await ana.context.grantPermissions(["notifications"]);
-  await offer.click();
+  await ana.tab.composer.focus();
+  await offer.press("Enter");
   await expect(ana.tab.page.getByText("Notifications are on")).toBeVisible();
   await expect(offer).toBeHidden();
+  await expect(ana.tab.composer).toBeFocused();
   await ana.tab.page.getByRole("button", { name: "Close notice" }).click();
   await anas.away();
   await ben.tab.say("Still there?");

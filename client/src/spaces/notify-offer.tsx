@@ -13,6 +13,7 @@ import { attention } from "../ui/attention.ts";
 import { Button, IconButton } from "../ui/button.tsx";
 import { tell } from "../ui/notices.tsx";
 import { useObservable } from "../ui/observable.ts";
+import { BarLine } from "./bar-line.tsx";
 
 const offering = oncePerDevice("skein.notify-offered");
 /** Once it was seen it stands in this tab until it is answered, in whichever space. */
@@ -48,7 +49,7 @@ export function NotifyOffer() {
     });
   };
   return (
-    <div className="trouble trouble-calm">
+    <BarLine>
       <Bell size={16} aria-hidden />
       <span className="trouble-words">
         <b>A message came while you were not looking.</b> Skein can notify you, as long as it is
@@ -60,7 +61,7 @@ export function NotifyOffer() {
       <IconButton label="No notifications" onPress={() => offer.set("over")}>
         <X aria-hidden />
       </IconButton>
-    </div>
+    </BarLine>
   );
 }
 

@@ -12,6 +12,7 @@ import { useNow, useObservable, useShown } from "../ui/observable.ts";
 import { dayWords, sameDay } from "../ui/time-words.ts";
 import { Shape } from "../ui/shape.tsx";
 import { waitingUpdate } from "../updates.ts";
+import { BarLine } from "./bar-line.tsx";
 import { furtherDevicesWords, storageCaution, troubleWords } from "./trouble-words.ts";
 import "./troubles-bar.css";
 
@@ -70,7 +71,7 @@ function EndingLine() {
   const nowMs = useNow(60_000);
   if (ending === undefined) return null;
   return (
-    <div className="trouble trouble-serious">
+    <BarLine weight="serious">
       <Shape of="alert" />
       <span className="trouble-words">
         <b>
@@ -89,7 +90,7 @@ function EndingLine() {
           Keep the space
         </Button>
       )}
-    </div>
+    </BarLine>
   );
 }
 
@@ -101,7 +102,7 @@ function FurtherDevicesLine() {
   if (members.length === 0) return null;
   const { title, advice } = furtherDevicesWords(members);
   return (
-    <div className="trouble trouble-calm">
+    <BarLine>
       <MonitorSmartphone size={16} aria-hidden />
       <span className="trouble-words">
         <b>{title}</b> {advice}
@@ -117,7 +118,7 @@ function FurtherDevicesLine() {
       >
         <X aria-hidden />
       </IconButton>
-    </div>
+    </BarLine>
   );
 }
 
@@ -159,13 +160,13 @@ export function Troubles({ hasDetails, children }: TroublesProps) {
         />
       ))}
       {isPrivate && (
-        <div className="trouble trouble-calm">
+        <BarLine>
           <Shape of="alert" />
           <span className="trouble-words">{storageCaution(storage)}</span>
           <IconButton label="Close" onPress={() => close("private")}>
             <X aria-hidden />
           </IconButton>
-        </div>
+        </BarLine>
       )}
     </output>
   );
@@ -188,7 +189,7 @@ function TroubleLine({
   const isOfConversation = "space" in trouble && trouble.space !== about;
   const { title, advice, weight, action } = troubleWords(trouble, named, isOfConversation);
   return (
-    <div className={`trouble trouble-${weight}`}>
+    <BarLine weight={weight}>
       <Shape of={weight === "calm" ? "syncing" : "alert"} />
       <span className="trouble-words">
         <b>{title}</b> {advice}
@@ -209,7 +210,7 @@ function TroubleLine({
       <IconButton label="Close" onPress={onClose}>
         <X aria-hidden />
       </IconButton>
-    </div>
+    </BarLine>
   );
 }
 

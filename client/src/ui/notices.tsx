@@ -2,9 +2,10 @@
  * One short notice at a time, at the bottom: what was done, and how to undo it. Never the only place
  * where something is said that matters later.
  */
-import { useEffect, useRef } from "react";
+import { useEffect } from "react";
 import { X } from "lucide-react";
 import { Button, IconButton } from "./button.tsx";
+import { Fleeting } from "./fleeting.tsx";
 import { Cell } from "../runtime/observable.ts";
 import { useObservable } from "./observable.ts";
 import "./notices.css";
@@ -21,47 +22,39 @@ export function tell(words: string, action?: Notice["action"]): void {
   current.set(action === undefined ? { words } : { words, action });
 }
 
+const close = () => current.set(undefined);
+
 export function Notices() {
   const notice = useObservable(current);
   useEffect(() => {
     if (notice === undefined) return;
-    const timer = setTimeout(() => current.set(undefined), noticeMs);
+    const timer = setTimeout(close, noticeMs);
     return () => clearTimeout(timer);
   }, [notice]);
-  const before = useRef<HTMLElement>(undefined);
-  const close = () => {
-    // Its buttons go with it.
-    before.current?.focus({ preventScroll: true });
-    before.current = undefined;
-    current.set(undefined);
-  };
   return (
     // React Aria leaves alone what is marked so when a dialog makes all else inert.
     <output className="notices" data-react-aria-top-layer>
       {notice !== undefined && (
-        <div
-          className="notice"
-          onFocusCapture={({ currentTarget, relatedTarget: from }) => {
-            if (from instanceof HTMLElement && !currentTarget.contains(from)) before.current = from;
-          }}
-        >
-          <span>{notice.words}</span>
-          {notice.action !== undefined && (
-            <Button
-              size="small"
-              look="quiet"
-              onPress={() => {
-                close();
-                notice.action?.run();
-              }}
-            >
-              {notice.action.label}
-            </Button>
-          )}
-          <IconButton label="Close notice" onPress={close}>
-            <X aria-hidden />
-          </IconButton>
-        </div>
+        <Fleeting key={notice.words}>
+          <div className="notice">
+            <span>{notice.words}</span>
+            {notice.action !== undefined && (
+              <Button
+                size="small"
+                look="quiet"
+                onPress={() => {
+                  close();
+                  notice.action?.run();
+                }}
+              >
+                {notice.action.label}
+              </Button>
+            )}
+            <IconButton label="Close notice" onPress={close}>
+              <X aria-hidden />
+            </IconButton>
+          </div>
+        </Fleeting>
       )}
     </output>
   );

@@ -1,0 +1,65 @@
+/** Where the focus is once what had it has gone. */
+import type { ReactNode } from "react";
+import { flushSync } from "react-dom";
+import { createRoot } from "react-dom/client";
+import { expect, it, onTestFinished } from "vitest";
+import { page, userEvent } from "vitest/browser";
+import { Fleeting } from "./fleeting.tsx";
+import { Notices, tell } from "./notices.tsx";
+
+/** Behind a field that has the focus. */
+async function drawn(first: ReactNode) {
+  const place = document.body.appendChild(document.createElement("div"));
+  const root = createRoot(place);
+  onTestFinished(() => {
+    root.unmount();
+    place.remove();
+  });
+  const draw = (children: ReactNode) =>
+    flushSync(() =>
+      root.render(
+        <>
+          <input aria-label="Words" />
+          {children}
+        </>,
+      ),
+    );
+  draw(first);
+  await page.getByRole("textbox").click();
+  return draw;
+}
+
+const bars = (...names: string[]) =>
+  names.map((name) => (
+    <Fleeting key={name}>
+      <button type="button">About {name}</button>
+      <button type="button">Close {name}</button>
+    </Fleeting>
+  ));
+
+it("goes back the way it came, through one bar after the other", async () => {
+  const draw = await drawn(bars("one", "two"));
+  await userEvent.keyboard("{Tab>4/}");
+  draw(bars("one"));
+  expect(page.getByRole("button", { name: "Close one" }).element()).toHaveFocus();
+  draw(bars());
+  expect(page.getByRole("textbox").element()).toHaveFocus();
+});
+
+it("stays where somebody has taken it meanwhile", async () => {
+  const draw = await drawn(bars("one", "two"));
+  await userEvent.keyboard("{Tab>3/}");
+  draw(bars("two"));
+  expect(page.getByRole("button", { name: "About two" }).element()).toHaveFocus();
+});
+
+it("goes back from a notice, also where another has taken its button away", async () => {
+  await drawn(<Notices />);
+  flushSync(() => tell("Message deleted.", { label: "Undo", run() {} }));
+  await userEvent.keyboard("{Tab}");
+  flushSync(() => tell("Copied."));
+  expect(page.getByRole("textbox").element()).toHaveFocus();
+  await userEvent.keyboard("{Tab}{Enter}");
+  await expect.element(page.getByText("Copied.")).not.toBeInTheDocument();
+  expect(page.getByRole("textbox").element()).toHaveFocus();
+});
