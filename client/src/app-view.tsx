@@ -250,12 +250,10 @@ function useFocusBack(isFree: boolean): void {
     return () => document.removeEventListener("focusin", remember);
   }, []);
   useEffect(() => {
-    if (!isFree) return undefined;
-    // After whatever takes the focus itself.
-    const timer = setTimeout(() => {
-      if (document.activeElement === document.body) before.current?.focus({ preventScroll: true });
-    }, 60);
-    return () => clearTimeout(timer);
+    // The dialog's effects are undone by now, and nothing is inert. What takes the focus itself later still gets it.
+    if (isFree && document.activeElement === document.body) {
+      before.current?.focus({ preventScroll: true });
+    }
   }, [isFree]);
 }
 

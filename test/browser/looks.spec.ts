@@ -566,6 +566,8 @@ test("a conversation is led, and a note written, by keyboard alone", async ({ br
   await expect.poll(region).toBe("sidebar");
   await zoomedIn(ana.tab);
 
+  // Through two dialogs, of which the second knows only the first.
+  await ana.tab.syncPill.focus();
   await keyboard.press("Control+k");
   await keyboard.type("settings");
   await keyboard.press("Enter");
@@ -575,6 +577,7 @@ test("a conversation is led, and a note written, by keyboard alone", async ({ br
   await expect(from).toHaveValue(/^(?:11|23):45$/u);
   await keyboard.press("Escape");
   await expect(page.getByRole("dialog")).toBeHidden();
+  await expect(ana.tab.syncPill).toBeFocused();
 
   await keyboard.press("Control+k");
   await keyboard.type("new note");
