@@ -7,7 +7,7 @@ import { type ShownMember, useMembers } from "../ui/members.ts";
 import { useNow } from "../ui/observable.ts";
 import { AskersRow } from "./askers-row.tsx";
 import { presenceWords } from "./presence-words.ts";
-import "./members-panel.css";
+import "./members-list.css";
 
 /** How many stand in the sidebar before the rest is left to the panel. */
 const listedMax = 8;

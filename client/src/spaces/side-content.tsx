@@ -7,6 +7,7 @@ import { type Side, useWays } from "../ui/app-context.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
 import { sideTitle } from "./side-title.ts";
+import "./side-content.css";
 
 const FilesPanel = later(async () => (await import("../files/files-panel.tsx")).FilesPanel);
 const CommentsPanel = later(
