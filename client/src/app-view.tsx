@@ -5,7 +5,7 @@
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useHashLocation } from "wouter/use-hash-location";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { App } from "./runtime/api.ts";
+import type { App } from "./runtime/api/app.ts";
 import { placeKeysOf } from "./runtime/place-keys.ts";
 import { soughtMessage } from "./chat/sought-message.ts";
 import { threadInList } from "./comments/between.ts";

@@ -4,7 +4,7 @@
  */
 import { install } from "./install.ts";
 import { oncePerDevice } from "./once.ts";
-import type { App } from "./runtime/api.ts";
+import type { App } from "./runtime/api/app.ts";
 import { tell } from "./ui/notices.tsx";
 
 const asking = oncePerDevice("skein.first-edit");

@@ -8,7 +8,7 @@ import { openAhead } from "./chat/opened-ahead.ts";
 import { CannotOpen, Gate, obstacleIn } from "./gate.tsx";
 import { watchInstall } from "./install.ts";
 import type { LockedDoor } from "./lock/device-lock.ts";
-import type { App } from "./runtime/api.ts";
+import type { App } from "./runtime/api/app.ts";
 import { openApp } from "./runtime/app.ts";
 import { browserPlatform } from "./runtime/platform.ts";
 import { placeOf, takeInvite } from "./spaces/place.ts";

@@ -3,7 +3,7 @@
  * fails, or a database that a newer version took over. Only then: a tab with such a listener is not kept
  * for "back", and the question is a nuisance.
  */
-import type { Observable } from "./runtime/api.ts";
+import type { Observable } from "./runtime/observable.ts";
 
 export function guardUnsaved(unsaved: Observable<boolean>, page: EventTarget): void {
   const ask = (event: Event) => event.preventDefault();

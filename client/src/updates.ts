@@ -4,7 +4,7 @@
  * version it began with. Where another tab took the update, this one offers to reload. Also goes where a
  * notification leads that somebody clicked on.
  */
-import type { Trouble } from "./runtime/api.ts";
+import type { Trouble } from "./runtime/api/app.ts";
 import { scriptUrl } from "./trusted-types.ts";
 import { Cell } from "./runtime/observable.ts";
 import type { FromWorker, ToWorker } from "./worker/messages.ts";

@@ -10,7 +10,7 @@ import { chromium, type Page } from "@playwright/test";
 import type * as Y from "yjs";
 import { openFolder, type PeerFolder } from "@skein/client/headless/peer-folder.ts";
 import { type NodePlatform, nodePlatform } from "@skein/client/headless/node-platform.ts";
-import type { OpenNote } from "@skein/client/runtime/api.ts";
+import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
 import { type LiveApp, openApp } from "@skein/client/runtime/app.ts";
 import type { LiveSpace } from "@skein/client/runtime/space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";

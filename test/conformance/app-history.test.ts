@@ -15,7 +15,7 @@ import {
 } from "@skein/client/history/note-history.ts";
 import { keepPast } from "@skein/client/history/past.ts";
 import { noteSnapshot } from "@skein/client/runtime/note-snapshot.ts";
-import type { OpenNote } from "@skein/client/runtime/api.ts";
+import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
 import type { LiveSpace } from "@skein/client/runtime/space.ts";
 import {
   arrive,

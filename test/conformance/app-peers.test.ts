@@ -7,7 +7,7 @@ import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { encodeFrame } from "@skein/shared/protocol/codec.ts";
 import { FrameCutter } from "@skein/shared/protocol/stream.ts";
 import { sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
-import type { Space } from "@skein/client/runtime/api.ts";
+import type { Space } from "@skein/client/runtime/api/space.ts";
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import { inviteFrom, type Person, spaceOf, together } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";

@@ -5,7 +5,7 @@ import { covers } from "@skein/shared/clock/version-vector.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { replicaId } from "@skein/shared/id/id.ts";
-import type { OpenChannel } from "@skein/client/runtime/api.ts";
+import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import { readReceiptRow } from "@skein/client/runtime/receipt-rows.ts";
 import {
   another,

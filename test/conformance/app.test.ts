@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import type { OpenNote, Space } from "@skein/client/runtime/api.ts";
+import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
+import type { Space } from "@skein/client/runtime/api/space.ts";
 import { PersonalSettings } from "@skein/client/runtime/settings.ts";
 import { LiveSpace } from "@skein/client/runtime/space.ts";
 import { SpaceRecords } from "@skein/client/runtime/space-records.ts";

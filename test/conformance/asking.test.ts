@@ -1,7 +1,7 @@
 /** A link by which one asks to come in: docs/protocol.md section 10.4. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { historyWords } from "@skein/client/presence/history-words.ts";
-import type { Space } from "@skein/client/runtime/api.ts";
+import type { Space } from "@skein/client/runtime/api/space.ts";
 import {
   arrive,
   eventually,

@@ -9,7 +9,7 @@ import { type ReplicaId, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts"
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { type HandedOver, openHandover } from "@skein/shared/space/handover.ts";
-import type { Space } from "@skein/client/runtime/api.ts";
+import type { Space } from "@skein/client/runtime/api/space.ts";
 import { levelKey, levelValue } from "@skein/client/runtime/notify-settings.ts";
 import { SpaceCore } from "@skein/client/runtime/space-core.ts";
 import { SpaceRecords } from "@skein/client/runtime/space-records.ts";

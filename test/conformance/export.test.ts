@@ -9,7 +9,7 @@ import {
   type SpaceFile,
 } from "@skein/client/export/space-file.ts";
 import { importSpace } from "@skein/client/headless/import-space.ts";
-import type { Space } from "@skein/client/runtime/api.ts";
+import type { Space } from "@skein/client/runtime/api/space.ts";
 import {
   arrive,
   eventually,

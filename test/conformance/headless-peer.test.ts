@@ -16,7 +16,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import * as Y from "yjs";
 import { nameOfObject } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { OpenNote } from "@skein/client/runtime/api.ts";
+import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
 import type { LiveApp } from "@skein/client/runtime/app.ts";
 import type { LiveSpace } from "@skein/client/runtime/space.ts";
 import { writeWelcome } from "@skein/client/spaces/welcome-note.ts";

@@ -2,7 +2,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
-import type { OpenChannel } from "@skein/client/runtime/api.ts";
+import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import { openGeneral, together } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 

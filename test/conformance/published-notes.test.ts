@@ -4,7 +4,7 @@ import { systemEnv } from "@skein/server/system-env.ts";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import { Carrier, type CarriedNote } from "@skein/client/bridge/carrier.ts";
 import { emptyRoom } from "@skein/client/bridge/empty-room.ts";
-import type { RoomAddress } from "@skein/client/runtime/api.ts";
+import type { RoomAddress } from "@skein/client/runtime/api/notes.ts";
 import { Cell } from "@skein/client/runtime/observable.ts";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import * as Y from "yjs";

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
-import type { ChannelNews, OpenChannel, Space } from "@skein/client/runtime/api.ts";
+import type { ChannelNews, OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import type { Space } from "@skein/client/runtime/api/space.ts";
 import { farMessages } from "@skein/client/runtime/far-messages.ts";
 import { levelKey, levelValue } from "@skein/client/runtime/notify-settings.ts";
 import { newsIn } from "@skein/client/runtime/new-messages.ts";

@@ -1,6 +1,6 @@
 /** What becomes of a space's keys when somebody is removed: for who is there, who is away, and who had to go. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { Trouble } from "@skein/client/runtime/api.ts";
+import type { Trouble } from "@skein/client/runtime/api/app.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";

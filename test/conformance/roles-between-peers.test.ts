@@ -1,6 +1,6 @@
 /** What roles mean between devices that reach each other directly, where no relay looks at anybody's keys. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { Role } from "@skein/client/runtime/api.ts";
+import type { Role } from "@skein/client/runtime/api/members.ts";
 import {
   another,
   arrive,

@@ -1,6 +1,6 @@
 /** Answers, and answers to them, as one thread. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { OpenChannel } from "@skein/client/runtime/api.ts";
+import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";

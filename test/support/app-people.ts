@@ -2,7 +2,10 @@
 import { expect, vi } from "vitest";
 import { readUnhanded } from "@skein/shared/device/hollowing.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { Comparison, OpenChannel, Role, Space } from "@skein/client/runtime/api.ts";
+import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import type { Role } from "@skein/client/runtime/api/members.ts";
+import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Comparison } from "@skein/client/runtime/api/sync.ts";
 import type { LiveSpace } from "@skein/client/runtime/space.ts";
 import { textQuery } from "@skein/client/search/text-query.ts";
 import type { AppWorld, Browser, Tab } from "./app-world.ts";

@@ -1,6 +1,7 @@
 /** Codes that people carry between their devices. */
 import { expect, vi } from "vitest";
-import type { HandAnswer, Space } from "@skein/client/runtime/api.ts";
+import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { HandAnswer } from "@skein/client/runtime/api/sync.ts";
 import { eventually } from "./app-people.ts";
 
 export function codeOf(answer: HandAnswer): string {

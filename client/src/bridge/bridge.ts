@@ -16,7 +16,7 @@
  * 3. Nothing in the note goes because a note could not hold it, or an editor did not know it.
  */
 import type * as Y from "yjs";
-import type { Loss } from "../runtime/api.ts";
+import type { Loss } from "../runtime/api/notes.ts";
 import { type Content, sizeOf } from "./content.ts";
 import { isGreatLoss } from "./great-loss.ts";
 import { LiveContent } from "./live-content.ts";

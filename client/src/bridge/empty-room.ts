@@ -1,7 +1,7 @@
 /** Takes a published copy off the relay again, as far as the y-websocket protocol goes. */
 import type * as Y from "yjs";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
-import type { RoomAddress } from "../runtime/api.ts";
+import type { RoomAddress } from "../runtime/api/notes.ts";
 import { bridgesOf, carrierKey, commonOf, connectRoom, contentOf, nobody } from "./room.ts";
 
 const answerWithinMs = 10_000;

@@ -4,7 +4,7 @@
  */
 import { WebsocketProvider } from "y-websocket";
 import type * as Y from "yjs";
-import type { RoomAddress } from "../runtime/api.ts";
+import type { RoomAddress } from "../runtime/api/notes.ts";
 
 /** Under Tiptap's own default name, so that its editors need none. */
 export const contentOf = (room: Y.Doc): Y.XmlFragment => room.getXmlFragment("default");

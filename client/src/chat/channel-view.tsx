@@ -2,7 +2,7 @@
 import { memo, useCallback, useEffect, useMemo, useState } from "react";
 import { ChevronLeft, Hash, Paperclip, Users } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { ChannelRow, Message, OpenChannel } from "../runtime/api.ts";
+import type { ChannelRow, Message, OpenChannel } from "../runtime/api/chat.ts";
 import { bringBack } from "../spaces/bring-back.ts";
 import { isAway } from "../spaces/away.ts";
 import { ConversationIcon } from "../spaces/channel-item.tsx";

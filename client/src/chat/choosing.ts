@@ -1,7 +1,8 @@
 /** How files come into a composer: chosen, pasted or dropped. What handles them is loaded with the first. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChosenFiles } from "../files/chosen-files.ts";
-import type { App, Space } from "../runtime/api.ts";
+import type { App } from "../runtime/api/app.ts";
+import type { Space } from "../runtime/api/space.ts";
 import { Cell, derived } from "../runtime/observable.ts";
 import { attempt } from "../ui/attempt.ts";
 import { guardUnsaved } from "../unsaved.ts";

@@ -6,7 +6,7 @@ import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from 
 import { ArrowUp, Check, Paperclip } from "lucide-react";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { OpenChannel, PostResult } from "../runtime/api.ts";
+import type { OpenChannel, PostResult } from "../runtime/api/chat.ts";
 import { Cell } from "../runtime/observable.ts";
 import { firstEdit } from "../first-edit.ts";
 import { useApp, useSpace } from "../ui/app-context.ts";

@@ -1,7 +1,7 @@
 /** The emoji that stand ready beside a message: those this person took last, on any device. */
 import { isEmoji } from "@skein/shared/chat/amendment.ts";
 import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
-import type { App } from "../runtime/api.ts";
+import type { App } from "../runtime/api/app.ts";
 
 const key = "emoji";
 const usual = ["👍", "❤️", "😂"];

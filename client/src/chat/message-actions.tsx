@@ -16,7 +16,7 @@ import {
   Trash2,
 } from "lucide-react";
 import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
-import type { Message, OpenChannel } from "../runtime/api.ts";
+import type { Message, OpenChannel } from "../runtime/api/chat.ts";
 import { useApp, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { BareButton } from "../ui/bare-button.tsx";

@@ -2,7 +2,7 @@
 import { useMemo } from "react";
 import { X } from "lucide-react";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import type { Message, MessageInfo, OpenChannel } from "../runtime/api.ts";
+import type { Message, MessageInfo, OpenChannel } from "../runtime/api/chat.ts";
 import { storageCaution } from "../spaces/trouble-words.ts";
 import { useApp, useSpace, useWays } from "../ui/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";

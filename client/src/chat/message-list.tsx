@@ -5,7 +5,7 @@
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { ArrowDown, ArrowUp } from "lucide-react";
 import { Virtualizer, type VirtualizerHandle } from "virtua";
-import type { ConversationRow, OpenChannel } from "../runtime/api.ts";
+import type { ConversationRow, OpenChannel } from "../runtime/api/chat.ts";
 import { announce } from "../ui/announce.tsx";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attention } from "../ui/attention.ts";

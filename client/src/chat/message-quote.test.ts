@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Message } from "../runtime/api.ts";
+import type { Message } from "../runtime/api/chat.ts";
 import { excerpt, wordsOrFiles } from "./message-quote.tsx";
 
 it("a file that stands for its message cannot read as another name", () => {

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainName } from "../files/file-words.ts";
-import type { Message, Quote } from "../runtime/api.ts";
+import type { Message, Quote } from "../runtime/api/chat.ts";
 import { NotHere } from "./channel-stays.tsx";
 import { plainWords } from "./markdown.ts";
 import { useConversing } from "./writing.ts";

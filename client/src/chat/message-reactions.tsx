@@ -1,5 +1,5 @@
 /** Who reacted to a message with what; pressing one joins in or takes it back. */
-import type { Message, OpenChannel, Reaction } from "../runtime/api.ts";
+import type { Message, OpenChannel, Reaction } from "../runtime/api/chat.ts";
 import { useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { BareButton } from "../ui/bare-button.tsx";

@@ -1,6 +1,6 @@
 /** One message: what it answers, what it says, who reacted; on my own also how far it has come. */
 import { memo, useContext, useEffect, useMemo, useRef, useState } from "react";
-import type { Message, OpenChannel } from "../runtime/api.ts";
+import type { Message, OpenChannel } from "../runtime/api/chat.ts";
 import { useWays } from "../ui/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { BareButton } from "../ui/bare-button.tsx";

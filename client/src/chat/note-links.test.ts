@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { NoteRow, Space } from "../runtime/api.ts";
+import type { NoteRow } from "../runtime/api/notes.ts";
+import type { Space } from "../runtime/api/space.ts";
 import {
   movedNotes,
   noteAt,

@@ -4,7 +4,9 @@
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { parseUrl } from "../parse-url.ts";
-import type { App, NoteRow, Space } from "../runtime/api.ts";
+import type { App } from "../runtime/api/app.ts";
+import type { NoteRow } from "../runtime/api/notes.ts";
+import type { Space } from "../runtime/api/space.ts";
 import { placeOf } from "../spaces/place.ts";
 import { notesIn } from "./markdown.ts";
 

@@ -1,5 +1,5 @@
 /** The channels that are on the screen, for the right side, which shows details of one of their messages. */
-import type { OpenChannel } from "../runtime/api.ts";
+import type { OpenChannel } from "../runtime/api/chat.ts";
 import { Cell } from "../runtime/observable.ts";
 
 class OpenChannels extends Cell<readonly OpenChannel[]> {

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { OpenChannel, Space } from "../runtime/api.ts";
+import type { OpenChannel } from "../runtime/api/chat.ts";
+import type { Space } from "../runtime/api/space.ts";
 import { openAhead, takeAhead } from "./opened-ahead.ts";
 
 beforeEach(() => vi.useFakeTimers());

@@ -2,7 +2,8 @@
  * The channel that the page's address names is opened before anything is drawn, so that the first that somebody
  * sees has its messages, and the app is drawn once and not twice.
  */
-import type { App, OpenChannel } from "../runtime/api.ts";
+import type { App } from "../runtime/api/app.ts";
+import type { OpenChannel } from "../runtime/api/chat.ts";
 import { placeOf } from "../spaces/place.ts";
 
 /** Then the rest of the app is shown without them. */

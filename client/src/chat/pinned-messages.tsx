@@ -1,6 +1,6 @@
 /** What is pinned in a channel, behind a button in its header. */
 import { Pin } from "lucide-react";
-import type { OpenChannel } from "../runtime/api.ts";
+import type { OpenChannel } from "../runtime/api/chat.ts";
 import { BareButton } from "../ui/bare-button.tsx";
 import { IconButton } from "../ui/button.tsx";
 import { useNow, useObservable } from "../ui/observable.ts";

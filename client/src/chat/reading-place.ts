@@ -1,6 +1,6 @@
 /** Where somebody was in a channel, for who looks elsewhere for a moment or turns their phone. Of this tab alone. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { OpenChannel } from "../runtime/api.ts";
+import type { OpenChannel } from "../runtime/api/chat.ts";
 
 export interface ReadingPlace {
   /** The topmost one in view, as quotes name it. */

@@ -3,7 +3,7 @@
  * and runs of one author that need their name only once. Messages come in causal order, which no wall
  * clock changes; separators merely tell what the authors' clocks said.
  */
-import type { Message } from "../runtime/api.ts";
+import type { Message } from "../runtime/api/chat.ts";
 import { sameDay } from "../ui/time-words.ts";
 
 export type Row =

@@ -1,6 +1,6 @@
 /** Where in a channel somebody wants to be led from elsewhere in the app: it takes that when it is open. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { OpenChannel } from "../runtime/api.ts";
+import type { OpenChannel } from "../runtime/api/chat.ts";
 import { Cell } from "../runtime/observable.ts";
 
 /** What becomes of messages that have been seen, by their keys, for as long as the list that it opens is shown. */

@@ -3,7 +3,7 @@ import { useCallback } from "react";
 import { CornerDownLeft, Reply, X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { MessageFiles } from "../files/message-files.tsx";
-import type { Message, OpenThread } from "../runtime/api.ts";
+import type { Message, OpenThread } from "../runtime/api/chat.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { Button, IconButton } from "../ui/button.tsx";

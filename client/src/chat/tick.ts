@@ -2,7 +2,7 @@
  * How far a message of mine has come, as one glyph, a short text beside it and a sentence. The levels
  * and their order are those of docs/architecture.md.
  */
-import type { Receipt } from "../runtime/api.ts";
+import type { Receipt } from "../runtime/api/chat.ts";
 import { faultWords } from "../spaces/trouble-words.ts";
 
 export type Glyph = "saving" | "clock" | "tick" | "double tick" | "read" | "alert";

@@ -1,7 +1,7 @@
 /** Above the composer: which message is answered or edited, and the way out of that. */
 import { X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Message } from "../runtime/api.ts";
+import type { Message } from "../runtime/api/chat.ts";
 import { IconButton } from "../ui/button.tsx";
 import { NotHere } from "./channel-stays.tsx";
 import { excerpt, wordsOrFiles } from "./message-quote.tsx";

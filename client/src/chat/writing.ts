@@ -1,7 +1,8 @@
 /** What the composer is for at the moment, and how the messages around it may change that. */
 import { createContext, useContext } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Message, OpenChannel, Space } from "../runtime/api.ts";
+import type { Message, OpenChannel } from "../runtime/api/chat.ts";
+import type { Space } from "../runtime/api/space.ts";
 import { Cell } from "../runtime/observable.ts";
 import type { Side } from "../ui/app-context.ts";
 import { announce } from "../ui/announce.tsx";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Draft } from "../runtime/api.ts";
+import type { Draft } from "../runtime/api/chat.ts";
 import { Cell } from "../runtime/observable.ts";
 import { CommentDrafts, draftName } from "./comment-drafts.ts";
 

@@ -4,8 +4,8 @@
  */
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
-import type { Observable, OpenChannel } from "../runtime/api.ts";
-import { Cell } from "../runtime/observable.ts";
+import type { OpenChannel } from "../runtime/api/chat.ts";
+import { Cell, type Observable } from "../runtime/observable.ts";
 
 /** One field. */
 export type DraftName = "note" | `${"words" | "answer" | "edit"} ${string}`;

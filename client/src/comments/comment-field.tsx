@@ -3,7 +3,7 @@ import { useContext, useId, useLayoutEffect, useRef, useState } from "react";
 import { MemberNames, nameId, pressInNames } from "../chat/member-names.tsx";
 import { type Completion, completed, completionAt } from "../chat/mentions.ts";
 import { MentionContext } from "../chat/message-words.tsx";
-import type { PostResult } from "../runtime/api.ts";
+import type { PostResult } from "../runtime/api/chat.ts";
 import { troubleWords } from "../spaces/trouble-words.ts";
 import { Button } from "../ui/button.tsx";
 import { isComposing, isPlain, isSending } from "../ui/keys.ts";

@@ -2,7 +2,7 @@ import { createRoot } from "react-dom/client";
 import { expect, it, onTestFinished } from "vitest";
 import { page } from "vitest/browser";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Space } from "../runtime/api.ts";
+import type { Space } from "../runtime/api/space.ts";
 import { Cell } from "../runtime/observable.ts";
 import { SpaceContext, type Ways, WaysContext } from "../ui/app-context.ts";
 import { CommentsPanel } from "./comments-panel.tsx";

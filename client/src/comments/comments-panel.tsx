@@ -5,7 +5,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
 import { MentionContext, MessageWords, useMentionable } from "../chat/message-words.tsx";
 import { ReadWatch } from "../chat/read-watch.ts";
-import type { Message } from "../runtime/api.ts";
+import type { Message } from "../runtime/api/chat.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Avatar } from "../ui/avatar.tsx";

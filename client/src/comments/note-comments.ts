@@ -12,8 +12,9 @@ import {
   resolveComment,
   watchComments,
 } from "@skein/shared/note/comment-places.ts";
-import type { Message, Observable, OpenChannel, OpenNote, PostResult } from "../runtime/api.ts";
-import { Cell, derived } from "../runtime/observable.ts";
+import type { Message, OpenChannel, PostResult } from "../runtime/api/chat.ts";
+import type { OpenNote } from "../runtime/api/notes.ts";
+import { Cell, derived, type Observable } from "../runtime/observable.ts";
 import { CommentDrafts, type DraftName, draftName } from "./comment-drafts.ts";
 
 export interface CommentThread {

@@ -4,7 +4,7 @@
  */
 import { useCallback, useEffect, useRef, useState } from "react";
 import { Copy } from "lucide-react";
-import type { App } from "../runtime/api.ts";
+import type { App } from "../runtime/api/app.ts";
 import type { Linking } from "../runtime/linking.ts";
 import { QrCode } from "../spaces/qr-code.tsx";
 import { useApp } from "../ui/app-context.ts";

@@ -3,7 +3,7 @@
  * (docs/decisions/2026-12-25-new-keys-for-a-person.md).
  */
 import { useState } from "react";
-import type { Space } from "../runtime/api.ts";
+import type { Space } from "../runtime/api/space.ts";
 import { useWays } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";
 import { copyText } from "../ui/clipboard.ts";

@@ -5,7 +5,7 @@ import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { LiveContent } from "../bridge/live-content.ts";
 import { readArchive } from "../import/read-archive.ts";
-import type { Space } from "../runtime/api.ts";
+import type { Space } from "../runtime/api/space.ts";
 import { copiedMarkdown, savedMarkdown, savedPage, savedText } from "./save-note.ts";
 import { contentOf, type SavedNode } from "./space-file.ts";
 

@@ -6,7 +6,7 @@ import type { Content } from "../bridge/content.ts";
 import { LiveContent } from "../bridge/live-content.ts";
 import { headBytes, pictureKind } from "../files/picture-kind.ts";
 import { letterColours, markerColours } from "../notes/editor/colour-marks.ts";
-import type { Space } from "../runtime/api.ts";
+import type { Space } from "../runtime/api/space.ts";
 import type { SpaceFiles } from "../runtime/files.ts";
 import { pathOf } from "../spaces/place.ts";
 import { exportArchive } from "./export-archive.ts";

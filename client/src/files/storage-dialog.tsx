@@ -3,7 +3,7 @@ import { useEffect, useMemo, useReducer, useState } from "react";
 import { X } from "lucide-react";
 import { nameOfObject } from "@skein/shared/chat/file.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { Space } from "../runtime/api.ts";
+import type { Space } from "../runtime/api/space.ts";
 import { type ListedFile, roomOf } from "../runtime/file-lists.ts";
 import type { SpaceFiles } from "../runtime/files.ts";
 import { useApp, useSpace } from "../ui/app-context.ts";

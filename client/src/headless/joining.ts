@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { Records } from "@skein/shared/device/records.ts";
-import type { InviteRefusal } from "../runtime/api.ts";
+import type { InviteRefusal } from "../runtime/api/invites.ts";
 import type { LiveApp } from "../runtime/app.ts";
 import { refusalWords } from "../spaces/refusal-words.ts";
 

@@ -2,7 +2,9 @@
  * Tells in a line each what an operator wants to know of a peer: that it is connected or waits, that it has
  * everything, and what is wrong. What comes and goes within moments is not told.
  */
-import type { Network, Observable, Trouble } from "../runtime/api.ts";
+import type { Trouble } from "../runtime/api/app.ts";
+import type { Network } from "../runtime/api/sync.ts";
+import type { Observable } from "../runtime/observable.ts";
 import type { LiveApp } from "../runtime/app.ts";
 import type { LiveSpace } from "../runtime/space.ts";
 import { troubleWords } from "../spaces/trouble-words.ts";

@@ -6,7 +6,7 @@ import type * as Y from "yjs";
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";
 import type { MovedLetters } from "@skein/shared/device/version-rows.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
-import type { OpenNote } from "../runtime/api.ts";
+import type { OpenNote } from "../runtime/api/notes.ts";
 import { Events } from "../runtime/observable.ts";
 import type { SpaceCore } from "../runtime/space-core.ts";
 import { Authorship, type Written } from "./authorship.ts";

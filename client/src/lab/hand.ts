@@ -5,7 +5,10 @@
 import type * as Y from "yjs";
 import { concatBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { canonicalState } from "@skein/shared/crdt/engine/yjs-canonical.ts";
-import type { App, OpenChannel, OpenNote, Space } from "../runtime/api.ts";
+import type { App } from "../runtime/api/app.ts";
+import type { OpenChannel } from "../runtime/api/chat.ts";
+import type { OpenNote } from "../runtime/api/notes.ts";
+import type { Space } from "../runtime/api/space.ts";
 import { databaseName } from "../storage/idb-kv.ts";
 import { pathOf } from "../spaces/place.ts";
 import { addParagraph, paragraphsOf, textOf } from "./paragraphs.ts";

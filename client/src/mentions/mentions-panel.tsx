@@ -2,7 +2,7 @@
 import { useCallback, useState } from "react";
 import { FileText, Link2, X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { NoteMention, NoteRow } from "../runtime/api.ts";
+import type { NoteMention, NoteRow } from "../runtime/api/notes.ts";
 import { naming } from "../search/words.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";

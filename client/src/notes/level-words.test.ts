@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { MemberId } from "@skein/shared/id/id.ts";
-import type { NoteLevel } from "../runtime/api.ts";
+import type { NoteLevel } from "../runtime/api/notes.ts";
 import { type Steady, steady } from "../sync/steady.ts";
 import { levelRules, levelWords } from "./level-words.ts";
 

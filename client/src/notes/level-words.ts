@@ -1,6 +1,6 @@
 /** How far my newest change in a note has come, for the note's header. */
 import type { MemberId } from "@skein/shared/id/id.ts";
-import type { NoteLevel } from "../runtime/api.ts";
+import type { NoteLevel } from "../runtime/api/notes.ts";
 import { counted, namesInWords } from "../ui/list-words.ts";
 import type { Glyph } from "../chat/tick.ts";
 import type { SteadyRules } from "../sync/steady.ts";

@@ -5,7 +5,7 @@
 import { useCallback, useState } from "react";
 import { Copy, Globe } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { PublishedNote, RoomAddress, RoomOffer } from "../runtime/api.ts";
+import type { PublishedNote, RoomAddress, RoomOffer } from "../runtime/api/notes.ts";
 import { useSpace } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Button } from "../ui/button.tsx";

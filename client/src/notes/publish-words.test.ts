@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
-import type { CarrierState, DeviceRow, MemberRow } from "../runtime/api.ts";
+import type { DeviceRow, MemberRow } from "../runtime/api/members.ts";
+import type { CarrierState } from "../runtime/api/notes.ts";
 import { howToWords, publishingWords, trashedWords } from "./publish-words.ts";
 
 const [mine, anas, gone] = ["1a", "2b", "3c"].map((byte) => byte.repeat(16)) as ReplicaId[];

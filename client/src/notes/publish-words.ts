@@ -1,5 +1,6 @@
 /** What is said of a note that is open to any Yjs editor, and how such an editor gets there. */
-import type { CarrierState, MemberRow, PublishedNote, RoomAddress } from "../runtime/api.ts";
+import type { MemberRow } from "../runtime/api/members.ts";
+import type { CarrierState, PublishedNote, RoomAddress } from "../runtime/api/notes.ts";
 import type { ShapeName } from "../ui/shape.tsx";
 
 export interface PublishingWords {

@@ -1,7 +1,6 @@
 /** What is asked for in the menu of a note, and shown by its editor. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Observable } from "../runtime/api.ts";
-import { Cell } from "../runtime/observable.ts";
+import { Cell, type Observable } from "../runtime/observable.ts";
 import { justReadKey } from "../runtime/place-keys.ts";
 import { RememberedIds } from "../ui/remembered-ids.ts";
 

@@ -1,6 +1,6 @@
 /** Who asks to come in, for owners: they let them in or decline. */
 import { useState } from "react";
-import type { AskerRow } from "../runtime/api.ts";
+import type { AskerRow } from "../runtime/api/invites.ts";
 import { useSpace } from "../ui/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { Button } from "../ui/button.tsx";

@@ -1,5 +1,5 @@
 /** What happened to the members of a space, in words. */
-import type { MemberEvent, PlaceTrace, Role } from "../runtime/api.ts";
+import type { MemberEvent, PlaceTrace, Role } from "../runtime/api/members.ts";
 import { counted } from "../ui/list-words.ts";
 
 const asRole: Readonly<Record<Role, string>> = {

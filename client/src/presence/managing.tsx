@@ -2,7 +2,7 @@
 import { UserMinus } from "lucide-react";
 import { useState } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";
-import type { MemberRow, Role } from "../runtime/api.ts";
+import type { MemberRow, Role } from "../runtime/api/members.ts";
 import { roleWords } from "../spaces/role-words.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";

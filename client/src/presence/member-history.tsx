@@ -1,6 +1,11 @@
 /** Who came into the space and went, through whom, and where each of their devices wrote: for its owners. */
 import { useEffect, useState } from "react";
-import type { DeviceTrace, MemberEvent, MemberHistory, MemberTrace } from "../runtime/api.ts";
+import type {
+  DeviceTrace,
+  MemberEvent,
+  MemberHistory,
+  MemberTrace,
+} from "../runtime/api/members.ts";
 import { roleWords } from "../spaces/role-words.ts";
 import { useSpace } from "../ui/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";

@@ -1,6 +1,6 @@
 /** What can be done about a member. */
 import { MoreHorizontal, ShieldCheck } from "lucide-react";
-import type { MemberRow } from "../runtime/api.ts";
+import type { MemberRow } from "../runtime/api/members.ts";
 import { useWays } from "../ui/app-context.ts";
 import { BareButton } from "../ui/bare-button.tsx";
 import { Menu } from "../ui/menu.tsx";

@@ -1,6 +1,7 @@
 /** Who is in the space, who is there now, and on which devices. */
 import { MessageSquare, ShieldCheck, X } from "lucide-react";
-import type { ConversationRow, MemberRow } from "../runtime/api.ts";
+import type { ConversationRow } from "../runtime/api/chat.ts";
+import type { MemberRow } from "../runtime/api/members.ts";
 import { InviteButton } from "../spaces/invite-button.tsx";
 import { roleWords } from "../spaces/role-words.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";

@@ -1,5 +1,5 @@
 /** Whether somebody is there, in words. */
-import type { DeviceRow, MemberRow } from "../runtime/api.ts";
+import type { DeviceRow, MemberRow } from "../runtime/api/members.ts";
 import { agoWords } from "../ui/time-words.ts";
 import { counted } from "../ui/list-words.ts";
 

@@ -1,5 +1,5 @@
 /**
- * The tab's whole app (api.ts): opens what the device holds, so that the first paint needs nothing else,
+ * The tab's whole app (api/app.ts): opens what the device holds, so that the first paint needs nothing else,
  * and lets network, members and engines come after. Everything is composed here: its spaces
  * (held-spaces.ts), and what it does while it leads (tab-role.ts).
  */
@@ -13,19 +13,16 @@ import { relayName, relayOrigin } from "../transport/address.ts";
 import { databaseName, type DatabaseEnd } from "../storage/idb-kv.ts";
 import type {
   App,
-  AskedRow,
-  InvitePreview,
-  InviteRefusal,
   Me,
-  Network,
-  NewConversation,
-  Observable,
   SpacePutAway,
   SpaceSummary,
   StorageState,
   TokenAnswer,
   Trouble,
-} from "./api.ts";
+} from "./api/app.ts";
+import type { NewConversation } from "./api/chat.ts";
+import type { AskedRow, InvitePreview, InviteRefusal } from "./api/invites.ts";
+import type { Network } from "./api/sync.ts";
 import { askedRows } from "./asked-rows.ts";
 import { AttentionDesk } from "./attention-desk.ts";
 import { lazyBulk } from "./bulk.ts";
@@ -36,7 +33,7 @@ import { HeldSpaces, loadBeginnings } from "./held-spaces.ts";
 import { IdentityRecord, type OwnIdentity } from "./identity.ts";
 import type { Linking, LinkingRefusal } from "./linking.ts";
 import { LeaderLink } from "./leader-link.ts";
-import { Cell, derived, nested } from "./observable.ts";
+import { Cell, derived, nested, type Observable } from "./observable.ts";
 import { ReadPrivacy } from "./read-privacy.ts";
 import type { NotifyPermission, Platform } from "./platform.ts";
 import type { PersonalSettings } from "./settings.ts";

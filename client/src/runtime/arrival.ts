@@ -1,8 +1,7 @@
 /** What has come to a device since it was linked, while none of its person's spaces is open yet. */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decodeOwnSpace, tagOfOwnSpace } from "@skein/shared/space/own-space.ts";
-import type { Observable } from "./api.ts";
-import { derived, sameValue } from "./observable.ts";
+import { derived, type Observable, sameValue } from "./observable.ts";
 import type { PersonalSettings } from "./settings.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { LeaderStatus } from "./status.ts";

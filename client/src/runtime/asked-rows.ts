@@ -1,8 +1,8 @@
 /** What this person has asked, as they see it listed. What does the asking loads later (asked.ts). */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { type Asked, codeHashOfAsked, decodeAsked } from "@skein/shared/space/asked.ts";
-import type { AskedRow, Observable } from "./api.ts";
-import { derived, nested, sameValue } from "./observable.ts";
+import type { AskedRow } from "./api/invites.ts";
+import { derived, nested, type Observable, sameValue } from "./observable.ts";
 import type { PersonalSettings } from "./settings.ts";
 import { shownMs } from "./shown-ms.ts";
 

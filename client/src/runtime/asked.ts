@@ -19,13 +19,13 @@ import { seedBytes } from "@skein/shared/crypto/access-keys.ts";
 import { Anteroom } from "../transport/anteroom.ts";
 import { relayOrigin } from "../transport/address.ts";
 import type { RelayTransport } from "../transport/relay-transport.ts";
-import type { InviteRefusal, Observable } from "./api.ts";
+import type { InviteRefusal } from "./api/invites.ts";
 import { allAsked } from "./asked-rows.ts";
 import type { Device } from "./device.ts";
 import { requestLifeMs } from "./front-desk.ts";
 import type { OwnIdentity } from "./identity.ts";
 import { entranceOf, type Entrance, type FoundInvite, findInvite, refusal } from "./invites.ts";
-import { Soon } from "./observable.ts";
+import { type Observable, Soon } from "./observable.ts";
 import type { PersonalSettings } from "./settings.ts";
 
 /** Writes down that this person asks; the tab that leads does the rest. */

@@ -15,11 +15,11 @@ import {
 import { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { type DocumentId, documentId, idBytes } from "@skein/shared/id/id.ts";
 import { type RelayOrigin, roomServer } from "../transport/address.ts";
-import type { NoteRow, Observable, PublishedNote } from "./api.ts";
+import type { NoteRow, PublishedNote } from "./api/notes.ts";
 import { numberedNames } from "./channel-names.ts";
 import { type CatalogRow, viewInRow } from "./catalog-row.ts";
 import type { CatalogEngine, Gesture } from "./catalog-engine.ts";
-import { Cell, derived, sameValue, Soon } from "./observable.ts";
+import { Cell, derived, type Observable, sameValue, Soon } from "./observable.ts";
 import type { NoteActivity } from "./note-activity.ts";
 import type { SpaceCore } from "./space-core.ts";
 import { shownMs } from "./shown-ms.ts";

@@ -4,7 +4,7 @@ import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { everybody } from "../chat/inlines.ts";
 import { plainWords } from "../chat/markdown.ts";
 import { excerptAt } from "../search/words.ts";
-import type { ChannelNews } from "./api.ts";
+import type { ChannelNews } from "./api/chat.ts";
 import { newsIn } from "./new-messages.ts";
 import { shownMs } from "./shown-ms.ts";
 import type { SpaceCore } from "./space-core.ts";

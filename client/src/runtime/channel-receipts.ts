@@ -5,8 +5,8 @@ import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { deriveReceipt, type DeviceInfo, type Inquiry } from "@skein/shared/receipt/receipt.ts";
 import { membersAt } from "@skein/shared/space/member.ts";
-import type { MessageInfo, Observable, Receipt } from "./api.ts";
-import { derived, sameValue } from "./observable.ts";
+import type { MessageInfo, Receipt } from "./api/chat.ts";
+import { derived, type Observable, sameValue } from "./observable.ts";
 import type { SendingFaults } from "./sending-faults.ts";
 import type { SpaceCore } from "./space-core.ts";
 

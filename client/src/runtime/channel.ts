@@ -20,22 +20,14 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { keyOfId, type OpId, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { applyMax } from "@skein/shared/device/projection.ts";
-import type {
-  Draft,
-  Message,
-  MessageInfo,
-  Observable,
-  OpenChannel,
-  PostResult,
-  Receipt,
-} from "./api.ts";
+import type { Draft, Message, MessageInfo, OpenChannel, PostResult, Receipt } from "./api/chat.ts";
 import { ChannelAmendments } from "./channel-amendments.ts";
 import { ChannelPages, firstPage } from "./channel-pages.ts";
 import { ChannelReceipts } from "./channel-receipts.ts";
 import { ChannelWindow, type WindowRow } from "./channel-window.ts";
 import { isEditOf, KeptDraft } from "./draft.ts";
 import { FirstUnread, type Reading } from "./first-unread.ts";
-import { Cell, derived } from "./observable.ts";
+import { Cell, derived, type Observable } from "./observable.ts";
 import { forgetRemoval, noteRemoval } from "./left-removals.ts";
 import { MessageViews, nameOfStamp, stampOfName } from "./message-views.ts";
 import type { Removals } from "./removals.ts";

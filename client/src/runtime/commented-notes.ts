@@ -2,7 +2,9 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
-import type { ChannelNews, NoteRow, Observable } from "./api.ts";
+import type { ChannelNews } from "./api/chat.ts";
+import type { NoteRow } from "./api/notes.ts";
+import type { Observable } from "./observable.ts";
 
 export class CommentedNotes {
   readonly #suite: VerifyingSuite;

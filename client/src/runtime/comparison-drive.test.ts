@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { Comparison } from "./api.ts";
+import type { Comparison } from "./api/sync.ts";
 import { driveComparison } from "./comparison-drive.ts";
 import { Cell } from "./observable.ts";
 

@@ -2,7 +2,8 @@
  * Keeps a comparison of states going from the tab that shows it (state-comparison.ts is the leader's part,
  * which asks nobody by itself).
  */
-import type { Comparison, Observable } from "./api.ts";
+import type { Comparison } from "./api/sync.ts";
+import type { Observable } from "./observable.ts";
 
 const askEveryMs = 1_000;
 

@@ -9,7 +9,7 @@ import type { Connections } from "@skein/shared/gossip/connections.ts";
 import type { ConnectionsContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { DeviceConnections } from "./api.ts";
+import type { DeviceConnections } from "./api/sync.ts";
 
 export const watchEveryMs = 3_000;
 /** Of a tab that shows it no longer, and of what a device has said. */

@@ -4,17 +4,11 @@
  * they belong to, so that people see one.
  */
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
-import type {
-  ChannelNews,
-  ChannelRow,
-  ConversationRow,
-  FoundTexts,
-  Observable,
-  OutboxItem,
-  SyncState,
-} from "./api.ts";
+import type { ChannelNews, ChannelRow, ConversationRow } from "./api/chat.ts";
+import type { FoundTexts } from "./api/space.ts";
+import type { OutboxItem, SyncState } from "./api/sync.ts";
 import { numberedNames } from "./channel-names.ts";
-import { Cell, derived, each, sameValue } from "./observable.ts";
+import { Cell, derived, each, type Observable, sameValue } from "./observable.ts";
 import { isVerified, namesakesIn, toldApart } from "./safety.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { LiveSpace } from "./space.ts";

@@ -11,7 +11,7 @@ import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import type { DeviceTrace, PlaceTrace } from "./api.ts";
+import type { DeviceTrace, PlaceTrace } from "./api/members.ts";
 import { shownMs } from "./shown-ms.ts";
 import type { SpaceCore } from "./space-core.ts";
 

@@ -5,7 +5,8 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import { protocolVersion } from "@skein/shared/protocol/messages.ts";
-import type { Network, StorageState, Trouble } from "./api.ts";
+import type { StorageState, Trouble } from "./api/app.ts";
+import type { Network } from "./api/sync.ts";
 import type { Device } from "./device.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type {

@@ -1,5 +1,5 @@
 /** A channel's draft as the one text that the database keeps of it. Words that answer nothing stand there as they are. */
-import type { Draft } from "./api.ts";
+import type { Draft } from "./api/chat.ts";
 
 /** Words that begin with it themselves are kept like an answer. */
 const marker = "\0";

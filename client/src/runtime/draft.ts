@@ -4,7 +4,7 @@
  */
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Draft } from "./api.ts";
+import type { Draft } from "./api/chat.ts";
 import { besideDatabase, forgetBeside } from "./beside-database.ts";
 import { decodeDraft, encodeDraft } from "./draft-form.ts";
 import { stampOfName } from "./message-views.ts";

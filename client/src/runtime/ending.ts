@@ -7,7 +7,7 @@ import { decode } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import { encodeSetting, understandSetting } from "@skein/shared/space/setting.ts";
-import type { SpaceEnding } from "./api.ts";
+import type { SpaceEnding } from "./api/space.ts";
 import { Cell, Soon } from "./observable.ts";
 import { shownMs } from "./shown-ms.ts";
 import type { SpaceCore } from "./space-core.ts";

@@ -19,7 +19,6 @@ import type { Standstill, Transfer } from "@skein/shared/device/file-transfers.t
 import type { OrderKey } from "@skein/shared/chat/order-key.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { pieceIdOf } from "@skein/shared/log/blob.ts";
-import type { Observable } from "./api.ts";
 import {
   changesFiles,
   type FilePage,
@@ -30,7 +29,7 @@ import {
   type ListedFile,
 } from "./file-lists.ts";
 import type { LeaderLink } from "./leader-link.ts";
-import { Cell, derived, Events, sameValue, Soon } from "./observable.ts";
+import { Cell, derived, Events, type Observable, sameValue, Soon } from "./observable.ts";
 import { partsEveryMs, type SpaceCore } from "./space-core.ts";
 
 /** Of a file that somebody looks at. */

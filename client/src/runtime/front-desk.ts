@@ -25,11 +25,10 @@ import type { Invite } from "@skein/shared/space/membership.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import { Anteroom } from "../transport/anteroom.ts";
 import type { RelayTransport } from "../transport/relay-transport.ts";
-import type { Observable } from "./api.ts";
 import type { Device } from "./device.ts";
 import { addressesToHand, keysToHand } from "./key-record.ts";
 import { codeOfGiven } from "./invite-rows.ts";
-import { Soon } from "./observable.ts";
+import { type Observable, Soon } from "./observable.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 /** A request that nobody has answered is over then, for both sides. */

@@ -4,8 +4,8 @@
  */
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
-import type { FurtherDevice, Observable } from "./api.ts";
-import { derived, sameValue } from "./observable.ts";
+import type { FurtherDevice } from "./api/members.ts";
+import { derived, type Observable, sameValue } from "./observable.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 export const furtherDevices = (core: SpaceCore): Observable<readonly FurtherDevice[]> =>

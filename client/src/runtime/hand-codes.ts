@@ -22,7 +22,7 @@ import {
 } from "@skein/shared/sync/hand-code.ts";
 import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { PeerMesh } from "../transport/peer-mesh.ts";
-import type { HandAnswer, HandRefusal } from "./api.ts";
+import type { HandAnswer, HandRefusal } from "./api/sync.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 /** @param mesh undefined while direct connections are switched off. */

@@ -15,11 +15,10 @@ import {
 } from "@skein/shared/space/handover.ts";
 import { countOfKeys } from "@skein/shared/space/invite-bundle.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
-import type { Observable } from "./api.ts";
 import type { Device } from "./device.ts";
 import { copySeeds, fits } from "./invites.ts";
 import { keysToHand } from "./key-record.ts";
-import { Soon } from "./observable.ts";
+import { type Observable, Soon } from "./observable.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { SpaceRecord } from "./space-records.ts";
 

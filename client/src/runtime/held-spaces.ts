@@ -5,10 +5,10 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import { after, isLetGo, type Parting } from "@skein/shared/space/parting.ts";
-import type { Observable, SpacePutAway, SpaceSummary } from "./api.ts";
+import type { SpacePutAway, SpaceSummary } from "./api/app.ts";
 import type { Device } from "./device.ts";
 import type { OwnIdentity } from "./identity.ts";
-import { Cell, sameValue, until } from "./observable.ts";
+import { Cell, type Observable, sameValue, until } from "./observable.ts";
 import { PersonalSettings } from "./settings.ts";
 import { SpaceCore } from "./space-core.ts";
 import { recordAfter, newReplica, type SpaceRecord, SpaceRecords } from "./space-records.ts";

@@ -1,8 +1,8 @@
 /** The invites of a space, as people see them listed. What makes and uses them loads when it is asked for. */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { Invite } from "@skein/shared/space/membership.ts";
-import type { AskerRow, InviteRow, Observable } from "./api.ts";
-import { derived, sameValue } from "./observable.ts";
+import type { AskerRow, InviteRow } from "./api/invites.ts";
+import { derived, type Observable, sameValue } from "./observable.ts";
 import { shownMs } from "./shown-ms.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { LeaderStatus } from "./status.ts";

@@ -41,14 +41,9 @@ import { type InviteId, inviteId } from "@skein/shared/space/membership-operatio
 import { seedsFit } from "@skein/shared/space/rotation.ts";
 import { mayInvite } from "@skein/shared/space/membership.ts";
 import { inviteAddress, type RelayOrigin, relayName, relayOrigin } from "../transport/address.ts";
-import type {
-  HandAnswer,
-  InviteLink,
-  InviteOptions,
-  InvitePreview,
-  InviteRefusal,
-  Role,
-} from "./api.ts";
+import type { InviteLink, InviteOptions, InvitePreview, InviteRefusal } from "./api/invites.ts";
+import type { Role } from "./api/members.ts";
+import type { HandAnswer } from "./api/sync.ts";
 import type { Device } from "./device.ts";
 import { addressesToHand, keysToHand } from "./key-record.ts";
 import { DeviceSettingsRecord } from "./device-settings.ts";

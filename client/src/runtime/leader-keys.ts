@@ -36,7 +36,7 @@ import {
 import { isSplit, joinedKeys, writingKey } from "@skein/shared/space/writing-key.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
 import { isLetGo } from "@skein/shared/space/parting.ts";
-import type { Network } from "./api.ts";
+import type { Network } from "./api/sync.ts";
 import { changeMember, handBack, readEpochs } from "./key-change.ts";
 import {
   hashOf,

@@ -4,7 +4,9 @@
  */
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { BlobId, DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { FoundMentions, FoundTexts, HandAnswer, Network } from "./api.ts";
+import type { FoundMentions } from "./api/notes.ts";
+import type { FoundTexts } from "./api/space.ts";
+import type { HandAnswer, Network } from "./api/sync.ts";
 import type { TextQuery } from "../search/text-query.ts";
 import type { Device } from "./device.ts";
 import type { Leader, SpaceAwareness } from "./leader.ts";

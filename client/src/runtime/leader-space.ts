@@ -41,7 +41,7 @@ import type { Handover } from "@skein/shared/space/handover.ts";
 import { PassingOn } from "@skein/shared/sync/passing-on.ts";
 import type { Sleeper } from "../transport/alarm.ts";
 import type { PeerSpace } from "../transport/peer-mesh.ts";
-import type { Network } from "./api.ts";
+import type { Network } from "./api/sync.ts";
 import { CarriedSignals } from "./carried-signals.ts";
 import { ComingIn } from "./coming-in.ts";
 import { ConnectionWatch } from "./connection-watch.ts";

@@ -15,7 +15,7 @@
  *  3. Only unanswered questions lead to a theft, never a clock: a laptop that slept robs nobody.
  */
 import type { DeviceStore } from "@skein/shared/device/store.ts";
-import type { Observable } from "./api.ts";
+import type { Observable } from "./observable.ts";
 import type { TabChannel } from "./tabs.ts";
 
 export interface LeadershipOptions {

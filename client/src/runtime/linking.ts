@@ -25,7 +25,6 @@ import {
 import { type NewSpace, spaceOfSecret } from "@skein/shared/space/new-space.ts";
 import { type RelayOrigin, relayName, relayOrigin } from "../transport/address.ts";
 import { Meeting } from "../transport/meeting.ts";
-import type { Observable } from "./api.ts";
 import { newPerson } from "./beginnings.ts";
 import type { Device } from "./device.ts";
 import { DeviceSettingsRecord } from "./device-settings.ts";
@@ -37,7 +36,7 @@ import {
   storeKeys,
 } from "./identity.ts";
 import { fits } from "./invites.ts";
-import { Cell } from "./observable.ts";
+import { Cell, type Observable } from "./observable.ts";
 import { keysOf, openedBy } from "./own-spaces.ts";
 import { newReplica, type SpaceRecord, spaceRecords } from "./space-records.ts";
 import { showToken } from "./space-tokens.ts";

@@ -1,6 +1,6 @@
 /** Who came into a space and went, by whom, and what their devices wrote: for who looks after it. */
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
-import type { MemberEvent, MemberHistory, MemberTrace } from "./api.ts";
+import type { MemberEvent, MemberHistory, MemberTrace } from "./api/members.ts";
 import { countingTo } from "./device-trace.ts";
 import { isGiven } from "./invite-rows.ts";
 import { shownMs } from "./shown-ms.ts";

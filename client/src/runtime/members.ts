@@ -4,9 +4,9 @@ import { registerPace, renewEveryMs } from "@skein/shared/device/register-pace.t
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { namesFounder } from "@skein/shared/space/founder.ts";
 import { removersForGood } from "@skein/shared/space/shutting-out.ts";
-import type { Behind, DeviceRow, LastSeen, MemberRow, Observable, RemovedMember } from "./api.ts";
+import type { Behind, DeviceRow, LastSeen, MemberRow, RemovedMember } from "./api/members.ts";
 import { foundingOf } from "./key-record.ts";
-import { derived, sameValue } from "./observable.ts";
+import { derived, type Observable, sameValue } from "./observable.ts";
 import { isVerified, namesakesIn } from "./safety.ts";
 import { goneKey } from "./signed-out.ts";
 import type { SpaceCore } from "./space-core.ts";

@@ -9,10 +9,10 @@ import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import { expiresAtMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
 import { plainName } from "../files/file-words.ts";
-import type { Message, Observable, Quote } from "./api.ts";
+import type { Message, Quote } from "./api/chat.ts";
 import type { ChannelAmendments } from "./channel-amendments.ts";
 import type { WindowRow } from "./channel-window.ts";
-import { sameValue } from "./observable.ts";
+import { type Observable, sameValue } from "./observable.ts";
 import { shownMs } from "./shown-ms.ts";
 import type { SpaceCore } from "./space-core.ts";
 

@@ -1,7 +1,6 @@
 /** When each note was written in last, read while somebody has them sorted by it. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Observable } from "./api.ts";
-import { Cell, sameValue, Soon } from "./observable.ts";
+import { Cell, type Observable, sameValue, Soon } from "./observable.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 /** The list is not to jump with every word that somebody types. */

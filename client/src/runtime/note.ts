@@ -16,9 +16,10 @@ import {
   type NoteOperation,
   NoteSession,
 } from "@skein/shared/note/note-session.ts";
-import type { NoteLevel, Observable, OpenNote, Trouble } from "./api.ts";
+import type { Trouble } from "./api/app.ts";
+import type { NoteLevel, OpenNote } from "./api/notes.ts";
 import { Cursors } from "./cursors.ts";
-import { Cell, derived, sameValue } from "./observable.ts";
+import { Cell, derived, type Observable, sameValue } from "./observable.ts";
 import { noteEntries } from "./note-entries.ts";
 import { NoteFiles } from "./note-files.ts";
 import type { NotePeer, NotePeers } from "./note-peers.ts";

@@ -20,7 +20,7 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { notificationWords } from "../chat/notification-words.ts";
 import { pathOf } from "../spaces/place.ts";
-import type { Observable, SpaceSummary } from "./api.ts";
+import type { SpaceSummary } from "./api/app.ts";
 import type { Device } from "./device.ts";
 import { newsIn } from "./new-messages.ts";
 import {
@@ -29,7 +29,7 @@ import {
   isQuietAt,
   quietHoursOf,
 } from "./notify-settings.ts";
-import { sameValue } from "./observable.ts";
+import { type Observable, sameValue } from "./observable.ts";
 import type { Onlookers } from "./onlookers.ts";
 import type { NotificationPort, SystemNotification } from "./platform.ts";
 import type { LiveSpace } from "./space.ts";

@@ -1,6 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
-import type { Observable } from "./api.ts";
-import { Cell, derived, each, sameValue, Soon } from "./observable.ts";
+import { Cell, derived, each, type Observable, sameValue, Soon } from "./observable.ts";
 
 describe("a derived value", () => {
   it("is computed when its sources changed, and keeps its reference where nothing differs", () => {

@@ -1,5 +1,10 @@
-/** The observables behind api.ts: cells that are set, and values computed from other observables. */
-import type { Observable } from "./api.ts";
+/** The observables behind `api/`: cells that are set, and values computed from other observables. */
+
+/** A value that changes. `get` returns the same reference until it does; listeners get no value. */
+export interface Observable<T> {
+  get(): T;
+  subscribe(listener: () => void): () => void;
+}
 
 /** A value that its owner sets. Setting the same value again tells nobody. */
 export class Cell<T> implements Observable<T> {

@@ -6,7 +6,7 @@ import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { CarriedNote } from "../bridge/carrier.ts";
-import type { OpenNote } from "./api.ts";
+import type { OpenNote } from "./api/notes.ts";
 import { cursorAddresses, cursorReaders } from "./cursor-readers.ts";
 import type { LeaderLink } from "./leader-link.ts";
 import type { LiveNote } from "./note.ts";

@@ -16,7 +16,7 @@ import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import { plainWords } from "../chat/markdown.ts";
 import { plainName } from "../files/file-words.ts";
-import type { OutboxItem } from "./api.ts";
+import type { OutboxItem } from "./api/sync.ts";
 import { updateKind } from "./operation-kinds.ts";
 import { type Cell, Soon } from "./observable.ts";
 import { openOwn } from "./own-entries.ts";

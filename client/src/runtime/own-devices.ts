@@ -1,8 +1,7 @@
 /** The devices of this person, as each says of itself in the personal space, and who of them is here now. */
 import type { DeviceId } from "@skein/shared/id/id.ts";
-import type { Observable } from "./api.ts";
 import type { Device } from "./device.ts";
-import { derived, sameValue } from "./observable.ts";
+import { derived, type Observable, sameValue } from "./observable.ts";
 import type { PersonalSettings } from "./settings.ts";
 import { goneKey, outKey } from "./signed-out.ts";
 import type { SpaceCore } from "./space-core.ts";

@@ -19,12 +19,11 @@ import {
 } from "@skein/shared/space/own-space.ts";
 import { nextStep } from "@skein/shared/space/parting.ts";
 import { relayOrigin } from "../transport/address.ts";
-import type { Observable } from "./api.ts";
 import type { Device } from "./device.ts";
 import type { OwnIdentity } from "./identity.ts";
 import { copySeeds } from "./invites.ts";
 import { addressesToHand, keysToHand, shownKeys, withKeysOfRelay } from "./key-record.ts";
-import { Soon } from "./observable.ts";
+import { type Observable, Soon } from "./observable.ts";
 import { tellOfDevice } from "./own-devices.ts";
 import type { PersonalSettings } from "./settings.ts";
 import { isSignedOut } from "./signed-out.ts";

@@ -7,9 +7,8 @@ import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { Env } from "@skein/shared/env.ts";
 import { type Opening, type OpeningOptions, openIdbKv } from "../storage/idb-kv.ts";
 import type { NewPeerSocket } from "../transport/peer-socket.ts";
-import type { Observable } from "./api.ts";
 import { clock } from "./clock.ts";
-import { Cell } from "./observable.ts";
+import { Cell, type Observable } from "./observable.ts";
 
 /** As `localStorage` has them. */
 export type Marks = Pick<Storage, "getItem" | "setItem" | "removeItem" | "key" | "length">;

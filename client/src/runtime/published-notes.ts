@@ -13,7 +13,7 @@ import type {
   PublishedNote,
   RoomAddress,
   RoomOffer,
-} from "./api.ts";
+} from "./api/notes.ts";
 import type { SpaceCatalog } from "./catalog.ts";
 import type { LeaderLink } from "./leader-link.ts";
 import { Cell, sameValue } from "./observable.ts";

@@ -9,7 +9,7 @@ import { postKind } from "@skein/shared/chat/post.ts";
 import { dominates, mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { ChannelNews } from "./api.ts";
+import type { ChannelNews } from "./api/chat.ts";
 import { Cell, sameValue, Soon } from "./observable.ts";
 import type { SpaceCore } from "./space-core.ts";
 import { type Settings, UnreadFlags } from "./unread-flags.ts";

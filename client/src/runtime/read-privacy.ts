@@ -7,8 +7,7 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { mergeVectors } from "@skein/shared/clock/version-vector.ts";
 import { alwaysShared, type Sharing } from "@skein/shared/device/register-values.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { Observable } from "./api.ts";
-import { Cell, derived, sameValue } from "./observable.ts";
+import { Cell, derived, type Observable, sameValue } from "./observable.ts";
 import type { PersonalSettings } from "./settings.ts";
 import type { SpaceCore } from "./space-core.ts";
 

@@ -4,8 +4,8 @@
  */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
-import type { MemberRow, Observable } from "./api.ts";
-import { derived } from "./observable.ts";
+import type { MemberRow } from "./api/members.ts";
+import { derived, type Observable } from "./observable.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 export const verifiedValue = "1";

@@ -1,6 +1,6 @@
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { expect, it } from "vitest";
-import type { Network } from "./api.ts";
+import type { Network } from "./api/sync.ts";
 import { Cell } from "./observable.ts";
 import { sendingFaultsOf } from "./sending-faults.ts";
 import type { HoleFact, LeaderStatus, SpaceStatus } from "./status.ts";

@@ -1,6 +1,6 @@
 /** Why own entries of a space will not reach anybody unless somebody does something about it. */
-import type { Observable, SendingFault } from "./api.ts";
-import { derived, sameValue } from "./observable.ts";
+import type { SendingFault } from "./api/chat.ts";
+import { derived, type Observable, sameValue } from "./observable.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { LeaderStatus } from "./status.ts";
 

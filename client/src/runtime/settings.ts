@@ -5,8 +5,7 @@
 import { LwwMap } from "@skein/shared/crdt/op/lww-map.ts";
 import type { Delivered, RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import { encodeSetting, type SetSetting, understandSetting } from "@skein/shared/space/setting.ts";
-import type { Observable } from "./api.ts";
-import { Cell, derived } from "./observable.ts";
+import { Cell, derived, type Observable } from "./observable.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 export class PersonalSettings {

@@ -5,7 +5,7 @@
  */
 import { outgoingFiles } from "@skein/shared/device/file-shelf.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
-import type { Observable } from "./api.ts";
+import type { Observable } from "./observable.ts";
 import type { Device } from "./device.ts";
 import type { PersonalSettings } from "./settings.ts";
 import { goneKey, isSignedOut, outKey } from "./signed-out.ts";

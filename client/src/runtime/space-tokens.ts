@@ -6,7 +6,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { type RelayOrigin, spacesAddress } from "../transport/address.ts";
 import type { RelayState, RelayTransport } from "../transport/relay-transport.ts";
-import type { Observable } from "./api.ts";
+import type { Observable } from "./observable.ts";
 import type { DeviceSettingsRecord } from "./device-settings.ts";
 import type { Device } from "./device.ts";
 import type { SpaceCore } from "./space-core.ts";

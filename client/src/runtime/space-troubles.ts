@@ -1,7 +1,7 @@
 /** What the leading tab says is wrong with a space, as troubles that people see, and when those are over. */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
-import type { Network } from "./api.ts";
+import type { Network } from "./api/sync.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { HoleFact, SpaceStatus } from "./status.ts";
 

@@ -1,38 +1,30 @@
-/** One space in one tab, as the views know it (api.ts): the parts below put together, and nothing else. */
+/** One space in one tab, as the views know it (api/space.ts): the parts below put together, and nothing else. */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { numberOfRole } from "@skein/shared/crypto/access-keys.ts";
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { ChannelDescription, Place, TagChange } from "@skein/shared/space/catalog.ts";
 import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { SpaceSummary } from "./api/app.ts";
+import type { ChannelNews, ChannelRow, ConversationRow, OpenThread } from "./api/chat.ts";
+import type { AskerRow, InviteLink, InviteOptions, InviteRow } from "./api/invites.ts";
 import type {
-  AskerRow,
-  ChannelNews,
-  ChannelRow,
-  Comparison,
-  ConversationRow,
-  DeviceConnections,
   DeviceTrace,
-  FoundTexts,
-  HandAnswer,
   FurtherDevice,
-  InviteLink,
-  InviteOptions,
-  InviteRow,
   MemberHistory,
   MemberRow,
-  NoteRow,
-  Observable,
-  OpenNote,
-  OpenThread,
-  OutboxItem,
   RemovedMember,
   Role,
-  Space,
-  SpaceEnding,
-  SpaceSummary,
+} from "./api/members.ts";
+import type { NoteRow, OpenNote } from "./api/notes.ts";
+import type { FoundTexts, Space, SpaceEnding } from "./api/space.ts";
+import type {
+  Comparison,
+  DeviceConnections,
+  HandAnswer,
+  OutboxItem,
   SyncState,
   TakenBack,
-} from "./api.ts";
+} from "./api/sync.ts";
 import type { Exported, ExportOptions, ExportTarget } from "../export/export-space.ts";
 import type { NoteComments } from "../comments/note-comments.ts";
 import type { LiveAuthors } from "../history/live-authors.ts";
@@ -61,7 +53,7 @@ import { noteTimes } from "./note-times.ts";
 import { NotePeers } from "./note-peers.ts";
 import { OpenNotes } from "./open-notes.ts";
 import { levelKey, levelOf } from "./notify-settings.ts";
-import { Cell, derived, nested, sameValue } from "./observable.ts";
+import { Cell, derived, nested, type Observable, sameValue } from "./observable.ts";
 import { type ConversationPlace, placeIn, placeKey, placeValue } from "./conversation-place.ts";
 import { Conversations, conversationOf } from "./conversations.ts";
 import type { Waiting } from "./outbox.ts";

@@ -17,7 +17,7 @@ import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
 import { enginesOf } from "./leader-snapshots.ts";
 import type { SpaceCore } from "./space-core.ts";
-import type { ComparedDevice, Comparison, DifferentDocument } from "./api.ts";
+import type { ComparedDevice, Comparison, DifferentDocument } from "./api/sync.ts";
 
 /** More devices than that nobody waits for: the others are asked the next time. */
 const askedMax = 32;

@@ -8,7 +8,7 @@ import type { RefusalFault } from "@skein/shared/log/refusal.ts";
 import type { DroppedPeer } from "../transport/peer-mesh.ts";
 import type { DeskFact } from "./front-desk.ts";
 import type { ForkFact } from "./leader-forks.ts";
-import type { Comparison, DeviceConnections, Network } from "./api.ts";
+import type { Comparison, DeviceConnections, Network } from "./api/sync.ts";
 
 export interface LeaderStatus {
   readonly network: Network;

@@ -2,7 +2,7 @@
  * What the browser says of the room it gives us: how much, whether it keeps it, and whether it erased
  * something while nobody looked. The last is told by a mark outside the database: it says that there was one.
  */
-import type { StorageState } from "./api.ts";
+import type { StorageState } from "./api/app.ts";
 import { Cell, sameValue } from "./observable.ts";
 import type { Platform } from "./platform.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Network } from "./api.ts";
+import type { Network } from "./api/sync.ts";
 import type { Platform } from "./platform.ts";
 import { StunServers } from "./stun-servers.ts";
 

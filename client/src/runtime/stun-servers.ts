@@ -3,7 +3,7 @@
  * them. A device that only meets others of its own network needs none. Nobody is asked under *Work offline*.
  */
 import { stunAddress } from "../transport/address.ts";
-import type { Network } from "./api.ts";
+import type { Network } from "./api/sync.ts";
 import type { Device } from "./device.ts";
 
 /** Each is asked for every connection. */

@@ -1,7 +1,6 @@
 /** What the sync pill tells of a space, put together from the leader's status and the own log. */
-import type { Network, SyncState } from "./api.ts";
-import { derived, sameValue } from "./observable.ts";
-import type { Observable } from "./api.ts";
+import type { Network, SyncState } from "./api/sync.ts";
+import { derived, type Observable, sameValue } from "./observable.ts";
 import type { Waiting } from "./outbox.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { LeaderStatus } from "./status.ts";

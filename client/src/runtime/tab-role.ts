@@ -2,7 +2,7 @@
  * What a tab does for the whole device while it is the one that leads (leadership.ts says when): it speaks to the
  * network (leader.ts), notifies, and ends spaces whose time has come. All of that is loaded after the first paint.
  */
-import type { App } from "./api.ts";
+import type { App } from "./api/app.ts";
 import type { AttentionDesk } from "./attention-desk.ts";
 import type { DeviceSettingsRecord } from "./device-settings.ts";
 import type { Device } from "./device.ts";

@@ -8,7 +8,9 @@ import type { BlobId, DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/i
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { LogHead, StoredRegister } from "@skein/shared/log/store.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
-import type { CarrierState, FoundMentions, FoundTexts, HandAnswer, Loss } from "./api.ts";
+import type { CarrierState, FoundMentions, Loss } from "./api/notes.ts";
+import type { FoundTexts } from "./api/space.ts";
+import type { HandAnswer } from "./api/sync.ts";
 import type { TextQuery } from "../search/text-query.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import type { HollowEntry } from "./space-core.ts";

@@ -8,7 +8,7 @@ import { FileShelf } from "@skein/shared/device/file-shelf.ts";
 import { makeHollow } from "@skein/shared/device/hollowing.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
-import type { TakenBack } from "./api.ts";
+import type { TakenBack } from "./api/sync.ts";
 import { ChannelAmendments } from "./channel-amendments.ts";
 import { whileAway } from "./handing.ts";
 import { tellHollow } from "./hollow-entries.ts";

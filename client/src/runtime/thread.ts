@@ -8,12 +8,12 @@ import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Message, Observable, OpenThread } from "./api.ts";
+import type { Message, OpenThread } from "./api/chat.ts";
 import { messagesOf } from "./channel.ts";
 import { ChannelAmendments } from "./channel-amendments.ts";
 import type { WindowRow } from "./channel-window.ts";
 import { MessageViews, nameOfStamp, stampOfName } from "./message-views.ts";
-import { Cell, derived, Soon } from "./observable.ts";
+import { Cell, derived, type Observable, Soon } from "./observable.ts";
 import { partsEveryMs, type SpaceCore } from "./space-core.ts";
 
 const readAtOnce = 1_000;

@@ -7,8 +7,8 @@ import { KvFailure } from "@skein/shared/device/kv.ts";
 import { NewerRecord } from "@skein/shared/device/records.ts";
 import type { Clock } from "@skein/shared/env.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { Observable, Trouble } from "./api.ts";
-import { Cell, sameValue } from "./observable.ts";
+import type { Trouble } from "./api/app.ts";
+import { Cell, type Observable, sameValue } from "./observable.ts";
 
 export class Troubles {
   readonly #clock: Clock;

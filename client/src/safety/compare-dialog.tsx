@@ -5,7 +5,8 @@
 import { useCallback, useState } from "react";
 import { ShieldCheck } from "lucide-react";
 import type { MemberId } from "@skein/shared/id/id.ts";
-import type { MemberRow, Space } from "../runtime/api.ts";
+import type { MemberRow } from "../runtime/api/members.ts";
+import type { Space } from "../runtime/api/space.ts";
 import { QrCode } from "../spaces/qr-code.tsx";
 import { useApp, useSpace } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";

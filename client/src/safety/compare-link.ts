@@ -3,7 +3,9 @@
  * with what that device knows. It names whose keys are meant, and holds no secret.
  */
 import type { MemberId } from "@skein/shared/id/id.ts";
-import type { App, MemberRow, Space } from "../runtime/api.ts";
+import type { App } from "../runtime/api/app.ts";
+import type { MemberRow } from "../runtime/api/members.ts";
+import type { Space } from "../runtime/api/space.ts";
 
 export const compareLink = (origin: string, me: MemberId, digits: string): string =>
   `${origin}/#/compare/${me}.${digits}`;

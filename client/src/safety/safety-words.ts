@@ -1,5 +1,5 @@
 /** What is said of a member whose keys are others than those of somebody called like them. */
-import type { MemberRow } from "../runtime/api.ts";
+import type { MemberRow } from "../runtime/api/members.ts";
 
 /** Undefined where there is nothing to say: nobody else is called so, or the keys were compared. */
 export function namesakeWords({ name, namesake, isVerified }: MemberRow): string | undefined {

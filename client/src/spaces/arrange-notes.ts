@@ -1,6 +1,6 @@
 /** Dragging notes and folders in the list, and moving them by keys. Listens on the list for all in it. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Space } from "../runtime/api.ts";
+import type { Space } from "../runtime/api/space.ts";
 import { announce } from "../ui/announce.tsx";
 import { hasMod } from "../ui/keys.ts";
 import { tell } from "../ui/notices.tsx";

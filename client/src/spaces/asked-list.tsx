@@ -1,5 +1,5 @@
 /** What this person has asked: to be let into spaces, and what became of it. */
-import type { AskedRow } from "../runtime/api.ts";
+import type { AskedRow } from "../runtime/api/invites.ts";
 import { useApp } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Button } from "../ui/button.tsx";

@@ -1,5 +1,6 @@
 /** Who parts with a conversation hands its keys to nobody any more. */
-import type { ConversationRow, MemberRow } from "../runtime/api.ts";
+import type { ConversationRow } from "../runtime/api/chat.ts";
+import type { MemberRow } from "../runtime/api/members.ts";
 import { namesInWords } from "../ui/list-words.ts";
 
 /** A warning for whoever is about to; undefined if all have come in who are still `members` of the space. */

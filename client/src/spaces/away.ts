@@ -1,5 +1,5 @@
 /** Which channels and conversations stand under *Archived* and not in a person's list. */
-import type { ChannelRow, ConversationRow } from "../runtime/api.ts";
+import type { ChannelRow, ConversationRow } from "../runtime/api/chat.ts";
 
 type Row = Pick<ConversationRow, "archived"> & Partial<Pick<ChannelRow, "notify">>;
 

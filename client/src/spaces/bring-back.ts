@@ -1,5 +1,6 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { App, Space } from "../runtime/api.ts";
+import type { App } from "../runtime/api/app.ts";
+import type { Space } from "../runtime/api/space.ts";
 import { levelKey, levelValue } from "../runtime/notify-settings.ts";
 
 /** Into this person's list: it may be archived and left at once. Who may only read does what they can. */

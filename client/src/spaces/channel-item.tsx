@@ -1,6 +1,6 @@
 /** A channel or a conversation in the lists. */
 import { BellOff, Hash, Lock, Pin, Users } from "lucide-react";
-import type { ChannelRow, ConversationRow } from "../runtime/api.ts";
+import type { ChannelRow, ConversationRow } from "../runtime/api/chat.ts";
 import { SpaceContext, useApp, useSpace } from "../ui/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { useMaybeObservable, useObservable } from "../ui/observable.ts";

@@ -18,7 +18,7 @@ import {
   UserPlus,
 } from "lucide-react";
 import { markAllRead, markNewestUnread } from "../chat/writing.ts";
-import type { ChannelRow } from "../runtime/api.ts";
+import type { ChannelRow } from "../runtime/api/chat.ts";
 import { levelKey, levelValue, type NotifyLevel } from "../runtime/notify-settings.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";

@@ -1,6 +1,6 @@
 /** Of which messages a channel notifies, as entries of its menu. */
 import { AtSign, Bell, BellOff, Check } from "lucide-react";
-import type { ChannelRow } from "../runtime/api.ts";
+import type { ChannelRow } from "../runtime/api/chat.ts";
 import {
   deviceKey,
   deviceNotifiesOf,

@@ -3,7 +3,7 @@
  * part of every space. The note is an ordinary note, written by the person who founds the space, and can be changed or binned.
  */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { App } from "../runtime/api.ts";
+import type { App } from "../runtime/api/app.ts";
 
 export interface Founded {
   readonly space: SpaceTag;

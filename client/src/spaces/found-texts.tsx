@@ -1,7 +1,7 @@
 /** What the words that somebody types are found in, besides names: asked for while they type. */
 import { useEffect, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { FoundTexts, Space } from "../runtime/api.ts";
+import type { FoundTexts, Space } from "../runtime/api/space.ts";
 import { type Names, textQuery } from "../search/text-query.ts";
 import { marked } from "../search/words.ts";
 import { useSpace } from "../ui/app-context.ts";

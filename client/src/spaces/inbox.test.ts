@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { MemberId } from "@skein/shared/id/id.ts";
-import type { ChannelNews } from "../runtime/api.ts";
+import type { ChannelNews } from "../runtime/api/chat.ts";
 import { mentionsInOrder, whereWords } from "./inbox.ts";
 
 /** Of channels, each with the times of its mentions in its own order. */

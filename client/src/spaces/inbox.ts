@@ -1,6 +1,6 @@
 /** The list of what mentions this person: its order, where each was said, and what stays unread on the way to one. */
 import type { Marking } from "../chat/sought-message.ts";
-import type { ChannelNews, ConversationRow, Mention } from "../runtime/api.ts";
+import type { ChannelNews, ConversationRow, Mention } from "../runtime/api/chat.ts";
 import { stampOfName } from "../runtime/message-views.ts";
 
 /**

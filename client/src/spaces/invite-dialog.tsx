@@ -5,7 +5,8 @@
 import { useState } from "react";
 import { Copy, Share2 } from "lucide-react";
 import { mayInvite } from "@skein/shared/space/membership.ts";
-import type { InviteLink, InviteRow, Role } from "../runtime/api.ts";
+import type { InviteLink, InviteRow } from "../runtime/api/invites.ts";
+import type { Role } from "../runtime/api/members.ts";
 import { useSpace } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";
 import { copyText } from "../ui/clipboard.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { InviteRow } from "../runtime/api.ts";
+import type { InviteRow } from "../runtime/api/invites.ts";
 import { inviteState, inviteUses } from "./invite-words.ts";
 
 const now = 1_000_000;

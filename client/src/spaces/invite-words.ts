@@ -1,5 +1,5 @@
 /** What became of an invite. */
-import type { InviteRow } from "../runtime/api.ts";
+import type { InviteRow } from "../runtime/api/invites.ts";
 
 export type InviteState = "open" | "revoked" | "expired" | "used up";
 

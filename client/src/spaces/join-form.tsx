@@ -6,7 +6,7 @@
 import { useEffect, useRef, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { parseUrl } from "../parse-url.ts";
-import type { InvitePreview, InviteRefusal } from "../runtime/api.ts";
+import type { InvitePreview, InviteRefusal } from "../runtime/api/invites.ts";
 import { useWays } from "../ui/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { Button } from "../ui/button.tsx";

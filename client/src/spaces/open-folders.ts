@@ -1,6 +1,6 @@
 /** Which folders are open in the list of notes: a matter of this browser, remembered. */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { Observable } from "../runtime/api.ts";
+import type { Observable } from "../runtime/observable.ts";
 import { placeKeysOf } from "../runtime/place-keys.ts";
 import { RememberedIds } from "../ui/remembered-ids.ts";
 

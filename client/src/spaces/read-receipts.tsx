@@ -1,6 +1,6 @@
 /** Whether others learn what I have read, space by space, all in one place to be looked through. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { Space } from "../runtime/api.ts";
+import type { Space } from "../runtime/api/space.ts";
 import { useApp } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Switch } from "../ui/field.tsx";

@@ -1,5 +1,5 @@
 /** Why a link did not lead anywhere, and what the person can do about it. */
-import type { InviteRefusal } from "../runtime/api.ts";
+import type { InviteRefusal } from "../runtime/api/invites.ts";
 
 export interface Advice {
   readonly title: string;

@@ -1,4 +1,4 @@
-import type { Role } from "../runtime/api.ts";
+import type { Role } from "../runtime/api/members.ts";
 
 const words: Readonly<Record<Role, string>> = {
   owner: "Owner",

@@ -10,7 +10,7 @@ import {
   Plus,
   Users,
 } from "lucide-react";
-import type { SpacePutAway } from "../runtime/api.ts";
+import type { SpacePutAway } from "../runtime/api/app.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { BareButton } from "../ui/bare-button.tsx";

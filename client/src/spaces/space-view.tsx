@@ -1,7 +1,7 @@
 /** One space on the screen: the sidebar, what is open, and the right side; on phones one pane and tabs. */
 import { useEffect, type ReactNode } from "react";
 import { FileText, MessageSquare, Settings, Users } from "lucide-react";
-import type { Space } from "../runtime/api.ts";
+import type { Space } from "../runtime/api/space.ts";
 import { ChannelView } from "../chat/channel-view.tsx";
 import { NoteView } from "../notes/note-view.tsx";
 import { MembersList } from "../presence/members-list.tsx";

@@ -1,7 +1,7 @@
 /** Where a person enters the token of a relay's operator, so that the relay takes their new spaces. */
 import { useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { TokenAnswer } from "../runtime/api.ts";
+import type { TokenAnswer } from "../runtime/api/app.ts";
 import { announce } from "../ui/announce.tsx";
 import { useApp } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";

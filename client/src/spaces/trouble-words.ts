@@ -1,6 +1,8 @@
 /** What is wrong with this tab or device, in words, and what can be done about it. */
 import { codes } from "@skein/shared/protocol/codes.ts";
-import type { FurtherDevice, SendingFault, Trouble } from "../runtime/api.ts";
+import type { Trouble } from "../runtime/api/app.ts";
+import type { SendingFault } from "../runtime/api/chat.ts";
+import type { FurtherDevice } from "../runtime/api/members.ts";
 import { counted, namesInWords } from "../ui/list-words.ts";
 
 export interface TroubleWords {

@@ -1,7 +1,7 @@
 /** What is wrong or worth knowing for the whole tab, above what is open. Never a pop-up. */
 import { useEffect, useState, type ReactNode } from "react";
 import { MonitorSmartphone, X } from "lucide-react";
-import type { Trouble } from "../runtime/api.ts";
+import type { Trouble } from "../runtime/api/app.ts";
 import { Cell } from "../runtime/observable.ts";
 import { useApp, useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";

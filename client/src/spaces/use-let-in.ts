@@ -1,7 +1,8 @@
 /** Tells people what became of their requests while they do something else; who has no space yet is taken there. */
 import { useEffect, useRef } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { App, AskedRow } from "../runtime/api.ts";
+import type { App } from "../runtime/api/app.ts";
+import type { AskedRow } from "../runtime/api/invites.ts";
 import { tell } from "../ui/notices.tsx";
 import { useObservable } from "../ui/observable.ts";
 

@@ -7,7 +7,7 @@ import { Hash, MessageSquare } from "lucide-react";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { threadInList } from "../comments/between.ts";
 import { soughtMessage } from "../chat/sought-message.ts";
-import type { ChannelNews } from "../runtime/api.ts";
+import type { ChannelNews } from "../runtime/api/chat.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { BareButton } from "../ui/bare-button.tsx";

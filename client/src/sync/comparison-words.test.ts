@@ -1,6 +1,6 @@
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { describe, expect, it } from "vitest";
-import type { ComparedDevice, Comparison } from "../runtime/api.ts";
+import type { ComparedDevice, Comparison } from "../runtime/api/sync.ts";
 import { comparisonReport, verdictWords } from "./comparison-words.ts";
 
 const compared = (...verdicts: readonly ComparedDevice["verdict"][]): Comparison => ({

@@ -1,5 +1,5 @@
 /** What came of comparing devices, in a sentence, and as a report without content, names or keys. */
-import type { Comparison } from "../runtime/api.ts";
+import type { Comparison } from "../runtime/api/sync.ts";
 import { counted } from "../ui/list-words.ts";
 
 export function verdictWords({ devices, isOver, documents, notAsked }: Comparison): string {

@@ -1,6 +1,7 @@
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { describe, expect, it } from "vitest";
-import type { DeviceConnections, MemberRow } from "../runtime/api.ts";
+import type { MemberRow } from "../runtime/api/members.ts";
+import type { DeviceConnections } from "../runtime/api/sync.ts";
 import { connectionGraph, expected } from "./connection-graph.ts";
 
 /** One device of each, of whom the first is this one; a name given twice is a second device. */

@@ -3,7 +3,8 @@
  * so no line between two of them runs through a third.
  */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { DeviceConnections, MemberRow } from "../runtime/api.ts";
+import type { MemberRow } from "../runtime/api/members.ts";
+import type { DeviceConnections } from "../runtime/api/sync.ts";
 import { toldApart } from "../runtime/safety.ts";
 import { namesInWords } from "../ui/list-words.ts";
 

@@ -2,7 +2,9 @@
 import { createRoot, type Root } from "react-dom/client";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { page } from "vitest/browser";
-import type { App, Network, Space } from "../runtime/api.ts";
+import type { App } from "../runtime/api/app.ts";
+import type { Space } from "../runtime/api/space.ts";
+import type { Network } from "../runtime/api/sync.ts";
 import { Cell } from "../runtime/observable.ts";
 import { SpaceContext, type Ways, WaysContext } from "../ui/app-context.ts";
 import { Connection } from "./connection.tsx";

@@ -1,6 +1,6 @@
 /** How this device is connected in a space: with its relay, and directly; and the switch that ends both. */
 import { parseUrl } from "../parse-url.ts";
-import type { Network } from "../runtime/api.ts";
+import type { Network } from "../runtime/api/sync.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Button } from "../ui/button.tsx";

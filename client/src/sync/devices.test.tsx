@@ -1,7 +1,8 @@
 /** The devices of a space, as the sync panel lists them. */
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
-import type { App, Space } from "../runtime/api.ts";
+import type { App } from "../runtime/api/app.ts";
+import type { Space } from "../runtime/api/space.ts";
 import { Cell } from "../runtime/observable.ts";
 import { SpaceContext, type Ways, WaysContext } from "../ui/app-context.ts";
 import { Devices } from "./sync-panel.tsx";

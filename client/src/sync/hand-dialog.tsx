@@ -5,7 +5,8 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import { Copy } from "lucide-react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import type { HandAnswer, Space } from "../runtime/api.ts";
+import type { Space } from "../runtime/api/space.ts";
+import type { HandAnswer } from "../runtime/api/sync.ts";
 import { QrCode } from "../spaces/qr-code.tsx";
 import { useApp } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";

@@ -1,5 +1,5 @@
 /** Why a code that people carry between two devices was not taken, and what to do. */
-import type { HandRefusal } from "../runtime/api.ts";
+import type { HandRefusal } from "../runtime/api/sync.ts";
 
 const begin = "Begin again: one of you makes a code, the other one enters it.";
 

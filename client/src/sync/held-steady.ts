@@ -1,5 +1,5 @@
 /** The hysteresis of steady.ts as an observable: it keeps the time while somebody watches, and only then. */
-import type { Observable } from "../runtime/api.ts";
+import type { Observable } from "../runtime/observable.ts";
 import { settlesAtMs, steady, type Steady, type SteadyRules } from "./steady.ts";
 
 export interface Timer {

@@ -1,6 +1,6 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { expect, it } from "vitest";
-import type { OutboxItem } from "../runtime/api.ts";
+import type { OutboxItem } from "../runtime/api/sync.ts";
 import { asideOf, groupsOf, labelOf, reasonWords, linesOf, waitingWords } from "./outbox-words.ts";
 
 const item = (kind: OutboxItem["kind"], document: string, label = ""): OutboxItem => ({

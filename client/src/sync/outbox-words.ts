@@ -1,7 +1,7 @@
 /** The words of the outbox, and its order. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainName } from "../files/file-words.ts";
-import type { Network, OutboxItem } from "../runtime/api.ts";
+import type { Network, OutboxItem } from "../runtime/api/sync.ts";
 import { faultWords } from "../spaces/trouble-words.ts";
 import { namesInWords } from "../ui/list-words.ts";
 import { agoWords, untilWords } from "../ui/time-words.ts";

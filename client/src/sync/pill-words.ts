@@ -4,7 +4,8 @@
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
-import type { Network, SyncState, Trouble } from "../runtime/api.ts";
+import type { Trouble } from "../runtime/api/app.ts";
+import type { Network, SyncState } from "../runtime/api/sync.ts";
 import { counted } from "../ui/list-words.ts";
 import { untilWords } from "../ui/time-words.ts";
 import type { SteadyRules } from "./steady.ts";

@@ -1,7 +1,7 @@
 /** Whether every device that is here shows the same, when somebody asks; and a report of it to hand on. */
 import { useEffect, useRef } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { ComparedDevice, Comparison } from "../runtime/api.ts";
+import type { ComparedDevice, Comparison } from "../runtime/api/sync.ts";
 import { useSpace } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";
 import { copyText } from "../ui/clipboard.ts";

@@ -34,7 +34,7 @@ import { blobsOverHttp, type Fetch } from "./blobs-over-http.ts";
 import { isBeat, Pulse } from "./pulse.ts";
 import { openRelaySocket } from "./relay-socket.ts";
 
-/** How a space's way to its relay stands, as api.ts tells it. */
+/** How a space's way to its relay stands, as runtime/api/sync.ts tells it. */
 export type RelayState =
   | { readonly kind: "off" }
   | { readonly kind: "connecting"; readonly relay: string }

@@ -1,7 +1,8 @@
 /** What every view may reach without it being handed down: the app, and the way to other places. */
 import { createContext, useContext } from "react";
 import type { DeviceId, DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { App, Space } from "../runtime/api.ts";
+import type { App } from "../runtime/api/app.ts";
+import type { Space } from "../runtime/api/space.ts";
 import type { Place } from "../spaces/place.ts";
 
 /** What may lie over the app: one at a time. */

@@ -3,8 +3,7 @@
  * lies on top. Only then may anything count as read: a window that was left open reads for nobody.
  */
 import { useEffect } from "react";
-import type { Observable } from "../runtime/api.ts";
-import { Cell } from "../runtime/observable.ts";
+import { Cell, type Observable } from "../runtime/observable.ts";
 
 let overlays = 0;
 let isActive = false;

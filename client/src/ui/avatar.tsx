@@ -1,5 +1,5 @@
 /** Two letters on a person's colour, with the shape of their presence where it matters. */
-import type { MemberRow } from "../runtime/api.ts";
+import type { MemberRow } from "../runtime/api/members.ts";
 import { hueClass } from "./hue.ts";
 import { initials } from "./initials.ts";
 import { Shape } from "./shape.tsx";

@@ -1,5 +1,5 @@
 /** Who is in the space that is shown, as all but the panels about devices need it. */
-import type { MemberRow } from "../runtime/api.ts";
+import type { MemberRow } from "../runtime/api/members.ts";
 import { useSpace } from "./app-context.ts";
 import { useShown } from "./observable.ts";
 

@@ -1,8 +1,7 @@
 /** Where plain observables meet React. */
 import { useCallback, useEffect, useRef, useState, useSyncExternalStore } from "react";
-import type { Observable } from "../runtime/api.ts";
 import { clock } from "../runtime/clock.ts";
-import { sameValue } from "../runtime/observable.ts";
+import { type Observable, sameValue } from "../runtime/observable.ts";
 
 export function useObservable<T>(observable: Observable<T>): T {
   const subscribe = useCallback(

@@ -1,6 +1,6 @@
 /** How people call what is written in: a channel, a note, what is said about one. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Space } from "../runtime/api.ts";
+import type { Space } from "../runtime/api/space.ts";
 import { useObservable } from "./observable.ts";
 
 export function useTitles(space: Space): (document: DocumentId) => string {

@@ -13,7 +13,7 @@ import { Prng } from "@skein/shared/simulated/prng.ts";
 import { followCuts } from "../../../client/src/notes/aids/cut-lines.ts";
 import { addWritingKeys } from "../../../client/src/notes/aids/writing-keys.ts";
 import { noteEditor, type NoteEditor } from "../../../client/src/notes/editor/note-editor.ts";
-import type { OpenNote } from "../../../client/src/runtime/api.ts";
+import type { OpenNote } from "../../../client/src/runtime/api/notes.ts";
 import { Cell } from "../../../client/src/runtime/observable.ts";
 import type { Input } from "../target.ts";
 import { editAtRandom } from "./random-edits.ts";

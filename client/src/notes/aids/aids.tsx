@@ -4,7 +4,7 @@ import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
 import { spaceOfNotes } from "../../chat/note-links.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { OpenNote } from "../../runtime/api.ts";
+import type { OpenNote } from "../../runtime/api/notes.ts";
 import { hasMod, hasModAlt, letterOf } from "../../ui/keys.ts";
 import { useApp, useSpace, useWays } from "../../ui/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";

@@ -3,7 +3,7 @@ import { useCallback, useEffect, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import { X } from "lucide-react";
 import type { LiveAuthors } from "../../history/live-authors.ts";
-import type { OpenNote } from "../../runtime/api.ts";
+import type { OpenNote } from "../../runtime/api/notes.ts";
 import { useSpace } from "../../ui/app-context.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { useOpen } from "../../ui/use-open.ts";

@@ -23,7 +23,7 @@ import {
   threadInText,
   threadPlaces,
 } from "../../comments/between.ts";
-import type { OpenNote } from "../../runtime/api.ts";
+import type { OpenNote } from "../../runtime/api/notes.ts";
 import { findIn } from "./finding.ts";
 import { keepPainted, rangeIn } from "./painting.ts";
 

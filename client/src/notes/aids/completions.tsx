@@ -10,7 +10,7 @@ import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import { FilePlus, FileText } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainTitle } from "../../chat/note-links.ts";
-import type { NoteRow } from "../../runtime/api.ts";
+import type { NoteRow } from "../../runtime/api/notes.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { isComposing } from "../../ui/keys.ts";
 import { blockKinds } from "./block-kinds.tsx";

@@ -16,7 +16,7 @@ import type { Awareness } from "y-protocols/awareness";
 import * as Y from "yjs";
 import { mendingOrigin } from "@skein/shared/note/lines.ts";
 import { noteCopies } from "@skein/shared/note/note-schema.ts";
-import type { Observable } from "../../runtime/api.ts";
+import type { Observable } from "../../runtime/observable.ts";
 import { wroteEvent } from "../editor/quiet-binding.ts";
 import {
   Copies,

@@ -2,7 +2,8 @@
 import { useEffect, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import { firstEdit } from "../../first-edit.ts";
-import type { Me, OpenNote } from "../../runtime/api.ts";
+import type { Me } from "../../runtime/api/app.ts";
+import type { OpenNote } from "../../runtime/api/notes.ts";
 import { useApp, useSpace } from "../../ui/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Failure } from "../../ui/failure.tsx";

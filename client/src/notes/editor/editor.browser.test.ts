@@ -10,7 +10,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { placeComment } from "@skein/shared/note/comment-places.ts";
 import { defineNote } from "@skein/shared/note/note-schema.ts";
 import { commentedWords, threadPlaces } from "../../comments/between.ts";
-import type { NoteRow, OpenNote } from "../../runtime/api.ts";
+import type { NoteRow, OpenNote } from "../../runtime/api/notes.ts";
 import { Cell } from "../../runtime/observable.ts";
 import { colourCode } from "../aids/code-colours.ts";
 import { beginComment, markComments } from "../aids/comment-marks.ts";

@@ -6,7 +6,7 @@ import { Editor } from "@tiptap/core";
 import type { EditorProps } from "@tiptap/pm/view";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import type * as Y from "yjs";
-import type { OpenNote } from "../../runtime/api.ts";
+import type { OpenNote } from "../../runtime/api/notes.ts";
 import type { CaretsOptions } from "./carets.ts";
 import { noteExtensions } from "./extensions.ts";
 import type { PasteNews, PasteOptions } from "./paste.ts";

@@ -4,7 +4,7 @@
  */
 import { Awareness } from "y-protocols/awareness";
 import { noteEditor } from "@skein/client/notes/editor/note-editor.ts";
-import type { OpenNote } from "@skein/client/runtime/api.ts";
+import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
 import { Cell } from "@skein/client/runtime/observable.ts";
 import { openIdbKv } from "@skein/client/storage/idb-kv.ts";
 import { ReadModels } from "@skein/shared/device/read-models.ts";
