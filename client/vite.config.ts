@@ -100,19 +100,19 @@ export default defineConfig({
             // What else a first session asks for within seconds: a file for each errand, where a hundred small ones
             // kept the network and the processor busy for longer than their code does.
             { name: "first-minute", test: /spaces[\\/]first-minute\.tsx$/ },
-            { name: "news", test: /runtime[\\/](?:channel-news|far-messages)\.ts$/ },
+            { name: "news", test: /unread[\\/](?:channel-news|far-messages)\.ts$/ },
             {
               name: "catalog",
-              test: /runtime[\\/](?:catalog-engine|automerge-wasm)\.ts$|space[\\/]catalog\.ts$/,
+              test: /catalog[\\/](?:catalog-engine|automerge-wasm)\.ts$|space[\\/]catalog\.ts$/,
             },
-            { name: "note", test: /runtime[\\/]note\.ts$|spaces[\\/]welcome-note\.ts$/ },
+            { name: "note", test: /runtime[\\/]notes[\\/]note\.ts$|spaces[\\/]welcome-note\.ts$/ },
             {
               name: "leading",
-              test: /runtime[\\/](?:leader|notifier|browser-notifications|invites|beginnings|outbox)\.ts$/,
+              test: /runtime[\\/](?:\w+[\\/])?(?:leader|notifier|browser-notifications|invites|beginnings|outbox)\.ts$/,
             },
             {
               name: "panels",
-              test: /spaces[\\/](?:side-content|arrange-notes)\.tsx?$|notes[\\/]note-tags\.tsx$/,
+              test: /spaces[\\/]side-content\.tsx$|tree[\\/]arrange-notes\.ts$|notes[\\/]note-tags\.tsx$/,
             },
             { name: "dialogs", test: /spaces[\\/]dialogs\.tsx$/ },
           ],

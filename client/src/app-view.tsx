@@ -19,9 +19,9 @@ import {
   takeInvite,
   type Place,
 } from "./spaces/place.ts";
-import { useLetIn } from "./spaces/use-let-in.ts";
+import { useLetIn } from "./invites/use-let-in.ts";
 import { SpaceView } from "./spaces/space-view.tsx";
-import { TypedAhead } from "./spaces/typed-ahead.tsx";
+import { TypedAhead } from "./find/typed-ahead.tsx";
 import { SpaceContext, WaysContext, type Overlay, type Side, type Ways } from "./ui/app-context.ts";
 import { Announcer } from "./ui/announce.tsx";
 import { Failure } from "./ui/failure.tsx";

@@ -4,8 +4,8 @@
  * sockets are memory.
  */
 import { webcrypto } from "node:crypto";
-import { webSuite } from "@skein/client/runtime/web-suite.ts";
-import type { LiveSpace } from "@skein/client/runtime/space.ts";
+import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
+import type { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import {
   introductionPayload,

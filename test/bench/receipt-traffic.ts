@@ -4,7 +4,7 @@
  * ships, with real seals; all others send as much. Beside it what it costs if each publishes its whole
  * clock and read mark whenever they move, as in small spaces.
  */
-import { webSuite } from "@skein/client/runtime/web-suite.ts";
+import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
 import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
 import { ReceiptPost } from "@skein/shared/device/receipt-post.ts";
 import { RegisterDesk } from "@skein/shared/device/register-desk.ts";

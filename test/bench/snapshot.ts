@@ -5,7 +5,7 @@
  * ship, a whole relay and whole devices; only the disks are memory.
  */
 import * as Y from "yjs";
-import { webSuite } from "@skein/client/runtime/web-suite.ts";
+import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";

@@ -12,7 +12,7 @@ import { openFolder, type PeerFolder } from "@skein/client/headless/peer-folder.
 import { type NodePlatform, nodePlatform } from "@skein/client/headless/node-platform.ts";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
 import { type LiveApp, openApp } from "@skein/client/runtime/app.ts";
-import type { LiveSpace } from "@skein/client/runtime/space.ts";
+import type { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
 import { headlessLaunchOptions } from "../../scripts/chromium.ts";

@@ -12,7 +12,7 @@ import { newestSeqsMax } from "@skein/shared/device/message-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
 import type { LogStore } from "@skein/shared/log/store.ts";
-import type { LiveSpace } from "@skein/client/runtime/space.ts";
+import type { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
 import {
   another,
   arrive,

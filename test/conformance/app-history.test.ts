@@ -14,9 +14,9 @@ import {
   restoringOrigin,
 } from "@skein/client/history/note-history.ts";
 import { keepPast } from "@skein/client/history/past.ts";
-import { noteSnapshot } from "@skein/client/runtime/note-snapshot.ts";
+import { noteSnapshot } from "@skein/client/runtime/notes/note-snapshot.ts";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
-import type { LiveSpace } from "@skein/client/runtime/space.ts";
+import type { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
 import {
   arrive,
   eventually,

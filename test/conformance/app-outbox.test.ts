@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { readUnhanded } from "@skein/shared/device/hollowing.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
-import { handingLock } from "@skein/client/runtime/handing.ts";
+import { handingLock } from "@skein/client/runtime/outbox/handing.ts";
 import {
   another,
   eventually,

@@ -14,8 +14,8 @@ import { SnapshotShelf } from "@skein/shared/device/snapshot/shelf.ts";
 import { plainText } from "@skein/client/bridge/content.ts";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
-import type { LiveSpace } from "@skein/client/runtime/space.ts";
-import { SpaceSearch } from "@skein/client/runtime/space-search.ts";
+import type { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
+import { SpaceSearch } from "@skein/client/runtime/search/space-search.ts";
 import { compared, spaceOf, untilKept, wordsAlone } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 

@@ -3,8 +3,8 @@ import * as Y from "yjs";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import { PersonalSettings } from "@skein/client/runtime/settings.ts";
-import { LiveSpace } from "@skein/client/runtime/space.ts";
-import { SpaceRecords } from "@skein/client/runtime/space-records.ts";
+import { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
+import { SpaceRecords } from "@skein/client/runtime/spaces/space-records.ts";
 import {
   another,
   arrive,

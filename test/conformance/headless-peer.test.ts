@@ -18,7 +18,7 @@ import { nameOfObject } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
 import type { LiveApp } from "@skein/client/runtime/app.ts";
-import type { LiveSpace } from "@skein/client/runtime/space.ts";
+import type { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
 import { writeWelcome } from "@skein/client/spaces/welcome-note.ts";
 import { PeerProcess } from "../support/peer-process.ts";
 import { openPerson } from "../support/person.ts";

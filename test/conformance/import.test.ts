@@ -10,7 +10,7 @@ import { importSpace } from "@skein/client/headless/import-space.ts";
 import type { ImportReport } from "@skein/client/import/import-vault.ts";
 import { NoArchive, readArchive } from "@skein/client/import/read-archive.ts";
 import type { Vault } from "@skein/client/import/vault-file.ts";
-import type { LiveSpace } from "@skein/client/runtime/space.ts";
+import type { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
 import { eventually, type Person, spaceOf, together } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 

@@ -1,8 +1,8 @@
 /** What search keeps on the disk, in whole apps: it saves the next search its work, and is never stale. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import { stampOfName } from "@skein/client/runtime/message-views.ts";
-import { SpaceSearch } from "@skein/client/runtime/space-search.ts";
+import { stampOfName } from "@skein/client/runtime/chat/message-views.ts";
+import { SpaceSearch } from "@skein/client/runtime/search/space-search.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";

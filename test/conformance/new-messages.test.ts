@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { newsIn } from "@skein/client/runtime/new-messages.ts";
+import { newsIn } from "@skein/client/runtime/unread/new-messages.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { eventually, openGeneral, together } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";

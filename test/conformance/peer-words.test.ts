@@ -1,7 +1,7 @@
 /** What a headless peer says of its spaces, where parts of it are slow. */
 import { afterEach, expect, it, vi } from "vitest";
 import { watchSpaces } from "@skein/client/headless/watch.ts";
-import { CatalogEngine } from "@skein/client/runtime/catalog-engine.ts";
+import { CatalogEngine } from "@skein/client/runtime/catalog/catalog-engine.ts";
 import { arrive, eventually, inviteFrom, joined, together } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 

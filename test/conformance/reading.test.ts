@@ -2,10 +2,10 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
 import type { ChannelNews, OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
-import { farMessages } from "@skein/client/runtime/far-messages.ts";
-import { levelKey, levelValue } from "@skein/client/runtime/notify-settings.ts";
-import { newsIn } from "@skein/client/runtime/new-messages.ts";
-import { markingPast } from "@skein/client/spaces/inbox.ts";
+import { farMessages } from "@skein/client/runtime/unread/far-messages.ts";
+import { levelKey, levelValue } from "@skein/client/runtime/unread/notify-settings.ts";
+import { newsIn } from "@skein/client/runtime/unread/new-messages.ts";
+import { markingPast } from "@skein/client/unread/inbox.ts";
 import { eventually, openGeneral, spaceOf, together, untilKept } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { LockedDoor } from "@skein/client/lock/device-lock.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
-import { outKey } from "@skein/client/runtime/signed-out.ts";
+import { outKey } from "@skein/client/runtime/devices/signed-out.ts";
 import {
   another,
   arrive,

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { openSealedFile, SealingFile } from "@skein/client/backup/sealed-file.ts";
 import { readValue, writeValue } from "@skein/shared/device/value-bytes.ts";
 import { realEnv } from "@skein/client/runtime/platform.ts";
-import { webSuite } from "@skein/client/runtime/web-suite.ts";
+import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
 import { concatBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { webcrypto } from "node:crypto";
 import { realEnv } from "@skein/client/runtime/platform.ts";
-import { webSuite } from "@skein/client/runtime/web-suite.ts";
+import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { memberIdOf, publicKeysOf } from "@skein/shared/crypto/identity.ts";

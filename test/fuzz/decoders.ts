@@ -3,7 +3,7 @@
  * and, where a value has one form only, its encoder. A new decoder is one more row.
  */
 import fc from "fast-check";
-import { Cursors } from "@skein/client/runtime/cursors.ts";
+import { Cursors } from "@skein/client/runtime/notes/cursors.ts";
 import { fromBase64Url, toBase64Url } from "@skein/shared/bytes/base64url.ts";
 import { concatBytes, equalBytes, fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed, Malformed } from "@skein/shared/bytes/malformed.ts";

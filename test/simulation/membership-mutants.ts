@@ -6,8 +6,8 @@ import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import { Judgement } from "@skein/shared/space/membership-judgement.ts";
 import { MembershipRecord } from "@skein/shared/space/membership-record.ts";
 import { Sights } from "@skein/shared/space/membership-sorted.ts";
-import { LackingKeys } from "@skein/client/runtime/lacking-keys.ts";
-import { LeaderKeys } from "@skein/client/runtime/leader-keys.ts";
+import { LackingKeys } from "@skein/client/runtime/keys/lacking-keys.ts";
+import { LeaderKeys } from "@skein/client/runtime/keys/leader-keys.ts";
 import { SimKeys } from "./sim-keys.ts";
 import type { MembershipFault } from "./membership.ts";
 

@@ -1,12 +1,12 @@
 /**
  * A note and the catalog as one tab has them open, with their real engines: Yjs and Automerge behind the
- * shipped sessions, put together as client/src/runtime/note.ts and catalog-engine.ts do it. What was
+ * shipped sessions, put together as client/src/runtime/notes/note.ts and catalog-engine.ts do it. What was
  * applied is pulled from the database, what is edited goes into the log.
  */
 import { readFileSync } from "node:fs";
 import { initializeWasm } from "@automerge/automerge/slim";
 import * as Y from "yjs";
-import { NotePeers, type NotePeer } from "@skein/client/runtime/note-peers.ts";
+import { NotePeers, type NotePeer } from "@skein/client/runtime/notes/note-peers.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";

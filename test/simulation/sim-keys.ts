@@ -1,15 +1,15 @@
 /**
- * The keys of a simulated space: on each device the code that ships (client/src/runtime/leader-keys.ts and
+ * The keys of a simulated space: on each device the code that ships (client/src/runtime/keys/leader-keys.ts and
  * key-change.ts), on a core that is made of the simulation's own parts; and a relay that opens the space, takes
  * changes of keys and hands them out by the rules of the real one.
  */
-import { changeMember, leave, type MemberChange } from "@skein/client/runtime/key-change.ts";
-import { HandedKeys } from "@skein/client/runtime/handed-keys.ts";
-import { shownKeys, withKeysToRead } from "@skein/client/runtime/key-record.ts";
-import { LeaderKeys } from "@skein/client/runtime/leader-keys.ts";
+import { changeMember, leave, type MemberChange } from "@skein/client/runtime/keys/key-change.ts";
+import { HandedKeys } from "@skein/client/runtime/keys/handed-keys.ts";
+import { shownKeys, withKeysToRead } from "@skein/client/runtime/keys/key-record.ts";
+import { LeaderKeys } from "@skein/client/runtime/keys/leader-keys.ts";
 import { Cell, Events } from "@skein/client/runtime/observable.ts";
-import type { SpaceCore } from "@skein/client/runtime/space-core.ts";
-import type { SpaceRecord } from "@skein/client/runtime/space-records.ts";
+import type { SpaceCore } from "@skein/client/runtime/spaces/space-core.ts";
+import type { SpaceRecord } from "@skein/client/runtime/spaces/space-records.ts";
 import { readEarlier, takeRotation } from "@skein/server/rotations.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";

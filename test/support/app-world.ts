@@ -17,7 +17,7 @@ import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Connection, Wire } from "@skein/shared/sync/connection.ts";
 import { type AppOptions, type LiveApp, openApp } from "@skein/client/runtime/app.ts";
 // A tab loads it when it leads. Here that means compiling half the app, which no test is to wait for.
-import "@skein/client/runtime/leader.ts";
+import "@skein/client/runtime/tabs/leader.ts";
 import { Cell } from "@skein/client/runtime/observable.ts";
 import { type Marks, type Platform, realEnv } from "@skein/client/runtime/platform.ts";
 import { MemoryBusHub } from "@skein/server/bus/memory.ts";

@@ -1,6 +1,6 @@
 /** A further device of somebody, linked as people do it. */
 import { expect, vi } from "vitest";
-import type { Linking } from "@skein/client/runtime/linking.ts";
+import type { Linking } from "@skein/client/runtime/devices/linking.ts";
 import { eventually, openGeneral, type Person, spaceOf, type Talker } from "./app-people.ts";
 import type { AppWorld, Browser, Tab } from "./app-world.ts";
 

@@ -1,7 +1,7 @@
 /** Changes what a note says without an editor, as an edit of this person. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { OpenNotes } from "../runtime/open-notes.ts";
-import type { SpaceCore } from "../runtime/space-core.ts";
+import type { OpenNotes } from "../runtime/notes/open-notes.ts";
+import type { SpaceCore } from "../runtime/spaces/space-core.ts";
 import type { Content } from "./content.ts";
 import { LiveContent } from "./live-content.ts";
 

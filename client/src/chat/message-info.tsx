@@ -9,7 +9,7 @@ import { Avatar } from "../ui/avatar.tsx";
 import { IconButton } from "../ui/button.tsx";
 import { counted, namesInWords } from "../ui/list-words.ts";
 import { useMembers } from "../ui/members.ts";
-import { toldApart } from "../runtime/safety.ts";
+import { toldApart } from "../runtime/members/safety.ts";
 import { useNow, useObservable } from "../ui/observable.ts";
 import { Shape } from "../ui/shape.tsx";
 import { byWords, momentWords, untilWords } from "../ui/time-words.ts";

@@ -1,6 +1,6 @@
 /** The first page of a further device: what its person has is on its way, and opens as soon as it is there. */
 import { useEffect, useState } from "react";
-import type { Arrival } from "../runtime/arrival.ts";
+import type { Arrival } from "../runtime/devices/arrival.ts";
 import type { Observable } from "../runtime/observable.ts";
 import { useWays } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";

@@ -5,8 +5,8 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import { Copy } from "lucide-react";
 import type { App } from "../runtime/api/app.ts";
-import type { Linking } from "../runtime/linking.ts";
-import { QrCode } from "../spaces/qr-code.tsx";
+import type { Linking } from "../runtime/devices/linking.ts";
+import { QrCode } from "../ui/qr-code.tsx";
 import { useApp } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";
 import { copyText } from "../ui/clipboard.ts";

@@ -1,8 +1,8 @@
 /** The person's devices, in the settings: how they are called, who of them is here, and the way to a further one. */
 import { useEffect, useState } from "react";
 import type { Observable } from "../runtime/observable.ts";
-import { deviceNameKey, type OwnDevice } from "../runtime/own-devices.ts";
-import { outKey } from "../runtime/signed-out.ts";
+import { deviceNameKey, type OwnDevice } from "../runtime/devices/own-devices.ts";
+import { outKey } from "../runtime/devices/signed-out.ts";
 import { useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Button } from "../ui/button.tsx";

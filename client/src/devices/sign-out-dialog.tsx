@@ -1,6 +1,6 @@
 /** Signing out another device of one's own, with what that does and cannot do. */
 import { useState } from "react";
-import { outKey } from "../runtime/signed-out.ts";
+import { outKey } from "../runtime/devices/signed-out.ts";
 import { type Overlay, useWays } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";

@@ -7,7 +7,7 @@ import { LiveContent } from "../bridge/live-content.ts";
 import { headBytes, pictureKind } from "../files/picture-kind.ts";
 import { letterColours, markerColours } from "../notes/editor/colour-marks.ts";
 import type { Space } from "../runtime/api/space.ts";
-import type { SpaceFiles } from "../runtime/files.ts";
+import type { SpaceFiles } from "../runtime/files/files.ts";
 import { pathOf } from "../spaces/place.ts";
 import { exportArchive } from "./export-archive.ts";
 import { fileNames, splitName } from "./file-names.ts";

@@ -9,11 +9,11 @@ import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type AmendedMessage, pinnedIn, signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { amendedMessages, textOf } from "../runtime/amended-messages.ts";
-import { authorsIn } from "../runtime/channel-amendments.ts";
-import { nameOfStamp } from "../runtime/message-views.ts";
+import { amendedMessages, textOf } from "../runtime/chat/amended-messages.ts";
+import { authorsIn } from "../runtime/chat/channel-amendments.ts";
+import { nameOfStamp } from "../runtime/chat/message-views.ts";
 import { shownMs } from "../runtime/shown-ms.ts";
-import type { SpaceCore } from "../runtime/space-core.ts";
+import type { SpaceCore } from "../runtime/spaces/space-core.ts";
 import { savedName } from "./saved-name.ts";
 import type { SavedFile, SavedMessage } from "./space-file.ts";
 

@@ -1,6 +1,6 @@
 import type { MemberId } from "@skein/shared/id/id.ts";
-import { namesakesIn, toldApart } from "../runtime/safety.ts";
-import type { SpaceCore } from "../runtime/space-core.ts";
+import { namesakesIn, toldApart } from "../runtime/members/safety.ts";
+import type { SpaceCore } from "../runtime/spaces/space-core.ts";
 
 /** An export has nothing but names, and is read by people who have compared no safety numbers. */
 export function savedName(core: SpaceCore, member: MemberId | undefined): string {

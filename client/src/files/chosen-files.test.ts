@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceFiles } from "../runtime/files.ts";
+import type { SpaceFiles } from "../runtime/files/files.ts";
 import { ChosenFiles } from "./chosen-files.ts";
 
 const million = 1_000_000;

@@ -12,7 +12,7 @@ import {
 } from "@skein/shared/chat/file.ts";
 import { piecesOf } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceFiles } from "../runtime/files.ts";
+import type { SpaceFiles } from "../runtime/files/files.ts";
 import { Cell } from "../runtime/observable.ts";
 import { bytesInWords, bytesOverInWords, namesInWords } from "../ui/list-words.ts";
 import { plainName } from "./file-words.ts";

@@ -3,7 +3,7 @@ import { useMemo, useState } from "react";
 import { Download, FileText, RotateCw, X } from "lucide-react";
 import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
 import type { Transfer } from "@skein/shared/device/file-transfers.ts";
-import type { SpaceFiles } from "../runtime/files.ts";
+import type { SpaceFiles } from "../runtime/files/files.ts";
 import { useSpace } from "../ui/app-context.ts";
 import { BareButton } from "../ui/bare-button.tsx";
 import { IconButton } from "../ui/button.tsx";

@@ -1,7 +1,7 @@
 /** A picture as large as the screen lets it be, or in its actual size; until it has come, the small one. */
 import { Download, ZoomIn, ZoomOut } from "lucide-react";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
-import type { SpaceFiles } from "../runtime/files.ts";
+import type { SpaceFiles } from "../runtime/files/files.ts";
 import { Button } from "../ui/button.tsx";
 import { bytesInWords } from "../ui/list-words.ts";
 import { Dialog } from "../ui/dialog.tsx";

@@ -4,7 +4,7 @@
  */
 import { type AttachedFile, nameOfObject } from "@skein/shared/chat/file.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
-import type { SpaceFiles } from "../runtime/files.ts";
+import type { SpaceFiles } from "../runtime/files/files.ts";
 import { attempt } from "../ui/attempt.ts";
 import { tell } from "../ui/notices.tsx";
 import { plainName } from "./file-words.ts";

@@ -1,7 +1,7 @@
 /** An object of the space as a picture, if its own bytes say that it is one. */
 import { useEffect, useMemo, useState } from "react";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import type { FilePlace, SpaceFiles } from "../runtime/files.ts";
+import type { FilePlace, SpaceFiles } from "../runtime/files/files.ts";
 import { useObservable } from "../ui/observable.ts";
 import { headBytes, pictureKind } from "./picture-kind.ts";
 

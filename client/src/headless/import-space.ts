@@ -13,9 +13,9 @@ import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { tagOf } from "@skein/shared/space/catalog-view.ts";
 import { LiveContent } from "../bridge/live-content.ts";
 import type { LiveApp } from "../runtime/app.ts";
-import type { NotePlan } from "../runtime/catalog.ts";
-import type { SpaceFiles } from "../runtime/files.ts";
-import type { LiveSpace } from "../runtime/space.ts";
+import type { NotePlan } from "../runtime/catalog/catalog.ts";
+import type { SpaceFiles } from "../runtime/files/files.ts";
+import type { LiveSpace } from "../runtime/spaces/space.ts";
 import {
   contentOf,
   type SavedFile,

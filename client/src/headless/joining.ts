@@ -7,7 +7,7 @@ import type { Kv } from "@skein/shared/device/kv.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import type { InviteRefusal } from "../runtime/api/invites.ts";
 import type { LiveApp } from "../runtime/app.ts";
-import { refusalWords } from "../spaces/refusal-words.ts";
+import { refusalWords } from "../invites/refusal-words.ts";
 
 const tryAgainMsMin = 1_000;
 const tryAgainMsMax = 60_000;

@@ -6,7 +6,7 @@ import type { Trouble } from "../runtime/api/app.ts";
 import type { Network } from "../runtime/api/sync.ts";
 import type { Observable } from "../runtime/observable.ts";
 import type { LiveApp } from "../runtime/app.ts";
-import type { LiveSpace } from "../runtime/space.ts";
+import type { LiveSpace } from "../runtime/spaces/space.ts";
 import { troubleWords } from "../spaces/trouble-words.ts";
 import { counted } from "../ui/list-words.ts";
 

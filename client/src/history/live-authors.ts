@@ -8,7 +8,7 @@ import type { MovedLetters } from "@skein/shared/device/version-rows.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { OpenNote } from "../runtime/api/notes.ts";
 import { Events } from "../runtime/observable.ts";
-import type { SpaceCore } from "../runtime/space-core.ts";
+import type { SpaceCore } from "../runtime/spaces/space-core.ts";
 import { Authorship, type Written } from "./authorship.ts";
 import type { Author } from "./note-history.ts";
 import { movedLetters, writersOf } from "./past.ts";

@@ -20,9 +20,9 @@ import type { Content } from "../bridge/content.ts";
 import { LiveContent } from "../bridge/live-content.ts";
 import { merge } from "../bridge/merge.ts";
 import { nodesOf, readNodes } from "../export/space-file.ts";
-import type { OpenNotes } from "../runtime/open-notes.ts";
+import type { OpenNotes } from "../runtime/notes/open-notes.ts";
 import { Cell, Soon } from "../runtime/observable.ts";
-import type { SpaceCore } from "../runtime/space-core.ts";
+import type { SpaceCore } from "../runtime/spaces/space-core.ts";
 import { shownMs } from "../runtime/shown-ms.ts";
 import { type PastText, type PastVersion, readPast, sinceEver } from "./past.ts";
 

@@ -30,8 +30,8 @@ import { Records } from "@skein/shared/device/records.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import { lackingAt } from "../runtime/leader-files.ts";
-import type { SpaceCore } from "../runtime/space-core.ts";
+import { lackingAt } from "../runtime/files/leader-files.ts";
+import type { SpaceCore } from "../runtime/spaces/space-core.ts";
 import { lacksPast, pastToHandOn, takePast } from "./handed-versions.ts";
 
 export interface PastPostOptions {

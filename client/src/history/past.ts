@@ -24,7 +24,7 @@ import { type Content, sizeOf } from "../bridge/content.ts";
 import { LiveContent } from "../bridge/live-content.ts";
 import { nodesOf } from "../export/space-file.ts";
 import type { Device } from "../runtime/device.ts";
-import type { SpaceCore } from "../runtime/space-core.ts";
+import type { SpaceCore } from "../runtime/spaces/space-core.ts";
 import { Authorship, type Written } from "./authorship.ts";
 import { continues, joined, type Sitting, sittingsOf } from "./sittings.ts";
 import { thinned } from "./thinning.ts";

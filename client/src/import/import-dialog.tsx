@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from "react";
 import { FileArchive, Folder } from "lucide-react";
 import { largestOf, largestSetting } from "../files/sizes.ts";
-import { setOpen } from "../spaces/open-folders.ts";
+import { setOpen } from "../notes/tree/open-folders.ts";
 import { useApp, useSpace, useWays } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";

@@ -10,11 +10,11 @@ import type { SavedComment, SavedNode } from "../export/space-file.ts";
 import { contentOf } from "../export/space-file.ts";
 import { previewOf } from "../files/preview.ts";
 import type { FileAttributes } from "../notes/editor/note-file.ts";
-import type { NotePlan, SpaceCatalog } from "../runtime/catalog.ts";
-import type { SpaceFiles } from "../runtime/files.ts";
-import { writeFirstText } from "../runtime/first-text.ts";
-import type { NotePeers } from "../runtime/note-peers.ts";
-import type { SpaceCore } from "../runtime/space-core.ts";
+import type { NotePlan, SpaceCatalog } from "../runtime/catalog/catalog.ts";
+import type { SpaceFiles } from "../runtime/files/files.ts";
+import { writeFirstText } from "../runtime/notes/first-text.ts";
+import type { NotePeers } from "../runtime/notes/note-peers.ts";
+import type { SpaceCore } from "../runtime/spaces/space-core.ts";
 import { counted } from "../ui/list-words.ts";
 import {
   headOf,

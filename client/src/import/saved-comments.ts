@@ -17,8 +17,8 @@ import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { movedNotes } from "../chat/note-links.ts";
 import type { SavedComment, SavedMessage } from "../export/space-file.ts";
-import { nameOfStamp } from "../runtime/message-views.ts";
-import type { SpaceCore } from "../runtime/space-core.ts";
+import { nameOfStamp } from "../runtime/chat/message-views.ts";
+import type { SpaceCore } from "../runtime/spaces/space-core.ts";
 import { timeOf } from "./saved-messages.ts";
 
 export interface CommentsToSay {

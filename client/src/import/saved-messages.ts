@@ -11,7 +11,7 @@ import { piecesOf } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { movedNotes } from "../chat/note-links.ts";
 import type { SavedFile, SavedMessage } from "../export/space-file.ts";
-import type { SpaceCore } from "../runtime/space-core.ts";
+import type { SpaceCore } from "../runtime/spaces/space-core.ts";
 
 export interface MessagesToSay {
   readonly messages: readonly SavedMessage[];

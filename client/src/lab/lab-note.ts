@@ -10,8 +10,8 @@ import {
   type NoteOperation,
   NoteSession,
 } from "@skein/shared/note/note-session.ts";
-import { type NotePeer, NotePeers } from "../runtime/note-peers.ts";
-import { updateKind } from "../runtime/operation-kinds.ts";
+import { type NotePeer, NotePeers } from "../runtime/notes/note-peers.ts";
+import { updateKind } from "../runtime/spaces/operation-kinds.ts";
 import { addParagraph, boldnessOf, paragraphsOf, textOf } from "./paragraphs.ts";
 import { hands, recordedBefore } from "./recording.ts";
 import { aWord, between, someWords } from "./idea.ts";

@@ -1,6 +1,6 @@
 /**
  * Who is here, as one device of the lab believes it: the app's gossip over whatever connects it, put together as
- * client/src/runtime/leader-presence.ts does it for people who also type and read.
+ * client/src/runtime/peers/leader-presence.ts does it for people who also type and read.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";

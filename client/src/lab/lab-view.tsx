@@ -4,7 +4,7 @@
  */
 import { useEffect, useState } from "react";
 import { ArrowLeft } from "lucide-react";
-import { loadAutomerge } from "../runtime/automerge-wasm.ts";
+import { loadAutomerge } from "../runtime/catalog/automerge-wasm.ts";
 import { Button, IconButton } from "../ui/button.tsx";
 import { useObservable } from "../ui/observable.ts";
 import { Shape } from "../ui/shape.tsx";

@@ -1,6 +1,6 @@
 /** What it costs to send operations, deltas or whole states, and to write in Yjs or Automerge: measured here. */
 import { useState } from "react";
-import { loadAutomerge } from "../runtime/automerge-wasm.ts";
+import { loadAutomerge } from "../runtime/catalog/automerge-wasm.ts";
 import { Button } from "../ui/button.tsx";
 import { comparisons, type SideBySide } from "./side-by-side.ts";
 

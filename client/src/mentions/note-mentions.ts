@@ -7,11 +7,11 @@ import { changeNote } from "../bridge/change-note.ts";
 import { Element } from "../bridge/content.ts";
 import { merge } from "../bridge/merge.ts";
 import type { FoundMentions, NoteRow } from "../runtime/api/notes.ts";
-import type { LeaderLink } from "../runtime/leader-link.ts";
+import type { LeaderLink } from "../runtime/tabs/leader-link.ts";
 import { Cell, type Observable, Soon } from "../runtime/observable.ts";
-import type { OpenNotes } from "../runtime/open-notes.ts";
-import { updateKind } from "../runtime/operation-kinds.ts";
-import type { SpaceCore } from "../runtime/space-core.ts";
+import type { OpenNotes } from "../runtime/notes/open-notes.ts";
+import { updateKind } from "../runtime/spaces/operation-kinds.ts";
+import type { SpaceCore } from "../runtime/spaces/space-core.ts";
 import { naming } from "../search/words.ts";
 import { linkWords } from "./link-words.ts";
 

@@ -18,7 +18,7 @@ import {
 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteRow, OpenNote, PublishedNote } from "../runtime/api/notes.ts";
-import { takeFresh } from "../spaces/new-note.ts";
+import { takeFresh } from "./tree/new-note.ts";
 import { troubleWords } from "../spaces/trouble-words.ts";
 import { heldSteady } from "../sync/held-steady.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";

@@ -1,5 +1,5 @@
 /** The short list of members in the sidebar, without what only the panel has (members-panel.tsx). */
-import { toldApart } from "../runtime/safety.ts";
+import { toldApart } from "../runtime/members/safety.ts";
 import { useWays } from "../ui/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { BareButton } from "../ui/bare-button.tsx";

@@ -2,7 +2,7 @@
 import { MessageSquare, ShieldCheck, X } from "lucide-react";
 import type { ConversationRow } from "../runtime/api/chat.ts";
 import type { MemberRow } from "../runtime/api/members.ts";
-import { InviteButton } from "../spaces/invite-button.tsx";
+import { InviteButton } from "../invites/invite-button.tsx";
 import { roleWords } from "../spaces/role-words.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";

@@ -23,35 +23,35 @@ import type {
 import type { NewConversation } from "./api/chat.ts";
 import type { AskedRow, InvitePreview, InviteRefusal } from "./api/invites.ts";
 import type { Network } from "./api/sync.ts";
-import { askedRows } from "./asked-rows.ts";
-import { AttentionDesk } from "./attention-desk.ts";
-import { lazyBulk } from "./bulk.ts";
+import { askedRows } from "./invites/asked-rows.ts";
+import { AttentionDesk } from "./peers/attention-desk.ts";
+import { lazyBulk } from "./crypto/bulk.ts";
 import { CannotOpenDatabase } from "./cannot-open.ts";
 import { DeviceSettingsRecord } from "./device-settings.ts";
 import type { Device } from "./device.ts";
-import { HeldSpaces, loadBeginnings } from "./held-spaces.ts";
-import { IdentityRecord, type OwnIdentity } from "./identity.ts";
-import type { Linking, LinkingRefusal } from "./linking.ts";
-import { LeaderLink } from "./leader-link.ts";
+import { HeldSpaces, loadBeginnings } from "./spaces/held-spaces.ts";
+import { IdentityRecord, type OwnIdentity } from "./devices/identity.ts";
+import type { Linking, LinkingRefusal } from "./devices/linking.ts";
+import { LeaderLink } from "./tabs/leader-link.ts";
 import { Cell, derived, nested, type Observable } from "./observable.ts";
-import { ReadPrivacy } from "./read-privacy.ts";
+import { ReadPrivacy } from "./receipts/read-privacy.ts";
 import type { NotifyPermission, Platform } from "./platform.ts";
 import type { PersonalSettings } from "./settings.ts";
-import type { SpaceCore } from "./space-core.ts";
-import { LiveSpace } from "./space.ts";
-import { tellTroubles } from "./space-troubles.ts";
-import type { LeaderStatus } from "./status.ts";
+import type { SpaceCore } from "./spaces/space-core.ts";
+import { LiveSpace } from "./spaces/space.ts";
+import { tellTroubles } from "./spaces/space-troubles.ts";
+import type { LeaderStatus } from "./tabs/status.ts";
 import { StorageWatch } from "./storage-state.ts";
-import { TabRole } from "./tab-role.ts";
-import { TabChannel } from "./tabs.ts";
+import { TabRole } from "./tabs/tab-role.ts";
+import { TabChannel } from "./tabs/tabs.ts";
 import type { BackupOptions } from "../backup/backup.ts";
 import { DeviceLock, type LockedDoor } from "../lock/device-lock.ts";
-import type { Arrival } from "./arrival.ts";
-import type { OwnDevice } from "./own-devices.ts";
+import type { Arrival } from "./devices/arrival.ts";
+import type { OwnDevice } from "./devices/own-devices.ts";
 import { Troubles } from "./troubles.ts";
-import { TypingTurns } from "./typing-turns.ts";
-import { untilWritten } from "./until-written.ts";
-import { webSuite } from "./web-suite.ts";
+import { TypingTurns } from "./tabs/typing-turns.ts";
+import { untilWritten } from "./spaces/until-written.ts";
+import { webSuite } from "./crypto/web-suite.ts";
 
 /** What the page was opened for. */
 export interface FirstSight {
@@ -273,7 +273,7 @@ export class LiveApp implements App {
   }
 
   async ownDevices(): Promise<Observable<readonly OwnDevice[]>> {
-    const { ownDevices } = await import("./own-devices.ts");
+    const { ownDevices } = await import("./devices/own-devices.ts");
     return ownDevices(...this.#personalSpace, this.#link.status);
   }
 
@@ -301,7 +301,7 @@ export class LiveApp implements App {
   }
 
   async arrival(): Promise<Observable<Arrival>> {
-    const { arrivalOf } = await import("./arrival.ts");
+    const { arrivalOf } = await import("./devices/arrival.ts");
     return arrivalOf(...this.#personalSpace, this.#link.status);
   }
 
@@ -313,7 +313,7 @@ export class LiveApp implements App {
   }
 
   async link(carried?: string): Promise<Linking | LinkingRefusal | "restored"> {
-    const { beginLinking } = await import("./linking.ts");
+    const { beginLinking } = await import("./devices/linking.ts");
     const identity = this.#identity.get();
     return beginLinking(
       {
@@ -374,7 +374,7 @@ export class LiveApp implements App {
   }
 
   async bringBack(tag: SpaceTag): Promise<boolean> {
-    const { listedIn, recordOf } = await import("./own-spaces.ts");
+    const { listedIn, recordOf } = await import("./devices/own-spaces.ts");
     const space = listedIn(this.#personalSpace[1], tag);
     if (space === "unknown" || space?.state !== "in") return false;
     await this.#held.enterOwn(tag, recordOf(this.#device, space));
@@ -632,8 +632,8 @@ const isOfNobody = ({ kind }: Trouble): boolean =>
 /** Whom a founder names in the first entry, which holds 256 operations. */
 const namedAtOnceMax = 200;
 
-const loadInvites = () => import("./invites.ts");
-const loadAsked = () => import("./asked.ts");
+const loadInvites = () => import("./invites/invites.ts");
+const loadAsked = () => import("./invites/asked.ts");
 
 /** What the browser says of room changes slowly. */
 const lookAtStorageEveryMs = 60_000;

@@ -5,8 +5,8 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import { newSpace, spaceOfSecret } from "@skein/shared/space/new-space.ts";
 import type { Device } from "./device.ts";
-import { type OwnIdentity, type StoredIdentity, storeKeys } from "./identity.ts";
-import { newReplica, type SpaceRecord } from "./space-records.ts";
+import { type OwnIdentity, type StoredIdentity, storeKeys } from "./devices/identity.ts";
+import { newReplica, type SpaceRecord } from "./spaces/space-records.ts";
 
 /** A new device of whoever has the seed: somebody new, unless it is given. */
 export async function newPerson(

@@ -5,11 +5,11 @@ import type { ReadModels } from "@skein/shared/device/read-models.ts";
 import type { Env } from "@skein/shared/env.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import type { Platform } from "./platform.ts";
-import type { ReadPrivacy } from "./read-privacy.ts";
-import type { TabChannel } from "./tabs.ts";
+import type { ReadPrivacy } from "./receipts/read-privacy.ts";
+import type { TabChannel } from "./tabs/tabs.ts";
 import type { Troubles } from "./troubles.ts";
-import type { TypingTurns } from "./typing-turns.ts";
-import type { WebSuite } from "./web-suite.ts";
+import type { TypingTurns } from "./tabs/typing-turns.ts";
+import type { WebSuite } from "./crypto/web-suite.ts";
 
 export interface Device {
   /** Of the database; locks and the tabs' channel are named after it. */

@@ -8,7 +8,7 @@ import { protocolVersion } from "@skein/shared/protocol/messages.ts";
 import type { StorageState, Trouble } from "./api/app.ts";
 import type { Network } from "./api/sync.ts";
 import type { Device } from "./device.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { SpaceCore } from "./spaces/space-core.ts";
 import type {
   HoleFact,
   IgnoredBecause,
@@ -16,8 +16,8 @@ import type {
   PeerFacts,
   SnapshotFacts,
   SpaceStatus,
-} from "./status.ts";
-import { tabsVersion } from "./tabs.ts";
+} from "./tabs/status.ts";
+import { tabsVersion } from "./tabs/tabs.ts";
 
 export interface Symptoms {
   readonly device: Device;

@@ -127,10 +127,10 @@ export function browserPlatform(): Platform {
     newSocket: (address) => new WebSocket(address),
     newPeerSocket: "browser",
     fetch: (address, init) => fetch(address, init),
-    loadAutomerge: async () => (await import("./automerge-wasm.ts")).loadAutomerge(),
+    loadAutomerge: async () => (await import("./catalog/automerge-wasm.ts")).loadAutomerge(),
     storage: browserStorage(navigator.storage),
     loadNotifications: async () =>
-      (await import("./browser-notifications.ts")).browserNotifications(),
+      (await import("./unread/browser-notifications.ts")).browserNotifications(),
     marks: localMarks(),
     describe: () => navigator.userAgent,
   };

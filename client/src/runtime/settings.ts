@@ -6,7 +6,7 @@ import { LwwMap } from "@skein/shared/crdt/op/lww-map.ts";
 import type { Delivered, RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import { encodeSetting, type SetSetting, understandSetting } from "@skein/shared/space/setting.ts";
 import { Cell, derived, type Observable } from "./observable.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { SpaceCore } from "./spaces/space-core.ts";
 
 export class PersonalSettings {
   /** All that is set, by key. */

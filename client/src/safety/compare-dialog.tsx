@@ -7,7 +7,7 @@ import { ShieldCheck } from "lucide-react";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { MemberRow } from "../runtime/api/members.ts";
 import type { Space } from "../runtime/api/space.ts";
-import { QrCode } from "../spaces/qr-code.tsx";
+import { QrCode } from "../ui/qr-code.tsx";
 import { useApp, useSpace } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Button } from "../ui/button.tsx";

@@ -3,17 +3,17 @@ import { useState } from "react";
 import { Archive, ArchiveRestore, FileText, Folder } from "lucide-react";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
-import type { NotifyLevel } from "../runtime/notify-settings.ts";
+import type { NotifyLevel } from "../runtime/unread/notify-settings.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Button } from "../ui/button.tsx";
 import { useMayWrite } from "../ui/may-write.ts";
 import { useObservable } from "../ui/observable.ts";
-import { isAway } from "./away.ts";
+import { isAway } from "../channels/away.ts";
 import { bringBack } from "./bring-back.ts";
 import { pathOf, type Place } from "./place.ts";
-import { type AwayRow, rowsAway } from "./rows-away.ts";
-import { Unread } from "./unread.tsx";
-import "./trash-view.css";
+import { type AwayRow, rowsAway } from "../notes/tree/rows-away.ts";
+import { Unread } from "../unread/unread.tsx";
+import "../notes/tree/trash-view.css";
 
 const notesAtOnce = 200;
 

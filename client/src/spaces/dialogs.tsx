@@ -7,14 +7,14 @@ import { RemoveMemberDialog } from "../presence/managing.tsx";
 import { HandDialog } from "../sync/hand-dialog.tsx";
 import { useWays, type Overlay } from "../ui/app-context.ts";
 import { later, Meanwhile } from "../ui/later.tsx";
-import { DescribeChannelDialog, NewChannelDialog } from "./channel-dialogs.tsx";
-import { DayDialog } from "./day-dialog.tsx";
-import { ConverseDialog, LeaveDialog } from "./conversation-dialogs.tsx";
-import { FindDialog } from "./find-dialog.tsx";
-import { InviteDialog } from "./invite-dialog.tsx";
+import { DescribeChannelDialog, NewChannelDialog } from "../channels/channel-dialogs.tsx";
+import { DayDialog } from "../channels/day-dialog.tsx";
+import { ConverseDialog, LeaveDialog } from "../channels/conversation-dialogs.tsx";
+import { FindDialog } from "../find/find-dialog.tsx";
+import { InviteDialog } from "../invites/invite-dialog.tsx";
 import { SettingsDialog } from "./settings-dialog.tsx";
-import { MoveNoteDialog, NewFolderDialog, NoteIconDialog } from "./note-dialogs.tsx";
-import { StaysDialog } from "./stays-dialog.tsx";
+import { MoveNoteDialog, NewFolderDialog, NoteIconDialog } from "../notes/tree/note-dialogs.tsx";
+import { StaysDialog } from "../channels/stays-dialog.tsx";
 import { TokenDialog } from "./token-dialog.tsx";
 import { JoinDialog, LinkDeviceDialog, NewSpaceDialog, ShortcutsDialog } from "./small-dialogs.tsx";
 
@@ -30,7 +30,9 @@ const ImportDialog = later(async () => (await import("../import/import-dialog.ts
 const SaveNoteDialog = later(
   async () => (await import("../export/save-note-dialog.tsx")).SaveNoteDialog,
 );
-const ActivityDialog = later(async () => (await import("./activity-dialog.tsx")).ActivityDialog);
+const ActivityDialog = later(
+  async () => (await import("../notes/tree/activity-dialog.tsx")).ActivityDialog,
+);
 const ExportDialog = later(async () => (await import("../export/export-dialog.tsx")).ExportDialog);
 
 const PassphraseDialog = later(

@@ -7,11 +7,11 @@ import { mod } from "../ui/keys.ts";
 import { later, Meanwhile } from "../ui/later.tsx";
 import { useMayWrite } from "../ui/may-write.ts";
 import { useObservable } from "../ui/observable.ts";
-import { isAway } from "./away.ts";
-import { useNewNote } from "./new-note.ts";
+import { isAway } from "../channels/away.ts";
+import { useNewNote } from "../notes/tree/new-note.ts";
 import "./home.css";
 
-const WhileAway = later(async () => (await import("./while-away.tsx")).WhileAway);
+const WhileAway = later(async () => (await import("../unread/while-away.tsx")).WhileAway);
 
 export function Home() {
   const space = useSpace();

@@ -6,7 +6,7 @@ import { Dialog } from "../ui/dialog.tsx";
 import { counted } from "../ui/list-words.ts";
 import { tell } from "../ui/notices.tsx";
 import { useObservable } from "../ui/observable.ts";
-import { awaitedWords } from "./awaited-words.ts";
+import { awaitedWords } from "../channels/awaited-words.ts";
 import "./leave-space.css";
 
 export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) {

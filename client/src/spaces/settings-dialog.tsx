@@ -18,7 +18,7 @@ import { useObservable } from "../ui/observable.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { showTheme, themeOf, themeSetting, type Theme } from "../ui/theme.ts";
 import { ReadReceipts } from "./read-receipts.tsx";
-import { NotificationSettings } from "./notification-settings.tsx";
+import { NotificationSettings } from "../unread/notification-settings.tsx";
 import "./settings-dialog.css";
 
 const themes: readonly { readonly value: Theme; readonly label: string }[] = [

@@ -9,13 +9,13 @@ import { BareButton } from "../ui/bare-button.tsx";
 import { IconButton } from "../ui/button.tsx";
 import { mod } from "../ui/keys.ts";
 import { useObservable } from "../ui/observable.ts";
-import { ChannelsList } from "./channels-list.tsx";
-import { DirectList } from "./direct-list.tsx";
-import { InviteButton } from "./invite-button.tsx";
-import { NotesList } from "./notes-list.tsx";
+import { ChannelsList } from "../channels/channels-list.tsx";
+import { DirectList } from "../channels/direct-list.tsx";
+import { InviteButton } from "../invites/invite-button.tsx";
+import { NotesList } from "../notes/tree/notes-list.tsx";
 import type { Place } from "./place.ts";
 import { SpaceSwitcher } from "./space-switcher.tsx";
-import { UnreadLink } from "./unread-link.tsx";
+import { UnreadLink } from "../unread/unread-link.tsx";
 import "./sidebar.css";
 
 export function Sidebar({ children }: { readonly children: ReactNode }) {

@@ -4,7 +4,7 @@ import { useWays } from "../ui/app-context.ts";
 import { shortcuts } from "../ui/keys.ts";
 import { LinkDevice } from "../devices/link-device.tsx";
 import { Dialog } from "../ui/dialog.tsx";
-import { JoinForm } from "./join-form.tsx";
+import { JoinForm } from "../invites/join-form.tsx";
 import { SpaceForm } from "./space-form.tsx";
 import "./small-dialogs.css";
 

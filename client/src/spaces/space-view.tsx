@@ -15,26 +15,26 @@ import { later, Meanwhile } from "../ui/later.tsx";
 import { useNarrow, usePhone } from "../ui/media.ts";
 import { useObservable } from "../ui/observable.ts";
 import { loadPopovers } from "../ui/menu.tsx";
-import { ChannelsList } from "./channels-list.tsx";
-import { DirectList } from "./direct-list.tsx";
+import { ChannelsList } from "../channels/channels-list.tsx";
+import { DirectList } from "../channels/direct-list.tsx";
 import { Home } from "./home.tsx";
-import { InviteButton } from "./invite-button.tsx";
-import { NotesList } from "./notes-list.tsx";
+import { InviteButton } from "../invites/invite-button.tsx";
+import { NotesList } from "../notes/tree/notes-list.tsx";
 import { documentOf, pathOf, type List, type Place } from "./place.ts";
 import { FindButton, Sidebar, SidebarContent } from "./sidebar.tsx";
 import { SideBeside } from "./side-beside.tsx";
 import { SpaceSwitcher } from "./space-switcher.tsx";
 import { TroublesBar } from "./troubles-bar.tsx";
-import { UnreadLink } from "./unread-link.tsx";
-import { Unread } from "./unread.tsx";
+import { UnreadLink } from "../unread/unread-link.tsx";
+import { Unread } from "../unread/unread.tsx";
 import "./space-view.css";
 
 const loadSide = () => import("./side-content.tsx");
 const SideContent = later(async () => (await loadSide()).SideContent);
 const SideSheet = later(async () => (await loadSide()).SideSheet);
 const ArchiveView = later(async () => (await import("./archive-view.tsx")).ArchiveView);
-const TrashView = later(async () => (await import("./trash-view.tsx")).TrashView);
-const UnreadView = later(async () => (await import("./unread-view.tsx")).UnreadView);
+const TrashView = later(async () => (await import("../notes/tree/trash-view.tsx")).TrashView);
+const UnreadView = later(async () => (await import("../unread/unread-view.tsx")).UnreadView);
 
 export interface SpaceViewProps {
   readonly space: Space;

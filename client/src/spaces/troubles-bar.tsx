@@ -41,7 +41,7 @@ export function TroublesBar({ isTalking }: { readonly isTalking: boolean }) {
 
 // Where it cannot be loaded the settings still have the switch.
 const NotifyOffer = later(() =>
-  import("./notify-offer.tsx").then(
+  import("../unread/notify-offer.tsx").then(
     (part) => part.NotifyOffer,
     () => () => null,
   ),

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Trouble } from "../runtime/api/app.ts";
 import type { InviteRefusal } from "../runtime/api/invites.ts";
-import { refusalWords } from "./refusal-words.ts";
+import { refusalWords } from "../invites/refusal-words.ts";
 import { storageCaution, troubleWords } from "./trouble-words.ts";
 
 const space = "00" as SpaceTag;

@@ -5,7 +5,7 @@
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { MemberRow } from "../runtime/api/members.ts";
 import type { DeviceConnections } from "../runtime/api/sync.ts";
-import { toldApart } from "../runtime/safety.ts";
+import { toldApart } from "../runtime/members/safety.ts";
 import { namesInWords } from "../ui/list-words.ts";
 
 /** From the upper left corner, in px. */

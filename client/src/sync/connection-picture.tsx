@@ -5,7 +5,7 @@
 import { useEffect, useState } from "react";
 import { Server } from "lucide-react";
 import { useSpace } from "../ui/app-context.ts";
-import { toldApart } from "../runtime/safety.ts";
+import { toldApart } from "../runtime/members/safety.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { counted } from "../ui/list-words.ts";
 import { useObservable } from "../ui/observable.ts";

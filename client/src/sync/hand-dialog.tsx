@@ -7,7 +7,7 @@ import { Copy } from "lucide-react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Space } from "../runtime/api/space.ts";
 import type { HandAnswer } from "../runtime/api/sync.ts";
-import { QrCode } from "../spaces/qr-code.tsx";
+import { QrCode } from "../ui/qr-code.tsx";
 import { useApp } from "../ui/app-context.ts";
 import { Button } from "../ui/button.tsx";
 import { copyText } from "../ui/clipboard.ts";

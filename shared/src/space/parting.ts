@@ -1,7 +1,7 @@
 /**
  * How the devices of a person come to agree on which spaces they are in. Each has a record of the space; all share a
  * list in the personal space (own-space.ts), where the last writer wins. Here is what becomes of a record, and what a
- * device does about each pair of record and list; client/src/runtime/own-spaces.ts does it.
+ * device does about each pair of record and list; client/src/runtime/devices/own-spaces.ts does it.
  *
  *               put away                  all is elsewhere
  *        ┌────────────────▶ putting away ──────────────────▶ away ── brought back ──▶ here

@@ -35,7 +35,7 @@ export function writingKey(
   // What came by a relay alone may be older than those of an owner who has left.
   const isSaid = vouched.some(({ epoch }) => epoch.authors.size > 0);
   const heads = endsOf(isSaid ? vouched : known, epochs);
-  // Earlier ones may have been given to anybody since who was a member (client/src/runtime/lacking-keys.ts).
+  // Earlier ones may have been given to anybody since who was a member (client/src/runtime/keys/lacking-keys.ts).
   const clean = heads.find(
     ({ epoch }) =>
       epoch.n === heads[0]?.epoch.n &&

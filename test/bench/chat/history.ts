@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { type BrowserContext, chromium, type Page } from "@playwright/test";
 import { nodePlatform } from "@skein/client/headless/node-platform.ts";
 import { type LiveApp, openApp } from "@skein/client/runtime/app.ts";
-import type { LiveSpace } from "@skein/client/runtime/space.ts";
+import type { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
 import { pathOf } from "@skein/client/spaces/place.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";

@@ -2,7 +2,7 @@
  * People of one space who gossip about who is here, at a relay that runs: the shipped code in real time.
  * Their whispers have the form of real ones and are neither sealed nor signed, which a relay cannot tell.
  */
-import { webSuite } from "@skein/client/runtime/web-suite.ts";
+import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { Rumour, RumourContent } from "@skein/shared/gossip/rumour.ts";
 import {

@@ -3,7 +3,7 @@
  * second. Bodies are noise, which a relay cannot tell from sealed ones.
  */
 import { randomBytes } from "node:crypto";
-import { webSuite } from "@skein/client/runtime/web-suite.ts";
+import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
 import { relaySuite } from "@skein/server/suite.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";

@@ -4,7 +4,7 @@ import { createPortal } from "react-dom";
 import type { Editor } from "@tiptap/core";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { NoteLink } from "../../chat/note-link.tsx";
-import type { NoteFiles } from "../../runtime/note-files.ts";
+import type { NoteFiles } from "../../runtime/files/note-files.ts";
 import { Failure } from "../../ui/failure.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { Meanwhile } from "../../ui/later.tsx";

@@ -1,5 +1,5 @@
 /**
- * A picture or another file in a note. Here it stands by its name alone (runtime/note-files.ts says why); how
+ * A picture or another file in a note. Here it stands by its name alone (runtime/files/note-files.ts says why); how
  * wide a picture is, and what is said of it, belongs to the note.
  */
 import { mergeAttributes, Node } from "@tiptap/core";

@@ -5,10 +5,10 @@
  */
 import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { BackupOptions } from "../../backup/backup.ts";
-import type { Arrival } from "../arrival.ts";
-import type { Linking, LinkingRefusal } from "../linking.ts";
+import type { Arrival } from "../devices/arrival.ts";
+import type { Linking, LinkingRefusal } from "../devices/linking.ts";
 import type { Observable } from "../observable.ts";
-import type { OwnDevice } from "../own-devices.ts";
+import type { OwnDevice } from "../devices/own-devices.ts";
 import type { NotifyPermission } from "../platform.ts";
 import type { NewConversation } from "./chat.ts";
 import type { AskedRow, InvitePreview, InviteRefusal } from "./invites.ts";

@@ -1,0 +1,371 @@
+/**
+ * The list of notes and channels of a space in one tab. It paints from the read model, a plain row that the
+ * leading tab keeps up; the engine is loaded by the tab that leads when the catalog changed, and by a tab in
+ * which somebody changes it, which then shows what the engine says.
+ */
+import { toHex } from "@skein/shared/bytes/bytes.ts";
+import type { ChannelDescription, NewNote, Place, TagChange } from "@skein/shared/space/catalog.ts";
+import {
+  type CatalogChannel,
+  type CatalogView,
+  emptyCatalogView,
+  type Published,
+  yjsRoomBytes,
+} from "@skein/shared/space/catalog-view.ts";
+import { NoteTree } from "@skein/shared/space/note-tree.ts";
+import { type DocumentId, documentId, idBytes } from "@skein/shared/id/id.ts";
+import { type RelayOrigin, roomServer } from "../../transport/address.ts";
+import type { NoteRow, PublishedNote } from "../api/notes.ts";
+import { numberedNames } from "./channel-names.ts";
+import { type CatalogRow, viewInRow } from "./catalog-row.ts";
+import type { CatalogEngine, Gesture } from "./catalog-engine.ts";
+import { Cell, derived, type Observable, sameValue, Soon } from "../observable.ts";
+import type { NoteActivity } from "./note-activity.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import { shownMs } from "../shown-ms.ts";
+
+/** What arrives together is shown and written together. */
+const refreshEveryMs = 100;
+
+export type CatalogChannelRow = Pick<
+  CatalogChannel,
+  "id" | "name" | "topic" | "archived" | "pinned" | "stays" | "general"
+>;
+
+/** A note to be made here, under an id of `newNoteId`. */
+export type NotePlan = Omit<NewNote, "createdBy">;
+
+/** Keeps the row under the leader's epoch. False if this tab leads no longer. */
+export type KeepCatalog = (upTo: number, model: CatalogRow) => Promise<boolean>;
+
+export class SpaceCatalog {
+  readonly tree: Observable<NoteTree>;
+  readonly notes: Observable<readonly NoteRow[]>;
+  readonly channels: Observable<readonly CatalogChannelRow[]>;
+  /** For who needs no tree: what is listened to is worked out anew with every change. */
+  readonly changed: Observable<unknown>;
+  /** Resolves once the read model was read: there is something to paint. */
+  readonly painted: Promise<void>;
+  readonly #core: SpaceCore;
+  readonly #view: Cell<CatalogView>;
+  readonly #undo: (() => void)[];
+  readonly #refresh: Soon;
+  #engine: Promise<CatalogEngine> | undefined;
+  #refreshing = false;
+  #refreshAgain = false;
+  /** They wait for a refresh that has not begun. */
+  #waiting: (() => void)[] = [];
+  #keep: KeepCatalog | undefined;
+  /** Number of the last update in the row. */
+  #keptTo = 0;
+  #counter = 0;
+  #closed = false;
+
+  constructor(core: SpaceCore) {
+    this.#core = core;
+    this.#view = new Cell(emptyCatalogView(core.documents.general));
+    this.#refresh = new Soon(
+      () => this.#run(),
+      (run) => setTimeout(run, refreshEveryMs),
+    );
+    this.changed = this.#view;
+    const listed = derived([this.#view], ({ notes }) => notes);
+    this.tree = derived([listed], (notes) => new NoteTree(notes));
+    this.notes = derived([this.tree], (tree) =>
+      tree.notes.flatMap(({ id, kind, title, tags, createdMs, createdBy, order, published }) => {
+        if (kind === "folder") return [];
+        const trashed = tree.is("trashed", id);
+        const room = published && publishedNote(core.device.relay, published);
+        const row = { id, title, tags, trashed, createdMs: shownMs(createdMs), createdBy, order };
+        return [{ ...row, published: room }];
+      }),
+    );
+    this.channels = derived(
+      [this.#view],
+      ({ channels }) => {
+        const names = numberedNames(channels.map(({ name }) => name));
+        return channels
+          .map(({ id, name, topic, archived, pinned, stays, general }, at) => ({
+            ...{ id, name: names[at] ?? name, topic, archived, pinned, stays, general },
+          }))
+          .toSorted((a, b) => Number(b.pinned) - Number(a.pinned));
+      },
+      sameValue,
+    );
+    this.#undo = [
+      core.onApplied.on((entries) => {
+        const { catalog } = core.documents;
+        if (entries.some(({ document }) => document === catalog)) this.#refresh.ask();
+      }),
+      core.onMissed.on(() => this.#refresh.ask()),
+      core.device.tabs.on("catalog", ({ space }) => {
+        if (space === core.tag && this.#engine === undefined) this.#refresh.ask();
+      }),
+    ];
+    this.painted = this.#readRow().catch((error: unknown) => this.#failed(error));
+  }
+
+  async createNote(title: string, more: Omit<NotePlan, "id" | "title"> = {}): Promise<DocumentId> {
+    const id = this.newNoteId();
+    await this.createNotes([{ ...more, id, title }]);
+    return id;
+  }
+
+  /**
+   * Many at once: each one under one that is there, or stands before it. They cost as many entries as they
+   * need room, not one each.
+   */
+  async createNotes(notes: readonly NotePlan[]): Promise<void> {
+    const { me: createdBy } = this.#core;
+    // The engine comes with it.
+    const { notesTogether } = await import("@skein/shared/space/catalog.ts");
+    for (const together of notesTogether(notes)) {
+      const made = together.map((note) => ({ ...note, createdBy }));
+      await this.#edit((catalog, timeMs) => catalog.createNotes(made, timeMs));
+    }
+  }
+
+  /** Whether any note is open to other editors, in the trash or not. */
+  get hasPublished(): boolean {
+    return this.#view.get().notes.some(({ published }) => published !== undefined);
+  }
+
+  newNoteId(): DocumentId {
+    return this.#newId();
+  }
+
+  tagNote(note: DocumentId, tags: TagChange): Promise<void> {
+    return this.#edit((catalog, timeMs) => catalog.tagNote(note, tags, timeMs));
+  }
+
+  makeTemplate(note: DocumentId, template: boolean): Promise<void> {
+    return this.#edit((catalog, timeMs) => catalog.makeTemplate(note, template, timeMs));
+  }
+
+  renameNote(note: DocumentId, title: string): Promise<void> {
+    return this.#edit((catalog, timeMs) => catalog.renameNote(note, title, timeMs));
+  }
+
+  setNoteIcon(note: DocumentId, icon: string | undefined): Promise<void> {
+    return this.#edit((catalog, timeMs) => catalog.setNoteIcon(note, icon, timeMs));
+  }
+
+  moveNote(note: DocumentId, parent: DocumentId | undefined, place: Place): Promise<void> {
+    return this.#edit((catalog, timeMs) => catalog.moveNote(note, parent, place, timeMs));
+  }
+
+  archiveNote(note: DocumentId, archived: boolean): Promise<void> {
+    return this.#edit((catalog, timeMs) => catalog.archiveNote(note, archived, timeMs));
+  }
+
+  trashNote(note: DocumentId, trashed: boolean): Promise<void> {
+    return this.#edit((catalog, timeMs) => catalog.trashNote(note, trashed, timeMs));
+  }
+
+  /** In a new room, carried by this device. */
+  publishNote(note: DocumentId, token: string | undefined): Promise<void> {
+    const { device, replica } = this.#core;
+    const room = toHex(device.env.random.bytes(yjsRoomBytes));
+    return this.#edit((catalog, timeMs) =>
+      catalog.publishNote(note, { room, token, by: replica }, timeMs),
+    );
+  }
+
+  /** This device carries it from now on. */
+  carryNote(note: DocumentId): Promise<void> {
+    const { replica: by } = this.#core;
+    return this.#edit((catalog, timeMs) => {
+      const published = catalog.view.notes.find(({ id }) => id === note)?.published;
+      return published && catalog.publishNote(note, { ...published, by }, timeMs);
+    });
+  }
+
+  unpublishNote(note: DocumentId): Promise<void> {
+    return this.#edit((catalog, timeMs) => catalog.publishNote(note, undefined, timeMs));
+  }
+
+  async createChannel(name: string, topic?: string): Promise<DocumentId> {
+    const id = this.#newId();
+    const { me } = this.#core;
+    await this.#edit((catalog, timeMs) =>
+      catalog.createChannel({ id, name, topic, createdBy: me }, timeMs),
+    );
+    return id;
+  }
+
+  describeChannel(channel: DocumentId, description: ChannelDescription): Promise<void> {
+    return this.#edit((catalog, timeMs) => catalog.describeChannel(channel, description, timeMs));
+  }
+
+  archiveChannel(channel: DocumentId, archived: boolean): Promise<void> {
+    return this.#edit((catalog, timeMs) => catalog.archiveChannel(channel, archived, timeMs));
+  }
+
+  pinChannel(channel: DocumentId, pinned: boolean): Promise<void> {
+    return this.#edit((catalog, timeMs) => catalog.pinChannel(channel, pinned, timeMs));
+  }
+
+  /** What is written from now on stays so many days; 0 for ever. */
+  setStays(channel: DocumentId, days: number): Promise<void> {
+    const { me: setBy } = this.#core;
+    return this.#edit((catalog, setMs) => catalog.setStays(channel, { days, setBy, setMs }));
+  }
+
+  /** What people did to the notes, newest first. */
+  async activity(countMax: number): Promise<readonly NoteActivity[]> {
+    const engine = await this.#load();
+    await engine.pull();
+    const { withAuthors } = await import("./note-activity.ts");
+    return withAuthors(this.#core, engine.history(countMax));
+  }
+
+  /** False if nothing stands any more as that change left it. */
+  async takeBack(hash: string): Promise<boolean> {
+    let isDone = false;
+    await this.#edit((catalog, timeMs) => {
+      const edit = catalog.takeBack(hash, timeMs);
+      isDone = edit !== undefined;
+      return edit;
+    });
+    return isDone;
+  }
+
+  /** This tab leads, and keeps the read model up; or leads no longer. */
+  lead(keep: KeepCatalog | undefined): void {
+    this.#keep = keep;
+    if (keep !== undefined) this.#refresh.ask();
+  }
+
+  /** Resolves when the view has all that had been applied when this was called. */
+  untilCurrent(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#waiting.push(resolve);
+      this.#refresh.ask();
+    });
+  }
+
+  /** For the leader, when the tail has grown long: the catalog as bytes, and what is in them. */
+  async snapshot(): Promise<{ readonly bytes: Uint8Array; readonly upTo: number } | undefined> {
+    const engine = await this.#load();
+    await engine.pull();
+    const bytes = engine.snapshot();
+    return bytes && { bytes, upTo: engine.upTo };
+  }
+
+  close(): void {
+    this.#closed = true;
+    for (const undo of this.#undo) undo();
+    void this.#engine?.then((engine) => engine.close());
+  }
+
+  async #edit(gesture: Gesture): Promise<void> {
+    await this.#core.ready;
+    const engine = await this.#load();
+    const build = engine.edit(gesture);
+    if (build === undefined) return;
+    this.#view.set(engine.view);
+    await this.#core.append(this.#core.documents.catalog, build);
+  }
+
+  #load(): Promise<CatalogEngine> {
+    if (this.#engine === undefined) {
+      const loading = import("./catalog-engine.ts").then(async ({ CatalogEngine: Engine }) =>
+        Engine.load(this.#core, () => this.#counter++),
+      );
+      this.#engine = loading;
+      loading.then(
+        (engine) => {
+          if (this.#closed) engine.close();
+        },
+        () => {
+          // The next who asks tries again: the network or the disk may be back.
+          if (this.#engine === loading) this.#engine = undefined;
+        },
+      );
+    }
+    return this.#engine;
+  }
+
+  #run(): void {
+    if (this.#closed) return;
+    if (this.#refreshing) {
+      this.#refreshAgain = true;
+      return;
+    }
+    this.#refreshing = true;
+    this.#refreshAgain = false;
+    const waiting = this.#waiting.splice(0);
+    this.#refreshNow()
+      .then(() => this.#core.device.troubles.storage(this.#subject, undefined))
+      .catch((error: unknown) => this.#failed(error))
+      .finally(() => {
+        this.#refreshing = false;
+        for (const resolve of waiting) resolve();
+        if (this.#refreshAgain) this.#refresh.ask();
+      });
+  }
+
+  async #refreshNow(): Promise<void> {
+    if (this.#engine === undefined && !(await this.#mustLoad())) return this.#readRow();
+    const engine = await this.#load();
+    if (this.#closed) return;
+    if (!(await engine.pull())) return this.#reload(engine);
+    this.#view.set(engine.view);
+    await this.#keepRow(engine);
+  }
+
+  /** The leader loads the engine for what nobody has brought into the row. */
+  async #mustLoad(): Promise<boolean> {
+    if (this.#keep === undefined) return false;
+    const { device, tag, documents } = this.#core;
+    const [row, tails] = await Promise.all([device.models.catalog(tag), device.models.tails(tag)]);
+    const tail = tails.find(({ document }) => document === documents.catalog);
+    const keptTo = viewInRow(row) === undefined ? 0 : (row?.upTo ?? 0);
+    return (tail?.upTo ?? 0) > keptTo;
+  }
+
+  async #keepRow(engine: CatalogEngine): Promise<void> {
+    const { upTo, view } = engine;
+    if (this.#keep === undefined || upTo <= this.#keptTo) return;
+    if (!(await this.#keep(upTo, { form: 5, view }))) return;
+    this.#keptTo = upTo;
+    this.#core.device.tabs.post({ kind: "catalog", space: this.#core.tag });
+  }
+
+  async #readRow(): Promise<void> {
+    const row = await this.#core.device.models.catalog(this.#core.tag);
+    const view = viewInRow(row);
+    if (row === undefined || view === undefined) return;
+    if (this.#engine !== undefined || this.#closed) return;
+    this.#keptTo = Math.max(this.#keptTo, row.upTo);
+    this.#view.set(view);
+  }
+
+  /** A snapshot ran ahead of it, or the engine failed: what is in the log is brought in anew. */
+  async #reload(engine: CatalogEngine): Promise<void> {
+    engine.close();
+    this.#engine = undefined;
+    const anew = await this.#load();
+    if (anew.damage !== undefined) throw new Error(`the catalog cannot be read: ${anew.damage}`);
+    this.#view.set(anew.view);
+    await this.#keepRow(anew);
+  }
+
+  #failed(error: unknown): void {
+    if (!this.#closed) this.#core.device.troubles.storage(this.#subject, error);
+  }
+
+  get #subject(): string {
+    return `catalog ${this.#core.tag}`;
+  }
+
+  #newId(): DocumentId {
+    return documentId(this.#core.device.env.random.bytes(idBytes.document));
+  }
+}
+
+/** Under the address by which this device reaches the relay: the same one may have several. */
+const publishedNote = (relay: RelayOrigin, { room, token, by }: Published): PublishedNote => ({
+  address: { server: roomServer(relay), room, token },
+  by,
+});

@@ -1,0 +1,19 @@
+/** With which key this device orders relays to let go of what has disappeared. */
+import type { BodyDropsOptions } from "@skein/shared/device/body-drops.ts";
+import type { ReplicaId } from "@skein/shared/id/id.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+const isOwn = (core: SpaceCore, log: ReplicaId): boolean => core.signerOf(log) === core.replica;
+
+export const mayOrderDrops = (core: SpaceCore, log: ReplicaId): boolean =>
+  isOwn(core, log) || core.record.get().seeds.role === "owner";
+
+export const dropKeyIn =
+  (core: SpaceCore): BodyDropsOptions["keyOf"] =>
+  async (log) => {
+    if (isOwn(core, log)) return { by: "author", secret: core.sealer.secret };
+    const { seeds } = core.record.get();
+    if (seeds.role !== "owner") return undefined;
+    const { secret } = await core.device.suite.signingPairFromSeed(seeds.admin);
+    return { by: "owner", secret };
+  };

@@ -1,0 +1,283 @@
+/**
+ * What became of the messages that a tab shows: edits, deletions, reactions, pins, and the messages that
+ * others answer, wherever in the channel those stand. Read from the database by the time of the messages,
+ * and kept up with what is applied.
+ */
+import { isAmendment, understandAmendment } from "@skein/shared/chat/amendment.ts";
+import {
+  fileKind,
+  type FileOperation,
+  fileOf,
+  filesMax,
+  type PlacedFile,
+} from "@skein/shared/chat/file.ts";
+import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { type Delivered, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
+import {
+  AmendedMessage,
+  amendedAt,
+  type Amendment,
+  type Authors,
+  pinnedIn,
+  signedId,
+} from "@skein/shared/crdt/op/amendment.ts";
+import type { Message } from "@skein/shared/crdt/op/channel.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import { Cell } from "../observable.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+/**
+ * Branches of a log are whose the log is. Who turns out to have been no member is an author all the same: what they
+ * said stays, and so does that they edited or deleted it.
+ */
+export const authorsIn = (core: SpaceCore): Authors => ({
+  memberOf: (log) => {
+    const signer = core.signerOf(log);
+    return core.memberOf(signer) ?? core.membership.get().strangers.get(signer);
+  },
+  signerOf: (log) => core.signerOf(log),
+});
+
+/** Where a message is, as amendments name it. */
+const nameOfStamp = (stamp: Stamp): string => orderKey(stamp);
+
+/** Each is read from the database, and anybody can pin any number of messages, also such as never were. */
+export const pinsShownMax = 500;
+
+export class ChannelAmendments {
+  /** Counts changes. */
+  readonly version = new Cell(0);
+  readonly #core: SpaceCore;
+  readonly #channel: DocumentId;
+  /** By the Lamport time of the message that is meant, then by their own names. */
+  readonly #byTime = new Map<number, Map<string, Delivered<Amendment>>>();
+  /** By the message that has them; with its Lamport time. */
+  readonly #files = new Map<string, MessageFiles>();
+  /** By the name of the message that they answer: the answers that were read. */
+  readonly #answers = new Map<string, Set<string>>();
+  readonly #pins = new Map<string, Delivered<Amendment>>();
+  readonly #authors: Authors;
+  #pinned: readonly Stamp[] = [];
+  #pinnedNames: ReadonlySet<string> = new Set();
+  /** Messages that were looked for by name; undefined for those that are not here. */
+  readonly #named = new Map<string, Message | undefined>();
+
+  constructor(core: SpaceCore, channel: DocumentId) {
+    this.#core = core;
+    this.#authors = authorsIn(core);
+    this.#channel = channel;
+  }
+
+  /** The newest pin first, and `pinsShownMax` at most. */
+  get pinned(): readonly Stamp[] {
+    return this.#pinned;
+  }
+
+  isPinned(message: Message): boolean {
+    if (this.#pinned.length === 0) return false;
+    return this.#pinnedNames.has(nameOfStamp(this.stampOf(message)));
+  }
+
+  /** How amendments name a message. */
+  stampOf({ id, lamport }: Stamp): Stamp {
+    return { id: signedId(this.#authors, id), lamport };
+  }
+
+  of(message: Message): AmendedMessage {
+    const amendments = this.#byTime.get(message.lamport)?.values() ?? [];
+    return new AmendedMessage(message, [...amendments], this.#authors);
+  }
+
+  /** How many answers to a message are known here: there may be more where nobody has looked. */
+  answersTo(message: Stamp): number {
+    return this.#answers.get(nameOfStamp(this.stampOf(message)))?.size ?? 0;
+  }
+
+  /** In the order of the message; the same list each time. */
+  filesOf(message: Stamp): readonly FileOperation[] {
+    return this.#files.get(keyOfId(message.id))?.files ?? noFiles;
+  }
+
+  /** Of applied entries, and of own ones as soon as they are committed. */
+  addFiles(placed: readonly PlacedFile[]): void {
+    for (const [key, all] of Map.groupBy(placed, keyOfMessage)) {
+      const [first] = all;
+      if (first === undefined || this.#files.has(key)) continue;
+      // Who sends more than there may be sends them to nobody.
+      const files = all.slice(0, filesMax).map(({ file }) => file);
+      this.#files.set(key, { lamport: first.lamport, files });
+    }
+    if (placed.length > 0) this.#changed();
+  }
+
+  /** A message that was read by `readNamed`. */
+  named(stamp: Stamp): Message | undefined {
+    return this.#named.get(nameOfStamp(stamp));
+  }
+
+  /** One that is in the window need not be read to be quoted. */
+  know(message: Message): void {
+    this.#named.set(nameOfStamp(this.stampOf(message)), message);
+  }
+
+  /** It was applied just now: a pin of it may have come before. */
+  came(message: Message): void {
+    if (!this.isPinned(message)) return;
+    this.know(message);
+    this.#changed();
+  }
+
+  /** Of applied entries, and of own ones as soon as they are committed. False if there is nothing new. */
+  add(amendments: readonly Delivered<Amendment>[]): boolean {
+    const pins = this.#pins.size;
+    let news = false;
+    for (const amendment of amendments) {
+      const { kind } = amendment.op;
+      const isPin = kind === "pin" || kind === "unpin";
+      const at = amendedAt(amendment);
+      const held: Map<string, Delivered<Amendment>> = isPin
+        ? this.#pins
+        : (this.#byTime.get(at) ?? new Map<string, Delivered<Amendment>>());
+      if (!isPin) this.#byTime.set(at, held);
+      const name = keyOfId(amendment.id);
+      if (held.has(name)) continue;
+      held.set(name, amendment);
+      if (kind === "answer") {
+        const answered = nameOfStamp(amendment.op.message);
+        this.#answers.set(answered, (this.#answers.get(answered) ?? new Set()).add(name));
+      }
+      news = true;
+    }
+    if (!news) return false;
+    if (this.#pins.size !== pins) this.#foldPins();
+    this.#changed();
+    return true;
+  }
+
+  /** What an applied entry of the channel says. */
+  addEntry({ replica, seq, lamport, operations }: ReadyEntry): void {
+    this.addFiles(
+      operations.flatMap((operation, index) => {
+        const file = operation.kind === fileKind ? fileOf(operation) : undefined;
+        return file === undefined ? [] : [{ id: { replica, seq, index }, lamport, file }];
+      }),
+    );
+    this.add(
+      operations.flatMap((operation, index) => {
+        if (!isAmendment(operation.kind)) return [];
+        const understood = understandAmendment(operation);
+        if (understood.kind !== "known") return [];
+        return [{ id: { replica, seq, index }, lamport, op: understood.op }];
+      }),
+    );
+  }
+
+  /** Reads what became of `messages`, which stand side by side in the channel, and what they answer. */
+  async read(messages: readonly Message[]): Promise<void> {
+    const [first, last] = [messages[0], messages.at(-1)];
+    if (first === undefined || last === undefined) return;
+    await this.#readTimes(first.lamport, last.lamport);
+    await this.readNamed(messages.flatMap((message) => this.of(message).answers ?? []));
+  }
+
+  /** Forgets what became of messages outside these times, but for those that are quoted or pinned. */
+  keep(first: number, last: number): void {
+    const named = new Set([...this.#named.values()].map((message) => message?.lamport));
+    const isOutside = (time: number) => (time < first || time > last) && !named.has(time);
+    for (const time of this.#byTime.keys()) if (isOutside(time)) this.#byTime.delete(time);
+    for (const [key, { lamport }] of this.#files) if (isOutside(lamport)) this.#files.delete(key);
+  }
+
+  async readPins(): Promise<void> {
+    const { models } = this.#core.device;
+    this.add(await models.pins(this.#core.tag, this.#channel));
+    await this.readNamed(this.#pinned);
+  }
+
+  /** The pinned messages that were not looked for yet. */
+  readNewPins(): Promise<void> {
+    return this.readNamed(this.#pinned.filter((stamp) => !this.#named.has(nameOfStamp(stamp))));
+  }
+
+  /** Reads messages that may stand anywhere. Those that were not found are looked for again. */
+  async readNamed(stamps: readonly Stamp[]): Promise<void> {
+    const missing = stamps.filter((stamp) => this.named(stamp) === undefined);
+    await Promise.all(
+      missing.map(async (stamp) => {
+        const message = await this.find(stamp);
+        if (message !== undefined) await this.#readTimes(message.lamport, message.lamport);
+        // It may have come meanwhile.
+        this.#named.set(nameOfStamp(stamp), message ?? this.named(stamp));
+      }),
+    );
+    if (missing.some((stamp) => this.named(stamp) !== undefined)) this.#changed();
+  }
+
+  /** What an own entry said is taken back. */
+  remove(replica: ReplicaId, seq: number): void {
+    const isOf = ({ id }: Stamp) => id.replica === replica && id.seq === seq;
+    for (const answers of this.#answers.values()) {
+      for (const name of answers) if (name.startsWith(`${replica}:${seq}:`)) answers.delete(name);
+    }
+    for (const held of [this.#pins, ...this.#byTime.values()]) {
+      for (const [name, amendment] of held) if (isOf(amendment)) held.delete(name);
+    }
+    for (const [name, message] of this.#named)
+      if (message && isOf(message)) this.#named.delete(name);
+    this.#foldPins();
+    this.#changed();
+  }
+
+  /** All is applied anew, and comes again as it is. */
+  beginAnew(): void {
+    this.#byTime.clear();
+    this.#files.clear();
+    this.#answers.clear();
+    this.#pins.clear();
+    this.#named.clear();
+    this.#foldPins();
+    this.#changed();
+  }
+
+  /** Where a log was taken apart a message may stand under a branch's id. */
+  async find({ id, lamport }: Stamp): Promise<Message | undefined> {
+    const { device, tag } = this.#core;
+    for (const replica of this.#core.logsOf(id.replica)) {
+      const key: OrderKey = orderKey({ id: { ...id, replica }, lamport });
+      const message = await device.models.message(tag, this.#channel, key);
+      if (message !== undefined) return message;
+    }
+    return undefined;
+  }
+
+  async #readTimes(first: number, last: number): Promise<void> {
+    const { device, tag } = this.#core;
+    const [amendments, files] = await Promise.all([
+      device.models.amendments(tag, this.#channel, first, last),
+      device.models.files(tag, this.#channel, first, last),
+    ]);
+    this.add(amendments);
+    this.addFiles(files);
+  }
+
+  #foldPins(): void {
+    const pinned = pinnedIn([...this.#pins.values()]);
+    this.#pinned = pinned.slice(0, pinsShownMax);
+    this.#pinnedNames = new Set(pinned.map(nameOfStamp));
+  }
+
+  #changed(): void {
+    this.version.set(this.version.get() + 1);
+  }
+}
+
+interface MessageFiles {
+  readonly lamport: number;
+  readonly files: readonly FileOperation[];
+}
+
+const noFiles: readonly FileOperation[] = [];
+
+const keyOfMessage = ({ id, file }: PlacedFile): string =>
+  keyOfId({ ...id, index: id.index - file.back });

@@ -1,0 +1,597 @@
+/**
+ * A channel that is open in this tab: the newest part of it in memory, kept up with what is applied; what is
+ * written here stands in it at once and is told truly until it is on the disk; receipts for what is asked.
+ */
+import { draftEdit, encodeAmendment, understandAmendment } from "@skein/shared/chat/amendment.ts";
+import {
+  type AttachedFile,
+  encodeFile,
+  fileKind,
+  fileOf,
+  namesOf,
+  type PlacedFile,
+} from "@skein/shared/chat/file.ts";
+import { draftPost, postOf } from "@skein/shared/chat/post.ts";
+import { orderKey } from "@skein/shared/chat/order-key.ts";
+import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
+import { messageOf } from "@skein/shared/crdt/op/channel.ts";
+import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import { keyOfId, type OpId, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import { applyMax } from "@skein/shared/device/projection.ts";
+import type { Draft, Message, MessageInfo, OpenChannel, PostResult, Receipt } from "../api/chat.ts";
+import { ChannelAmendments } from "./channel-amendments.ts";
+import { ChannelPages, firstPage } from "./channel-pages.ts";
+import { ChannelReceipts } from "../receipts/channel-receipts.ts";
+import { ChannelWindow, type WindowRow } from "./channel-window.ts";
+import { isEditOf, KeptDraft } from "./draft.ts";
+import { FirstUnread, type Reading } from "../unread/first-unread.ts";
+import { Cell, derived, type Observable } from "../observable.ts";
+import { forgetRemoval, noteRemoval } from "./left-removals.ts";
+import { MessageViews, nameOfStamp, stampOfName } from "./message-views.ts";
+import type { Removals } from "./removals.ts";
+import type { SendingFaults } from "../outbox/sending-faults.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+/** Shown above where the person left off. */
+const unreadContext = 20;
+/** What came late may stand among older ones: so many more are read to begin there. */
+const unreadPage = 500;
+/** So many of the newest stand on any screen. */
+const inViewMessages = 6;
+
+/** Without a leading tab nothing is applied. */
+const appliedMsMax = 10_000;
+
+export interface ChannelOptions {
+  readonly core: SpaceCore;
+  readonly channel: DocumentId;
+  readonly faults: Observable<SendingFaults>;
+  /** How long what is written now stays; 0 for ever. */
+  readonly staysDays: () => number;
+  readonly reading: Reading;
+  /** Those of the space: they go on when the channel is closed. */
+  readonly removals: Removals;
+  readonly onRead: (vector: ReadonlyMap<ReplicaId, number>) => void;
+  readonly onTyping: (typing: boolean) => void;
+  /** The message that has them is on the disk. */
+  readonly onFilesSent: (files: readonly AttachedFile[]) => void;
+  /** False if others may have it. */
+  readonly takeBack: (message: OpId) => Promise<boolean>;
+  /** What is shown here is still to come: it is asked for before other things. */
+  readonly onWanted: () => void;
+}
+
+export class LiveChannel implements OpenChannel {
+  readonly id: DocumentId;
+  readonly messages: Observable<readonly Message[]>;
+  readonly pinned: Observable<readonly Message[]>;
+  readonly hasOlder: Observable<boolean>;
+  readonly hasNewer: Observable<boolean>;
+  readonly olderComing: Observable<boolean>;
+  readonly firstUnread: Observable<string | undefined>;
+  readonly draft: Observable<Draft>;
+  readonly draftAbout: Observable<Message | undefined>;
+
+  readonly #options: ChannelOptions;
+  readonly #window = new ChannelWindow();
+  readonly #amendments: ChannelAmendments;
+  readonly #views: MessageViews;
+  readonly #rows = new Cell<readonly WindowRow[]>([]);
+  readonly #hasOlder = new Cell(true);
+  readonly #hasNewer = new Cell(false);
+  readonly #pages: ChannelPages;
+  readonly #receipts: ChannelReceipts;
+  readonly #unread: FirstUnread;
+  readonly #draft: KeptDraft;
+  readonly #undo: (() => void)[] = [];
+  #written = 0;
+  #closed = false;
+
+  static async open(options: ChannelOptions): Promise<LiveChannel> {
+    const { core, channel } = options;
+    const live = new LiveChannel(options);
+    // Listens before it reads: what is applied in between comes both ways and counts once.
+    await core.ready;
+    await core.know([{ kind: "read", document: channel }]);
+    await live.#begin();
+    return live;
+  }
+
+  private constructor(options: ChannelOptions) {
+    const { core, channel } = options;
+    this.#options = options;
+    this.id = channel;
+    const { troubles, platform, tabs } = core.device;
+    this.#draft = KeptDraft.of(core, channel);
+    this.draft = this.#draft.now;
+    this.hasOlder = this.#hasOlder;
+    this.hasNewer = this.#hasNewer;
+    this.#unread = new FirstUnread(core, channel, options.reading);
+    this.firstUnread = this.#unread.key;
+    this.#amendments = new ChannelAmendments(core, channel);
+    this.#views = new MessageViews(core, this.#amendments, options.removals.hidden);
+    this.#receipts = new ChannelReceipts({
+      ...{ core, channel, faults: options.faults, rows: this.#rows },
+      changed: this.#amendments.version,
+      message: (key) => this.#window.message(key),
+      files: (message) => this.#amendments.filesOf(message),
+      changes: (message) => this.#amendments.of(message).changes,
+    });
+    this.#pages = new ChannelPages({
+      ...{ core, channel, window: this.#window, amendments: this.#amendments },
+      onChanged: () => this.#changed(),
+      onLeft: () => this.#forgetOthers(),
+      onWanted: options.onWanted,
+    });
+    this.olderComing = this.#pages.olderComing;
+    const sources = [
+      this.#rows,
+      core.membership,
+      core.registersVersion,
+      this.#amendments.version,
+      options.removals.hidden,
+    ] as const;
+    const isSame = (before: readonly Message[], after: readonly Message[]) =>
+      before.length === after.length && before.every((message, at) => message === after[at]);
+    const standing = (messages: readonly Message[]) => this.#views.standing(messages);
+    this.messages = derived(
+      sources,
+      (rows) => standing(rows.map((row) => this.#views.of(row))),
+      isSame,
+    );
+    const pinned = () => standing(this.#views.pinned(this.#window.rows));
+    this.pinned = derived(sources, pinned, isSame);
+    this.draftAbout = derived([...sources, this.draft], (rows) => {
+      const stamp = aboutOf(this.draft.get());
+      const message = stamp && this.#views.named(stamp, rows);
+      return message && standing([message])[0];
+    });
+    const readDraft = () => {
+      this.#readDraft().catch((error: unknown) => troubles.storage(`channel ${channel}`, error));
+    };
+    this.#undo.push(
+      this.draftAbout.subscribe(() => {
+        if (this.draftAbout.get()?.isDeleted === true) this.#draft.endEdit();
+      }),
+      core.onArriving.on((entry) => this.#applied([entry])),
+      core.onApplied.on((entries) => this.#applied(entries)),
+      core.onHollow.on(({ replica, seq }) => {
+        if (isEditOf(core, this.draft.get(), { replica, seq })) this.#draft.endEdit();
+        this.#amendments.remove(replica, seq);
+        if (this.#window.remove(replica, seq)) this.#changed();
+      }),
+      core.onAnew.on(() => {
+        this.#window.beginAnew();
+        this.#amendments.beginAnew();
+        this.#changed();
+      }),
+      core.onMissed.on(() => {
+        this.#readNewest().then(
+          () => troubles.storage(`channel ${channel}`, undefined),
+          (error: unknown) => troubles.storage(`channel ${channel}`, error),
+        );
+      }),
+      core.onFilled.on((document) => {
+        if (document === channel) this.#filled();
+      }),
+      // Somebody comes from another tab, which may have the same channel open, or goes there.
+      platform.page.active.subscribe(() => {
+        if (platform.page.active.get()) readDraft();
+        else this.#draft.keep();
+      }),
+      tabs.on("draft", (told) => {
+        if (told.space === core.tag && told.channel === channel) readDraft();
+      }),
+      platform.page.onHide(() => this.#draft.leave()),
+    );
+  }
+
+  loadOlder(): Promise<void> {
+    return this.#closed ? Promise.resolve() : this.#pages.older();
+  }
+
+  loadNewer(): Promise<void> {
+    return this.#closed ? Promise.resolve() : this.#pages.newer();
+  }
+
+  toNewest(): Promise<void> {
+    return this.#pages.newest();
+  }
+
+  async reach(message: string): Promise<string | undefined> {
+    const here = this.#keyHere(message);
+    if (here !== undefined) return here;
+    const stored = await this.#stored(message);
+    if (stored === undefined) {
+      this.#options.onWanted();
+      return undefined;
+    }
+    await this.#pages.around(orderKey(stored));
+    return this.#keyHere(message);
+  }
+
+  async reachDay(atMs: number): Promise<string | undefined> {
+    const { core, channel, onWanted } = this.#options;
+    const { messageSince } = await import("./channel-dates.ts");
+    const stored = await messageSince(core, channel, atMs);
+    if (stored === undefined) onWanted();
+    return stored && this.reach(nameOfStamp(this.#amendments.stampOf(stored)));
+  }
+
+  nameOf(message: string): string | undefined {
+    const stored = this.#window.message(message);
+    return stored && this.#views.nameOf(stored);
+  }
+
+  /** By its key, or as a quote names it: then wherever it stands. */
+  async #stored(message: string): Promise<StoredMessage | undefined> {
+    const here = this.#window.message(this.#keyHere(message) ?? "");
+    if (here !== undefined) return here;
+    const stamp = stampOfName(message);
+    if (stamp !== undefined) return this.#amendments.find(stamp);
+    return this.#unread.message(message) ?? this.#storedPin(message);
+  }
+
+  /** Of a message in the window, by its key or as a quote names it. */
+  #keyHere(message: string): string | undefined {
+    const isMeant = ({ key, stored }: WindowRow) =>
+      key === message || (stored !== undefined && this.#views.nameOf(stored) === message);
+    return this.#window.rows.find(isMeant)?.key;
+  }
+
+  post(text: string, answered?: string, files: readonly AttachedFile[] = []): Promise<PostResult> {
+    const { core, channel, onTyping } = this.#options;
+    const { env } = core.device;
+    const timeMs = env.clock.now();
+    const standsIn = files.length > 0 && text.trim() === "";
+    const said = standsIn ? namesOf(files) : text;
+    const drafted = draftPost(said, timeMs);
+    if (drafted.kind === "refused") return Promise.resolve(drafted);
+    const key = `${core.device.tabs.id}:${this.#written++}`;
+    const question = this.#window.message(this.#keyHere(answered ?? "") ?? "");
+    const operations = [drafted.operation];
+    const stamp = question ? this.#amendments.stampOf(question) : stampOfName(answered ?? "");
+    if (stamp !== undefined) {
+      if (question !== undefined) this.#amendments.know(question);
+      this.#views.answering.set(key, stamp);
+      operations.push(encodeAmendment({ kind: "answer", message: stamp }));
+    }
+    const sending = files.map((file, at) => ({ ...file, back: operations.length + at, standsIn }));
+    operations.push(...sending.map(encodeFile));
+    const days = this.#options.staysDays();
+    if (days > 0) operations.push(encodeAmendment({ kind: "expire", writtenMs: timeMs, days }));
+    this.#views.sending.set(key, sending);
+    this.#window.write(key, said, timeMs);
+    // While it is drawn it is on its way to the disk.
+    const appending = core.append(channel, () => operations, { disappears: days > 0 });
+    // Right after whoever calls, so that it is drawn in one with what they do when they are told.
+    queueMicrotask(() => this.#changed());
+    // It stands there; where that cannot be read it is on its way all the same.
+    this.toNewest().catch((error: unknown) =>
+      core.device.troubles.storage(`channel ${channel}`, error),
+    );
+    void appending.then(({ head, lamport, index }) => {
+      const id = { replica: head.replica, seq: head.to, index };
+      this.#committed(operations, id, lamport);
+      this.#window.commit(key, { id, lamport, timeMs, text: said });
+      this.#views.answering.delete(key);
+      this.#views.sending.delete(key);
+      this.#changed();
+      // Until now the draft was the only copy that would have survived.
+      this.#draft.keep();
+      // After the message: others see it take the place of "is typing", and nothing is in its way.
+      onTyping(false);
+      if (files.length > 0) this.#options.onFilesSent(files);
+    });
+    return Promise.resolve({ kind: "posted", message: key });
+  }
+
+  async edit(message: string, text: string): Promise<PostResult> {
+    const { core } = this.#options;
+    const stored = await this.#stored(message);
+    if (stored === undefined || this.#amendments.of(stored).isDeleted) {
+      throw new Error("the message is not here any more");
+    }
+    const stamp = this.#amendments.stampOf(stored);
+    const said = text.trim() === "" ? namesOf(this.#amendments.filesOf(stored)) : text;
+    const drafted = draftEdit(stamp, said, core.device.env.clock.now());
+    if (drafted.kind === "refused") return drafted;
+    this.#options.onTyping(false);
+    await this.#append(stored, drafted.operation);
+    return { kind: "posted", message };
+  }
+
+  remove(message: string): () => boolean {
+    const stored = this.#window.message(message);
+    if (stored === undefined) return () => false;
+    const name = this.#views.nameOf(stored);
+    // So that it is not forgotten meanwhile how long the message stays.
+    this.#amendments.know(stored);
+    const { edit } = this.draft.get();
+    const undo = this.#options.removals.begin(name, () => this.#removeNow(stored));
+    return () => {
+      if (!undo()) return false;
+      // An edit ends with its message, and comes back with it.
+      if (edit?.message === name && this.draft.get().edit === undefined) this.changeDraft({ edit });
+      return true;
+    };
+  }
+
+  /** Does what another page had no time for. */
+  async removeLeft(message: string): Promise<void> {
+    const { core } = this.#options;
+    const stamp = stampOfName(message);
+    // It may have been written a moment before it was deleted, and a full disk applies nothing.
+    await core.untilApplied(core.head.get());
+    if (stamp !== undefined) await this.#amendments.readNamed([stamp]);
+    const stored = stamp && this.#amendments.named(stamp);
+    if (stored === undefined) forgetRemoval(core, { channel: this.id, message });
+    else await this.#removeNow(stored);
+  }
+
+  /** Resolves when every open channel has heard. The page may go away at any point. */
+  async #removeNow(stored: StoredMessage): Promise<void> {
+    const { core, takeBack } = this.#options;
+    const removal = { channel: this.id, message: this.#views.nameOf(stored) };
+    noteRemoval(core, removal);
+    if (!this.#amendments.of(stored).isDeleted) await this.#amend(stored, "delete");
+    // Who was never told of it need not be told that it is gone. That takes its time and may fail, so it comes second.
+    if (core.sent.get().sentTo < stored.id.seq) await takeBack(stored.id);
+    forgetRemoval(core, removal);
+    await core.untilApplied(core.head.get(), appliedMsMax);
+  }
+
+  async react(message: string, emoji: string, given: boolean): Promise<void> {
+    const stored = this.#window.message(message);
+    if (stored === undefined) return;
+    const stamp = this.#amendments.stampOf(stored);
+    const observed = this.#amendments.of(stored).additionsOf(this.#options.core.me, emoji);
+    if (given === observed.length > 0) return;
+    await this.#append(
+      stored,
+      encodeAmendment(
+        given
+          ? { kind: "react", message: stamp, emoji }
+          : { kind: "unreact", message: stamp, emoji, observed },
+      ),
+    );
+  }
+
+  pin(message: string, pinned: boolean): Promise<void> {
+    const stored = this.#window.message(message) ?? this.#storedPin(message);
+    return stored === undefined ? Promise.resolve() : this.#amend(stored, pinned ? "pin" : "unpin");
+  }
+
+  receipt(message: string): Observable<Receipt> {
+    return this.#receipts.receipt(message);
+  }
+
+  info(message: string): Observable<MessageInfo> {
+    return this.#receipts.info(message);
+  }
+
+  markRead(message: string): void {
+    const stored = this.#window.message(message);
+    if (stored === undefined) return;
+    const kept = this.#options.core.untilKept(stored.id);
+    // Who hears that it was read takes it for delivered, and until then it can be lost here.
+    if (kept !== undefined) return void kept.then(() => this.markRead(message));
+    if (!this.#unread.read(stored)) return;
+    this.#options.onRead(new Map([[stored.id.replica, stored.id.seq]]));
+  }
+
+  async markAllRead(): Promise<void> {
+    this.#options.onRead(await this.#unread.readAll());
+  }
+
+  async markUnread(message: string): Promise<void> {
+    const stored = this.#window.message(message);
+    if (stored !== undefined) await this.#unread.mark(message, stored);
+  }
+
+  typing(): void {
+    this.#options.onTyping(true);
+  }
+
+  changeDraft(change: Partial<Draft>): void {
+    const { troubles } = this.#options.core.device;
+    this.#readAbout({ ...this.draft.get(), ...change }).catch((error: unknown) =>
+      troubles.storage(`channel ${this.id}`, error),
+    );
+    this.#draft.change(change);
+  }
+
+  close(): void {
+    if (this.#closed) return;
+    this.#draft.keep();
+    this.#closed = true;
+    for (const undo of this.#undo) undo();
+    this.#options.onTyping(false);
+  }
+
+  async #begin(): Promise<void> {
+    const [unread] = await Promise.all([
+      this.#unread.find(),
+      this.#readDraft(),
+      this.#pages.older(firstPage),
+      this.#amendments.readPins(),
+    ]);
+    const more = unread.length + unreadContext - firstPage;
+    if (more > 0) await this.#pages.older(more);
+    const [first] = unread;
+    if (first === undefined) return;
+    const { oldest, hasOlder } = this.#window;
+    if (hasOlder && oldest !== undefined && oldest > orderKey(first))
+      await this.#pages.older(unreadPage);
+    const shown = unread.find((message) => !this.#amendments.of(message).isDeleted);
+    this.#unread.begin(shown);
+  }
+
+  /** Its message may have gone while nobody had the channel open. */
+  async #readDraft(): Promise<void> {
+    await this.#draft.read();
+    const { edit, answers } = this.draft.get();
+    const stamps = [edit?.message, answers].flatMap((name) => stampOfName(name ?? "") ?? []);
+    const edited = stampOfName(edit?.message ?? "");
+    // Asked first: a message that is applied and not found is gone, any other may still come.
+    const mayCome =
+      edited !== undefined && edit?.text !== undefined && !(await this.#isApplied(edited));
+    await this.#amendments.readNamed(stamps);
+    if (mayCome && this.#amendments.named(edited) === undefined) return;
+    if (this.draftAbout.get()?.isDeleted !== false) this.#draft.endEdit();
+  }
+
+  async #isApplied({ id }: Stamp): Promise<boolean> {
+    const { device, tag } = this.#options.core;
+    const { vector } = await device.store.applied(tag);
+    return id.seq <= (vector.get(id.replica) ?? 0);
+  }
+
+  /** One that stands in the window is known at once. */
+  async #readAbout(draft: Draft): Promise<void> {
+    const stamp = aboutOf(draft);
+    if (stamp === undefined || this.#amendments.named(stamp) !== undefined) return;
+    const here = this.#window.message(this.#keyHere(nameOfStamp(stamp)) ?? "");
+    if (here !== undefined) this.#amendments.know(here);
+    else await this.#amendments.readNamed([stamp]);
+  }
+
+  /** What is shown at first is read at once; what is older, when somebody looks for it. */
+  #filled(): void {
+    this.#pages.olderComing.set(false);
+    this.#readAmendments();
+    if (this.#window.rows.length > 0) return;
+    const { troubles } = this.#options.core.device;
+    this.#showAnew().catch((error: unknown) => troubles.storage(`channel ${this.id}`, error));
+  }
+
+  /** A leader that died told nobody of its last application, or a snapshot has brought any number. */
+  async #readNewest(): Promise<void> {
+    const { core, channel } = this.#options;
+    const page = await core.device.models.messagesBefore(core.tag, channel, undefined, applyMax);
+    const holeTo =
+      page.pending && (await core.device.models.pendingTo(core.tag, channel, page.pending));
+    if (this.#window.endBefore(page, holeTo)) {
+      if (this.#window.length === 0) return this.#showAnew();
+      // Who reads there keeps their place.
+      this.#changed();
+      return this.#readAmendments();
+    }
+    await this.#amendments.read(page.messages);
+    const news = page.messages.filter((message) => this.#window.add(message));
+    if (news.length > 0) this.#changed();
+    this.#readAmendments();
+  }
+
+  async #showAnew(): Promise<void> {
+    await Promise.all([this.#pages.newest(true), this.#amendments.readPins()]);
+    if (this.firstUnread.get() !== undefined) return;
+    const [first] = await this.#unread.find();
+    if (first !== undefined) this.#unread.begin(first);
+  }
+
+  /** Of all that is shown: more of it may have come than was told of. */
+  #readAmendments(): void {
+    const { troubles } = this.#options.core.device;
+    const shown = this.#window.rows.flatMap(({ stored }) => stored ?? []);
+    Promise.all([this.#amendments.read(shown), this.#amendments.readPins()]).catch(
+      (error: unknown) => troubles.storage(`channel ${this.id}`, error),
+    );
+  }
+
+  #applied(entries: readonly ReadyEntry[]): void {
+    let news = false;
+    const named: (Stamp | undefined)[] = [];
+    for (const entry of entries) {
+      if (entry.document !== this.id) continue;
+      this.#amendments.addEntry(entry);
+      for (const message of messagesOf(entry)) {
+        this.#amendments.came(message);
+        named.push(this.#amendments.of(message).answers);
+        const isHere = this.#window.add(message);
+        if (isHere || this.#window.isOlder(message)) {
+          this.#unread.came(message, this.#window.isAmongNewest(message, inViewMessages));
+        }
+        news ||= isHere;
+      }
+    }
+    const { troubles } = this.#options.core.device;
+    Promise.all([
+      this.#amendments.readNamed(named.filter((stamp) => stamp !== undefined)),
+      this.#amendments.readNewPins(),
+    ]).catch((error: unknown) => troubles.storage(`channel ${this.id}`, error));
+    if (news) this.#changed();
+  }
+
+  /** What is kept of messages that are not in the window any more. */
+  #forgetOthers(): void {
+    const { rows } = this.#window;
+    const here = new Set(rows.map(({ key }) => key));
+    this.#views.keep(here);
+    this.#receipts.keep(here);
+    const times = rows.flatMap(({ stored }) => stored?.lamport ?? []);
+    this.#amendments.keep(times[0] ?? 0, times.at(-1) ?? Number.POSITIVE_INFINITY);
+  }
+
+  #changed(): void {
+    if (this.#closed) return;
+    this.#hasOlder.set(this.#window.hasOlder);
+    this.#hasNewer.set(this.#window.hasNewer);
+    this.#rows.set(this.#window.rows);
+  }
+
+  #amend(stored: StoredMessage, kind: "delete" | "pin" | "unpin"): Promise<void> {
+    const stamp = this.#amendments.stampOf(stored);
+    return this.#append(stored, encodeAmendment({ kind, message: stamp }));
+  }
+
+  /** Resolves when it is committed; shown from then on. It stays for as long as its message does. */
+  async #append(message: StoredMessage, operation: RawOperation): Promise<void> {
+    const { core, channel } = this.#options;
+    const { expiry } = this.#amendments.of(message);
+    const operations = [operation];
+    if (expiry !== undefined) operations.push(encodeAmendment({ ...expiry, kind: "expire" }));
+    const appending = { disappears: expiry !== undefined };
+    const { head, lamport, index } = await core.append(channel, () => operations, appending);
+    this.#committed(operations, { replica: head.replica, seq: head.to, index }, lamport);
+  }
+
+  #committed(operations: readonly RawOperation[], first: Stamp["id"], lamport: number): void {
+    const files: PlacedFile[] = [];
+    for (const [at, operation] of operations.entries()) {
+      if (postOf(operation) !== undefined) continue;
+      const id = { ...first, index: first.index + at };
+      const file = operation.kind === fileKind ? fileOf(operation) : undefined;
+      if (file !== undefined) {
+        files.push({ id, lamport, file });
+        continue;
+      }
+      const understood = understandAmendment(operation);
+      if (understood.kind !== "known") throw new Error(`an amendment is ${understood.kind}`);
+      this.#amendments.add([{ id, lamport, op: understood.op }]);
+    }
+    this.#amendments.addFiles(files);
+  }
+
+  /** A pinned message may stand outside the window. */
+  #storedPin(message: string): StoredMessage | undefined {
+    return this.#amendments.pinned
+      .map((stamp) => this.#amendments.named(stamp))
+      .find((stored) => stored && keyOfId(stored.id) === message);
+  }
+}
+
+const aboutOf = ({ edit, answers }: Draft): Stamp | undefined =>
+  stampOfName(edit?.message ?? answers ?? "");
+
+/** The messages that an applied entry brings into its channel. */
+export function* messagesOf(entry: ReadyEntry): Generator<KeptMessage> {
+  const { replica, seq, lamport, operations, appliedAtMs } = entry;
+  for (const [index, operation] of operations.entries()) {
+    const post = postOf(operation);
+    if (post === undefined) continue;
+    yield { ...messageOf({ id: { replica, seq, index }, lamport, op: post }), appliedAtMs };
+  }
+}

@@ -1,0 +1,142 @@
+/**
+ * Messages of one space that disappear, in the leading tab: lets go of each when it is due
+ * (shared/device/expiring.ts), tells whoever shows it, and has the relay do the same.
+ */
+import { expiryOf } from "@skein/shared/chat/amendment.ts";
+import { fileKind } from "@skein/shared/chat/file.ts";
+import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import { ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
+import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import { expire, type ExpiringOptions, stillToGo } from "@skein/shared/device/expiring.ts";
+import { leftEntries, nextExpiryMs } from "@skein/shared/device/expiry-rows.ts";
+import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
+import type { ReplicaId } from "@skein/shared/id/id.ts";
+import type { Sleeper } from "../../transport/alarm.ts";
+import { dropKeyIn, mayOrderDrops } from "./body-drops.ts";
+import { forgetEdits } from "./draft.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+/** What could not be read or told is tried again then: the disk, or the relay, may be back. */
+const againAfterMs = 3_600_000;
+
+export interface LeaderExpiryOptions {
+  readonly core: SpaceCore;
+  /** Drops what only these messages need. */
+  readonly beforeGoing: (entries: readonly OpenedEntry[]) => Promise<void>;
+  readonly request: (request: RelayRequest) => Promise<Answer>;
+  /** `wakeAtMs` is another. */
+  readonly onDue: () => void;
+}
+
+export class LeaderExpiry implements Sleeper {
+  readonly #options: LeaderExpiryOptions;
+  readonly #undo: () => void;
+  #wakeAtMs = 0;
+  #busy = false;
+  #closed = false;
+
+  constructor(options: LeaderExpiryOptions) {
+    this.#options = options;
+    this.#undo = options.core.onApplied.on((entries) => {
+      const comes = ({ operations }: (typeof entries)[number]) => operations.some(expiryOf);
+      if (entries.some(comes)) this.#wake(0);
+    });
+  }
+
+  /** A relay is there: it may have to be told. */
+  connected(): void {
+    this.#wake(0);
+  }
+
+  /**
+   * A snapshot is about to take the place of these entries. Resolves with what lets go of their files and unfinished
+   * edits, for when it has.
+   */
+  async beforeInstalling(vector: VersionVector): Promise<() => Promise<unknown>> {
+    const { core, beforeGoing } = this.#options;
+    const { kv, store } = core.device;
+    const matters = ({ replica, plain }: OpenedEntry): boolean => {
+      const isOwn = core.memberOf(replica) === core.me;
+      const hasFiles = plain?.operations.some(({ kind }) => kind === fileKind) === true;
+      // Others still show the message, and may wait for a file that only this device has.
+      return hasFiles ? !isOwn || core.outgoing.get().size === 0 : isOwn;
+    };
+    const entries = await stillToGo({ kv, store, keyring: core.keyring }, vector, matters);
+    return () => Promise.all([beforeGoing(entries), forgetEdits(core, entries)]);
+  }
+
+  wakeAtMs(): number {
+    return this.#busy || this.#closed ? Number.POSITIVE_INFINITY : this.#wakeAtMs;
+  }
+
+  tick(): void {
+    const { device, tag } = this.#options.core;
+    const nowMs = device.env.clock.now();
+    if (nowMs < this.wakeAtMs()) return;
+    this.#busy = true;
+    this.#wakeAtMs = Number.POSITIVE_INFINITY;
+    const done = (nextMs: number, error?: unknown) => {
+      device.troubles.storage(`expiry ${tag}`, error);
+      this.#busy = false;
+      this.#wake(nextMs);
+    };
+    this.#work(nowMs).then(done, (error: unknown) => done(nowMs + againAfterMs, error));
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#undo();
+  }
+
+  /** Answers when there is more to do. */
+  async #work(nowMs: number): Promise<number> {
+    const { core, request } = this.#options;
+    const { kv } = core.device;
+    const next = async () => (await nextExpiryMs(kv, core.tag)) ?? Number.POSITIVE_INFINITY;
+    const isDue = (await next()) <= nowMs;
+    if (isDue) await this.#letGo(nowMs);
+    const [left] = await leftEntries(kv, core.tag, nowMs, 1);
+    let isTold = true;
+    if (left !== undefined && !this.#closed) {
+      const { orderDrops } = await import("@skein/shared/device/body-drops.ts");
+      const send = async (order: Uint8Array) =>
+        (await request({ type: "truncate", order })).kind === "done";
+      const { suite, env } = core.device;
+      const { clock } = env;
+      const keyOf = dropKeyIn(core);
+      isTold = await orderDrops({ kv, suite, space: core.tag, clock, keyOf, send });
+    }
+    const nextMs = await next();
+    // What is still due lies on damaged ground.
+    const laterMs = nextMs > nowMs ? nextMs : nowMs + againAfterMs;
+    return isTold ? laterMs : Math.min(laterMs, nowMs + againAfterMs);
+  }
+
+  async #letGo(nowMs: number): Promise<void> {
+    const { core, beforeGoing } = this.#options;
+    const { kv, store } = core.device;
+    const { tellHollow } = await import("../outbox/hollow-entries.ts");
+    const mayOrder = (log: ReplicaId) => mayOrderDrops(core, log);
+    // Those of others are due by this device's clock, too (`expiresAtMs`), whatever their authors' said.
+    const goesAtMs: ExpiringOptions["goesAtMs"] = (log, seq, dueMs) =>
+      log === core.log ? ownExpiresAtMs(dueMs, core.ledger.storedByMs(log, seq)) : 0;
+    const options = {
+      ...{ kv, store, keyring: core.keyring, mayOrder, goesAtMs },
+      beforeGoing: async (entries: readonly OpenedEntry[]) => {
+        await Promise.all([beforeGoing(entries), forgetEdits(core, entries)]);
+        // What was cut short has not looked at everything.
+        return !this.#closed;
+      },
+    };
+    for (let isMore = true; isMore && !this.#closed;) {
+      const expired = await expire(options, nowMs);
+      tellHollow(core, expired.entries);
+      ({ isMore } = expired);
+    }
+  }
+
+  #wake(atMs: number): void {
+    this.#wakeAtMs = Math.min(this.#wakeAtMs, atMs);
+    this.#options.onDue();
+  }
+}

@@ -1,0 +1,293 @@
+/**
+ * The conversations that some members of a space have among themselves: each is a hidden space of its own
+ * (docs/decisions/2026-12-23-conversations-are-spaces.md). Here they are put together with the space that
+ * they belong to, so that people see one.
+ */
+import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { ChannelNews, ChannelRow, ConversationRow } from "../api/chat.ts";
+import type { FoundTexts } from "../api/space.ts";
+import type { OutboxItem, SyncState } from "../api/sync.ts";
+import { numberedNames } from "../catalog/channel-names.ts";
+import { Cell, derived, each, type Observable, sameValue } from "../observable.ts";
+import { isVerified, namesakesIn, toldApart } from "../members/safety.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import type { LiveSpace } from "../spaces/space.ts";
+
+export class Conversations {
+  readonly rows: Observable<readonly ConversationRow[]>;
+  readonly unread: Observable<number>;
+  readonly #all = new Cell<readonly LiveSpace[]>([]);
+  /** What those are called that share their name with an earlier one. */
+  readonly #numbered = derived(
+    [each(this.#all, ({ conversationAlone }) => conversationAlone), this.#all],
+    (rows, spaces) =>
+      numberedAmong(
+        rows.flatMap((row, at) => {
+          const sinceMs = spaces[at]?.core.record.get().sinceMs ?? 0;
+          return row === undefined ? [] : [{ ...row, sinceMs }];
+        }),
+      ),
+    sameValue,
+  );
+  #stopNumbering: (() => void) | undefined;
+
+  constructor() {
+    this.rows = derived(
+      [each(this.#all, ({ conversation }) => conversation)],
+      (rows) => rows.filter((row) => row !== undefined).toSorted(compareRows),
+      sameValue,
+    );
+    this.unread = derived(
+      [this.rows, each(this.#all, ({ summary }) => summary)],
+      (rows, summaries) =>
+        summaries
+          .filter(({ tag }) => rows.some(({ space }) => space === tag))
+          .reduce((sum, { unread }) => sum + unread, 0),
+    );
+  }
+
+  add(space: LiveSpace): void {
+    this.#all.set([...this.#all.get(), space]);
+    space.core.namesChanged();
+    this.#stopNumbering ??= this.#numbered.subscribe(() => this.#number());
+    this.#number();
+  }
+
+  /** Each is told: were it to ask, whoever reads one would go through all. */
+  #number(): void {
+    const numbered = this.#numbered.get();
+    for (const { tag, numberedName } of this.#all.get()) numberedName.set(numbered.get(tag));
+  }
+
+  /** People in them are called as in the space. */
+  followNames(core: SpaceCore): () => void {
+    const { membership, registersVersion } = core;
+    let before = "";
+    const look = () => {
+      const inner = this.#all.get();
+      if (inner.length === 0) return;
+      const now = [...membership.get().members.keys()].map((id) => core.nameOf(id)).join("\n");
+      if (now === before) return;
+      before = now;
+      for (const { core } of inner) core.namesChanged();
+    };
+    const undo = [membership.subscribe(look), registersVersion.subscribe(look)];
+    return () => undo.forEach((stop) => stop());
+  }
+
+  remove(space: LiveSpace): void {
+    this.#all.set(this.#all.get().filter((other) => other !== space));
+  }
+
+  close(): void {
+    this.#stopNumbering?.();
+  }
+
+  /**
+   * The direct one that exactly these people have ever been in; of two that began at once everybody takes the
+   * same. Who has left may still read it.
+   */
+  async directWith(others: readonly MemberId[]): Promise<SpaceTag | undefined> {
+    const wanted = others.toSorted().join();
+    const direct = () => this.#all.get().filter(({ core }) => core.record.get().kind === "direct");
+    // Until then it is not known who is in them.
+    await Promise.all(direct().map(({ core }) => core.ready));
+    return direct()
+      .filter(({ core }) => {
+        const { here, gone } = othersIn(core);
+        const { left, removed } = core.record.get();
+        const isIn = left === undefined && removed === undefined && !core.hasLeft;
+        const isWhole = isIn && gone.length === 0;
+        return isWhole && here.toSorted().join() === wanted;
+      })
+      .map(({ tag }) => tag)
+      .toSorted()[0];
+  }
+
+  /** What waits in a conversation waits in the space, for whoever looks whether this device may go. */
+  sync(own: Observable<SyncState>): Observable<SyncState> {
+    return derived(
+      [own, each(this.#all, syncOf)],
+      (state, all) => {
+        const inner = all.filter((one) => one !== undefined);
+        const waiting = inner.reduce((sum, one) => sum + one.waiting, state.waiting);
+        const missing = inner.reduce((sum, one) => sum + one.missing, state.missing);
+        const sendsFiles = state.sendsFiles || inner.some((one) => one.sendsFiles);
+        const filesStand = state.filesStand ?? inner.find((one) => one.filesStand)?.filesStand;
+        const equal = state.equal && waiting === 0;
+        return { ...state, waiting, missing, sendsFiles, filesStand, equal };
+      },
+      sameValue,
+    );
+  }
+
+  news(own: Observable<readonly ChannelNews[]>): Observable<readonly ChannelNews[]> {
+    return derived(
+      [own, this.rows, each(this.#all, ({ news, tag }) => tagged(news, tag))],
+      (news, rows, inner) => [
+        ...news,
+        ...inner
+          .flat()
+          .filter(({ conversation }) => rows.some(({ space }) => space === conversation)),
+      ],
+      sameValue,
+    );
+  }
+
+  /** For as long as somebody looks at what is new. */
+  watchNews(own: () => void): () => void {
+    const undo = [own, ...this.#all.get().map((space) => space.watchNews())];
+    return () => undo.forEach((stop) => stop());
+  }
+
+  outbox(own: Observable<readonly OutboxItem[]>): Observable<readonly OutboxItem[]> {
+    return derived(
+      [own, each(this.#all, ({ outbox }) => outbox)],
+      (items, inner) => [...items, ...inner.flat()].toSorted((a, b) => a.sinceMs - b.sinceMs),
+      sameValue,
+    );
+  }
+
+  async search(
+    own: Promise<FoundTexts | undefined>,
+    find: (space: SpaceTag) => Promise<FoundTexts | undefined>,
+  ): Promise<FoundTexts | undefined> {
+    const rows = this.rows.get();
+    const inner = rows.map(({ space }) => find(space));
+    const [first, ...found] = await Promise.all([own, ...inner]);
+    if (first === undefined || found.length === 0) return first;
+    const all = [first, ...found.filter((one) => one !== undefined)];
+    const texts = all.flatMap((one) => one.texts);
+    const messages = texts.filter((text) => text.kind === "message");
+    return {
+      texts: [
+        ...texts.filter(({ kind }) => kind === "note"),
+        ...messages.toSorted((a, b) => b.atMs - a.atMs),
+      ],
+      isCut: all.some(({ isCut }) => isCut),
+      isReading: all.some(({ isReading }) => isReading),
+      partial: all.flatMap(({ partial }) => partial),
+      failed: rows.flatMap(({ channel }, at) => (found[at] === undefined ? [channel] : [])),
+    };
+  }
+}
+
+/** What of it is this person's alone. */
+export type OwnView = Pick<ConversationRow, "unread" | "wanted" | "pinned" | "archived">;
+
+/** What a conversation is called, and who is in it. Undefined while nobody here knows, and once it is left. */
+export function conversationOf(
+  core: SpaceCore,
+  channel: Observable<Pick<ChannelRow, "topic" | "stays">>,
+  own: Observable<OwnView>,
+  hasWords: Observable<boolean>,
+  settings: Observable<ReadonlyMap<string, string> | undefined>,
+): Observable<ConversationRow | undefined> {
+  const verified = derived(
+    [core.membership, settings],
+    ({ members }, set) => [...members.keys()].filter((id) => isVerified(set, id)),
+    sameValue,
+  );
+  return derived(
+    [core.record, core.membership, core.registersVersion, channel, own, hasWords, verified],
+    ({ kind, left, admission, isAskedFor }, membership, _registers, its, mine, isBegun, known) => {
+      if ((kind !== "private" && kind !== "direct") || left !== undefined) return undefined;
+      // Until then it is an empty page that somebody else has opened. Where messages disappear none may be left.
+      const isUsed = isBegun || its.stays !== undefined;
+      const isWanted = isUsed || admission.kind === "founder" || isAskedFor === true;
+      if (kind === "direct" && !isWanted) return undefined;
+      // Whoever founds it knows already what the log is about to say. Nobody else reads along without being
+      // seen by the others: those who were handed the keys and not named are in no conversation.
+      const me = membership.members.get(core.me);
+      // Who was removed keeps what they have.
+      const isOver = me?.hasLeft === true && me.removedBy === undefined;
+      const isIn = me === undefined ? admission.kind === "founder" : !isOver;
+      if (!isIn) return undefined;
+      const { here, gone } = othersIn(core);
+      const alike = namesakesIn(core);
+      const others = here.map((id) => {
+        const name = core.nameOf(id);
+        const called = toldApart({ name, namesake: alike.get(id), isVerified: known.includes(id) });
+        return { id, name, called };
+      });
+      const isAwaited = (id: MemberId): boolean => {
+        const { replicas = [], namedBy } = membership.members.get(id) ?? {};
+        return replicas.length === 0 && (admission.kind === "founder" || namedBy === core.me);
+      };
+      const named = [
+        ...others.map(({ called }) => called),
+        // They still have the keys.
+        ...gone.map((id) => `${core.nameOf(id)} (left)`),
+      ].join(", ");
+      return {
+        space: core.tag,
+        channel: core.documents.general,
+        kind,
+        name:
+          kind === "private"
+            ? (membership.spaceName ?? core.record.get().name)
+            : named || "Only you",
+        topic: its.topic,
+        others,
+        gone: gone.filter((id) => membership.members.get(id)?.removedBy === undefined),
+        awaited: isBegun ? here.filter(isAwaited) : [],
+        ...mine,
+      };
+    },
+    sameValue,
+  );
+}
+
+interface Others {
+  readonly here: readonly MemberId[];
+  readonly gone: readonly MemberId[];
+}
+
+function othersIn(core: SpaceCore): Others {
+  const { founding, members } = core.membership.get();
+  const { admission } = core.record.get();
+  if (founding === undefined) {
+    return { here: admission.kind === "founder" ? (admission.others ?? []) : [], gone: [] };
+  }
+  const others = [...members.values()].filter(({ id }) => id !== core.me);
+  const idsOf = (hasLeft: boolean) =>
+    others.flatMap((other) => (other.hasLeft === hasLeft ? [other.id] : []));
+  return { here: idsOf(false), gone: idsOf(true) };
+}
+
+/**
+ * Direct ones in the order of `directWith`: *Talk with* leads to the one without a number. Private channels as they
+ * came here: nobody is to take the name of one that people are used to, for other readers.
+ */
+function numberedAmong(
+  rows: readonly (ConversationRow & { readonly sinceMs: number })[],
+): ReadonlyMap<SpaceTag, string> {
+  const since = ({ kind, sinceMs }: (typeof rows)[number]) => (kind === "private" ? sinceMs : 0);
+  const sorted = rows.toSorted((a, b) => since(a) - since(b) || (a.space < b.space ? -1 : 1));
+  const numbered = new Map<SpaceTag, string>();
+  for (const alike of Map.groupBy(sorted, ({ kind }) => kind).values()) {
+    const names = numberedNames(alike.map(({ name }) => name));
+    for (const [at, { space, name }] of alike.entries()) {
+      const called = names[at] ?? name;
+      if (called !== name) numbered.set(space, called);
+    }
+  }
+  return numbered;
+}
+
+const compareRows = (a: ConversationRow, b: ConversationRow): number =>
+  Number(b.pinned) - Number(a.pinned) ||
+  a.name.localeCompare(b.name) ||
+  (a.space < b.space ? -1 : 1);
+
+/** Undefined where this person has nothing to do with it: what others handed over, and is no conversation yet. */
+const syncOf = ({ sync, conversation, core }: LiveSpace): Observable<SyncState | undefined> =>
+  derived([sync, conversation, core.record], (state, row, { left }) =>
+    row === undefined && left === undefined ? undefined : state,
+  );
+
+const tagged = (
+  news: Observable<readonly ChannelNews[]>,
+  conversation: SpaceTag,
+): Observable<readonly ChannelNews[]> =>
+  derived([news], (all) => all.map((one) => ({ ...one, conversation })));

@@ -1,0 +1,84 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import type { HeldHandovers } from "@skein/shared/device/register-board.ts";
+import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { Device } from "../device.ts";
+import { HandingOver } from "./handing-over.ts";
+import { Cell } from "../observable.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+beforeEach(() => {
+  vi.useFakeTimers();
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+const mallory = "aa".repeat(16) as ReplicaId;
+
+/** A space in which somebody hands over one box after the other, none of them for this device. */
+function space(tag: string) {
+  const handovers = new Map<ReplicaId, HeldHandovers>();
+  const changes = new Cell(0);
+  const looked = vi.fn<() => object>(() => ({ kind: "shared" }));
+  const core = {
+    ...{ tag: tag.repeat(16) as SpaceTag, replica: "bb".repeat(16), ready: Promise.resolve() },
+    ...{ record: { get: looked }, membership: new Cell({}), registersVersion: changes },
+    board: { handovers },
+    memberOf: () => "cc".repeat(16) as MemberId,
+    identity: () => ({ device: { agreement: {} } }),
+  } as unknown as SpaceCore;
+  const box = { ephemeral: new Uint8Array(32), sealed: new Uint8Array(41) };
+  const handOver = () => {
+    const number = changes.get() + 1;
+    handovers.set(mallory, { number, handovers: [{ boxes: [box], keys: new Uint8Array(0) }] });
+    changes.set(number);
+  };
+  return { core, looked, handOver };
+}
+
+function handing(cores: readonly SpaceCore[], agree: () => Promise<undefined>) {
+  const device = {
+    env: { clock: { now: () => Date.now() } },
+    suite: { agree },
+    troubles: { storage: () => {} },
+  } as unknown as Device;
+  const host = { device, cores: new Cell(cores), give: () => true, enter: async () => {} };
+  return new HandingOver(host);
+}
+
+it("who hands over something new all the time does not keep this device busy", async () => {
+  const { core, handOver } = space("01");
+  const agree = vi.fn<() => Promise<undefined>>(async () => undefined);
+  const over = handing([core], agree);
+  for (let at = 0; at < 300; at++) {
+    handOver();
+    await vi.advanceTimersByTimeAsync(200);
+  }
+  expect(agree.mock.calls.length).toBeLessThan(30);
+  // The newest is looked at all the same.
+  const before = agree.mock.calls.length;
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(agree.mock.calls.length).toBe(before + 1);
+  over.close();
+});
+
+it("what changes while it looks is looked at afterwards", async () => {
+  const [one, two] = [space("01"), space("02")];
+  let release = () => {};
+  const agree = () =>
+    new Promise<undefined>((done) => {
+      release = () => done(undefined);
+    });
+  const over = handing([one.core, two.core], agree);
+  two.handOver();
+  await vi.advanceTimersByTimeAsync(300);
+  const looks = one.looked.mock.calls.length;
+  expect(looks).toBeGreaterThan(0);
+  one.core.membership.set({ ...one.core.membership.get() });
+  await vi.advanceTimersByTimeAsync(300);
+  release();
+  await vi.advanceTimersByTimeAsync(300);
+  // All that it asked the first time, and the rest of that.
+  expect(one.looked.mock.calls.length).toBeGreaterThanOrEqual(looks * 2);
+  over.close();
+});

@@ -1,0 +1,239 @@
+/**
+ * Keys of conversations on their way between devices, for the tab that leads: those who have not come
+ * in yet are handed them, and what others hand over to this device is entered. Both follow from what there is, so
+ * nothing of it is lost with a tab, and a member's further device gets the keys like the first one.
+ */
+import type { HeldHandovers } from "@skein/shared/device/register-board.ts";
+import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import { verifyCertificateChain } from "@skein/shared/protocol/access.ts";
+import {
+  boxesMax,
+  type HandedOver,
+  type Handover,
+  openHandover,
+  sealHandover,
+} from "@skein/shared/space/handover.ts";
+import { countOfKeys } from "@skein/shared/space/invite-bundle.ts";
+import { Allowance } from "@skein/shared/sync/allowance.ts";
+import type { Device } from "../device.ts";
+import { copySeeds, fits } from "../invites/invites.ts";
+import { keysToHand } from "../keys/key-record.ts";
+import { type Observable, Soon } from "../observable.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceRecord } from "../spaces/space-records.ts";
+
+export interface HandingOverHost {
+  readonly device: Device;
+  readonly cores: Observable<readonly SpaceCore[]>;
+  /** Publishes all that this device hands over in that space; false if it is not led yet. */
+  give(space: SpaceTag, handovers: readonly Handover[]): boolean;
+  /** Somebody wants this device in a conversation. It may be in already, or have left. */
+  enter(tag: SpaceTag, record: Omit<SpaceRecord, "replica">): Promise<void>;
+}
+
+interface Sealed {
+  /** For whom. */
+  readonly devices: string;
+  readonly handover: Handover;
+}
+
+const lookEveryMs = 200;
+
+/** Registers of one member: each look costs some hundred agreements at worst, and they can write without end. */
+const looks = { atOnce: 10, perSecond: 0.2 };
+
+export class HandingOver {
+  readonly #host: HandingOverHost;
+  readonly #sealed = new Map<SpaceTag, Sealed>();
+  /** Number of the register that was looked through last, by space and replica. */
+  readonly #seen = new Map<string, number>();
+  /** By space and member. */
+  readonly #allowances = new Map<string, Allowance>();
+  readonly #given = new Map<SpaceTag, readonly Handover[]>();
+  readonly #followed = new Map<SpaceCore, readonly (() => void)[]>();
+  readonly #look: Soon;
+  readonly #unfollow: () => void;
+  #looking = false;
+  #lookAgain = false;
+  #closed = false;
+
+  constructor(host: HandingOverHost) {
+    this.#host = host;
+    this.#look = new Soon(
+      () => void this.#run(),
+      (run) => setTimeout(run, lookEveryMs),
+    );
+    this.#unfollow = host.cores.subscribe(() => this.#follow());
+    this.#follow();
+  }
+
+  /** A space has begun to be led. */
+  look(): void {
+    this.#look.ask();
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#unfollow();
+    for (const undo of this.#followed.values()) for (const each of undo) each();
+  }
+
+  #follow(): void {
+    const ask = () => this.#look.ask();
+    for (const core of this.#host.cores.get()) {
+      if (this.#followed.has(core)) continue;
+      const undo = [core.membership.subscribe(ask), core.registersVersion.subscribe(ask)];
+      this.#followed.set(core, undo);
+    }
+    ask();
+  }
+
+  async #run(): Promise<void> {
+    this.#lookAgain = this.#looking;
+    if (this.#looking || this.#closed) return;
+    this.#looking = true;
+    const { device, cores } = this.#host;
+    try {
+      const all = cores.get();
+      await Promise.all(all.map(({ ready }) => ready));
+      for (const core of all) {
+        if (this.#closed) return;
+        if (core.record.get().kind !== "shared") continue;
+        await this.#take(core);
+        await this.#give(core, all);
+      }
+      device.troubles.storage("handing over", undefined);
+    } catch (error) {
+      device.troubles.storage("handing over", error);
+    } finally {
+      this.#looking = false;
+    }
+    // What came meanwhile.
+    if (this.#lookAgain || this.#hasNews()) this.#look.ask();
+  }
+
+  #hasNews(): boolean {
+    return this.#host.cores
+      .get()
+      .some((core) => [...core.board.handovers].some((held) => !this.#isSeen(core, ...held)));
+  }
+
+  #isSeen(core: SpaceCore, from: ReplicaId, { number }: HeldHandovers): boolean {
+    // Nothing new is entered in a space that is going; it may come back.
+    if (core.record.get().left !== undefined) return true;
+    // Who is no member here is nobody's friend; they may become one.
+    if (from === core.replica || core.memberOf(from) === undefined) return true;
+    return (this.#seen.get(`${core.tag} ${from}`) ?? -1) >= number;
+  }
+
+  async #take(core: SpaceCore): Promise<void> {
+    const { suite } = this.#host.device;
+    for (const [from, held] of [...core.board.handovers]) {
+      const by = core.memberOf(from);
+      if (by === undefined || this.#isSeen(core, from, held) || !this.#mayLook(core, by)) continue;
+      for (const handover of held.handovers) {
+        const place = { space: core.tag, from };
+        const { agreement } = core.identity().device;
+        const handed = await openHandover(suite, place, agreement, handover);
+        if (handed !== undefined) await this.#enter(core, by, handed);
+      }
+      this.#seen.set(`${core.tag} ${from}`, held.number);
+    }
+  }
+
+  #mayLook({ tag }: SpaceCore, member: MemberId): boolean {
+    const key = `${tag} ${member}`;
+    const allowance = this.#allowances.get(key) ?? new Allowance(this.#host.device.env, looks);
+    this.#allowances.set(key, allowance);
+    return allowance.take() === 1;
+  }
+
+  async #enter(core: SpaceCore, by: MemberId, { kind, keys }: HandedOver): Promise<void> {
+    const { device } = this.#host;
+    const chain = await verifyCertificateChain(device.suite, keys.certificates);
+    // Keys that open nothing would be a conversation that never begins. All in one are owners.
+    if (chain.kind === "refused" || !(await fits(device, keys, chain.newest))) return;
+    if (keys.seeds.role !== "owner") return;
+    const copies = (list: readonly Uint8Array[]) => list.map((bytes) => bytes.slice());
+    await this.#host.enter(chain.space, {
+      kind,
+      name: "",
+      certificates: copies(keys.certificates),
+      contentKeys: copies(keys.contentKeys),
+      seeds: copySeeds(keys.seeds),
+      // Where the space is whose members they are: nobody leads this device to another place.
+      relays: core.record.get().relays,
+      admission: { kind: "named" },
+      sinceMs: device.env.clock.now(),
+      links: [],
+      within: core.tag,
+      handedBy: by,
+    });
+  }
+
+  async #give(core: SpaceCore, all: readonly SpaceCore[]): Promise<void> {
+    const handovers: Handover[] = [];
+    for (const conversation of all) {
+      const { within, left } = conversation.record.get();
+      if (within !== core.tag || left !== undefined) continue;
+      const handover = await this.#handoverOf(core, conversation);
+      if (handover !== undefined) handovers.push(handover);
+    }
+    const before = this.#given.get(core.tag);
+    const isSame =
+      before?.length === handovers.length && handovers.every((each, at) => each === before[at]);
+    if (isSame || this.#closed) return;
+    // The newest first: should there be no room for all, people wait for it now.
+    if (this.#host.give(core.tag, handovers.toReversed())) this.#given.set(core.tag, handovers);
+  }
+
+  async #handoverOf(core: SpaceCore, conversation: SpaceCore): Promise<Handover | undefined> {
+    const { suite, env } = this.#host.device;
+    const outside = devicesOutside(core, conversation);
+    const record = conversation.record.get();
+    // After its keys have changed they are handed over anew.
+    const devices = [countOfKeys(record), ...[...outside.keys()].toSorted()].join();
+    const before = this.#sealed.get(conversation.tag);
+    if (outside.size === 0) return undefined;
+    if (before?.devices === devices) return before.handover;
+    const { seeds, kind } = record;
+    if (kind !== "private" && kind !== "direct") return undefined;
+    const handover = await sealHandover(
+      suite,
+      env.random,
+      { space: core.tag, from: core.replica },
+      [...outside.values()].slice(0, boxesMax),
+      {
+        kind,
+        keys: {
+          ...{ seeds, ...keysToHand(record), addresses: [] },
+          // Nobody comes in by an invite: members are named.
+          inviteSeed: new Uint8Array(32),
+        },
+      },
+    );
+    this.#sealed.set(conversation.tag, { devices, handover });
+    return handover;
+  }
+}
+
+/** Agreement keys of devices that this one is to bring in: their members are in the conversation. */
+function devicesOutside(core: SpaceCore, conversation: SpaceCore): Map<DeviceId, Uint8Array> {
+  const outside = new Map<DeviceId, Uint8Array>();
+  const { members } = core.membership.get();
+  const inside = conversation.membership.get().members;
+  const isFounder = conversation.record.get().admission.kind === "founder";
+  for (const { id, hasLeft, namedBy, replicas } of inside.values()) {
+    // Where who named them has left, whoever has written there: nobody is used to bring people into what
+    // they never took part in.
+    const isLost = namedBy !== undefined && inside.get(namedBy)?.hasLeft === true;
+    const isOurs = isFounder || namedBy === core.me || (isLost && conversation.head.get() > 1);
+    if (hasLeft || !isOurs) continue;
+    for (const { device, deviceKeys } of members.get(id)?.replicas ?? []) {
+      const isIn = replicas.some((each) => each.device === device);
+      const isThis = device === core.identity().deviceId;
+      if (!isIn && !isThis) outside.set(device, deviceKeys.agreement);
+    }
+  }
+  return outside;
+}

@@ -1,0 +1,37 @@
+/** What has come to a device since it was linked, while none of its person's spaces is open yet. */
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { decodeOwnSpace, tagOfOwnSpace } from "@skein/shared/space/own-space.ts";
+import { derived, type Observable, sameValue } from "../observable.ts";
+import type { PersonalSettings } from "../settings.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import type { LeaderStatus } from "../tabs/status.ts";
+
+export type Arrival =
+  /** `isConnected`: whoever has the list of spaces is asked for it just now. */
+  | { readonly kind: "looking"; readonly isConnected: boolean }
+  /** There are spaces, and they are being opened. */
+  | { readonly kind: "coming"; readonly names: readonly string[] }
+  /** Somebody has answered, and knows of none. */
+  | { readonly kind: "nothing" };
+
+export const arrivalOf = (
+  { tag }: SpaceCore,
+  personal: PersonalSettings,
+  status: Observable<LeaderStatus>,
+): Observable<Arrival> =>
+  derived(
+    [personal.changed, status],
+    (_changed, { spaces }): Arrival => {
+      const names: string[] = [];
+      for (const [key, bytes] of personal.bytes) {
+        const space = tagOfOwnSpace(key) && decodeOwnSpace(bytes);
+        if (space === undefined || isMalformed(space) || space.state === "left") continue;
+        if (space.kind === "shared") names.push(space.name);
+      }
+      if (names.length > 0) return { kind: "coming", names };
+      const here = spaces.get(tag);
+      if (here?.equal === true && here.missing === 0) return { kind: "nothing" };
+      return { kind: "looking", isConnected: here?.network.kind === "connected" };
+    },
+    sameValue,
+  );

@@ -1,0 +1,305 @@
+/**
+ * Linking a device to a person who has another one already (docs/protocol.md section 10.3), from either end: who has
+ * a name hands over, who has none takes. Both meet at the relay for as long as it takes.
+ */
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import { makeDeviceCertificate, newIdentity } from "@skein/shared/crypto/identity.ts";
+import { memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
+import { codes } from "@skein/shared/protocol/codes.ts";
+import { verifyCertificateChain } from "@skein/shared/protocol/access.ts";
+import type { LinkingGrant } from "@skein/shared/space/linking-message.ts";
+import {
+  LinkingGuest,
+  LinkingHost,
+  linkingLabels,
+  type LinkingOptions,
+  type LinkingState,
+} from "@skein/shared/space/linking.ts";
+import {
+  type Carried,
+  formatLinkingLink,
+  newLinkingSecret,
+  parseCarried,
+  wordsOf,
+} from "@skein/shared/space/linking-secret.ts";
+import { type NewSpace, spaceOfSecret } from "@skein/shared/space/new-space.ts";
+import { type RelayOrigin, relayName, relayOrigin } from "../../transport/address.ts";
+import { Meeting } from "../../transport/meeting.ts";
+import { newPerson } from "../beginnings.ts";
+import type { Device } from "../device.ts";
+import { DeviceSettingsRecord } from "../device-settings.ts";
+import {
+  identityRecords,
+  type OwnIdentity,
+  restoreIdentity,
+  type StoredIdentity,
+  storeKeys,
+} from "./identity.ts";
+import { fits } from "../invites/invites.ts";
+import { Cell, type Observable } from "../observable.ts";
+import { keysOf, openedBy } from "./own-spaces.ts";
+import { newReplica, type SpaceRecord, spaceRecords } from "../spaces/space-records.ts";
+import { showToken } from "../spaces/space-tokens.ts";
+
+export interface Linking {
+  readonly kind: "linking";
+  /** For the other device; undefined where this one was given it. */
+  readonly shown: { readonly link: string; readonly words: string } | undefined;
+  readonly state: Observable<LinkingView>;
+  /** The person has looked at both screens. */
+  compared(areSame: boolean): void;
+  /** Ends it, if it has not come to its end. */
+  close(): void;
+}
+
+export type LinkingView =
+  | LinkingState
+  /** The relay does not answer, or takes no new space from this device. */
+  | { readonly kind: "no relay"; readonly relay: string; readonly needsToken: boolean };
+
+export type LinkingRefusal =
+  | Extract<Carried, { kind: "refusal" }>
+  /** Recovery words, where there is a person already. */
+  | { readonly kind: "refusal"; readonly reason: "not here" }
+  /** The member keys are on the person's first device alone. */
+  | { readonly kind: "refusal"; readonly reason: "not from here" };
+
+export interface LinkingPlace {
+  readonly device: Device;
+  readonly identity: OwnIdentity | undefined;
+  /** Of the personal space. */
+  readonly personal: SpaceRecord | undefined;
+  /** This device has a person now. */
+  readonly onLinked: () => Promise<void>;
+}
+
+const sayEveryMs = 700;
+/** How often the last word is said, which nobody answers. */
+const lastWords = 8;
+
+/** @param carried what the other device shows; undefined makes something to show. */
+export async function beginLinking(
+  place: LinkingPlace,
+  carried: string | undefined,
+): Promise<Linking | LinkingRefusal | "restored"> {
+  const { device, identity } = place;
+  if (identity !== undefined && identity.seed === undefined && identity.member === undefined) {
+    return { kind: "refusal", reason: "not from here" };
+  }
+  const given = carried === undefined ? undefined : parseCarried(carried);
+  if (given?.kind === "refusal") return given;
+  if (given?.kind === "recovery") {
+    if (identity !== undefined) return { kind: "refusal", reason: "not here" };
+    await restore(place, given.seed);
+    return "restored";
+  }
+  const secret = given?.secret ?? newLinkingSecret(device.env.random);
+  const relay = (given?.origin && relayOrigin(given.origin)) || device.relay;
+  const link = formatLinkingLink(device.relay, secret);
+  const shown = given === undefined ? { link, words: wordsOf(secret) } : undefined;
+  const space = await spaceOfSecret(device.suite, secret, linkingLabels.space);
+  return LiveLinking.begin(place, { space, relay, shown });
+}
+
+interface MeetingPlace extends Pick<Linking, "shown"> {
+  readonly space: NewSpace;
+  readonly relay: RelayOrigin;
+}
+
+class LiveLinking implements Linking {
+  readonly kind = "linking";
+  readonly shown: Linking["shown"];
+  readonly state = new Cell<LinkingView>({ kind: "waiting" });
+  readonly #place: LinkingPlace;
+  readonly #meetingPlace: MeetingPlace;
+  #party: LinkingHost | LinkingGuest | undefined;
+  #meeting: Meeting | undefined;
+  #said: Uint8Array | undefined;
+  #lastWords = lastWords;
+  #showedToken = false;
+  #timer: ReturnType<typeof setInterval> | undefined;
+
+  static async begin(place: LinkingPlace, at: MeetingPlace): Promise<LiveLinking> {
+    const linking = new LiveLinking(place, at);
+    const { device } = place;
+    linking.#party = await partyOf(place, {
+      ...{ env: device.env, suite: device.suite, space: at.space.tag },
+      onChanged: () => linking.#look(),
+    });
+    linking.#meeting = await Meeting.open({
+      ...{ env: device.env, suite: device.suite, relay: at.relay, space: at.space },
+      newSocket: (address) => device.platform.newSocket(address),
+      fetch: (address, init) => device.platform.fetch(address, init),
+      onHeard: (from, plain) => {
+        linking.#party
+          ?.hear(from, plain)
+          .then(() => linking.#answer())
+          .catch((error: unknown) => device.troubles.storage("linking", error));
+      },
+      onChanged: () => linking.#look(),
+      onBug: device.onBug,
+    });
+    linking.#timer = setInterval(() => linking.#tick(), sayEveryMs);
+    return linking;
+  }
+
+  private constructor(place: LinkingPlace, at: MeetingPlace) {
+    this.#place = place;
+    this.#meetingPlace = at;
+    this.shown = at.shown;
+  }
+
+  compared(areSame: boolean): void {
+    this.#party
+      ?.compared(areSame)
+      .then(() => this.#answer())
+      .catch((error: unknown) => this.#place.device.troubles.storage("linking", error));
+  }
+
+  close(): void {
+    this.#party?.end("stopped");
+    this.#answer();
+  }
+
+  #tick(): void {
+    this.#party?.tick();
+    const kind = this.#party?.state.kind;
+    if ((kind === "linked" || kind === "ended") && this.#lastWords-- <= 0) {
+      clearInterval(this.#timer);
+      this.#meeting?.close();
+      return;
+    }
+    this.#say();
+    this.#look();
+  }
+
+  /** What is new goes at once. */
+  #answer(): void {
+    if (this.#party?.saying !== this.#said) this.#say();
+  }
+
+  #say(): void {
+    const saying = this.#party?.saying;
+    this.#said = saying;
+    if (saying !== undefined) this.#meeting?.say(saying);
+  }
+
+  #look(): void {
+    const [party, relay] = [this.#party?.state, this.#meeting?.state];
+    if (party === undefined) return;
+    const isOver = party.kind === "linked" || party.kind === "ended";
+    if (relay?.kind === "connected") this.#answerOnce();
+    const needsToken = relay?.kind === "refused" && relay.code === codes.unknownSpace;
+    if (needsToken && !isOver) this.#bringSpace();
+    const wasAway = this.state.get().kind === "no relay" && relay?.kind !== "connected";
+    const isRefused = relay?.kind === "refused" && this.#showedToken;
+    if (isOver || !(relay?.kind === "waiting" || isRefused || wasAway)) this.state.set(party);
+    else if (!wasAway) {
+      const { relay: origin } = this.#meetingPlace;
+      this.state.set({ kind: "no relay", relay: relayName(origin), needsToken });
+    }
+  }
+
+  #isThere = false;
+  /** Whoever has just come says so at once. */
+  #answerOnce(): void {
+    if (this.#isThere) return;
+    this.#isThere = true;
+    this.#say();
+  }
+
+  /** Where new spaces take an operator's token the device that has it brings this one; the other waits for that. */
+  #bringSpace(): void {
+    if (this.#showedToken) return;
+    this.#showedToken = true;
+    const { device } = this.#place;
+    const { relay, space } = this.#meetingPlace;
+    const bring = async () => {
+      const { spaceTokens } = await new DeviceSettingsRecord(device.kv).read();
+      const token = spaceTokens?.[relay];
+      if (token !== undefined) await showToken(device, relay, token, space.certificate);
+      const again = setInterval(() => {
+        const kind = this.#meeting?.state.kind;
+        if (kind === "refused") this.#meeting?.connectNow();
+        else if (kind === "connected" || kind === "off") clearInterval(again);
+      }, tryAgainMs);
+      this.#meeting?.connectNow();
+    };
+    bring().catch((error: unknown) => device.troubles.storage("linking", error));
+  }
+}
+
+const tryAgainMs = 2_000;
+
+async function partyOf(
+  { device, identity, personal, onLinked }: LinkingPlace,
+  options: LinkingOptions,
+): Promise<LinkingHost | LinkingGuest> {
+  const { suite } = device;
+  if (identity === undefined) {
+    const own = await newIdentity(suite);
+    return new LinkingGuest({
+      ...{ ...options, device: own },
+      keep: async (grant) => {
+        const { name, seed, deviceCertificate } = grant;
+        const stored: StoredIdentity = {
+          ...{ name, deviceCertificate, device: storeKeys(suite, own), isFurther: true },
+          ...(seed && { seed: seed.slice() }),
+        };
+        await keep(device, stored, grant.personal);
+        await onLinked();
+      },
+    });
+  }
+  if (personal === undefined) throw new Error("a person without a personal space");
+  const { seed, memberKeys, name } = identity;
+  const member = seed === undefined ? identity.member : await memberOfSeed(suite, seed);
+  if (member === undefined) throw new Error("a person without member keys");
+  return new LinkingHost({
+    ...{ ...options, member: memberKeys },
+    grant: async (keys) => ({
+      deviceCertificate: await makeDeviceCertificate(suite, member, keys),
+      ...{ seed, name, personal: keysOf(personal) },
+    }),
+  });
+}
+
+/** The person and their personal space in one go: with one of them alone the device would begin anew. */
+async function keep(
+  device: Device,
+  stored: StoredIdentity,
+  keys: LinkingGrant["personal"],
+): Promise<void> {
+  const { kv, suite, env } = device;
+  const chain = await verifyCertificateChain(suite, keys.certificates);
+  if (chain.kind === "refused" || !(await fits(device, keys, chain.newest))) {
+    throw new Error("the keys that were handed over do not open the personal space");
+  }
+  const record: SpaceRecord = {
+    ...{ kind: "personal", name: stored.name, ...openedBy(device, keys) },
+    replica: await newReplica(suite, await restoreIdentity(suite, stored), chain.space),
+    admission: { kind: "named" },
+    sinceMs: env.clock.now(),
+    links: [],
+  };
+  const identities = identityRecords(kv);
+  await kv.write(["meta", "spaces"], "strict", async (tx) => {
+    const held = await identities.read(tx, "identity");
+    if (held !== undefined) throw new Error("somebody has given a name here meanwhile");
+    identities.put(tx, "identity", stored);
+    spaceRecords(kv).put(tx, chain.space, record);
+  });
+}
+
+/** A new device of whoever has the words, also while no other one is left. */
+async function restore({ device, onLinked }: LinkingPlace, seed: Uint8Array<ArrayBuffer>) {
+  // How they are called stands in the personal space.
+  const stored = await newPerson(device, "Me", seed);
+  await identityRecords(device.kv).update("identity", (held) => {
+    if (held !== undefined && !equalBytes(held.seed ?? new Uint8Array(), seed)) {
+      throw new Error("somebody has given a name here meanwhile");
+    }
+    return held ?? { ...stored, isFurther: true };
+  });
+  await onLinked();
+}

@@ -1,0 +1,97 @@
+/** The devices of this person, as each says of itself in the personal space, and who of them is here now. */
+import type { DeviceId } from "@skein/shared/id/id.ts";
+import type { Device } from "../device.ts";
+import { derived, type Observable, sameValue } from "../observable.ts";
+import type { PersonalSettings } from "../settings.ts";
+import { goneKey, outKey } from "./signed-out.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import type { LeaderStatus } from "../tabs/status.ts";
+
+export interface OwnDevice {
+  readonly device: DeviceId;
+  readonly name: string;
+  readonly isThis: boolean;
+  readonly isHere: boolean;
+  /** Another device has signed it out, and it has not heard of it. */
+  readonly isTold: boolean;
+  /** Undefined for one that has never said. */
+  readonly seenAtMs: number | undefined;
+}
+
+export const deviceNameKey = (device: DeviceId): string => `device/${device}/name`;
+const seenKey = (device: DeviceId): string => `device/${device}/seen`;
+
+/** What is told stays in the log for good, so it is told seldom. */
+const tellAgainMs = 20 * 3_600_000;
+
+/** This one, if nobody has heard of it lately. */
+export async function tellOfDevice(
+  { platform, env }: Device,
+  personal: PersonalSettings,
+  device: DeviceId,
+): Promise<void> {
+  const name = deviceNameKey(device);
+  if (personal.get(name).get() === undefined) {
+    await personal.set(name, nameOfBrowser(platform.describe()));
+  }
+  const now = env.clock.now();
+  const told = Number(personal.get(seenKey(device)).get() ?? 0);
+  if (Math.abs(now - told) > tellAgainMs) await personal.set(seenKey(device), String(now));
+}
+
+export function ownDevices(
+  core: SpaceCore,
+  personal: PersonalSettings,
+  status: Observable<LeaderStatus>,
+): Observable<readonly OwnDevice[]> {
+  return derived(
+    [core.membership, personal.all, status],
+    ({ members }, settings, { spaces }) => {
+      const facts = spaces.get(core.tag)?.presence ?? [];
+      const own = new Map<DeviceId, OwnDevice>();
+      for (const { device, replica } of members.get(core.me)?.replicas ?? []) {
+        if (settings.has(goneKey(device))) continue;
+        const heard = facts.find((fact) => fact.replica === replica);
+        const times = [Number(settings.get(seenKey(device)) ?? 0), heard?.heardAtMs ?? 0];
+        own.set(device, {
+          device,
+          name: settings.get(deviceNameKey(device)) ?? "A device",
+          isThis: replica === core.replica,
+          isHere: replica === core.replica || (heard?.presence ?? "offline") !== "offline",
+          isTold: settings.has(outKey(device)),
+          seenAtMs: Math.max(...times) || undefined,
+        });
+      }
+      return [...own.values()].sort((a, b) => Number(b.isThis) - Number(a.isThis));
+    },
+    sameValue,
+  );
+}
+
+const browsers = [
+  ["Firefox", /firefox\/|fxios\//i],
+  ["Edge", /edga?\/|edgios\//i],
+  ["Opera", /opr\//i],
+  ["Samsung Internet", /samsungbrowser\//i],
+  ["Chrome", /chrome\/|crios\//i],
+  ["Safari", /safari\//i],
+] as const;
+
+const systems = [
+  ["Android", /android/i],
+  ["iPhone", /iphone/i],
+  ["iPad", /ipad/i],
+  ["Windows", /windows/i],
+  ["ChromeOS", /cros/i],
+  ["Mac", /mac os/i],
+  ["Linux", /linux/i],
+] as const;
+
+/** "Firefox on Linux", until somebody calls it something else. */
+export function nameOfBrowser(userAgent: string): string {
+  const find = (among: readonly (readonly [string, RegExp])[]) =>
+    among.find(([, pattern]) => pattern.test(userAgent))?.[0];
+  const [browser, system] = [find(browsers), find(systems)];
+  if (browser === undefined) return system ?? "A device";
+  return system === undefined ? browser : `${browser} on ${system}`;
+}

@@ -1,0 +1,271 @@
+/**
+ * The same spaces on all devices of a person, for the tab that leads: keys of those that this device is in go into
+ * the personal space, sealed with everything there, and those that stand there are entered
+ * (docs/decisions/2026-12-23-devices-of-one-person.md). What was left on one device is left on all (parting.ts has the table). Everything
+ * follows from the records and the settings, so nothing of it is lost with a tab.
+ */
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { verifyCertificateChain } from "@skein/shared/protocol/access.ts";
+import type { InviteKeys } from "@skein/shared/space/invite-bundle.ts";
+import {
+  decodeOwnSpace,
+  encodeOwnSpace,
+  isAhead,
+  type OwnSpace,
+  ownSpaceKey,
+  tagOfOwnSpace,
+} from "@skein/shared/space/own-space.ts";
+import { nextStep } from "@skein/shared/space/parting.ts";
+import { relayOrigin } from "../../transport/address.ts";
+import type { Device } from "../device.ts";
+import type { OwnIdentity } from "./identity.ts";
+import { copySeeds } from "../invites/invites.ts";
+import { addressesToHand, keysToHand, shownKeys, withKeysOfRelay } from "../keys/key-record.ts";
+import { type Observable, Soon } from "../observable.ts";
+import { tellOfDevice } from "./own-devices.ts";
+import type { PersonalSettings } from "../settings.ts";
+import { isSignedOut } from "./signed-out.ts";
+import { signOut } from "./signing-out.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import { type SpaceRecord, SpaceRecords } from "../spaces/space-records.ts";
+import type { LeaderStatus } from "../tabs/status.ts";
+
+/** How the person is called, on all their devices. */
+const nameKey = "name";
+
+export interface OwnSpacesHost {
+  readonly personal: Observable<PersonalSettings | undefined>;
+  me(): OwnIdentity;
+  /** Another device of this person is in it. */
+  enter(tag: SpaceTag, record: Omit<SpaceRecord, "replica">): Promise<void>;
+  /** The list says that the person has left it, here or on another device. */
+  follow(tag: SpaceTag): Promise<void>;
+  /** The person has another name by now. */
+  called(name: string): Promise<void>;
+  readonly status: Observable<LeaderStatus>;
+  /** Another device has signed this one out: nothing stays on it. */
+  forget(): Promise<void>;
+}
+
+const lookEveryMs = 100;
+
+export class OwnSpaces {
+  readonly #device: Device;
+  readonly #cores: Observable<readonly SpaceCore[]>;
+  readonly #host: OwnSpacesHost;
+  readonly #records: SpaceRecords;
+  readonly #look: Soon;
+  readonly #followed = new Map<SpaceCore, () => void>();
+  readonly #undo: (() => void)[] = [];
+  #unfollowSettings: () => void = () => {};
+  #looking = false;
+  #lookAgain = false;
+  #closed = false;
+
+  constructor(device: Device, cores: Observable<readonly SpaceCore[]>, host: OwnSpacesHost) {
+    this.#device = device;
+    this.#cores = cores;
+    this.#host = host;
+    this.#records = new SpaceRecords(device.kv);
+    this.#look = new Soon(
+      () => void this.#run(),
+      (run) => setTimeout(run, lookEveryMs),
+    );
+    this.#undo.push(
+      cores.subscribe(() => this.#follow()),
+      host.personal.subscribe(() => this.#follow()),
+    );
+    this.#follow();
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#unfollowSettings();
+    for (const undo of [...this.#undo, ...this.#followed.values()]) undo();
+  }
+
+  #follow(): void {
+    const ask = () => this.#look.ask();
+    for (const core of this.#cores.get()) {
+      if (!this.#followed.has(core)) this.#followed.set(core, core.record.subscribe(ask));
+    }
+    this.#unfollowSettings();
+    this.#unfollowSettings = this.#host.personal.get()?.changed.subscribe(ask) ?? (() => {});
+    ask();
+  }
+
+  async #run(): Promise<void> {
+    this.#lookAgain = this.#looking;
+    const personal = this.#host.personal.get();
+    if (this.#looking || this.#closed || personal === undefined) return;
+    this.#looking = true;
+    const { troubles } = this.#device;
+    try {
+      await personal.ready;
+      await this.#compare(personal);
+      troubles.storage("own spaces", undefined);
+    } catch (error) {
+      troubles.storage("own spaces", error);
+    } finally {
+      this.#looking = false;
+    }
+    if (this.#lookAgain) this.#look.ask();
+  }
+
+  async #compare(personal: PersonalSettings): Promise<void> {
+    const me = this.#host.me();
+    if (isSignedOut(personal.all.get(), me.deviceId)) {
+      await signOut({
+        ...{ device: this.#device, me: me.deviceId, cores: this.#cores, personal },
+        status: this.#host.status,
+        forget: () => this.#host.forget(),
+        isClosed: () => this.#closed,
+      });
+      if (this.#closed) return;
+    }
+    await tellOfDevice(this.#device, personal, me.deviceId);
+    const name = personal.get(nameKey).get();
+    if (name !== undefined) await this.#host.called(name);
+    // A further device waits for what the first one says.
+    else if (!me.isFurther) await personal.setFirst(nameKey, me.name);
+    const records = await this.#records.all();
+    const recordByTag = new Map(records.map(({ key, value }) => [key, value]));
+    const listed = [...personal.bytes.keys()].flatMap((key) => tagOfOwnSpace(key) ?? []);
+    for (const tag of new Set([...recordByTag.keys(), ...listed])) {
+      if (this.#closed) return;
+      const [record, there] = [recordByTag.get(tag), listedIn(personal, tag)];
+      // What a newer version has written stays as it is.
+      if (record?.kind === "personal" || there === "unknown") continue;
+      const within = record?.within ?? (there?.state === "in" ? there.within : undefined);
+      const step = nextStep(record, there?.state ?? "nothing", within && recordByTag.get(within));
+      if (step === "list as left") await this.#list(personal, tag, { state: "left" });
+      if (step === "list as left" || step === "follow") await this.#host.follow(tag);
+      else if (step === "enter" && there?.state === "in") await this.#enter(tag, there);
+      else if (step === "list" && record !== undefined)
+        await this.#level(personal, tag, record, there);
+    }
+  }
+
+  async #enter(tag: SpaceTag, space: Extract<OwnSpace, { state: "in" }>): Promise<void> {
+    if (await this.#opens(space.keys, tag))
+      await this.#host.enter(tag, recordOf(this.#device, space));
+  }
+
+  /** Whichever of the two has newer keys gives them to the other. */
+  async #level(
+    personal: PersonalSettings,
+    tag: SpaceTag,
+    record: SpaceRecord,
+    there: OwnSpace | undefined,
+  ): Promise<void> {
+    const here = ownSpaceOf(record);
+    if (here === undefined) return;
+    if (there?.state !== "in" || isAhead(here.keys, there.keys))
+      await this.#list(personal, tag, here);
+    else await this.#take(tag, there.keys);
+    if (record.isAnew !== true) return;
+    const core = this.#cores.get().find((each) => each.tag === tag);
+    await core?.changeRecord((held) => ({ ...held, isAnew: undefined }));
+  }
+
+  async #opens({ certificates }: InviteKeys, tag: SpaceTag): Promise<boolean> {
+    const chain = await verifyCertificateChain(this.#device.suite, certificates);
+    return chain.kind !== "refused" && chain.space === tag;
+  }
+
+  /** Keys have changed, and another device of this person was given the new ones. */
+  async #take(tag: SpaceTag, keys: InviteKeys): Promise<void> {
+    const core = this.#cores.get().find((each) => each.tag === tag);
+    const isNewer = (record: SpaceRecord) =>
+      record.ahead === undefined && record.undelivered === undefined && isAhead(keys, record);
+    if (core === undefined || !isNewer(core.record.get())) return;
+    if (!(await this.#opens(keys, tag))) return;
+    await core.changeRecord((record) => (isNewer(record) ? withOwnKeys(record, keys) : record));
+  }
+
+  #list(personal: PersonalSettings, tag: SpaceTag, space: OwnSpace): Promise<void> {
+    return personal.set(ownSpaceKey(tag), encodeOwnSpace(space));
+  }
+}
+
+/** What opens it, as far as relays know: no replica's secret, and no links. */
+export function keysOf(record: SpaceRecord): InviteKeys {
+  const shown = shownKeys(record);
+  return {
+    ...{ seeds: shown.seeds, ...keysToHand({ ...record, ...shown }) },
+    addresses: addressesToHand(record.relays),
+    // Whoever gets these is a member already.
+    inviteSeed: new Uint8Array(32),
+  };
+}
+
+function withOwnKeys(record: SpaceRecord, keys: InviteKeys): SpaceRecord {
+  const { seeds, certificates, contentKeys } = keys;
+  const isThere = (certificate: Uint8Array) =>
+    certificates.some((each) => equalBytes(each, certificate));
+  const at = record.certificates.findLastIndex(isThere);
+  const common = record.certificates[at];
+  const from = certificates.findIndex((each) => common !== undefined && equalBytes(each, common));
+  return withKeysOfRelay(record, at, {
+    seeds: copySeeds(seeds),
+    certificates: certificates.slice(from + 1).map((each) => each.slice()),
+    contentKeys: contentKeys.map((each) => each.slice()),
+  });
+}
+
+function ownSpaceOf(record: SpaceRecord): Extract<OwnSpace, { state: "in" }> | undefined {
+  const { kind, name, sinceMs, within } = record;
+  if (kind === "personal") return undefined;
+  return { state: "in", kind, name, sinceMs, within, keys: keysOf(record) };
+}
+
+/** What the person's list says of a space; `unknown` where a newer version has written it. */
+export function listedIn(
+  personal: PersonalSettings,
+  tag: SpaceTag,
+): OwnSpace | "unknown" | undefined {
+  const bytes = personal.bytesOf(ownSpaceKey(tag));
+  const space = bytes && decodeOwnSpace(bytes);
+  return isMalformed(space) ? "unknown" : space;
+}
+
+/** The list has all the keys that the record has: the space can be opened again without it. */
+export function isListed(
+  personal: PersonalSettings | undefined,
+  tag: SpaceTag,
+  record: SpaceRecord,
+): boolean {
+  const there = personal && listedIn(personal, tag);
+  if (there === "unknown") return true;
+  return there?.state === "in" && record.isAnew !== true && !isAhead(keysOf(record), there.keys);
+}
+
+/** Of a space that stands among the person's own: how this device comes in. */
+export function recordOf(
+  device: Device,
+  { kind, name, sinceMs, within, keys }: Extract<OwnSpace, { state: "in" }>,
+): Omit<SpaceRecord, "replica"> {
+  return {
+    ...{ kind, name, sinceMs, ...openedBy(device, keys) },
+    // The member is one already: their device needs an introduction only.
+    admission: { kind: "named" },
+    links: [],
+    ...(within !== undefined && { within }),
+  };
+}
+
+/** Keys are views of what they came in; a record keeps copies. */
+export function openedBy(
+  { relay }: Device,
+  { seeds, certificates, contentKeys, addresses }: InviteKeys,
+): Pick<SpaceRecord, "seeds" | "certificates" | "contentKeys" | "relays"> {
+  const relays = addresses.flatMap((address) => relayOrigin(address) ?? []);
+  return {
+    seeds: copySeeds(seeds),
+    certificates: certificates.map((bytes) => bytes.slice()),
+    contentKeys: contentKeys.map((bytes) => bytes.slice()),
+    relays: relays.length === 0 ? [relay] : relays,
+  };
+}

@@ -1,0 +1,128 @@
+/** Files as lists: those of a channel, and those that take up room on this device. */
+import { type AttachedFile, fileKind, nameOfObject, objectsOf } from "@skein/shared/chat/file.ts";
+import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { signedId } from "@skein/shared/crdt/op/amendment.ts";
+import { type ChannelFile, filesAfter } from "@skein/shared/device/file-rows.ts";
+import { type FileShelf, isWhole } from "@skein/shared/device/file-shelf.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
+import { amendedMessages } from "../chat/amended-messages.ts";
+import { authorsIn } from "../chat/channel-amendments.ts";
+import { nameOfStamp } from "../chat/message-views.ts";
+import { shownMs } from "../shown-ms.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+export interface ListedFile {
+  /** Or the note that it stands in. */
+  readonly channel: DocumentId;
+  /** For `OpenChannel.reach`; empty in a note. */
+  readonly message: string;
+  readonly file: AttachedFile;
+  readonly authorName: string;
+  readonly atMs: number;
+}
+
+export interface FilePage {
+  /** The newest first. */
+  readonly files: readonly ListedFile[];
+  /** Where the next page begins; undefined after the last. */
+  readonly before: OrderKey | undefined;
+}
+
+const pageFiles = 60;
+/** Rows that are read at once where all are looked through. */
+const readAtOnce = 256;
+const deleteKind = 0x32;
+
+/** Whether an entry adds files to a channel, or may take some out of it. */
+export const changesFiles = ({ operations }: ReadyEntry): boolean =>
+  operations.some(({ kind }) => kind === fileKind || kind === deleteKind);
+
+/** Files of deleted messages are left out, so a page may have fewer than there is room for. */
+export async function filesIn(
+  core: SpaceCore,
+  channel: DocumentId,
+  before: OrderKey | undefined,
+): Promise<FilePage> {
+  const { models } = core.device;
+  const placed = await models.filesBefore(core.tag, channel, before, pageFiles);
+  const listed = await Promise.all(placed.map((each) => listedFile(core, { ...each, channel })));
+  const last = placed.length < pageFiles ? undefined : placed.at(-1);
+  return { files: listed.flatMap((file) => file ?? []), before: last && orderKey(last) };
+}
+
+/** Undefined if its message is deleted, over, or not here. */
+async function listedFile(
+  core: SpaceCore,
+  { id, lamport, file, channel }: ChannelFile,
+): Promise<ListedFile | undefined> {
+  const { models } = core.device;
+  const authors = authorsIn(core);
+  const author = authors.memberOf(id.replica);
+  const authorName = author === undefined ? "" : core.nameOf(author);
+  // It belongs to no message (note-files.ts).
+  if (id.index < file.back) return { channel, message: "", file, authorName, atMs: 0 };
+  const stamp = { id: { ...id, index: id.index - file.back }, lamport };
+  const message = await models.message(core.tag, channel, orderKey(stamp));
+  const [amended] = await amendedMessages(core, channel, message ? [message] : []);
+  if (message === undefined || amended === undefined || amended.isDeleted) return undefined;
+  return {
+    channel,
+    message: nameOfStamp({ id: signedId(authors, stamp.id), lamport }),
+    file,
+    authorName,
+    atMs: shownMs(message.timeMs),
+  };
+}
+
+/** What of the space's files this device has in whole, or does not, the largest first. */
+export async function filesWhere(
+  core: SpaceCore,
+  shelf: FileShelf,
+  isHere: boolean,
+): Promise<readonly ListedFile[]> {
+  const kept = new Set<BlobId>();
+  for (const file of await shelf.all()) if (isWhole(file)) kept.add(nameOfObject(file.object));
+  return filesThat(core, ({ object }) => kept.has(nameOfObject(object)) === isHere);
+}
+
+/** The files of which those objects are the whole or the preview, the largest first. */
+export async function filesOf(
+  core: SpaceCore,
+  objects: readonly BlobId[],
+): Promise<readonly ListedFile[]> {
+  if (objects.length === 0) return [];
+  return filesThat(core, (file) => hasAny(file, objects));
+}
+
+export const hasAny = (file: AttachedFile, objects: readonly BlobId[]): boolean =>
+  objectsOf(file).some((object) => objects.includes(nameOfObject(object)));
+
+async function filesThat(
+  core: SpaceCore,
+  isMeant: (file: AttachedFile) => boolean,
+): Promise<readonly ListedFile[]> {
+  const { kv } = core.device;
+  const files: ListedFile[] = [];
+  let after: Parameters<typeof filesAfter>[2];
+  for (;;) {
+    const from = after;
+    const placed = await kv.read([stores.files], (tx) =>
+      filesAfter(tx, core.tag, from, readAtOnce),
+    );
+    const meant = placed.filter(({ file }) => isMeant(file));
+    for (const each of meant) {
+      const listed = await listedFile(core, each);
+      if (listed !== undefined) files.push(listed);
+    }
+    const last = placed.at(-1);
+    if (last === undefined || placed.length < readAtOnce) break;
+    after = [last.channel, orderKey(last)];
+  }
+  return files.sort((a, b) => b.file.object.size - a.file.object.size);
+}
+
+/** Bytes that a file takes up here, its preview aside. */
+export const roomOf = (files: readonly ListedFile[]): number =>
+  files.reduce((sum, { file }) => sum + file.object.size, 0);

@@ -1,0 +1,392 @@
+/**
+ * Files of a space as one tab handles them: what somebody chooses is sealed and kept on this device before
+ * its message is sent, and what is looked at is opened piece by piece. The tab that leads moves them
+ * (leader-files.ts).
+ */
+import { type AttachedFile, nameOfObject, objectsOf } from "@skein/shared/chat/file.ts";
+import {
+  type Blob as SealedPiece,
+  objectKeyBytes,
+  type ObjectRef,
+  pieceBytes,
+  pieceOpener,
+  pieceSealer,
+  piecesOf,
+} from "@skein/shared/crypto/sealed-object.ts";
+import { DraftFiles } from "@skein/shared/device/draft-files.ts";
+import { FileShelf, isWhole, partPieces } from "@skein/shared/device/file-shelf.ts";
+import type { Standstill, Transfer } from "@skein/shared/device/file-transfers.ts";
+import type { OrderKey } from "@skein/shared/chat/order-key.ts";
+import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
+import { pieceIdOf } from "@skein/shared/log/blob.ts";
+import {
+  changesFiles,
+  type FilePage,
+  filesIn,
+  filesOf,
+  filesWhere,
+  hasAny,
+  type ListedFile,
+} from "./file-lists.ts";
+import type { LeaderLink } from "../tabs/leader-link.ts";
+import { Cell, derived, Events, type Observable, sameValue, Soon } from "../observable.ts";
+import { partsEveryMs, type SpaceCore } from "../spaces/space-core.ts";
+
+/** Of a file that somebody looks at. */
+export type FilePlace =
+  | { readonly kind: "looking" }
+  /** All of it is on this device. */
+  | { readonly kind: "here" }
+  /** Undefined unless it is on its way. */
+  | { readonly kind: "away"; readonly transfer: Transfer | undefined };
+
+/** What can be read in parts: a `File`, or bytes in a test. */
+export type Readable = Pick<Blob, "size" | "slice">;
+
+export class SpaceFiles {
+  readonly #core: SpaceCore;
+  readonly #link: LeaderLink;
+  readonly #shelf: FileShelf;
+  readonly #drafts: DraftFiles;
+  /** Counts what may have changed the lists of files. */
+  readonly changes = new Cell(0);
+  /** Another tab has changed the draft of that channel, or its files were sent. */
+  readonly onDraft = new Events<DocumentId>();
+  /** Somebody has stopped fetching that file, in whichever tab. */
+  readonly onLeft = new Events<BlobId>();
+  readonly #isHere = new Map<BlobId, Cell<boolean | undefined>>();
+  /** What somebody looks at in this tab, and is not here yet. */
+  readonly #wanted = new Set<{ readonly object: ObjectRef }>();
+
+  constructor(core: SpaceCore, link: LeaderLink) {
+    this.#core = core;
+    this.#link = link;
+    this.#shelf = new FileShelf(core.device.kv, core.tag);
+    this.#drafts = new DraftFiles(core.device.kv, core.tag);
+    // For as long as the tab: so are its spaces.
+    core.onFile.on((name) => {
+      this.#forgetWanted(name);
+      this.#isHere.get(name)?.set(true);
+    });
+    const { tabs } = core.device;
+    tabs.on("draft", ({ space, channel }) => {
+      if (space === core.tag) this.onDraft.emit(channel);
+    });
+    tabs.on("files freed", ({ space, files }) => {
+      if (space === core.tag) this.#freed(files);
+    });
+    tabs.on("wish", ({ wish }) => {
+      if (wish.kind === "leave file" && wish.space === core.tag) this.#left(wish.object);
+    });
+    link.onLed(core.tag, () => {
+      for (const { object } of this.#wanted) this.#fetch(object);
+    });
+    const changed = () => this.changes.set(this.changes.get() + 1);
+    core.onApplied.on((entries) => {
+      if (entries.some(changesFiles)) changed();
+    });
+    const afterParts = new Soon(changed, (run) => setTimeout(run, partsEveryMs));
+    core.onFilled.on(() => afterParts.ask());
+    core.onMissed.on(changed);
+    core.onHollow.on(({ objects }) => {
+      if (objects.length > 0) changed();
+    });
+  }
+
+  /**
+   * Reads, seals and keeps it on this device; nothing of it leaves before its message is sent. Rejects if it
+   * cannot be read or kept, or with `signal`.
+   */
+  async keep(file: Readable, onBytes: (bytes: number) => void, signal: AbortSignal) {
+    // On some disks a folder has no size. Its slices are empty; only to read the whole fails.
+    if (file.size === 0 && file instanceof Blob) await file.arrayBuffer();
+    const { env, suite } = this.#core.device;
+    const key = env.random.bytes(objectKeyBytes);
+    const seal = await pieceSealer(suite, key, file.size);
+    const chunks: BlobId[] = [];
+    const object: ObjectRef = { key, size: file.size, chunks };
+    try {
+      let pieces: SealedPiece[] = [];
+      for (let index = 0; index < piecesOf(file.size); index++) {
+        const begin = index * pieceBytes;
+        const plain = await file.slice(begin, begin + pieceBytes).arrayBuffer();
+        signal.throwIfAborted();
+        const piece = await seal(index, new Uint8Array(plain));
+        chunks.push(piece.id);
+        pieces.push(piece);
+        if (pieces.length < partPieces) continue;
+        await this.#shelf.putPart(pieces, env.clock.now());
+        pieces = [];
+        onBytes(begin + plain.byteLength);
+      }
+      await this.#shelf.keepChosen(object, pieces, env.clock.now());
+      signal.throwIfAborted();
+    } catch (error) {
+      await this.#shelf.dropParts(object);
+      await this.#shelf.drop(object, "chosen");
+      throw error;
+    }
+    return object;
+  }
+
+  /** What was chosen for the next message in a channel, as far as it is still here. */
+  async draft(channel: DocumentId): Promise<readonly AttachedFile[]> {
+    const files = await this.#drafts.of(channel);
+    const kept = await Promise.all(
+      files.map(({ object }) => this.#shelf.kept(nameOfObject(object))),
+    );
+    return files.filter((_, at) => isWhole(kept[at]));
+  }
+
+  /**
+   * It stays there, whatever becomes of this tab, until it is discarded or its message is committed.
+   * @param place orders the files of a draft.
+   */
+  async intoDraft(channel: DocumentId, file: AttachedFile, place: number): Promise<void> {
+    await this.#drafts.put(channel, file, place);
+    this.#tellDraft(channel);
+  }
+
+  /** A chosen file is not to be sent after all, unless it is already. */
+  async discard(channel: DocumentId, file: AttachedFile): Promise<void> {
+    await this.#drafts.drop(channel, [file]);
+    this.#tellDraft(channel);
+    for (const object of objectsOf(file)) await this.#shelf.drop(object, "chosen");
+  }
+
+  /** Their message is on the disk. */
+  async sent(channel: DocumentId, files: readonly AttachedFile[]): Promise<void> {
+    await this.#drafts.drop(channel, files);
+    this.#tellDraft(channel);
+    // Read again in between, they would stand in the composer once more.
+    this.onDraft.emit(channel);
+  }
+
+  #tellDraft(channel: DocumentId): void {
+    this.#core.device.tabs.post({ kind: "draft", space: this.#core.tag, channel });
+  }
+
+  /**
+   * Before the message that has them is posted: from here on they go out, whatever becomes of this tab. If
+   * this device has let go of some since they were chosen it returns those, and none goes out.
+   * @param goes `later`: with the next ones, or when this tab says `sendOut`.
+   */
+  async say(
+    files: readonly AttachedFile[],
+    goes: "now" | "later" = "now",
+  ): Promise<readonly AttachedFile[]> {
+    const { tag, device } = this.#core;
+    const objects = files.flatMap(objectsOf);
+    const lost = await this.#shelf.say(objects, device.env.clock.now());
+    if (lost.length > 0) {
+      return files.filter((file) => objectsOf(file).some((object) => lost.includes(object)));
+    }
+    const names = objects.map(nameOfObject);
+    this.#core.filesGoOut(names);
+    for (const name of names) this.#cellOf(name).set(true);
+    if (goes === "now") this.#link.wish({ kind: "send files", space: tag, files: names });
+    return [];
+  }
+
+  /** What was to go later goes now. */
+  sendOut(): void {
+    this.#link.wish({ kind: "send files", space: this.#core.tag, files: [] });
+  }
+
+  /** Where it is. Looking alone fetches nothing. */
+  place(object: ObjectRef): Observable<FilePlace> {
+    const name = nameOfObject(object);
+    const isHere = this.#cellOf(name);
+    if (isHere.get() === undefined) this.#look(name, isHere);
+    return derived(
+      [isHere, this.#transfers],
+      (here, transfers): FilePlace => {
+        if (here === undefined) return { kind: "looking" };
+        return here ? { kind: "here" } : { kind: "away", transfer: transfers.get(name) };
+      },
+      sameValue,
+    );
+  }
+
+  /** On its way out, or undefined. Its message waits for a preview, too. */
+  sending(file: AttachedFile): Observable<Transfer | undefined> {
+    return derived(
+      [this.#transfers, this.#core.outgoing],
+      (transfers, outgoing) => {
+        const of = (object: ObjectRef) => {
+          const name = nameOfObject(object);
+          return outgoing.has(name) ? transfers.get(name) : undefined;
+        };
+        return of(file.object) ?? (file.preview && of(file.preview.object));
+      },
+      sameValue,
+    );
+  }
+
+  /** Tells, until what this returns is called, the names of the files that do not go out for that reason. */
+  watchStanding(stands: Standstill, onNames: (names: readonly string[]) => void): () => void {
+    const standing = derived(
+      [this.#transfers, this.#core.outgoing],
+      (transfers, outgoing) =>
+        [...outgoing].filter((name) => transfers.get(name)?.stands === stands),
+      sameValue,
+    );
+    let turn = 0;
+    let named: readonly AttachedFile[] = [];
+    const look = async () => {
+      const mine = ++turn;
+      const objects = standing.get();
+      // To find one takes all files of the space.
+      const unnamed = objects.filter((object) => !named.some((file) => hasAny(file, [object])));
+      // That files wait can be said without their names.
+      const listed = await filesOf(this.#core, unnamed).catch(() => []);
+      if (mine !== turn) return;
+      named = [...named, ...listed.map(({ file }) => file)].filter((file) => hasAny(file, objects));
+      onNames(named.map(({ name }) => name));
+    };
+    // A file goes out before its message is applied.
+    const undos = [standing, this.changes].map((each) => each.subscribe(() => void look()));
+    void look();
+    return () => {
+      turn++;
+      for (const undo of undos) undo();
+    };
+  }
+
+  /** Whichever tab leads, until it is here or nobody looks at it any more: then call what this returns. */
+  fetch(object: ObjectRef): () => void {
+    const wanted = { object };
+    this.#wanted.add(wanted);
+    this.#fetch(object);
+    return () => this.#wanted.delete(wanted);
+  }
+
+  #fetch(object: ObjectRef): void {
+    this.#link.wish({ kind: "fetch file", space: this.#core.tag, object });
+  }
+
+  #forgetWanted(name: BlobId): void {
+    for (const wanted of this.#wanted) {
+      if (nameOfObject(wanted.object) === name) this.#wanted.delete(wanted);
+    }
+  }
+
+  /** What has come of it stays for the next time. */
+  leave(object: ObjectRef): void {
+    this.#left(object);
+    this.#link.wish({ kind: "leave file", space: this.#core.tag, object });
+  }
+
+  #left(object: ObjectRef): void {
+    this.#forgetWanted(nameOfObject(object));
+    this.onLeft.emit(nameOfObject(object));
+  }
+
+  /** What it holds; undefined where it is not here in whole, or is not what its message says. */
+  async open(object: ObjectRef, type: string): Promise<Blob | undefined> {
+    const parts: Blob[] = [];
+    const pieces = this.read(object);
+    for (;;) {
+      const { done, value } = await pieces.next();
+      if (done !== true) {
+        // The browser may keep them on its disk: a film need not fit into memory.
+        parts.push(new Blob([value.slice()]));
+        continue;
+      }
+      if (value === "lacking") await this.#forget(object);
+      return value === "whole" ? new Blob(parts, { type }) : undefined;
+    }
+  }
+
+  /** The same piece by piece, and at the end whether that was all of it. */
+  async *read(
+    object: ObjectRef,
+  ): AsyncGenerator<Uint8Array, "whole" | "lacking" | "something else"> {
+    const open = await pieceOpener(this.#core.device.suite, object);
+    for (const [index, id] of object.chunks.entries()) {
+      const sealed = await this.#soundPiece(id);
+      if (sealed === undefined) return "lacking";
+      const piece = await open(index, sealed);
+      // Nobody has sealed this: it would be the same if it came again, and the pieces may be another file's.
+      if (piece === undefined) return "something else";
+      yield piece;
+    }
+    return "whole";
+  }
+
+  async #soundPiece(id: BlobId): Promise<Uint8Array | undefined> {
+    const sealed = await this.#shelf.piece(id);
+    return sealed && (await pieceIdOf(this.#core.device.suite, sealed)) === id ? sealed : undefined;
+  }
+
+  /** The disk has spoilt it, or let go of a part: it is fetched anew, unless there is nobody to have it from. */
+  async #forget(object: ObjectRef): Promise<void> {
+    const pieces = new Set(object.chunks);
+    const outgoing = this.#core.outgoing.get();
+    const isOnlyHere = (await this.#shelf.outgoing()).some(
+      (own) => outgoing.has(nameOfObject(own)) && own.chunks.some((id) => pieces.has(id)),
+    );
+    for (const id of isOnlyHere ? [] : pieces) {
+      if ((await this.#soundPiece(id)) !== undefined) continue;
+      await this.#shelf.spoilt(object, id, this.#core.device.env.clock.now());
+    }
+    this.#cellOf(nameOfObject(object)).set(false);
+  }
+
+  /** A page of the files in a channel; `changes` tells when to ask again. */
+  list(channel: DocumentId, before?: OrderKey): Promise<FilePage> {
+    return filesIn(this.#core, channel, before);
+  }
+
+  /** Files of messages that this device has in whole. Their previews are small, and stay. */
+  here(): Promise<readonly ListedFile[]> {
+    return filesWhere(this.#core, this.#shelf, true);
+  }
+
+  /** Those that it would have to fetch, or has in part. */
+  missing(): Promise<readonly ListedFile[]> {
+    return filesWhere(this.#core, this.#shelf, false);
+  }
+
+  /**
+   * Lets go of what a relay has as well, which is asked first: it is fetched again when somebody looks.
+   * Resolves with what was let go of; undefined if no relay answers.
+   */
+  async free(objects: readonly ObjectRef[]): Promise<readonly BlobId[] | undefined> {
+    const { tag, device } = this.#core;
+    const files = await this.#link.freeFiles(tag, objects);
+    if (files === undefined) return undefined;
+    this.#freed(files);
+    device.tabs.post({ kind: "files freed", space: tag, files });
+    return files;
+  }
+
+  #freed(files: readonly BlobId[]): void {
+    for (const name of files) this.#isHere.get(name)?.set(false);
+  }
+
+  get #transfers(): Observable<ReadonlyMap<BlobId, Transfer>> {
+    return derived([this.#link.status], ({ spaces }) => {
+      return spaces.get(this.#core.tag)?.transfers ?? nothing;
+    });
+  }
+
+  #cellOf(name: BlobId): Cell<boolean | undefined> {
+    const known = this.#isHere.get(name) ?? new Cell<boolean | undefined>(undefined);
+    this.#isHere.set(name, known);
+    return known;
+  }
+
+  #look(name: BlobId, isHere: Cell<boolean | undefined>): void {
+    const { troubles } = this.#core.device;
+    this.#shelf.kept(name).then(
+      (kept) => {
+        isHere.set(isWhole(kept));
+        troubles.storage(`files ${this.#core.tag}`, undefined);
+      },
+      (error: unknown) => troubles.storage(`files ${this.#core.tag}`, error),
+    );
+  }
+}
+
+const nothing: ReadonlyMap<BlobId, Transfer> = new Map();

@@ -1,0 +1,359 @@
+/**
+ * The files of one space in the leading tab: they go out and come in (shared/device/file-transfers.ts), their
+ * leases at relays are renewed for as long as a message names them, and those of deleted messages go.
+ */
+import { understandAmendment } from "@skein/shared/chat/amendment.ts";
+import {
+  fileKind,
+  fileOf,
+  nameOfObject,
+  objectsOf,
+  type PlacedFile,
+} from "@skein/shared/chat/file.ts";
+import { orderKey } from "@skein/shared/chat/order-key.ts";
+import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
+import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
+import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import { type ChannelFile, filesAfter } from "@skein/shared/device/file-rows.ts";
+import { DraftFiles } from "@skein/shared/device/draft-files.ts";
+import { FileShelf, isWhole, type KeptFile } from "@skein/shared/device/file-shelf.ts";
+import { FileTransfers } from "@skein/shared/device/file-transfers.ts";
+import { Records } from "@skein/shared/device/records.ts";
+import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
+import { blobListMax } from "@skein/shared/log/blob.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import type { Sleeper } from "../../transport/alarm.ts";
+import { authorsIn } from "../chat/channel-amendments.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+/** Relays keep what nobody speaks of for thirty days. */
+const renewEveryMs = 7 * 24 * 3_600_000;
+/** There is other work when a relay has just let this device in. */
+const renewAfterMs = 60_000;
+const readAtOnce = 64;
+const dayMs = 24 * 3_600_000;
+/** Chosen, and in no draft: its tab has died. In part, and never the rest: nobody has it, or wants it. */
+const forgottenAfterMs = { chosen: dayMs, coming: 30 * dayMs } as const;
+/** Kind `0x32`. */
+const deleteKind = 0x32;
+
+/** Under which it is kept when all files were last looked for at a relay. */
+const renewalOf = ({ tag }: SpaceCore): string => `files/${tag}`;
+
+export interface LeaderFilesOptions {
+  readonly core: SpaceCore;
+  readonly sessions: () => Iterable<Session>;
+  readonly onChanged: () => void;
+}
+
+export class LeaderFiles implements Sleeper {
+  readonly shelf: FileShelf;
+  readonly transfers: FileTransfers;
+  readonly #options: LeaderFilesOptions;
+  readonly #renewals: Records<string, number>;
+  readonly #undo: () => void;
+  #stopKeeping: () => void = () => {};
+  #renewAtMs = Number.POSITIVE_INFINITY;
+  #closed = false;
+
+  constructor(options: LeaderFilesOptions) {
+    const { core, sessions, onChanged } = options;
+    const { device, tag } = core;
+    this.#options = options;
+    this.shelf = new FileShelf(device.kv, tag);
+    this.#renewals = new Records(device.kv, "meta", { form: 1, upgrade: () => 0 });
+    this.transfers = new FileTransfers({
+      clock: device.env.clock,
+      suite: device.suite,
+      shelf: this.shelf,
+      sessions,
+      onDone: (object, way, source) => {
+        // Its author takes it for sent now, and may never bring it to a relay.
+        if (source?.withRelay === false) this.#try(this.#renewals.update(renewalOf(core), () => 0));
+        if (way === "in") this.#tell(object, way);
+        else this.#try(this.shelf.sent(object).then(() => this.#tell(object, way)));
+      },
+      onShared: (object) => {
+        const atMs = device.env.clock.now();
+        const kept = this.shelf.keep({ object, as: "shared", atMs });
+        this.#try(kept.then(() => this.#tell(object, "out")));
+      },
+      onChanged,
+      onBug: device.onBug,
+    });
+    const undo = [
+      core.onApplied.on((entries) => this.#try(this.#dropDeleted(entries))),
+      core.onHollow.on(({ objects }) => this.#try(this.#dropGone(objects))),
+    ];
+    this.#undo = () => undo.forEach((each) => each());
+    this.#try(this.transfers.send());
+    this.#try(this.#forget());
+    if (device.platform.keepsFiles === true) {
+      this.#stopKeeping = core.onApplied.on((all) => this.#fetchAll(all.flatMap(objectsIn)));
+      this.#try(this.#fetchMissing());
+    }
+  }
+
+  /** A relay or another device is there. */
+  connected(): void {
+    this.transfers.connected();
+    const now = this.#options.core.device.env.clock.now();
+    this.#renewAtMs = Math.min(this.#renewAtMs, now + renewAfterMs);
+  }
+
+  wakeAtMs(): number {
+    return Math.min(this.transfers.wakeAtMs(), this.#renewAtMs);
+  }
+
+  tick(): void {
+    this.transfers.tick();
+    const now = this.#options.core.device.env.clock.now();
+    if (now < this.#renewAtMs) return;
+    this.#renewAtMs = Number.POSITIVE_INFINITY;
+    this.#try(this.#renew());
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#undo();
+    this.#stopKeeping();
+    this.transfers.close();
+  }
+
+  #tell(object: ObjectRef, way: "in" | "out"): void {
+    const { core } = this.#options;
+    const file = nameOfObject(object);
+    core.fileMoved(file, way);
+    core.device.tabs.post({ kind: "file moved", space: core.tag, file, way });
+  }
+
+  /** Small ones first, and those of which nobody has all for as long as it takes. */
+  #fetchAll(objects: readonly ObjectRef[]): void {
+    for (const object of objects) this.transfers.fetch(object);
+  }
+
+  async #fetchMissing(): Promise<void> {
+    for await (const files of this.#allFiles()) {
+      for (const placed of files) {
+        const objects = objectsOf(placed.file);
+        const kept = await Promise.all(objects.map((each) => this.shelf.kept(nameOfObject(each))));
+        if (kept.every(isWhole) || (await this.#isDeleted(placed.channel, placed))) continue;
+        this.#fetchAll(objects);
+      }
+    }
+  }
+
+  /** Of the whole space, some at a time. */
+  async *#allFiles(): AsyncGenerator<readonly ChannelFile[]> {
+    const { device, tag } = this.#options.core;
+    let after: Parameters<typeof filesAfter>[2];
+    while (!this.#closed) {
+      const from = after;
+      const files = await device.kv.read([stores.files], (tx) =>
+        filesAfter(tx, tag, from, readAtOnce),
+      );
+      const last = files.at(-1);
+      if (last === undefined) return;
+      yield files;
+      after = [last.channel, orderKey(last)];
+    }
+  }
+
+  /** What was begun, and never finished. */
+  async #forget(): Promise<void> {
+    const { device, tag } = this.#options.core;
+    const now = device.env.clock.now();
+    const drafted = await new DraftFiles(device.kv, tag).names();
+    const isForgotten = ({ object, as, atMs }: KeptFile): boolean => {
+      if (as !== "chosen" && as !== "coming") return false;
+      const name = nameOfObject(object);
+      // Somebody may just have asked for the rest.
+      const isWanted = drafted.has(name) || this.transfers.facts.has(name);
+      return !isWanted && now - atMs > forgottenAfterMs[as];
+    };
+    const all = await this.shelf.all();
+    if (!all.some(isForgotten)) return;
+    const others = piecesBut(all, isForgotten);
+    for (const kept of all)
+      if (isForgotten(kept)) await this.shelf.drop(kept.object, kept.as, others);
+  }
+
+  /** Nothing of it is to be read any more, and what was on its way need not arrive. */
+  async #dropDeleted(entries: readonly ReadyEntry[]): Promise<void> {
+    const { device, tag } = this.#options.core;
+    const deleted: ObjectRef[] = [];
+    for (const { document, operations } of entries) {
+      for (const operation of operations) {
+        const lamport = deletedAt(operation);
+        if (document === undefined || lamport === undefined) continue;
+        for (const placed of await device.models.files(tag, document, lamport, lamport)) {
+          if (await this.#isDeleted(document, placed)) deleted.push(...objectsOf(placed.file));
+        }
+      }
+    }
+    if (deleted.length > 0) await this.#drop(await this.#unnamed(deleted));
+  }
+
+  /** Those of which no message that stands names a piece: a member may name, and delete, another's file. */
+  async #unnamed(
+    objects: readonly ObjectRef[],
+    going: ReadonlySet<string> = new Set(),
+  ): Promise<readonly ObjectRef[]> {
+    const pieces = new Set(objects.flatMap(({ chunks }) => chunks));
+    const named = new Set<BlobId>();
+    for await (const files of this.#allFiles()) {
+      for (const placed of files) {
+        if (going.has(`${placed.id.replica}:${placed.id.seq}`)) continue;
+        const chunks = objectsOf(placed.file).flatMap((object) => object.chunks);
+        const common = chunks.filter((id) => pieces.has(id));
+        if (common.length === 0 || (await this.#isDeleted(placed.channel, placed))) continue;
+        for (const id of common) named.add(id);
+      }
+    }
+    // Then not all were looked at.
+    if (this.#closed) return [];
+    return objects.filter(({ chunks }) => !chunks.some((id) => named.has(id)));
+  }
+
+  /** Of messages that are about to go, unless one that stays has them, too. */
+  async dropOf(entries: readonly OpenedEntry[]): Promise<void> {
+    const objects = entries.flatMap(({ plain }) => (plain ? objectsIn(plain) : []));
+    if (objects.length === 0) return;
+    const going = new Set(entries.map(({ replica, seq }) => `${replica}:${seq}`));
+    await this.#drop(await this.#unnamed(objects, going));
+  }
+
+  /** Of messages that are gone, as far as they are here. Those that may be said again only stay here. */
+  async #dropGone(objects: readonly ObjectRef[]): Promise<void> {
+    const kept = await Promise.all(objects.map((object) => this.shelf.kept(nameOfObject(object))));
+    for (const [at, object] of objects.entries()) {
+      if (kept[at]?.as !== "chosen") continue;
+      this.transfers.leave(object);
+      this.#tell(object, "out");
+    }
+    const left = objects.filter((_, at) => kept[at] !== undefined && kept[at].as !== "chosen");
+    if (left.length > 0) await this.#drop(await this.#unnamed(left));
+  }
+
+  async #drop(objects: readonly ObjectRef[]): Promise<void> {
+    for (const object of objects) {
+      this.transfers.leave(object);
+      await this.shelf.drop(object);
+      this.#tell(object, "out");
+    }
+  }
+
+  async #isDeleted(channel: DocumentId, { id, lamport, file }: PlacedFile): Promise<boolean> {
+    const { core } = this.#options;
+    const { models } = core.device;
+    const stamp = { id: { ...id, index: id.index - file.back }, lamport };
+    const [message, amendments] = await Promise.all([
+      models.message(core.tag, channel, orderKey(stamp)),
+      models.amendments(core.tag, channel, lamport, lamport),
+    ]);
+    return (
+      message !== undefined && new AmendedMessage(message, amendments, authorsIn(core)).isDeleted
+    );
+  }
+
+  /**
+   * Any device of any member does this for all files of the space, so they last as long as anybody comes by
+   * once a month; and who has one that a relay has lost brings it again.
+   */
+  async #renew(): Promise<void> {
+    const { core, sessions } = this.#options;
+    const { clock } = core.device.env;
+    const name = renewalOf(core);
+    if (clock.now() - ((await this.#renewals.get(name)) ?? 0) < renewEveryMs) return;
+    const relay = [...sessions()].find(({ withRelay, isClosed }) => withRelay && !isClosed);
+    if (relay === undefined) return;
+    // Files in parts of a snapshot that are still to come are seen to at the next connection.
+    const knowsAll = (await core.device.models.pending(core.tag)).length === 0;
+    for await (const files of this.#allFiles()) {
+      if (!(await this.#renewAll(relay, files))) return;
+    }
+    if (this.#closed || !knowsAll) return;
+    await this.#renewals.update(name, () => clock.now());
+  }
+
+  /** Lets go of those that a relay has in whole; undefined if none answers. */
+  async free(objects: readonly ObjectRef[]): Promise<readonly BlobId[] | undefined> {
+    const relay = [...this.#options.sessions()].find(({ withRelay }) => withRelay);
+    const lacking = relay && (await lackingAt(relay, objects));
+    if (lacking === undefined) return undefined;
+    const freed = objects.filter(({ chunks }) => !chunks.some((id) => lacking.has(id)));
+    const names = new Set(freed.map(nameOfObject));
+    const others = piecesBut(await this.shelf.all(), ({ object }) =>
+      names.has(nameOfObject(object)),
+    );
+    for (const object of freed) await this.shelf.drop(object, undefined, others);
+    return [...names];
+  }
+
+  /** False if the relay did not answer. */
+  async #renewAll(relay: Session, files: readonly ChannelFile[]): Promise<boolean> {
+    const [objects, deleted]: [ObjectRef[], ObjectRef[]] = [[], []];
+    for (const placed of files) {
+      const isDeleted = await this.#isDeleted(placed.channel, placed);
+      (isDeleted ? deleted : objects).push(...objectsOf(placed.file));
+    }
+    // The tab that heard of it may have died before they were gone.
+    await this.#dropGone(deleted);
+    const lacking = await lackingAt(relay, objects);
+    if (lacking === undefined) return false;
+    if (relay.mode !== "write") return true;
+    for (const object of objects) {
+      if (!object.chunks.some((id) => lacking.has(id))) continue;
+      if (isWhole(await this.shelf.kept(nameOfObject(object)))) this.transfers.bringAgain(object);
+    }
+    return true;
+  }
+
+  /** A database that fails is told of elsewhere; the next leader, or the next week, does it again. */
+  #try(work: Promise<unknown>): void {
+    const { device, tag } = this.#options.core;
+    work.then(
+      () => device.troubles.storage(`files ${tag}`, undefined),
+      (error: unknown) => {
+        if (!this.#closed) device.troubles.storage(`files ${tag}`, error);
+      },
+    );
+  }
+}
+
+/** Of the files that stay: a member may have made one that goes up of their pieces. */
+const piecesBut = (all: readonly KeptFile[], goes: (file: KeptFile) => boolean): Set<BlobId> =>
+  new Set(all.flatMap((file) => (goes(file) ? [] : file.object.chunks)));
+
+const objectsIn = ({ operations }: Pick<ReadyEntry, "operations">): readonly ObjectRef[] =>
+  operations.flatMap((operation) => {
+    const file = operation.kind === fileKind ? fileOf(operation) : undefined;
+    return file === undefined ? [] : objectsOf(file);
+  });
+
+/** Renews what is there, and tells what is not; undefined if there is no answer. */
+export async function lackingAt(
+  relay: Session,
+  objects: readonly ObjectRef[],
+): Promise<ReadonlySet<BlobId> | undefined> {
+  const chunks = objects.flatMap((object) => object.chunks);
+  const lacking = new Set<BlobId>();
+  for (let at = 0; at < chunks.length; at += blobListMax) {
+    const blobs = chunks.slice(at, at + blobListMax);
+    const answer = await relay.askForBlob({ type: "keep", blobs });
+    if (answer.type !== "lacking") return undefined;
+    for (const id of answer.blobs) lacking.add(id);
+  }
+  return lacking;
+}
+
+function deletedAt(operation: RawOperation): number | undefined {
+  if (operation.kind !== deleteKind) return undefined;
+  const understood = understandAmendment(operation);
+  return understood.kind === "known" && understood.op.kind === "delete"
+    ? understood.op.message.lamport
+    : undefined;
+}

@@ -1,0 +1,64 @@
+/**
+ * Files that stand in notes. The text names one by the hash of its pieces, so that no copy of the text, also a
+ * published one, can open it; the key stands in the log, as an operation `0x38` of the note. By that operation
+ * every device knows that the file is to be kept alive (leader-files.ts).
+ */
+import { type AttachedFile, encodeFile, nameOfObject } from "@skein/shared/chat/file.ts";
+import { orderKey } from "@skein/shared/chat/order-key.ts";
+import { filesAfter, filesBefore } from "@skein/shared/device/file-rows.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+const readAtOnce = 256;
+
+export class NoteFiles {
+  readonly #core: SpaceCore;
+  readonly #note: DocumentId;
+  readonly #known = new Map<string, AttachedFile>();
+
+  constructor(core: SpaceCore, note: DocumentId) {
+    this.#core = core;
+    this.#note = note;
+  }
+
+  /** Before the text names them: `SpaceFiles.say` was told of them. */
+  async attach(files: readonly AttachedFile[]): Promise<void> {
+    // There is no message that they belong to.
+    const operations = files.map((file, at) =>
+      encodeFile({ ...file, back: at + 1, standsIn: false }),
+    );
+    await this.#core.append(this.#note, () => operations);
+    this.#learn(files);
+  }
+
+  /** Undefined if nobody has put it into this space. What was copied from another note is that one's. */
+  async find(name: string): Promise<AttachedFile | undefined> {
+    const { device, tag } = this.#core;
+    if (this.#known.has(name)) return this.#known.get(name);
+    const own = await device.kv.read([stores.files], (tx) =>
+      filesBefore(tx, tag, this.#note, undefined, Number.MAX_SAFE_INTEGER),
+    );
+    this.#learn(own.map(({ file }) => file));
+    let after: Parameters<typeof filesAfter>[2];
+    while (!this.#known.has(name)) {
+      const from = after;
+      const others = await device.kv.read([stores.files], (tx) =>
+        filesAfter(tx, tag, from, readAtOnce),
+      );
+      const last = others.at(-1);
+      if (last === undefined) return undefined;
+      this.#learn(
+        others.map(({ file }) => file).filter((file) => nameOfObject(file.object) === name),
+      );
+      after = [last.channel, orderKey(last)];
+    }
+    return this.#known.get(name);
+  }
+
+  #learn(files: readonly AttachedFile[]): void {
+    for (const { name, object, preview } of files) {
+      this.#known.set(nameOfObject(object), { name, object, preview });
+    }
+  }
+}

@@ -1,0 +1,238 @@
+/**
+ * Asking to come into a space, from the side of who asks (docs/protocol.md section 10.4). What was asked stands among
+ * the person's own settings, so that each of their devices waits for the answer, and finds it whenever it is given.
+ */
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import { introductionPayload, makeReplicaCertificate } from "@skein/shared/crypto/identity.ts";
+import { type Asked, askedKey, encodeAsked } from "@skein/shared/space/asked.ts";
+import {
+  answerSecretOf,
+  answerTopic,
+  anteroomOf,
+  noRequest,
+  openAnswer,
+  requestTopic,
+  sealRequest,
+} from "@skein/shared/space/asking.ts";
+import { formatInviteLink, inviteCodeHash } from "@skein/shared/space/invite-link.ts";
+import { seedBytes } from "@skein/shared/crypto/access-keys.ts";
+import { Anteroom } from "../../transport/anteroom.ts";
+import { relayOrigin } from "../../transport/address.ts";
+import type { RelayTransport } from "../../transport/relay-transport.ts";
+import type { InviteRefusal } from "../api/invites.ts";
+import { allAsked } from "./asked-rows.ts";
+import type { Device } from "../device.ts";
+import { requestLifeMs } from "./front-desk.ts";
+import type { OwnIdentity } from "../devices/identity.ts";
+import { entranceOf, type Entrance, type FoundInvite, findInvite, refusal } from "./invites.ts";
+import { type Observable, Soon } from "../observable.ts";
+import type { PersonalSettings } from "../settings.ts";
+
+/** Writes down that this person asks; the tab that leads does the rest. */
+export async function ask(
+  device: Device,
+  personal: PersonalSettings,
+  { link, preview, relay, asking }: FoundInvite,
+): Promise<"asked" | InviteRefusal> {
+  if (asking === undefined) return refusal("damaged", "nobody is asked by it");
+  const asked: Asked = {
+    ...{ state: "new", atMs: device.env.clock.now(), seed: device.env.random.bytes(seedBytes) },
+    ...{ token: link, relay, anteroom: asking.secret, desk: asking.desk, role: preview.role },
+    ...{ spaceName: preview.space, inviterName: preview.inviter },
+  };
+  await personal.set(askedKey(inviteCodeHash(device.suite, link.code)), encodeAsked(asked));
+  return "asked";
+}
+
+export interface AskingOptions {
+  readonly device: Device;
+  readonly personal: Observable<PersonalSettings | undefined>;
+  readonly me: () => OwnIdentity;
+  readonly transport: Pick<RelayTransport, "add" | "remove">;
+  /** Somebody has let this person in. */
+  readonly enter: (entrance: Entrance) => Promise<void>;
+}
+
+interface Waiting {
+  readonly asked: Asked;
+  readonly room: Anteroom;
+  readonly answerSecret: Uint8Array;
+}
+
+const lookEveryMs = 100;
+/** A request that is taken back has so long to reach the relay. */
+const farewellMs = 10_000;
+/** Whether the link still stands. */
+const readLinkEveryMs = 3_600_000;
+
+export class Asking {
+  readonly #options: AskingOptions;
+  readonly #waiting = new Map<string, Waiting>();
+  readonly #look: Soon;
+  readonly #undo: (() => void)[];
+  readonly #readAtMs = new Map<string, number>();
+  #unfollow: () => void = () => {};
+  #looking = false;
+  #again = false;
+  #closed = false;
+
+  constructor(options: AskingOptions) {
+    this.#options = options;
+    this.#look = new Soon(
+      () => void this.#run(),
+      (run) => setTimeout(run, lookEveryMs),
+    );
+    const again = setInterval(() => {
+      if (this.#waiting.size > 0) this.#look.ask();
+    }, readLinkEveryMs);
+    this.#undo = [options.personal.subscribe(() => this.#follow()), () => clearInterval(again)];
+    this.#follow();
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#unfollow();
+    for (const undo of this.#undo) undo();
+    for (const { room } of this.#waiting.values()) room.close();
+  }
+
+  #follow(): void {
+    this.#unfollow();
+    const ask = () => this.#look.ask();
+    this.#unfollow = this.#options.personal.get()?.changed.subscribe(ask) ?? (() => {});
+    ask();
+  }
+
+  async #run(): Promise<void> {
+    this.#again = this.#looking;
+    const personal = this.#options.personal.get();
+    if (this.#looking || this.#closed || personal === undefined) return;
+    this.#looking = true;
+    const { troubles } = this.#options.device;
+    try {
+      await personal.ready;
+      await this.#compare(personal);
+      troubles.storage("asked", undefined);
+    } catch (error) {
+      troubles.storage("asked", error);
+    } finally {
+      this.#looking = false;
+    }
+    if (this.#again) this.#look.ask();
+  }
+
+  async #compare(personal: PersonalSettings): Promise<void> {
+    const isOpen = ({ state }: Asked) => state === "new" || state === "waiting";
+    const all = new Map(allAsked(personal.bytes).filter(([, asked]) => isOpen(asked)));
+    for (const [key, waiting] of this.#waiting) {
+      const asked = all.get(key);
+      // Asked anew, or the link leads to another anteroom since keys have changed.
+      if (asked === undefined || !isSame(asked, waiting.asked)) {
+        await this.#leave(key, waiting);
+      }
+    }
+    for (const [key, asked] of all) {
+      if (this.#closed) return;
+      const waiting = this.#waiting.get(key) ?? (await this.#enter(key, asked));
+      if (waiting === undefined) continue;
+      if (asked.state === "new" && waiting.room.isRead) {
+        await personal.set(key, encodeAsked({ ...asked, state: "waiting" }));
+      }
+      await this.#hear(personal, key, waiting);
+    }
+  }
+
+  async #enter(key: string, asked: Asked): Promise<Waiting | undefined> {
+    const { device, me, transport } = this.#options;
+    const { suite, env, onBug } = device;
+    const relay = relayOrigin(asked.relay);
+    if (relay === undefined) return undefined;
+    const space = await anteroomOf(suite, asked.anteroom);
+    const pair = await suite.signingPairFromSeed(asked.seed);
+    const room = await Anteroom.open({
+      ...{ env, suite, space, pair, onBug, onChanged: () => this.#look.ask() },
+    });
+    const answerSecret = await answerSecretOf(suite, asked);
+    const { name, device: own, deviceCertificate } = me();
+    const certificate = await makeReplicaCertificate(
+      ...([suite, own.signing, space.tag, pair.publicKey] as const),
+    );
+    const request = await sealRequest(
+      suite,
+      asked.desk,
+      { anteroom: space.tag, asker: room.replica },
+      { name, answerSecret, introduction: introductionPayload(deviceCertificate, certificate) },
+    );
+    if (request === undefined) return undefined;
+    // Under the time of when it was asked: each device of the person says the same once.
+    await room.put(requestTopic, request, asked.atMs);
+    const waiting = { asked, room, answerSecret };
+    this.#waiting.set(key, waiting);
+    // One that was taken back a moment ago may be there still.
+    transport.remove(space.tag);
+    transport.add(room.access, [relay]);
+    return waiting;
+  }
+
+  async #hear(personal: PersonalSettings, key: string, waiting: Waiting): Promise<void> {
+    const { device, enter } = this.#options;
+    const { asked, room, answerSecret } = waiting;
+    const place = { anteroom: room.access.tag, asker: room.replica };
+    for (const { plain } of await room.read(answerTopic(room.replica))) {
+      const answer = await openAnswer(device.suite, place, answerSecret, plain);
+      if (answer === undefined) continue;
+      if (answer.kind === "declined") return this.#end(personal, key, asked, "declined");
+      const relay = relayOrigin(asked.relay) ?? device.relay;
+      const entrance = await entranceOf(device, answer.keys, relay, asked.spaceName);
+      if ("kind" in entrance) continue;
+      await enter(entrance);
+      await personal.set(key, "");
+      return;
+    }
+    await this.#readLink(personal, key, asked);
+  }
+
+  /** It may have been revoked, or lead elsewhere. */
+  async #readLink(personal: PersonalSettings, key: string, asked: Asked): Promise<void> {
+    const { device } = this.#options;
+    const now = device.env.clock.now();
+    if (now > asked.atMs + requestLifeMs) return this.#end(personal, key, asked, "closed");
+    const readAtMs = this.#readAtMs.get(key) ?? asked.atMs;
+    if (now < readAtMs + readLinkEveryMs) return;
+    this.#readAtMs.set(key, now);
+    const found = await findInvite(device, [], formatInviteLink(asked.relay, asked.token));
+    if (!("preview" in found)) {
+      if (found.reason === "unknown or revoked") await this.#end(personal, key, asked, "closed");
+      return;
+    }
+    const { asking } = found;
+    if (asking === undefined || equalBytes(asking.secret, asked.anteroom)) return;
+    const moved = { ...asked, anteroom: asking.secret, desk: asking.desk };
+    await personal.set(key, encodeAsked(moved));
+  }
+
+  #end(
+    personal: PersonalSettings,
+    key: string,
+    asked: Asked,
+    state: "declined" | "closed",
+  ): Promise<void> {
+    return personal.set(key, encodeAsked({ ...asked, state }));
+  }
+
+  async #leave(key: string, { room }: Waiting): Promise<void> {
+    this.#waiting.delete(key);
+    await room.put(requestTopic, noRequest);
+    setTimeout(() => {
+      if (this.#closed) return;
+      const isBack = [...this.#waiting.values()].some(
+        (each) => each.room.access.tag === room.access.tag,
+      );
+      if (!isBack) this.#options.transport.remove(room.access.tag);
+      room.close();
+    }, farewellMs);
+  }
+}
+
+const isSame = (one: Asked, other: Asked): boolean =>
+  equalBytes(one.seed, other.seed) && equalBytes(one.anteroom, other.anteroom);

@@ -1,0 +1,271 @@
+/**
+ * Who asks to come in, for the tab that leads on an owner's device (docs/protocol.md section 10.4): it waits in the
+ * anteroom of each link by which one asks, and leaves the answers there. What is open follows from the space's log
+ * and from the anteroom, so another tab, or another owner, goes on where this one ends.
+ */
+import type { Malformed } from "@skein/shared/bytes/malformed.ts";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { type Role, seedBytes, seedsForRole } from "@skein/shared/crypto/access-keys.ts";
+import type { AgreementPair } from "@skein/shared/crypto/suite.ts";
+import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import {
+  answerTopic,
+  anteroomOf,
+  decodeDesk,
+  type Desk,
+  inviteOfDesk,
+  openAnswer,
+  type OpenedRequest,
+  openRequest,
+  requestTopic,
+  sealAnswer,
+} from "@skein/shared/space/asking.ts";
+import type { InviteId } from "@skein/shared/space/membership-operation.ts";
+import type { Invite } from "@skein/shared/space/membership.ts";
+import { understandSetting } from "@skein/shared/space/setting.ts";
+import { Anteroom } from "../../transport/anteroom.ts";
+import type { RelayTransport } from "../../transport/relay-transport.ts";
+import type { Device } from "../device.ts";
+import { addressesToHand, keysToHand } from "../keys/key-record.ts";
+import { codeOfGiven } from "./invite-rows.ts";
+import { type Observable, Soon } from "../observable.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+/** A request that nobody has answered is over then, for both sides. */
+export const requestLifeMs = 30 * 86_400_000;
+
+export interface DeskFact {
+  readonly invite: InviteId;
+  readonly asking: readonly AskerFact[];
+}
+
+export interface AskerFact {
+  readonly asker: ReplicaId;
+  readonly member: MemberId;
+  readonly name: string;
+  readonly atMs: number;
+  readonly role: Role;
+}
+
+export interface FrontDeskOptions {
+  readonly device: Device;
+  readonly cores: Observable<readonly SpaceCore[]>;
+  readonly transport: Pick<RelayTransport, "add" | "remove" | "session">;
+  readonly onChanged: () => void;
+}
+
+interface OpenDesk {
+  readonly core: SpaceCore;
+  readonly invite: Invite;
+  readonly desk: Desk;
+  readonly agreement: AgreementPair;
+  readonly room: Anteroom;
+  requests: readonly { readonly fact: AskerFact; readonly request: OpenedRequest }[];
+}
+
+const lookEveryMs = 50;
+/** Of one link. Whoever floods it hides nobody for ever: those who came first stand first. */
+const askersMax = 200;
+
+export class FrontDesk {
+  readonly #options: FrontDeskOptions;
+  readonly #desks = new Map<InviteId, OpenDesk>();
+  readonly #followed = new Map<SpaceCore, () => void>();
+  readonly #look: Soon;
+  readonly #undo: () => void;
+  #looking = false;
+  #again = false;
+  #closed = false;
+
+  constructor(options: FrontDeskOptions) {
+    this.#options = options;
+    this.#look = new Soon(
+      () => void this.#run(),
+      (run) => setTimeout(run, lookEveryMs),
+    );
+    this.#undo = options.cores.subscribe(() => this.#follow());
+    this.#follow();
+  }
+
+  /** All links by which one asks to come in there, with who does. */
+  facts(space: SpaceTag): readonly DeskFact[] {
+    return [...this.#desks.values()]
+      .filter(({ core }) => core.tag === space)
+      .map(({ invite, requests }) => ({
+        invite: invite.invite,
+        asking: requests.map(({ fact }) => fact),
+      }));
+  }
+
+  /** False where it could not be told now: then they go on asking. */
+  async answer(space: SpaceTag, asker: ReplicaId, letsIn: boolean): Promise<boolean> {
+    const { device, transport } = this.#options;
+    for (const { core, room, requests, invite } of this.#desks.values()) {
+      const asked = requests.find(({ fact }) => fact.asker === asker);
+      if (core.tag !== space || asked === undefined) continue;
+      if (transport.session(room.access.tag) === undefined) return false;
+      const answer = letsIn
+        ? ({ kind: "let in", keys: await keysFor(core, invite.role) } as const)
+        : ({ kind: "declined" } as const);
+      const place = { anteroom: room.access.tag, asker };
+      const { answerSecret } = asked.request;
+      const { suite, env } = device;
+      await room.put(
+        answerTopic(asker),
+        await sealAnswer(suite, env.random, place, answerSecret, answer),
+      );
+      this.#look.ask();
+      return true;
+    }
+    return false;
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#undo();
+    for (const undo of this.#followed.values()) undo();
+    for (const { room } of this.#desks.values()) room.close();
+  }
+
+  #follow(): void {
+    const cores = this.#options.cores.get();
+    const ask = () => this.#look.ask();
+    for (const [core, undo] of this.#followed) {
+      if (cores.includes(core)) continue;
+      undo();
+      this.#followed.delete(core);
+    }
+    for (const core of cores) {
+      if (core.record.get().kind !== "shared" || this.#followed.has(core)) continue;
+      const undo = [
+        core.membership.subscribe(ask),
+        core.record.subscribe(ask),
+        core.onMissed.on(ask),
+        core.onApplied.on((entries) => {
+          if (entries.some(({ document }) => document === core.documents.settings)) ask();
+        }),
+      ];
+      this.#followed.set(core, () => undo.forEach((each) => each()));
+    }
+    ask();
+  }
+
+  async #run(): Promise<void> {
+    this.#again = this.#looking;
+    if (this.#looking || this.#closed) return;
+    this.#looking = true;
+    const { troubles } = this.#options.device;
+    try {
+      await this.#open();
+      for (const desk of this.#desks.values()) desk.requests = await this.#requestsAt(desk);
+      this.#options.onChanged();
+      troubles.storage("front desk", undefined);
+    } catch (error) {
+      troubles.storage("front desk", error);
+    } finally {
+      this.#looking = false;
+    }
+    if (this.#again) this.#look.ask();
+  }
+
+  /** Opens the anterooms of links that stand, and lets go of all others. */
+  async #open(): Promise<void> {
+    const { device, transport } = this.#options;
+    const standing = new Set<InviteId>();
+    for (const core of this.#followed.keys()) {
+      for (const [invite, desk] of await desksOf(core)) {
+        if (this.#closed) return;
+        const { invite: id } = invite;
+        standing.add(id);
+        const held = this.#desks.get(id);
+        if (held !== undefined && sameDesk(held.desk, desk)) continue;
+        if (held !== undefined) this.#shut(held);
+        const { suite, env, onBug } = device;
+        const room = await Anteroom.open({
+          ...{ env, suite, onBug, onChanged: () => this.#look.ask() },
+          space: await anteroomOf(suite, desk.secret),
+          pair: await suite.newSigningPair(),
+        });
+        const agreement = await suite.agreementPairFromSeed(desk.agreementSeed);
+        this.#desks.set(id, { core, invite, desk, agreement, room, requests: [] });
+        transport.add(room.access, core.record.get().relays);
+      }
+    }
+    for (const [id, desk] of this.#desks) if (!standing.has(id)) this.#shut(desk);
+  }
+
+  #shut({ invite, room }: OpenDesk): void {
+    this.#desks.delete(invite.invite);
+    this.#options.transport.remove(room.access.tag);
+    room.close();
+  }
+
+  async #requestsAt(desk: OpenDesk): Promise<OpenDesk["requests"]> {
+    const { suite, env } = this.#options.device;
+    const { core, room, agreement, invite } = desk;
+    const found: OpenDesk["requests"][number][] = [];
+    const oldestMs = env.clock.now() - requestLifeMs;
+    const left = [...(await room.read(requestTopic))].sort((a, b) => a.number - b.number);
+    for (const { from: asker, number: atMs, plain } of left) {
+      if (found.length >= askersMax) break;
+      if (atMs < oldestMs) continue;
+      const place = { anteroom: room.access.tag, asker };
+      const known = desk.requests.find(({ fact }) => fact.asker === asker && fact.atMs === atMs);
+      const request = known?.request ?? (await openRequest(suite, agreement, place, plain));
+      if (request === undefined) continue;
+      const { memberId: member } = request.introduction;
+      const isHere = core.membership.get().members.get(member)?.hasLeft === false;
+      const answers = isHere ? [] : await room.read(answerTopic(asker));
+      const answered = await Promise.all(
+        answers.map((each) => openAnswer(suite, place, request.answerSecret, each.plain)),
+      );
+      if (isHere || answered.some((answer) => answer !== undefined)) continue;
+      const fact = { asker, member, atMs, name: request.name, role: invite.role };
+      found.push({ fact, request });
+    }
+    return found;
+  }
+}
+
+/** An invite for one, at no relay. */
+async function keysFor(core: SpaceCore, role: Role) {
+  const { suite, env } = core.device;
+  const inviteSeed = env.random.bytes(seedBytes);
+  const { publicKey } = await suite.signingPairFromSeed(inviteSeed);
+  const codeHash = codeOfGiven;
+  const said = { publicKey, role, expiresMs: undefined, uses: 1, codeHash };
+  await core.appendMembership({ kind: "invite", ...said });
+  const record = core.record.get();
+  return {
+    ...{ seeds: seedsForRole(record.seeds, role), ...keysToHand(record), inviteSeed },
+    addresses: addressesToHand(record.relays),
+  };
+}
+
+/** Of links that stand, where this device may answer; each as its author has said it last. */
+async function desksOf(core: SpaceCore): Promise<readonly (readonly [Invite, Desk])[]> {
+  const { device, tag, documents } = core;
+  const { seeds, removed, left } = core.record.get();
+  const { invites, memberByReplica } = core.membership.get();
+  const isOwner = seeds.role === "owner" && removed === undefined && left === undefined;
+  const now = device.env.clock.now();
+  const standing = invites.filter(
+    ({ revoked, expiresMs = now }) => !revoked && expiresMs > now - requestLifeMs,
+  );
+  if (!isOwner || standing.length === 0) return [];
+  const desks = new Map<Invite, Desk | Malformed>();
+  const said = await device.models.operations(tag, documents.settings);
+  for (const operation of said.toSorted((a, b) => a.lamport - b.lamport)) {
+    const setting = understandSetting(operation);
+    if (setting.kind !== "known") continue;
+    const id = inviteOfDesk(setting.op.key);
+    const author = memberByReplica.get(operation.id.replica);
+    const invite = standing.find((each) => each.invite === id && each.by === author);
+    if (invite !== undefined) desks.set(invite, decodeDesk(setting.op.value ?? new Uint8Array()));
+  }
+  return [...desks].flatMap(([invite, desk]) => (isMalformed(desk) ? [] : [[invite, desk]]));
+}
+
+const sameDesk = (a: Desk, b: Desk): boolean =>
+  a.secret.every((byte, at) => byte === b.secret[at]) &&
+  a.agreementSeed.every((byte, at) => byte === b.agreementSeed[at]);

@@ -1,0 +1,61 @@
+/** The invites of a space, as people see them listed. What makes and uses them loads when it is asked for. */
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import type { Invite } from "@skein/shared/space/membership.ts";
+import type { AskerRow, InviteRow } from "../api/invites.ts";
+import { derived, type Observable, sameValue } from "../observable.ts";
+import { shownMs } from "../shown-ms.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import type { LeaderStatus } from "../tabs/status.ts";
+
+/** Stands for the code of an invite that is at no relay: it was given to one person, who had asked. */
+export const codeOfGiven = new Uint8Array(16);
+
+export const isGiven = ({ codeHash }: Pick<Invite, "codeHash">): boolean =>
+  equalBytes(codeHash, codeOfGiven);
+
+export function inviteRows(
+  core: SpaceCore,
+  status: Observable<LeaderStatus>,
+): Observable<readonly InviteRow[]> {
+  return derived(
+    [
+      core.membership,
+      core.record,
+      derived([status], ({ desks }) => desks.get(core.tag), sameValue),
+    ],
+    ({ invites }, { links }, desks = []) =>
+      invites
+        .filter((invite) => !isGiven(invite))
+        .map(({ invite, role, expiresMs, usesAllowed, usesMade, revoked }) => ({
+          id: invite,
+          role,
+          expiresMs: expiresMs && shownMs(expiresMs),
+          usesAllowed,
+          usesMade,
+          revoked,
+          asks:
+            desks.some((desk) => desk.invite === invite) ||
+            links.some((each) => each.invite === invite && each.asks === true),
+          url: links.find((each) => each.invite === invite)?.url,
+        })),
+    sameValue,
+  );
+}
+
+export const askerRows = (
+  core: SpaceCore,
+  status: Observable<LeaderStatus>,
+): Observable<readonly AskerRow[]> =>
+  derived(
+    [core.membership, status],
+    ({ members }, { desks }) =>
+      (desks.get(core.tag) ?? [])
+        .flatMap(({ asking }) => asking)
+        .map(({ asker, member, name, role, atMs }): AskerRow => {
+          const before = members.get(member);
+          const wasHere = before && (before.removedBy === undefined ? "left" : "removed");
+          return { id: asker, member, name, role, atMs: shownMs(atMs), wasHere };
+        })
+        .toSorted((a, b) => a.atMs - b.atMs),
+    sameValue,
+  );

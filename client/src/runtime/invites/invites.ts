@@ -1,0 +1,416 @@
+/**
+ * Invites, from both ends: making a link and putting its sealed bundle at the relay; reading a link
+ * without using it up; and joining with the keys it leads to. Requests carry the hash of the link's code
+ * and never its secret; nothing of a link is logged.
+ */
+import { equalBytes, fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { seedBytes, seedsForRole } from "@skein/shared/crypto/access-keys.ts";
+import type { Env } from "@skein/shared/env.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { decodeHandCode, encodeHandCode, parseHandCode } from "@skein/shared/sync/hand-code.ts";
+import { type AccessStatement, verifyCertificateChain } from "@skein/shared/protocol/access.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
+import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
+import { anteroomOf, type Desk, deskKey, encodeDesk, newDesk } from "@skein/shared/space/asking.ts";
+import { encodeSetting } from "@skein/shared/space/setting.ts";
+import {
+  type AskingAt,
+  type BundleRefusal,
+  type InviteKeys,
+  type InvitePreview as BundlePreview,
+  openKeys,
+  openPreview,
+  sealKeys,
+  sealPreview,
+} from "@skein/shared/space/invite-bundle.ts";
+import {
+  formatInviteLink,
+  inviteCodeHash,
+  type InviteLink as ParsedLink,
+  type InviteToken,
+  newInviteToken,
+  parseInviteLink,
+} from "@skein/shared/space/invite-link.ts";
+import {
+  formatHandInvite,
+  type HandInvite,
+  parseHandInvite,
+} from "@skein/shared/space/hand-invite.ts";
+import { type InviteId, inviteId } from "@skein/shared/space/membership-operation.ts";
+import { seedsFit } from "@skein/shared/space/rotation.ts";
+import { mayInvite } from "@skein/shared/space/membership.ts";
+import {
+  inviteAddress,
+  type RelayOrigin,
+  relayName,
+  relayOrigin,
+} from "../../transport/address.ts";
+import type { InviteLink, InviteOptions, InvitePreview, InviteRefusal } from "../api/invites.ts";
+import type { Role } from "../api/members.ts";
+import type { HandAnswer } from "../api/sync.ts";
+import type { Device } from "../device.ts";
+import { addressesToHand, keysToHand } from "../keys/key-record.ts";
+import { DeviceSettingsRecord } from "../device-settings.ts";
+import type { LeaderLink } from "../tabs/leader-link.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceRecord } from "../spaces/space-records.ts";
+import { showToken } from "../spaces/space-tokens.ts";
+import { shownMs } from "../shown-ms.ts";
+
+/** What relays take, less what two clocks may differ. */
+const relayLifeMsMax = limits.inviteLifeMsMax - 86_400_000;
+/** A relay that is there answers within moments. */
+const fetchWithinMs = 10_000;
+
+type Failed = { readonly kind: "failed"; readonly detail: string };
+
+// Making
+
+export async function createInvite(
+  core: SpaceCore,
+  link: LeaderLink,
+  options: InviteOptions,
+): Promise<InviteLink | Failed> {
+  const { device, tag } = core;
+  const { env } = device;
+  const { members } = core.membership.get();
+  const own = members.get(core.me)?.role ?? core.record.get().seeds.role;
+  if (!mayInvite(own, options.role)) {
+    return { kind: "failed", detail: `as ${own} you cannot invite an ${options.role}` };
+  }
+  const { role, expiresMs, asks = false } = options;
+  // People decide about each who asks.
+  const uses = asks ? undefined : options.uses;
+  const sealed = await sealInvite(core, role, expiresMs, { asks });
+  const { token, inviteSeed: seed, codeHash, publicKey, preview, keys, desk } = sealed;
+  const underKeys = core.record.get().certificates.length;
+  // The relay first: without it the link would lead nowhere, and nothing has been said yet.
+  const answer = await link.ask({
+    kind: "invite",
+    space: tag,
+    codeHash,
+    expiresMs: expiryAtRelay(env, expiresMs),
+    uses: uses ?? 0,
+    preview,
+    keys,
+  });
+  if (answer.kind === "refused") return { kind: "failed", detail: answer.detail };
+  const id = inviteId(publicKey);
+  if (desk !== undefined) {
+    const brought = await bringAnteroom(device, answer.relay, desk);
+    if (brought.kind === "refused") {
+      await link.ask({ kind: "uninvite", space: tag, codeHash });
+      return { kind: "failed", detail: brought.detail };
+    }
+    await tellOfDesk(core, id, desk);
+  }
+  await core.appendMembership({ kind: "invite", publicKey, role, expiresMs, uses, codeHash });
+  const url = formatInviteLink(answer.relay, token);
+  // Nobody comes in by the link itself where one asks.
+  const made = { invite: id, url, underKeys, ...(asks ? { asks } : { seed }) };
+  await core.changeRecord((record) => ({ ...record, links: [...record.links, made] }));
+  return { kind: "link", id, url };
+}
+
+/** Other owners' devices hear of who asks by it, too. */
+export const tellOfDesk = (core: SpaceCore, invite: InviteId, desk: Desk) =>
+  core.append(core.documents.settings, () => [
+    encodeSetting({ key: deskKey(invite), value: encodeDesk(desk) }),
+  ]);
+
+/** Where new spaces take an operator's token, whoever asks has none. */
+export async function bringAnteroom(device: Device, relay: RelayOrigin, { secret }: Desk) {
+  const { certificate } = await anteroomOf(device.suite, secret);
+  const { spaceTokens } = await new DeviceSettingsRecord(device.kv).read();
+  return showToken(device, relay, spaceTokens?.[relay] ?? "", certificate);
+}
+
+/** A relay keeps nothing for ever; what never expires here is to be made anew after a year. */
+export const expiryAtRelay = ({ clock }: Env, expiresMs: number | undefined): number =>
+  Math.min(expiresMs ?? Number.POSITIVE_INFINITY, clock.now() + relayLifeMsMax);
+
+const byHandLifeMs = 3_600_000;
+
+/** For one person who is near, where no relay can keep a link. They answer it with a code. */
+export async function inviteByHand(core: SpaceCore, link: LeaderLink): Promise<HandAnswer> {
+  const offer = await link.askByHand(core.tag, undefined);
+  if (offer.kind !== "code") return offer;
+  const { env } = core.device;
+  const expiresMs = env.clock.now() + byHandLifeMs;
+  const { token, codeHash, publicKey, preview, keys } = await sealInvite(core, "editor", expiresMs);
+  const uses = 1;
+  await core.appendMembership({
+    ...{ kind: "invite", publicKey, role: "editor", expiresMs, uses, codeHash },
+  });
+  const carried = parseHandCode(offer.code);
+  if (typeof carried === "string") throw new Error(`an offer that is ${carried}`);
+  const code = formatHandInvite({ token, preview, keys, offer: encodeHandCode(carried) });
+  return { kind: "code", code };
+}
+
+export interface SealedAnew {
+  /** Of one that is put again. */
+  readonly token?: InviteToken;
+  readonly inviteSeed?: Uint8Array | undefined;
+  /** Whoever uses it asks, and is given no key. */
+  readonly asks?: boolean;
+  /** Content keys that are left out. */
+  readonly without?: readonly Uint8Array[];
+}
+
+/** An invite's keys, and all that opens the space, sealed under its secret. */
+export async function sealInvite(
+  core: SpaceCore,
+  role: Role,
+  expiresMs: number | undefined,
+  made: SealedAnew = {},
+) {
+  const { suite, env } = core.device;
+  const record = core.record.get();
+  const { seeds, relays, certificates } = record;
+  const { without = [] } = made;
+  const contentKeys = record.contentKeys.filter(
+    (key) => !without.some((each) => equalBytes(each, key)),
+  );
+  const token = made.token ?? newInviteToken(env.random);
+  const inviteSeed = made.inviteSeed ?? env.random.bytes(seedBytes);
+  const desk = made.asks === true ? newDesk(env.random) : undefined;
+  const agreement = desk && (await suite.agreementPairFromSeed(desk.agreementSeed));
+  const { publicKey } = await suite.signingPairFromSeed(inviteSeed);
+  const preview = await sealPreview(suite, env.random, token, {
+    spaceName: core.membership.get().spaceName ?? core.record.get().name,
+    inviterName: core.identity().name,
+    role,
+    expiresMs,
+    ...(desk && agreement && { asking: { secret: desk.secret, desk: agreement.publicKey } }),
+  });
+  const keys =
+    desk === undefined
+      ? await sealKeys(suite, env.random, token, {
+          seeds: seedsForRole(seeds, role),
+          ...keysToHand({ certificates, contentKeys }),
+          inviteSeed,
+          addresses: addressesToHand(relays),
+        })
+      : new Uint8Array();
+  const codeHash = inviteCodeHash(suite, token.code);
+  return { token, inviteSeed, codeHash, publicKey, preview, keys, desk };
+}
+
+export async function revokeInvite(
+  core: SpaceCore,
+  link: LeaderLink,
+  id: string,
+): Promise<{ readonly kind: "done" } | Failed> {
+  const offered = core.membership.get().invites.filter(({ invite }) => invite === id);
+  const [first] = offered;
+  if (first === undefined) return { kind: "failed", detail: "there is no such invite" };
+  for (const { codeHash } of offered) {
+    const answer = await link.ask({ kind: "uninvite", space: core.tag, codeHash });
+    if (answer.kind === "refused") return { kind: "failed", detail: answer.detail };
+  }
+  await core.appendMembership({ kind: "revoke", publicKey: fromHex(first.invite) });
+  return { kind: "done" };
+}
+
+// Using
+
+export interface FoundInvite {
+  readonly preview: InvitePreview;
+  readonly link: ParsedLink;
+  readonly relay: RelayOrigin;
+  /** Of an invite that was carried by hand, and is at no relay. */
+  readonly keys?: Uint8Array;
+  /** Where one asks to come in. */
+  readonly asking?: AskingAt | undefined;
+}
+
+/** Looks at what a link leads to. Uses nothing up. */
+export async function findInvite(
+  device: Device,
+  cores: readonly SpaceCore[],
+  text: string,
+): Promise<FoundInvite | InviteRefusal> {
+  const carried = parseHandInvite(text);
+  if (typeof carried === "string") return refusal(carried, "");
+  if (carried !== undefined) return readCarried(device, cores, carried);
+  const link = parseInviteLink(text);
+  if (link.kind === "refusal") {
+    return link.reason === "not a link"
+      ? refusal("not a link", "")
+      : refusal("damaged", link.reason === "incomplete" ? "its end is missing" : "");
+  }
+  const relay = link.origin === undefined ? device.relay : relayOrigin(link.origin);
+  if (relay === undefined) return refusal("damaged", "its address cannot be read");
+  const codeHash = inviteCodeHash(device.suite, link.code);
+  const mine = spaceOfCode(cores, codeHash);
+  const sealed = await request(device, relay, codeHash, "GET");
+  if (!(sealed instanceof Uint8Array)) return sealed;
+  const opened = await openPreview(device.suite, link, sealed);
+  if (typeof opened === "string") return refusalOfBundle(opened);
+  return { preview: previewOf(opened, mine, relay), link, relay, asking: opened.asking };
+}
+
+async function readCarried(
+  device: Device,
+  cores: readonly SpaceCore[],
+  { token, preview, keys, offer }: HandInvite,
+): Promise<FoundInvite | InviteRefusal> {
+  // The preview opens also where the end of the text is missing: there stands what connects.
+  const code = decodeHandCode(offer);
+  if (typeof code === "string") return refusal(code, "");
+  if (isMalformed(parseWhisper(code.whisper))) return refusal("damaged", "its end is missing");
+  const opened = await openPreview(device.suite, token, preview);
+  if (typeof opened === "string") return refusalOfBundle(opened);
+  // No relay counts this one.
+  if ((opened.expiresMs ?? Number.POSITIVE_INFINITY) < device.env.clock.now()) {
+    return refusal("expired or used up", "");
+  }
+  const mine = spaceOfCode(cores, inviteCodeHash(device.suite, token.code));
+  const link = { kind: "invite link", origin: undefined, ...token } as const;
+  const { relay } = device;
+  return { preview: { ...previewOf(opened, mine, relay), relay: undefined }, link, relay, keys };
+}
+
+/** The record of a space that this device has not kept yet, without its replica. */
+export interface Entrance {
+  readonly tag: SpaceTag;
+  readonly record: Omit<SpaceRecord, "replica">;
+}
+
+/** Fetches the keys, which counts as one use. */
+export async function redeemInvite(
+  device: Device,
+  { preview, link, relay, keys: carried }: FoundInvite,
+): Promise<Entrance | InviteRefusal> {
+  const { suite } = device;
+  const codeHash = inviteCodeHash(suite, link.code);
+  const sealed = carried ?? (await request(device, relay, codeHash, "POST"));
+  if (!(sealed instanceof Uint8Array)) return sealed;
+  const keys = await openKeys(suite, link, sealed);
+  if (typeof keys === "string") return refusalOfBundle(keys);
+  return entranceOf(device, keys, relay, preview.space);
+}
+
+/** @param relay that is known to be reachable from here. */
+export async function entranceOf(
+  device: Device,
+  keys: InviteKeys,
+  relay: RelayOrigin,
+  name: string,
+): Promise<Entrance | InviteRefusal> {
+  const { suite, env } = device;
+  const { seeds, certificates, contentKeys, inviteSeed } = keys;
+  const chain = await verifyCertificateChain(suite, certificates);
+  if (chain.kind === "refused") return refusal("damaged", chain.words);
+  if (!(await fits(device, keys, chain.newest))) {
+    return refusal("damaged", "its keys do not open the space");
+  }
+  // Bundles are views of what was fetched; a record keeps copies.
+  const copies = (list: readonly Uint8Array[]) => list.map((bytes) => bytes.slice());
+  return {
+    tag: chain.space,
+    record: {
+      kind: "shared",
+      name,
+      certificates: copies(certificates),
+      contentKeys: copies(contentKeys),
+      seeds: copySeeds(seeds),
+      relays: relaysOf(relay, keys.addresses),
+      admission: { kind: "joiner", inviteSeed: inviteSeed.slice() },
+      sinceMs: env.clock.now(),
+      links: [],
+    },
+  };
+}
+
+export const refusal = (reason: InviteRefusal["reason"], detail: string): InviteRefusal => ({
+  kind: "refusal",
+  reason,
+  detail,
+});
+
+const previewOf = (
+  { spaceName, inviterName, role, expiresMs, asking }: BundlePreview,
+  mine: SpaceTag | undefined,
+  relay: RelayOrigin,
+): InvitePreview => ({
+  kind: "invite",
+  space: spaceName,
+  inviter: inviterName,
+  role,
+  expiresMs: expiresMs && shownMs(expiresMs),
+  mine,
+  asks: asking !== undefined,
+  relay: relayName(relay),
+});
+
+/** Every member knows the hashes of their space's codes. */
+function spaceOfCode(cores: readonly SpaceCore[], codeHash: Uint8Array): SpaceTag | undefined {
+  return cores.find((core) =>
+    core.membership.get().invites.some((invite) => equalBytes(invite.codeHash, codeHash)),
+  )?.tag;
+}
+
+async function request(
+  { platform, relay: own }: Device,
+  relay: RelayOrigin,
+  codeHash: Uint8Array,
+  method: "GET" | "POST",
+): Promise<Uint8Array | InviteRefusal> {
+  try {
+    const response = await platform.fetch(inviteAddress(relay, toHex(codeHash)), {
+      method,
+      // Nothing that would tell the relay more than it must know.
+      credentials: "omit",
+      referrerPolicy: "no-referrer",
+      cache: "no-store",
+      signal: AbortSignal.timeout(fetchWithinMs),
+    });
+    switch (response.status) {
+      case 200:
+        return new Uint8Array(await response.arrayBuffer());
+      case 404:
+        return refusal("unknown or revoked", "");
+      case 410:
+        return refusal("expired or used up", "");
+      case 429:
+        return refusal("too fast", "");
+      default:
+        return refusal("relay unreachable", `it answered ${response.status}`);
+    }
+  } catch (error) {
+    // A page may speak with relays that its own host names in the content security policy, no others.
+    if (relay !== own) return refusal("other host unreachable", relayName(relay));
+    return refusal("relay unreachable", error instanceof Error ? error.message : String(error));
+  }
+}
+
+const refusalOfBundle = (fault: BundleRefusal): InviteRefusal =>
+  refusal(fault, fault === "damaged" ? "its secret does not fit" : "");
+
+/** Keys that do not belong together would leave the device with a space that it cannot open. */
+export const fits = (
+  { suite }: Device,
+  { seeds }: InviteKeys,
+  newest: AccessStatement,
+): Promise<boolean> => seedsFit(suite, seeds, newest);
+
+export function copySeeds(seeds: InviteKeys["seeds"]): InviteKeys["seeds"] {
+  const read = seeds.read.slice();
+  if (seeds.role === "reader") return { role: "reader", read };
+  const write = seeds.write.slice();
+  if (seeds.role === "editor") return { role: "editor", read, write };
+  return { role: "owner", read, write, admin: seeds.admin.slice() };
+}
+
+/** The one that served the link is known to be reachable from here; others may be somebody's own host. */
+function relaysOf(served: RelayOrigin, addresses: readonly string[]): RelayOrigin[] {
+  const relays = new Set([served]);
+  for (const address of addresses) {
+    const origin = relayOrigin(address);
+    if (origin !== undefined) relays.add(origin);
+  }
+  return [...relays];
+}

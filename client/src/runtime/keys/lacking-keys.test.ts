@@ -1,0 +1,248 @@
+/** Who is given keys of before, and how long a device waits for those that it lacks. */
+import { beforeEach, expect, it } from "vitest";
+import { concatBytes } from "@skein/shared/bytes/bytes.ts";
+import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
+import { openWithKey, sealToKey } from "@skein/shared/crypto/sealing-to-key.ts";
+import type { KeyContent } from "@skein/shared/gossip/whisper-content.ts";
+import {
+  bytesOfId,
+  type DeviceId,
+  type DocumentId,
+  type MemberId,
+  type ReplicaId,
+} from "@skein/shared/id/id.ts";
+import { Prng } from "@skein/shared/simulated/prng.ts";
+import { toySuite } from "@skein/shared/simulated/toy-suite.ts";
+import { encodeEpoch } from "@skein/shared/space/epoch-operation.ts";
+import { Epochs } from "@skein/shared/space/epochs.ts";
+import {
+  encodeMembershipOperation,
+  membershipKinds,
+} from "@skein/shared/space/membership-operation.ts";
+import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
+import { newKeys, openGrants, sealGrants } from "@skein/shared/space/rotation.ts";
+import { HandedKeys } from "./handed-keys.ts";
+import { LackingKeys } from "./lacking-keys.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceRecord } from "../spaces/space-records.ts";
+
+const dice = new Prng(1);
+const suite = toySuite(dice);
+const [ana, dan] = ["a".repeat(32), "d".repeat(32)] as [ReplicaId, ReplicaId];
+const ben = "b".repeat(32) as ReplicaId;
+const [bens, cleos, dans] = ["1", "2", "3"].map((each) => each.repeat(32)) as [
+  MemberId,
+  MemberId,
+  MemberId,
+];
+const device = "e".repeat(32) as DeviceId;
+const document = "f".repeat(32) as DocumentId;
+
+let space: NewSpace;
+beforeEach(async () => {
+  space = await newSpace(suite, dice);
+});
+
+const changed = () =>
+  newKeys(suite, dice, { certificate: space.certificate, admin: space.seeds.admin }, false);
+const newest = ({ certificates }: Awaited<ReturnType<typeof changed>>) =>
+  certificates.at(-1) ?? new Uint8Array();
+
+/** Who has written the entry that is set aside, and whom it removes. */
+interface Removal {
+  readonly by: "owner" | "editor";
+  readonly of: MemberId;
+}
+
+/** Dan lacks keys that ana has, which were made in an entry that she sets aside, and what follows them. */
+async function givenOfAside(
+  hadByRelays: boolean,
+  isLevel: boolean,
+  removal: Removal = { by: "owner", of: dans },
+) {
+  const [before, now, aside] = [await changed(), await changed(), await changed()];
+  const epochs = new Epochs(suite);
+  for (const [at, keys] of [before, now].entries()) {
+    const stamp = { id: { replica: ana, seq: at + 1, index: 0 }, lamport: at + 1 };
+    epochs.take(stamp, encodeEpoch(newest(keys), []));
+  }
+  const asking = await suite.newAgreementPair();
+  const replicas = [{ replica: dan, deviceKeys: { agreement: asking.publicKey } }];
+  const members = new Map([[dans, { id: dans, role: "editor", hasLeft: false, replicas }]]);
+  const owners = removal.by === "owner" ? [bens] : [];
+  const operations = [
+    encodeMembershipOperation({ kind: "remove", member: removal.of, cut: [] }),
+    { kind: membershipKinds.epoch, payload: encodeEpoch(newest(aside), []) },
+  ];
+  const handed = new HandedKeys();
+  const plain = { deps: [], lamport: 1, document, operations };
+  handed.hear([{ replica: ben, seq: 1, plain }], document, device);
+  const contentKeys = [space, before, aside, now].map(({ contentKey }) => contentKey);
+  const had = hadByRelays ? [newest(aside), newest(now)] : [];
+  const record = { certificates: [space.certificate, ...had], contentKeys };
+  const core = {
+    ...{ tag: space.tag, replica: ana, me: "ana", memberOf: () => dans },
+    device: { suite, env: { clock: { now: () => 0 }, random: { fraction: () => 0 } } },
+    identity: () => ({ device: {}, deviceId: device }),
+    handed,
+    record: { get: () => record },
+    membership: { get: () => ({ members, owners, memberByReplica: new Map([[ben, bens]]) }) },
+  } as unknown as SpaceCore;
+  const said: KeyContent[] = [];
+  const whisper = (_to: ReplicaId | undefined, content: KeyContent) => said.push(content);
+  const lacking = new LackingKeys({
+    ...{ core, whisper },
+    ...{ locked: () => new Map(), isLevel: () => isLevel, othersHere: () => 1 },
+  });
+  const logs = [before, aside].map(({ contentKey }) => {
+    return { replica: ana, epoch: epochIdOf(suite, contentKey) };
+  });
+  await lacking.answer(dan, { kind: "lack", attempt: 2, logs }, epochs, []);
+  const [given] = said;
+  if (given?.kind !== "keys") throw new Error("nothing given");
+  const aad = bytesOfId(space.tag);
+  const keys = await openWithKey(suite, asking, given.ephemeral, given.sealed, aad);
+  return { keys, before: before.contentKey, aside: aside.contentKey };
+}
+
+it("gives no keys from entries that it sets aside to whom an owner removes there", async () => {
+  for (const [hadByRelays, isLevel] of [
+    [false, true],
+    [true, false],
+  ] as const) {
+    const { keys, before } = await givenOfAside(hadByRelays, isLevel);
+    expect(keys).toEqual(before);
+  }
+});
+
+it("gives them to all others once it has read all there is: they open what is said of members", async () => {
+  for (const removal of [
+    { by: "owner", of: cleos },
+    { by: "editor", of: dans },
+  ] as const) {
+    const early = await givenOfAside(false, false, removal);
+    expect(early.keys).toEqual(early.before);
+    const { keys, before, aside } = await givenOfAside(false, true, removal);
+    expect(keys).toEqual(concatBytes(before, aside));
+  }
+});
+
+it("gives those that relays have had once it has read all there is: others wrote under them", async () => {
+  const { keys, before, aside } = await givenOfAside(true, true);
+  expect(keys).toEqual(concatBytes(before, aside));
+});
+
+it("waits for no more than a minute, though somebody seals each entry under another key", async () => {
+  let nowMs = 0;
+  const record = { get: () => ({ certificates: [], contentKeys: [] }) };
+  const env = { clock: { now: () => nowMs }, random: dice };
+  const core = { device: { suite, env }, record } as unknown as SpaceCore;
+  const locked = () => new Map([[dan, epochIdOf(suite, Uint8Array.of(nowMs / 1_000))]]);
+  const lacking = new LackingKeys({
+    ...{ core, locked, whisper: () => {} },
+    ...{ isLevel: () => true, othersHere: () => 1 },
+  });
+  for (; nowMs < 60_000; nowMs += 1_000) {
+    await lacking.tick(undefined);
+    expect(lacking.isOver).toBe(false);
+  }
+  expect(lacking.isOver).toBe(true);
+});
+
+it("waits for each log, also where another one has been locked for long", async () => {
+  let nowMs = 0;
+  const record = { get: () => ({ certificates: [], contentKeys: [] }) };
+  const core = {
+    ...{ record, identity: () => ({ device: {} }), handed: new HandedKeys() },
+    device: { suite, env: { clock: { now: () => nowMs }, random: dice } },
+  } as unknown as SpaceCore;
+  const locked = new Map([[dan, epochIdOf(suite, Uint8Array.of(1))]]);
+  const lacking = new LackingKeys({
+    ...{ core, locked: () => locked, whisper: () => {} },
+    ...{ isLevel: () => true, othersHere: () => 1 },
+  });
+  for (; nowMs < 100_000; nowMs += 1_000) await lacking.tick(undefined);
+  expect(lacking.isOver).toBe(true);
+
+  locked.set(ana, epochIdOf(suite, Uint8Array.of(2)));
+  expect(lacking.isOver).toBe(false);
+  expect(lacking.wakeAtMs()).toBe(nowMs);
+  // It is asked for three times.
+  for (; nowMs <= 114_000; nowMs += 1_000) {
+    expect(lacking.isOver).toBe(false);
+    await lacking.tick(undefined);
+  }
+  expect(lacking.isOver).toBe(true);
+});
+
+it("asks for each log in turn, however many there are that nobody opens", async () => {
+  let nowMs = 0;
+  const record = { get: () => ({ certificates: [], contentKeys: [] }) };
+  const core = {
+    ...{ record, identity: () => ({ device: {} }), handed: new HandedKeys() },
+    device: { suite, env: { clock: { now: () => nowMs }, random: dice } },
+  } as unknown as SpaceCore;
+  const logs = Array.from({ length: 150 }, (_, at) => String(at).padStart(32, "0") as ReplicaId);
+  const locked = new Map(logs.map((log, at) => [log, epochIdOf(suite, Uint8Array.of(at))]));
+  const asked = new Set<ReplicaId>();
+  const whisper = (_to: ReplicaId | undefined, content: KeyContent) => {
+    if (content.kind !== "lack") throw new Error("no question");
+    expect(content.logs.length).toBeLessThanOrEqual(64);
+    // The first time only authors answer.
+    if (content.attempt > 1) for (const { replica } of content.logs) asked.add(replica);
+  };
+  const lacking = new LackingKeys({
+    ...{ core, locked: () => locked, whisper },
+    ...{ isLevel: () => true, othersHere: () => 1 },
+  });
+  for (; nowMs < 60_000; nowMs += 1_000) await lacking.tick(undefined);
+  expect(asked.size).toBe(150);
+});
+
+it("goes on under the first key when it is given one that opens somebody's entry", async () => {
+  const agreement = await suite.newAgreementPair();
+  const own = dice.bytes(32);
+  let record = { contentKeys: [space.contentKey] } as unknown as SpaceRecord;
+  const core = {
+    ...{ tag: space.tag, device: { suite }, identity: () => ({ device: { agreement } }) },
+    changeRecord: (change: (before: SpaceRecord) => SpaceRecord) => (record = change(record)),
+  } as unknown as SpaceCore;
+  const lacking = new LackingKeys({
+    ...{ core, locked: () => new Map([[dan, epochIdOf(suite, own)]]), whisper: () => {} },
+    ...{ isLevel: () => true, othersHere: () => 1 },
+  });
+  const sealed = await sealToKey(suite, agreement.publicKey, own, bytesOfId(space.tag));
+  if (sealed === undefined) throw new Error("not sealed");
+  await lacking.take({ kind: "keys", ...sealed });
+  expect(record.contentKeys).toContainEqual(own);
+  expect(record.contentKeys.at(-1)).toEqual(space.contentKey);
+});
+
+it("opens what an owner hands out, however much somebody else invents", async () => {
+  const own = { device, agreement: await suite.newAgreementPair(), firstKey: space.contentKey };
+  const recipients = [{ device, agreement: own.agreement.publicKey, role: "editor" } as const];
+  const keys = await changed();
+  const grants = await sealGrants(suite, space.tag, keys, recipients);
+  const [grant] = grants;
+  if (grant === undefined) throw new Error("nothing handed out");
+  const entry = (replica: ReplicaId, seq: number, sealed: Uint8Array<ArrayBuffer>) => ({
+    ...{ replica, seq },
+    plain: {
+      ...{ deps: [], lamport: seq, document },
+      operations: [
+        {
+          kind: membershipKinds.epoch,
+          payload: encodeEpoch(newest(keys), [{ ...grant, sealed }]),
+        },
+      ],
+    },
+  });
+  const handed = new HandedKeys();
+  const junk = new Uint8Array(grant.sealed.length);
+  const invented = Array.from({ length: 5_000 }, (_, at) => entry(dan, at + 1, junk));
+  handed.hear([...invented, entry(ana, 1, grant.sealed)], document, device);
+  const opened = handed.open((each) =>
+    openGrants(suite, space.tag, own, each.certificate, each.grants),
+  );
+  expect(await opened).toEqual([keys.contentKey]);
+});

@@ -1,0 +1,85 @@
+/**
+ * Where a device has written in a space, and how much: for who looks after it. What it said stays where it stands,
+ * for some of it was deleted since.
+ */
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { decode } from "@skein/shared/bytes/reader.ts";
+import { postKind } from "@skein/shared/chat/post.ts";
+import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import { openHeld } from "@skein/shared/device/opening.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import { DamagedEntries } from "@skein/shared/log/damage.ts";
+import { clockKind } from "@skein/shared/log/plain.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
+import type { DeviceTrace, PlaceTrace } from "../api/members.ts";
+import { shownMs } from "../shown-ms.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+/** Opened in a moment, also on a telephone. */
+const entriesMax = 2_000;
+
+/** How much of a log has an effect: the rest was written by somebody who was no member any more. */
+export function countingTo({ membership, vector }: SpaceCore, log: ReplicaId, to: number): number {
+  const reach = membership.get().reach.get(log) ?? to;
+  return Math.max(vector.get().get(log) ?? 0, Math.min(to, reach));
+}
+
+export async function deviceTrace(core: SpaceCore, log: ReplicaId): Promise<DeviceTrace> {
+  const { device, tag, keyring } = core;
+  const head = (await device.store.heads(tag)).find(({ replica }) => replica === log);
+  if (head === undefined) return { places: [], looked: 0 };
+  const place = { keyring, store: device.store };
+  const to = countingTo(core, log, head.to);
+  const first = Math.max(head.from, to - entriesMax + 1);
+  const traces = new Traces(core);
+  for (let seq = first; seq <= to;) {
+    try {
+      const opened = await openHeld(place, log, seq, limits.runBytesMax);
+      for (const entry of opened) if (entry.seq <= to) traces.note(entry);
+      seq = (opened.at(-1)?.seq ?? to) + 1;
+    } catch (error) {
+      if (!(error instanceof DamagedEntries)) throw error;
+      seq = Math.max(seq, error.last) + 1;
+    }
+  }
+  return { places: traces.all, looked: Math.max(0, to - first + 1) };
+}
+
+class Traces {
+  readonly #byPlace = new Map<DocumentId, PlaceTrace>();
+  readonly #core: SpaceCore;
+  /** Entries say the time only now and then. */
+  #clockMs: number | undefined;
+
+  constructor(core: SpaceCore) {
+    this.#core = core;
+  }
+
+  /** The last one that was written in comes first. */
+  get all(): readonly PlaceTrace[] {
+    return [...this.#byPlace.values()].toReversed();
+  }
+
+  note({ plain }: OpenedEntry): void {
+    if (plain === undefined) return;
+    for (const { kind, payload } of plain.operations) {
+      if (kind !== clockKind) continue;
+      const timeMs = decode(payload, (reader) => reader.varint());
+      if (!isMalformed(timeMs)) this.#clockMs = shownMs(timeMs);
+    }
+    if (plain.operations.every(({ kind }) => kind === clockKind)) return;
+    const { catalog, membership, settings } = this.#core.documents;
+    // People know these as one: the space and what is in it.
+    const isSpace = [membership, settings].includes(plain.document);
+    const document = isSpace ? catalog : plain.document;
+    const known = this.#byPlace.get(document);
+    const posts = plain.operations.filter(({ kind }) => kind === postKind).length;
+    this.#byPlace.delete(document);
+    this.#byPlace.set(document, {
+      document,
+      messages: (known?.messages ?? 0) + posts,
+      changes: (known?.changes ?? 0) + Number(posts === 0),
+      lastMs: this.#clockMs ?? known?.lastMs,
+    });
+  }
+}

@@ -1,0 +1,56 @@
+/**
+ * Somebody was removed, and this device had applied more of what they wrote than whoever removed them: it says so
+ * once, or it would show for ever what others never see (docs/protocol.md section 4.2). All devices hear of a
+ * removal at once, and one word is enough: so each waits for a while, in which another may say it.
+ */
+import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+const waitMsMin = 500;
+const waitMsForEachDevice = 50;
+
+export class LeaderSight {
+  readonly #core: SpaceCore;
+  readonly #undo: readonly (() => void)[];
+  #waiting: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(core: SpaceCore) {
+    this.#core = core;
+    const look = () => this.#look();
+    this.#undo = [core.membership.subscribe(look), core.vector.subscribe(look)];
+    look();
+  }
+
+  close(): void {
+    clearTimeout(this.#waiting);
+    for (const undo of this.#undo) undo();
+  }
+
+  #look(): void {
+    if (this.#waiting !== undefined || this.#unsaid().length === 0) return;
+    const devices = this.#core.membership.get().memberByReplica.size;
+    const spread = 1 + this.#core.device.env.random.fraction();
+    this.#waiting = setTimeout(
+      () => {
+        this.#waiting = undefined;
+        this.#say();
+      },
+      spread * (waitMsMin + waitMsForEachDevice * devices),
+    );
+  }
+
+  #say(): void {
+    const logs = this.#unsaid();
+    if (logs.length === 0) return;
+    // Whatever goes wrong with the log is told by the log.
+    this.#core.appendMembership({ kind: "seen", logs }).catch(() => {});
+  }
+
+  /** Only who may write is believed. */
+  #unsaid() {
+    const membership = this.#core.membership.get();
+    const me = membership.members.get(this.#core.me);
+    const mayWrite = me !== undefined && me.role !== "reader" && !me.hasLeft;
+    return mayWrite ? unsaidSight(membership, this.#core.vector.get()) : [];
+  }
+}

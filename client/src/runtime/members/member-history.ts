@@ -1,0 +1,61 @@
+/** Who came into a space and went, by whom, and what their devices wrote: for who looks after it. */
+import type { OpId } from "@skein/shared/crdt/crdt.ts";
+import type { MemberEvent, MemberHistory, MemberTrace } from "../api/members.ts";
+import { countingTo } from "./device-trace.ts";
+import { isGiven } from "../invites/invite-rows.ts";
+import { shownMs } from "../shown-ms.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+export async function memberHistory(core: SpaceCore): Promise<MemberHistory> {
+  const { device, tag, documents } = core;
+  const [operations, heads] = await Promise.all([
+    device.models.operations(tag, documents.membership),
+    device.store.heads(tag),
+  ]);
+  const times = new Map(operations.map(({ id, timeMs }) => [entryOf(id), timeMs] as const));
+  const timeOf = ({ id }: { readonly id: OpId }) => {
+    const timeMs = times.get(entryOf(id));
+    return timeMs === undefined ? undefined : shownMs(timeMs);
+  };
+  const { events, invites, members } = core.membership.get();
+  const lengths = new Map(heads.map(({ replica, to }) => [replica, to] as const));
+
+  return {
+    events: events.toReversed().map((event, at): MemberEvent => {
+      const invite =
+        event.kind === "joined" ? invites.find((each) => each.invite === event.invite) : undefined;
+      // Whoever had asked was let in by a person, and by no link.
+      const wasLetIn = invite !== undefined && isGiven(invite);
+      return {
+        // One entry may say several things.
+        key: `${events.length - at}`,
+        kind: wasLetIn ? "let in" : event.kind,
+        atMs: timeOf(event),
+        name: core.nameOf(event.member),
+        by: "by" in event ? core.nameOf(event.by) : undefined,
+        role: "role" in event ? event.role : undefined,
+        link: wasLetIn ? undefined : invite && { madeMs: timeOf(invite), uses: invite.usesMade },
+      };
+    }),
+    people: [...members.values()]
+      .map(({ id, role, hasLeft, replicas }): MemberTrace => ({
+        id,
+        name: core.nameOf(id),
+        role,
+        isHere: !hasLeft,
+        devices: replicas.map(({ replica, since }) => {
+          const length = lengths.get(replica) ?? 0;
+          const counting = countingTo(core, replica, length);
+          return {
+            replica,
+            sinceMs: timeOf(since),
+            changes: counting,
+            ignored: Math.max(0, length - counting),
+          };
+        }),
+      }))
+      .toSorted((a, b) => Number(b.isHere) - Number(a.isHere)),
+  };
+}
+
+const entryOf = ({ replica, seq }: OpId): string => `${replica}:${seq}`;

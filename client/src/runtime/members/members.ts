@@ -1,0 +1,164 @@
+/** The members of a space as views show them: the record, their profiles, and who is here. */
+import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
+import { registerPace, renewEveryMs } from "@skein/shared/device/register-pace.ts";
+import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import { namesFounder } from "@skein/shared/space/founder.ts";
+import { removersForGood } from "@skein/shared/space/shutting-out.ts";
+import type { Behind, DeviceRow, LastSeen, MemberRow, RemovedMember } from "../api/members.ts";
+import { foundingOf } from "../keys/key-record.ts";
+import { derived, type Observable, sameValue } from "../observable.ts";
+import { isVerified, namesakesIn } from "./safety.ts";
+import { goneKey } from "../devices/signed-out.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import type { LeaderStatus, PresenceFact } from "../tabs/status.ts";
+
+export const removedMembers = (core: SpaceCore): Observable<readonly RemovedMember[]> =>
+  derived(
+    [core.membership, core.registersVersion],
+    ({ members, events }) => {
+      const last = (id: MemberId) => events.findLastIndex(({ member }) => member === id);
+      return [...members.values()]
+        .flatMap(({ id, hasLeft, removedBy: by }) =>
+          hasLeft && by !== undefined ? [{ id, name: core.nameOf(id), by: core.nameOf(by) }] : [],
+        )
+        .toSorted((a, b) => last(b.id) - last(a.id));
+    },
+    sameValue,
+  );
+
+export const removers = (core: SpaceCore): Observable<readonly string[] | undefined> =>
+  derived(
+    [core.membership, core.record, core.registersVersion],
+    (membership, record) => {
+      if (record.removed !== undefined || record.left !== undefined || core.hasLeft)
+        return undefined;
+      const isNamed = namesFounder(core.device.suite, foundingOf(record));
+      return removersForGood(membership, core.me, isNamed).map((id) => core.nameOf(id));
+    },
+    sameValue,
+  );
+
+const rank = { online: 2, away: 1, offline: 0 } as const;
+
+export function memberRows(
+  core: SpaceCore,
+  status: Observable<LeaderStatus>,
+  isActive: Observable<boolean>,
+  settings: Observable<ReadonlyMap<string, string> | undefined>,
+): Observable<readonly MemberRow[]> {
+  const whole = derived([core.vector], (vector) => (isTold(core, vector) ? vector : undefined));
+  // The status is of all spaces, and changes with whatever happens in any of them.
+  const present = derived(
+    [status],
+    ({ spaces }) => {
+      const { presence = [], peers, network } = spaces.get(core.tag) ?? {};
+      return { presence, peers: peers?.direct, isConnected: network?.kind === "connected" };
+    },
+    sameValue,
+  );
+  return derived(
+    [core.membership, core.registersVersion, core.head, whole, present, isActive, settings],
+    (
+      { members, memberByReplica },
+      _registers,
+      head,
+      vector,
+      { presence: told, peers, isConnected },
+      active,
+      set,
+    ): readonly MemberRow[] => {
+      const facts = new Map(told.map((fact) => [fact.replica, fact] as const));
+      const direct = new Set(peers);
+      const pathOf = (replica: ReplicaId): DeviceRow["path"] => {
+        if (direct.has(replica)) return "direct";
+        if ((facts.get(replica)?.presence ?? "offline") === "offline") return undefined;
+        return isConnected ? "relay" : "other devices";
+      };
+      const seen = (fact: PresenceFact | undefined): LastSeen | undefined => {
+        if (fact === undefined) return undefined;
+        const teller = fact.via === undefined ? undefined : memberByReplica.get(fact.via);
+        return {
+          atMs: fact.heardAtMs,
+          via: teller === undefined ? undefined : core.nameOf(teller),
+        };
+      };
+      const alike = namesakesIn(core);
+      const staying = [...members.values()].filter(({ hasLeft }) => !hasLeft);
+      return staying.map(({ id, role, replicas: all }) => {
+        // Only one's own devices tell that they were signed out.
+        const replicas = all.filter(({ device }) => set?.has(goneKey(device)) !== true);
+        const devices = replicas.map(({ replica }): DeviceRow => {
+          const isThis = replica === core.replica;
+          const here = active ? "online" : "away";
+          return {
+            replica,
+            isThis,
+            presence: isThis ? here : (facts.get(replica)?.presence ?? "offline"),
+            lastSeen: seen(facts.get(replica)),
+            path: isThis ? undefined : pathOf(replica),
+            behind: isThis ? nothing : behindOf(core, replica, head, vector),
+          };
+        });
+        const heard = replicas.flatMap(({ replica }) => facts.get(replica) ?? []);
+        const there = heard.filter(({ presence }) => presence !== "offline").sort(byPresence);
+        const isMe = id === core.me;
+        return {
+          id,
+          name: core.nameOf(id),
+          role,
+          isMe,
+          presence: best(devices),
+          lastSeen: seen(latest(heard)),
+          where: there.find(({ where }) => where !== undefined)?.where,
+          typingIn: there.find(({ typing }) => typing)?.where,
+          devices,
+          isVerified: isVerified(set, id),
+          namesake: alike.get(id),
+        };
+      });
+    },
+    sameValue,
+  );
+}
+
+const nothing: Behind = { count: 0, of: "everybody" };
+
+/** Whether everybody soon hears of all that a device has, as soon as it has it. */
+const isTold = ({ device }: SpaceCore, vector: VersionVector): boolean =>
+  renewEveryMs(device.platform.registers ?? registerPace, vector.size, false) === 0;
+
+/** @param whole what this device has, where others tell all that they have. */
+function behindOf(
+  core: SpaceCore,
+  replica: ReplicaId,
+  head: number,
+  whole: VersionVector | undefined,
+): Behind | undefined {
+  const clock = core.board.clock(replica);
+  // The ledger also remembers what was whispered ahead of the clock, before this tab was opened.
+  const ofMine = Math.max(seqOf(clock, core.log), core.ledger.deliveredTo(replica, core.log));
+  const lacksMine = Math.max(0, head - ofMine);
+  if (whole === undefined || !isTold(core, clock)) {
+    return ofMine === 0 ? undefined : { count: lacksMine, of: "this device" };
+  }
+  if (clock.size === 0) return undefined;
+  let count = lacksMine;
+  for (const [log, seq] of whole) {
+    // What it wrote itself it has, also before its clock says so.
+    if (log === core.log || core.signerOf(log) === replica) continue;
+    count += Math.max(0, seq - seqOf(clock, log));
+  }
+  return { count, of: "everybody" };
+}
+
+function best(devices: readonly DeviceRow[]): MemberRow["presence"] {
+  let found: MemberRow["presence"] = "offline";
+  for (const { presence } of devices) if (rank[presence] > rank[found]) found = presence;
+  return found;
+}
+
+const byPresence = (a: PresenceFact, b: PresenceFact): number =>
+  rank[b.presence] - rank[a.presence] || b.heardAtMs - a.heardAtMs;
+
+const latest = (facts: readonly PresenceFact[]): PresenceFact | undefined =>
+  facts.toSorted((a, b) => b.heardAtMs - a.heardAtMs)[0];

@@ -1,0 +1,50 @@
+/** Which channel has the comments on which note: ids follow from each other in one direction only. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
+import { commentsOn } from "@skein/shared/note/comments-channel.ts";
+import type { ChannelNews } from "../api/chat.ts";
+import type { NoteRow } from "../api/notes.ts";
+import type { Observable } from "../observable.ts";
+
+export class CommentedNotes {
+  readonly #suite: VerifyingSuite;
+  readonly #notes: Observable<readonly NoteRow[]>;
+  readonly #channels = new Map<DocumentId, DocumentId>();
+  readonly #notesByChannel = new Map<DocumentId, DocumentId>();
+
+  constructor(suite: VerifyingSuite, notes: Observable<readonly NoteRow[]>) {
+    this.#suite = suite;
+    this.#notes = notes;
+  }
+
+  channelOf(note: DocumentId): DocumentId {
+    let channel = this.#channels.get(note);
+    if (channel === undefined) {
+      channel = commentsOn(this.#suite, note);
+      this.#channels.set(note, channel);
+      this.#notesByChannel.set(channel, note);
+    }
+    return channel;
+  }
+
+  noteOf(channel: DocumentId): NoteRow | undefined {
+    const notes = this.#notes.get();
+    if (!this.#notesByChannel.has(channel)) for (const { id } of notes) this.channelOf(id);
+    const note = this.#notesByChannel.get(channel);
+    return note && notes.find(({ id }) => id === note);
+  }
+
+  /** Notes in the trash, and the channels of their comments. */
+  trashed(): ReadonlySet<DocumentId> {
+    const notes = this.#notes.get().filter(({ trashed }) => trashed);
+    return new Set(notes.flatMap(({ id }) => [id, this.channelOf(id)]));
+  }
+
+  /** Without those on notes in the trash. */
+  newsOf(news: readonly ChannelNews[]): readonly ChannelNews[] {
+    return news.flatMap((each) => {
+      const note = this.noteOf(each.channel);
+      return note === undefined || note.trashed ? [] : [{ ...each, note: note.id }];
+    });
+  }
+}

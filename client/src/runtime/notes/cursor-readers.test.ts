@@ -1,0 +1,43 @@
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import { describe, expect, it } from "vitest";
+import { cursorAddresses, cursorReaders } from "./cursor-readers.ts";
+import type { PresenceFact } from "../tabs/status.ts";
+
+const [note, other] = ["a".repeat(16) as DocumentId, "b".repeat(16) as DocumentId];
+const fact = (number: number, more: Partial<PresenceFact> = {}): PresenceFact => ({
+  replica: String(number).padStart(32, "0") as ReplicaId,
+  presence: "online",
+  where: undefined,
+  typing: false,
+  via: undefined,
+  heardAtMs: 0,
+  ...more,
+});
+const crowd = (count: number, inNote: number): PresenceFact[] =>
+  Array.from({ length: count }, (_, index) =>
+    fact(index, { where: index < inNote ? note : other }),
+  );
+const told = (presence: readonly PresenceFact[]) => {
+  const readers = cursorReaders(note, presence);
+  return [readers.size, cursorAddresses(readers, presence)] as const;
+};
+
+describe("a cursor", () => {
+  it("goes to everybody where few are here, in one whisper", () => {
+    expect(told([...crowd(20, 2), fact(99, { presence: "offline" })])).toEqual([20, [undefined]]);
+  });
+
+  it("goes to nobody where nobody is", () => {
+    expect(told([fact(1, { presence: "offline", where: note })])).toEqual([0, []]);
+  });
+
+  it("goes to those who are in the note where many are here", () => {
+    const presence = crowd(500, 2);
+    expect(told(presence)).toEqual([2, presence.slice(0, 2).map(({ replica }) => replica)]);
+    expect(told(crowd(500, 0))).toEqual([0, []]);
+  });
+
+  it("goes to all again where many are in the note", () => {
+    expect(told(crowd(500, 9))).toEqual([9, [undefined]]);
+  });
+});

@@ -1,0 +1,50 @@
+/** What was written in a note as entries of the log: as few as it fits in. */
+import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
+import type { WriterPosition } from "@skein/shared/device/writer.ts";
+import { plainBytesMax } from "@skein/shared/log/plain.ts";
+import { encodeNoteUpdate } from "@skein/shared/note/note-operation.ts";
+import type { NoteOperation } from "@skein/shared/note/note-session.ts";
+import type { NotePeer } from "./note-peers.ts";
+import { updateKind } from "../spaces/operation-kinds.ts";
+
+type Build = (position: WriterPosition) => readonly RawOperation[];
+
+/** Left in an entry for dependencies, clock and the heads of operations. */
+const entryBytesMax = plainBytesMax - 2_048;
+const entryOperationsMax = 64;
+/** Kind, length and peer. */
+const operationHeadBytes = 32;
+
+/** @param before operations of another kind that go first: files that the text names. */
+export function noteEntries(
+  operations: readonly NoteOperation<NotePeer>[],
+  before: readonly RawOperation[] = [],
+): readonly Build[] {
+  const entries: Build[] = [];
+  let entry: ((position: WriterPosition) => RawOperation)[] = [];
+  let bytes = 0;
+  const end = () => {
+    const whole = entry;
+    if (whole.length > 0) entries.push((position) => whole.map((build) => build(position)));
+    entry = [];
+    bytes = 0;
+  };
+  const put = (length: number, build: (position: WriterPosition) => RawOperation) => {
+    const size = length + operationHeadBytes;
+    if (bytes + size > entryBytesMax || entry.length === entryOperationsMax) end();
+    entry.push(build);
+    bytes += size;
+  };
+  for (const operation of before) put(operation.payload.length, () => operation);
+  for (const { peer, update } of operations) {
+    put(update.length, ({ seq, openedAt }) => ({
+      kind: updateKind,
+      payload: encodeNoteUpdate({
+        peer: { distance: seq - openedAt, counter: peer.counter },
+        update,
+      }),
+    }));
+  }
+  end();
+  return entries;
+}

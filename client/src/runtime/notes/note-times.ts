@@ -1,0 +1,38 @@
+/** When each note was written in last, read while somebody has them sorted by it. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { Cell, type Observable, sameValue, Soon } from "../observable.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+/** The list is not to jump with every word that somebody types. */
+const readEveryMs = 2_000;
+
+export function noteTimes(core: SpaceCore): Observable<ReadonlyMap<DocumentId, number>> {
+  const times = new Cell<ReadonlyMap<DocumentId, number>>(new Map());
+  const { device, tag } = core;
+  const read = async () => {
+    const tails = await device.models.tails(tag);
+    const now = new Map(
+      tails.flatMap(({ document, changedMs }) =>
+        changedMs === undefined ? [] : [[document, changedMs] as const],
+      ),
+    );
+    if (!sameValue(now, times.get())) times.set(now);
+  };
+  const readNow = () => {
+    read().then(
+      () => device.troubles.storage(`note times ${tag}`, undefined),
+      (error: unknown) => device.troubles.storage(`note times ${tag}`, error),
+    );
+  };
+  const soon = new Soon(readNow, (run) => setTimeout(run, readEveryMs));
+  return {
+    get: () => times.get(),
+    subscribe(listener) {
+      const undo = [times.subscribe(listener), core.onApplied.on(() => soon.ask())];
+      readNow();
+      return () => {
+        for (const each of undo) each();
+      };
+    },
+  };
+}

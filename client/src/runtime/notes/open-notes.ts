@@ -1,0 +1,213 @@
+/**
+ * The notes of a space that are open in this tab: one editing session each, however often a note is opened,
+ * and the cursors in them, to and from other tabs and devices.
+ */
+import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
+import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { CarriedNote } from "../../bridge/carrier.ts";
+import type { OpenNote } from "../api/notes.ts";
+import { cursorAddresses, cursorReaders } from "./cursor-readers.ts";
+import type { LeaderLink } from "../tabs/leader-link.ts";
+import type { LiveNote } from "./note.ts";
+import type { NotePeers } from "./note-peers.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import type { PresenceFact } from "../tabs/status.ts";
+
+export interface OpenNotesOptions {
+  readonly core: SpaceCore;
+  readonly link: LeaderLink;
+  readonly peers: NotePeers;
+  /** How far this person has read in a note. */
+  readonly readMark: (document: DocumentId) => VersionVector;
+  readonly onSeen: (document: DocumentId, vector: ReadonlyMap<ReplicaId, number>) => void;
+  /** A note that is opened is still to come. */
+  readonly onWanted: (document: DocumentId) => void;
+}
+
+/** A name and two positions are a few hundred bytes. */
+const cursorBytesMax = 8_192;
+
+interface Shared {
+  readonly opening: Promise<LiveNote>;
+  live?: LiveNote;
+  users: number;
+}
+
+export class OpenNotes {
+  readonly #options: OpenNotesOptions;
+  readonly #open = new Map<DocumentId, Shared>();
+  /** The last session of a note hands on its peer when its edits are in the log. */
+  readonly #closing = new Map<DocumentId, Promise<void>>();
+
+  readonly #seenBefore = new Map<DocumentId, VersionVector | undefined>();
+  readonly #undo: readonly (() => void)[];
+  /** Of each open note: who has been told of the cursor in it. */
+  readonly #readers = new Map<DocumentId, ReadonlySet<ReplicaId>>();
+
+  constructor(options: OpenNotesOptions) {
+    this.#options = options;
+    const { core, link } = options;
+    this.#undo = [
+      link.onAwareness.on(({ space, document, from, nonce, update }) => {
+        if (space !== core.tag) return;
+        const shared = this.#open.get(document);
+        if (shared !== undefined) whenOpen(shared, (live) => live.hearCursor(update, from, nonce));
+      }),
+      link.status.subscribe(() => this.#meet()),
+    ];
+  }
+
+  /** For a person to look at. */
+  async open(note: DocumentId): Promise<OpenNote> {
+    const { live, leave } = await this.#join(note);
+    const seen = this.#options.readMark(note);
+    const changedBy = live.changedSince(seen);
+    // Nothing stands out in what is new as a whole.
+    this.#seenBefore.set(note, seen.size === 0 ? undefined : seen);
+    return handleOf(live, changedBy, leave);
+  }
+
+  /** How far this person had read in it when they opened it last; undefined if they never had. */
+  seenBefore(note: DocumentId): VersionVector | undefined {
+    return this.#seenBefore.get(note);
+  }
+
+  /** For the carrier of a published note: nobody has seen it for that. */
+  async carry(note: DocumentId): Promise<CarriedNote & { readonly close: () => Promise<void> }> {
+    const { live, leave } = await this.#join(note);
+    const { doc, fragment, readOnly } = live;
+    return { doc, fragment, readOnly, untilSafe: () => live.untilSent(), close: leave };
+  }
+
+  async #join(
+    note: DocumentId,
+  ): Promise<{ readonly live: LiveNote; readonly leave: () => Promise<void> }> {
+    let shared = this.#open.get(note);
+    if (shared?.live?.isEnded === true) shared = undefined;
+    if (shared === undefined) {
+      shared = { opening: this.#begin(note), users: 0 };
+      this.#open.set(note, shared);
+    }
+    shared.users++;
+    const mine = shared;
+    try {
+      const live = await mine.opening;
+      mine.live = live;
+      return { live, leave: () => this.#leave(note, mine, live) };
+    } catch (error) {
+      if (this.#open.get(note) === mine) this.#open.delete(note);
+      throw error;
+    }
+  }
+
+  close(): void {
+    for (const undo of this.#undo) undo();
+    for (const { opening } of this.#open.values()) {
+      void opening.then((live) => live.close());
+    }
+    this.#open.clear();
+  }
+
+  async #begin(document: DocumentId): Promise<LiveNote> {
+    const { core, peers, onSeen, onWanted } = this.#options;
+    await this.#closing.get(document);
+    // Yjs comes with the first note that is opened.
+    const { LiveNote: Note } = await import("./note.ts");
+    return Note.open({
+      core,
+      document,
+      peers,
+      onSeen: (vector) => onSeen(document, vector),
+      onWanted: () => onWanted(document),
+      onCursor: (update) => this.#tellCursor(document, update),
+    });
+  }
+
+  /** Somebody came who was not here: they have seen no cursor yet. */
+  #meet(): void {
+    for (const [document, shared] of this.#open) {
+      const readers = cursorReaders(document, this.#presence);
+      const known = this.#readers.get(document);
+      this.#readers.set(document, readers);
+      const isNew = [...readers].some((replica) => known?.has(replica) !== true);
+      if (isNew) whenOpen(shared, (live) => live.tellCursor());
+    }
+  }
+
+  get #presence(): readonly PresenceFact[] {
+    const { core, link } = this.#options;
+    return link.status.get().spaces.get(core.tag)?.presence ?? [];
+  }
+
+  #tellCursor(document: DocumentId, update: Uint8Array): void {
+    const { core, link } = this.#options;
+    const { device, tag: space, replica: from, nonce } = core;
+    device.tabs.post({ kind: "awareness", space, document, from, nonce, update });
+    if (update.length > cursorBytesMax) return;
+    const presence = this.#presence;
+    const plain = encodeWhisperContent({ kind: "awareness", document, update });
+    for (const to of cursorAddresses(cursorReaders(document, presence), presence)) {
+      core
+        .sealWhisper(plain, to)
+        .then((sealed) => link.wish({ kind: "whisper", space, sealed }), device.onBug);
+    }
+  }
+
+  async #leave(note: DocumentId, shared: Shared, live: LiveNote): Promise<void> {
+    shared.users--;
+    if (shared.users > 0) return live.flush();
+    if (this.#open.get(note) === shared) {
+      this.#open.delete(note);
+      this.#readers.delete(note);
+    }
+    const closing = live.close();
+    this.#closing.set(note, closing);
+    await closing;
+    if (this.#closing.get(note) === closing) this.#closing.delete(note);
+  }
+}
+
+function whenOpen({ opening }: Shared, task: (live: LiveNote) => void): void {
+  opening.then(task, () => {
+    // Whoever opens the note is told why it does not open.
+  });
+}
+
+/** Each who opened it closes it for themselves. */
+function handleOf(
+  live: LiveNote,
+  changedBy: readonly MemberId[],
+  leave: () => Promise<void>,
+): OpenNote {
+  let left: Promise<void> | undefined;
+  let [covers, isViewed] = [0, false];
+  const count = (by: number) => {
+    covers += by;
+    if (isViewed === (covers === 0)) return;
+    isViewed = !isViewed;
+    live.countViewers(isViewed ? 1 : -1);
+  };
+  count(0);
+  const { id, fragment, doc, awareness, level, readOnly, trouble, files } = live;
+  return {
+    id,
+    fragment,
+    doc,
+    awareness,
+    level,
+    readOnly,
+    trouble,
+    files,
+    changedBy,
+    cover() {
+      count(1);
+      return () => count(-1);
+    },
+    close() {
+      if (left === undefined) count(1);
+      left ??= leave();
+      return left;
+    },
+  };
+}

@@ -1,0 +1,225 @@
+/**
+ * The notes of a space that are open to any Yjs editor as well. Who publishes which is part of the catalog;
+ * here is what follows from it for this device: the tab that leads carries those that are this device's, and
+ * tells the others how it goes. What carries them is loaded when there is one.
+ */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { Carrier } from "../../bridge/carrier.ts";
+import { roomOfferAddress } from "../../transport/address.ts";
+import type {
+  CarrierState,
+  Loss,
+  Publishing,
+  PublishedNote,
+  RoomAddress,
+  RoomOffer,
+} from "../api/notes.ts";
+import type { SpaceCatalog } from "../catalog/catalog.ts";
+import type { LeaderLink } from "../tabs/leader-link.ts";
+import { Cell, sameValue } from "../observable.ts";
+import type { OpenNotes } from "./open-notes.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+/** Who lost a note to another carrier, though it is still this device's, tries again after so long. */
+const carryAgainMs = 30_000;
+
+export interface PublishedNotesOptions {
+  readonly core: SpaceCore;
+  readonly link: LeaderLink;
+  readonly catalog: SpaceCatalog;
+  readonly notes: OpenNotes;
+}
+
+interface Carried {
+  readonly address: RoomAddress;
+  /**
+   * Since it came online, this device has had all that the relay has, and read who is to carry the note.
+   * Before, what another device had carried to the room would look as if it had been deleted here, and that
+   * device may have taken over.
+   */
+  met: "no" | "reading" | "yes";
+  carrier?: Carrier;
+  close(): void;
+}
+
+export class PublishedNotes implements Publishing {
+  readonly carriers = new Cell<ReadonlyMap<DocumentId, CarrierState>>(new Map());
+  readonly #options: PublishedNotesOptions;
+  readonly #carried = new Map<DocumentId, Carried>();
+  readonly #undo: readonly (() => void)[];
+  #leads = false;
+
+  constructor(options: PublishedNotesOptions) {
+    this.#options = options;
+    const { core, link, catalog } = options;
+    const { tabs } = core.device;
+    this.#undo = [
+      catalog.changed.subscribe(() => this.#look()),
+      // Who may only read from now on carries nothing any more.
+      core.record.subscribe(() => this.#look()),
+      link.status.subscribe(() => this.#look()),
+      tabs.on("carriers", ({ space, carriers }) => {
+        if (space === core.tag && !this.#leads) this.carriers.set(carriers);
+      }),
+      tabs.on("settle", ({ space, note, loss }) => {
+        if (space === core.tag) this.#carried.get(note)?.carrier?.settle(loss);
+      }),
+      tabs.on("here", () => this.#tellTabs()),
+      // A tab that somebody looks at asks every second; timers of a hidden leader may sleep.
+      tabs.on("ping", () => {
+        for (const { carrier } of this.#carried.values()) carrier?.look();
+      }),
+    ];
+  }
+
+  async offer(): Promise<RoomOffer> {
+    const { platform, relay } = this.#options.core.device;
+    try {
+      const response = await platform.fetch(roomOfferAddress(relay), { method: "GET" });
+      const { mode } = (await response.json()) as { readonly mode?: unknown };
+      return mode === "open" || mode === "token" ? mode : "off";
+    } catch {
+      return "unreachable";
+    }
+  }
+
+  publish(note: DocumentId, token: string | undefined): Promise<void> {
+    return this.#options.catalog.publishNote(note, token);
+  }
+
+  takeOver(note: DocumentId): Promise<void> {
+    return this.#options.catalog.carryNote(note);
+  }
+
+  stop(note: DocumentId): Promise<void> {
+    return this.#options.catalog.unpublishNote(note);
+  }
+
+  async empty(address: RoomAddress): Promise<boolean> {
+    const { platform } = this.#options.core.device;
+    const { emptyRoom } = await import("../../bridge/empty-room.ts");
+    return emptyRoom(address, (to) => platform.newSocket(to));
+  }
+
+  settle(note: DocumentId, loss: Loss): void {
+    const { device, tag: space } = this.#options.core;
+    if (this.#leads) this.#carried.get(note)?.carrier?.settle(loss);
+    else device.tabs.post({ kind: "settle", space, note, loss });
+  }
+
+  /** This tab leads, or leads no longer. */
+  lead(leads: boolean): void {
+    this.#leads = leads;
+    this.#look();
+    this.#tellTabs();
+  }
+
+  close(): void {
+    for (const undo of this.#undo) undo();
+    this.lead(false);
+  }
+
+  /** Begins and ends to carry, by what the catalog says now. */
+  #look(): void {
+    const { core, link, catalog } = this.#options;
+    const mine = new Map<DocumentId, PublishedNote>();
+    // Most spaces have none, and the tree of thousands of notes takes longer than what changed it.
+    const mayCarry = this.#leads && core.mayWrite && catalog.hasPublished;
+    for (const { id, published, trashed } of mayCarry ? catalog.notes.get() : []) {
+      if (published?.by === core.replica && !trashed) mine.set(id, published);
+    }
+    for (const [id, carried] of this.#carried) {
+      if (mine.get(id)?.address.room === carried.address.room) continue;
+      this.#carried.delete(id);
+      carried.close();
+    }
+    for (const [id, { address }] of mine) {
+      if (!this.#carried.has(id)) this.#carried.set(id, this.#carry(id, address));
+    }
+    const space = link.status.get().spaces.get(core.tag);
+    const isOnline = space?.network.kind === "connected";
+    for (const carried of this.#carried.values()) {
+      if (!isOnline) carried.met = "no";
+      else if (space.equal && carried.met === "no") this.#meet(carried);
+      carried.carrier?.setOnline(carried.met === "yes");
+    }
+    this.#tell();
+  }
+
+  #meet(carried: Carried): void {
+    carried.met = "reading";
+    void this.#options.catalog.untilCurrent().then(() => {
+      if (carried.met !== "reading") return;
+      carried.met = "yes";
+      this.#look();
+    });
+  }
+
+  #carry(id: DocumentId, address: RoomAddress): Carried {
+    const { core, notes } = this.#options;
+    const { env, platform, onBug } = core.device;
+    let isOver = false;
+    const end: (() => void)[] = [];
+    const carried: Carried = {
+      address,
+      met: "no",
+      close() {
+        isOver = true;
+        for (const each of end.splice(0)) each();
+      },
+    };
+    const begin = async (): Promise<void> => {
+      const [note, { Carrier: Begun }] = await Promise.all([
+        notes.carry(id),
+        import("../../bridge/carrier.ts"),
+      ]);
+      end.push(() => void note.close());
+      if (isOver) return carried.close();
+      const carrier = new Begun({
+        ...{ note, address, env, onBug },
+        newSocket: (to) => platform.newSocket(to),
+      });
+      carried.carrier = carrier;
+      core.device.troubles.storage(`publishing ${id}`, undefined);
+      end.unshift(
+        carrier.state.subscribe(() => {
+          if (carrier.state.get().kind === "left") this.#tryAgain(id, carried);
+          this.#tell();
+        }),
+        () => carrier.close(),
+      );
+      this.#look();
+    };
+    begin().catch((error: unknown) => {
+      core.device.troubles.storage(`publishing ${id}`, error);
+      this.#tryAgain(id, carried);
+    });
+    return carried;
+  }
+
+  #tryAgain(id: DocumentId, carried: Carried): void {
+    setTimeout(() => {
+      if (this.#carried.get(id) !== carried) return;
+      this.#carried.delete(id);
+      carried.close();
+      this.#look();
+    }, carryAgainMs);
+  }
+
+  #tell(): void {
+    if (!this.#leads) return;
+    const states = [...this.#carried].map(
+      ([id, { carrier }]) => [id, carrier?.state.get() ?? { kind: "connecting" }] as const,
+    );
+    const carriers = new Map<DocumentId, CarrierState>(states);
+    if (sameValue(carriers, this.carriers.get())) return;
+    this.carriers.set(carriers);
+    this.#tellTabs();
+  }
+
+  #tellTabs(): void {
+    if (!this.#leads) return;
+    const { device, tag } = this.#options.core;
+    device.tabs.post({ kind: "carriers", space: tag, carriers: this.carriers.get() });
+  }
+}

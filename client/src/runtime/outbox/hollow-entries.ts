@@ -1,0 +1,31 @@
+/** Tells this tab and the others of entries that say nothing any more. */
+import { amendmentOf } from "@skein/shared/chat/amendment.ts";
+import { fileKind, fileOf, objectsOf } from "@skein/shared/chat/file.ts";
+import { orderKey } from "@skein/shared/chat/order-key.ts";
+import { postOf } from "@skein/shared/chat/post.ts";
+import { isRewording } from "@skein/shared/crdt/op/amendment.ts";
+import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { HollowEntry, SpaceCore } from "../spaces/space-core.ts";
+
+/** @param entries as they were before. */
+export function tellHollow(core: SpaceCore, entries: readonly OpenedEntry[]): void {
+  for (const { replica, seq, plain } of entries) {
+    if (plain === undefined) continue;
+    const { document, lamport, operations } = plain;
+    const messages = operations.flatMap((operation, index) => {
+      if (postOf(operation) !== undefined)
+        return orderKey({ id: { replica, seq, index }, lamport });
+      const op = amendmentOf(operation);
+      return op !== undefined && isRewording(op) ? orderKey(op.message) : [];
+    });
+    const files = operations.flatMap((operation) =>
+      operation.kind === fileKind ? (fileOf(operation) ?? []) : [],
+    );
+    const entry: HollowEntry = {
+      ...{ document, replica, seq, messages },
+      objects: files.flatMap(objectsOf),
+    };
+    core.device.tabs.post({ kind: "hollow", space: core.tag, entry });
+    core.onHollow.emit(entry);
+  }
+}

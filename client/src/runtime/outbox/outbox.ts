@@ -1,0 +1,263 @@
+/**
+ * What only this device has: own entries beyond what any other durable party is known to hold. A question
+ * asked of the log, never a second queue, so it survives everything that the log survives.
+ */
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { decode } from "@skein/shared/bytes/reader.ts";
+import { amendmentOf, isAmendment } from "@skein/shared/chat/amendment.ts";
+import { fileKind, fileOf } from "@skein/shared/chat/file.ts";
+import { postKind, postOf } from "@skein/shared/chat/post.ts";
+import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import { canBeTakenBack, readUnhanded, type Unhanded } from "@skein/shared/device/hollowing.ts";
+import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
+import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { DamagedEntries } from "@skein/shared/log/damage.ts";
+import { clockKind } from "@skein/shared/log/plain.ts";
+import { plainWords } from "../../chat/markdown.ts";
+import { plainName } from "../../files/file-words.ts";
+import type { OutboxItem } from "../api/sync.ts";
+import { updateKind } from "../spaces/operation-kinds.ts";
+import { type Cell, Soon } from "../observable.ts";
+import { openOwn } from "./own-entries.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+/** The newest are looked at, at every start: hours of writing in notes. The count beside it is always whole. */
+const itemsMax = 2_000;
+/** What is on its way and arrives at once never shows. */
+const lookAfterMs = 400;
+const labelUnitsMax = 80;
+/** With the addresses of links among those, which are not shown. */
+const readUnitsMax = 1_000;
+/** Entries, one try after the other: at last more than anybody writes between two that say the time. */
+const lookedBack = [8, 64, 512];
+
+/** What it finds; titles of notes are the catalog's. */
+export interface Waiting {
+  readonly items: readonly OutboxItem[];
+  /** Entries that say nothing: they were taken back, or only tell what the next one depends on. */
+  readonly silent: number;
+}
+
+export class Outbox {
+  readonly #waiting: Cell<Waiting>;
+  readonly #core: SpaceCore;
+  /** By seq; undefined for those that say nothing. */
+  readonly #known = new Map<number, OutboxItem | undefined>();
+  readonly #undo: (() => void)[];
+  readonly #look: Soon;
+  #looking = false;
+  #closed = false;
+  #clockMs: number | undefined;
+  /** Entries up to this one are no news when they are read: they are from before this tab, or were read before. */
+  #oldTo = Number.POSITIVE_INFINITY;
+
+  constructor(core: SpaceCore, waiting: Cell<Waiting>) {
+    this.#core = core;
+    this.#waiting = waiting;
+    this.#look = new Soon(
+      () => this.#read(),
+      (run) => setTimeout(run, lookAfterMs),
+    );
+    const ask = () => {
+      this.#drop();
+      this.#look.ask();
+    };
+    let { storedTo } = core.sent.get();
+    this.#undo = [
+      core.head.subscribe(ask),
+      core.sent.subscribe(() => {
+        const before = storedTo;
+        ({ storedTo } = core.sent.get());
+        // A relay has lost them.
+        if (storedTo < before) this.#oldTo = Math.max(this.#oldTo, before);
+        ask();
+      }),
+      core.onBackedUp.on(() => {
+        this.#known.clear();
+        this.#oldTo = core.head.get();
+        this.#look.ask();
+      }),
+      core.onHollow.on(({ replica, seq }) => {
+        if (replica !== core.log || !this.#known.has(seq)) return;
+        this.#known.set(seq, undefined);
+        this.#tell();
+      }),
+    ];
+    void core.ready.then(() => {
+      this.#oldTo = core.head.get();
+      ask();
+    });
+  }
+
+  close(): void {
+    this.#closed = true;
+    for (const undo of this.#undo) undo();
+  }
+
+  get #first(): number {
+    const { storedTo } = this.#core.sent.get();
+    return Math.max(storedTo + 1, this.#core.head.get() - itemsMax + 1);
+  }
+
+  /** What is stored elsewhere now. */
+  #drop(): void {
+    const first = this.#first;
+    let gone = false;
+    for (const seq of this.#known.keys()) if (seq < first) gone = this.#known.delete(seq) || gone;
+    if (gone) this.#tell();
+  }
+
+  #read(): void {
+    if (this.#looking || this.#closed) return;
+    this.#looking = true;
+    this.#readMissing()
+      .catch((error: unknown) => this.#core.device.troubles.storage("outbox", error))
+      .finally(() => {
+        this.#looking = false;
+        if (this.#nextMissing() !== undefined) this.#look.ask();
+      });
+  }
+
+  #nextMissing(): number | undefined {
+    const head = this.#core.head.get();
+    for (let seq = this.#first; seq <= head; seq++) if (!this.#known.has(seq)) return seq;
+    return undefined;
+  }
+
+  async #readMissing(): Promise<void> {
+    const { device, tag } = this.#core;
+    const unhanded = await readUnhanded(device.kv, tag);
+    for (let seq = this.#nextMissing(); seq !== undefined; seq = this.#nextMissing()) {
+      if (!this.#known.has(seq - 1)) this.#clockMs = await this.#clockBefore(seq);
+      const opened = await this.#open(seq);
+      if (opened instanceof DamagedEntries) {
+        const last = Math.max(seq, Math.min(opened.last, this.#core.head.get()));
+        for (let at = seq; at <= last; at++) this.#known.set(at, this.#unreadable(at));
+        continue;
+      }
+      if (opened.length === 0) return;
+      for (const entry of opened) this.#known.set(entry.seq, this.#itemOf(entry, unhanded));
+      device.troubles.storage("outbox", undefined);
+    }
+    this.#drop();
+    this.#tell();
+  }
+
+  /** Entries say the time only now and then, and those that left at once were never read. */
+  async #clockBefore(seq: number): Promise<number | undefined> {
+    // This tab was there when it was written, a moment ago.
+    if (seq > this.#oldTo) return this.#core.device.env.clock.now();
+    for (const back of lookedBack) {
+      const opened = await this.#open(Math.max(1, seq - back));
+      if (opened instanceof DamagedEntries) break;
+      const said = opened
+        .filter((entry) => entry.seq < seq)
+        .flatMap(({ plain }) => plain?.operations ?? []);
+      const timeMs = said.map(timeIn).findLast((each) => each !== undefined);
+      if (timeMs !== undefined || seq - back <= 1) return timeMs;
+    }
+    const { device, tag, log } = this.#core;
+    return (await device.models.clocks(tag)).get(log);
+  }
+
+  async #open(seq: number): Promise<readonly OpenedEntry[] | DamagedEntries> {
+    try {
+      return await openOwn(this.#core, seq);
+    } catch (error) {
+      if (error instanceof DamagedEntries) return error;
+      throw error;
+    }
+  }
+
+  #unreadable(seq: number): OutboxItem {
+    const { documents, device, log: replica } = this.#core;
+    return {
+      key: `${replica}:${seq}`,
+      document: documents.membership,
+      kind: "unreadable",
+      label: "",
+      sinceMs: this.#clockMs ?? device.env.clock.now(),
+      canTakeBack: false,
+    };
+  }
+
+  #tell(): void {
+    const seqs = [...this.#known.keys()].sort((a, b) => a - b);
+    // Most entries say no time, and lists go by age: an edit would stand before its message.
+    let sinceMs = 0;
+    const items = seqs
+      .flatMap((seq) => this.#known.get(seq) ?? [])
+      .map((item) => {
+        sinceMs = Math.max(sinceMs, item.sinceMs);
+        return { ...item, sinceMs };
+      });
+    this.#waiting.set({ items, silent: seqs.length - items.length });
+  }
+
+  #itemOf(entry: OpenedEntry, unhanded: Unhanded | undefined): OutboxItem | undefined {
+    const { replica, seq, plain } = entry;
+    const { documents, device } = this.#core;
+    const document: DocumentId = plain?.document ?? documents.membership;
+    let label = "";
+    let isPost = false;
+    let isAmended = false;
+    let isNote = false;
+    let isFile = false;
+    let atMs: number | undefined;
+    let does: OutboxItem["does"];
+    const names: string[] = [];
+    for (const operation of plain?.operations ?? []) {
+      this.#clockMs = timeIn(operation) ?? this.#clockMs;
+      isNote ||= operation.kind === updateKind;
+      if (isAmendment(operation.kind)) {
+        isAmended = true;
+        const op = amendmentOf(operation);
+        does ??= op?.kind;
+        label ||= wordsOf(op);
+      }
+      if (operation.kind === fileKind) {
+        const file = fileOf(operation);
+        // Names are no Markdown.
+        if (file?.standsIn === true) names.push(plainName(file.name));
+        label ||= file?.name ?? "";
+        isFile = true;
+      }
+      if (operation.kind !== postKind) continue;
+      isPost = true;
+      const post = postOf(operation);
+      if (post === undefined) continue;
+      label ||= firstWords(post.text);
+      atMs ??= post.timeMs;
+    }
+    if (plain?.operations.every((operation) => operation.kind === clockKind) ?? true) {
+      return undefined;
+    }
+    const hasStayed = unhanded?.log === replica && seq >= unhanded.from;
+    let kind: OutboxItem["kind"] = "structure";
+    if (isPost) kind = "message";
+    else if (isAmended) kind = "amendment";
+    else if (isNote || isFile) kind = "note";
+    else if (document === documents.membership) kind = "membership";
+    const sinceMs = atMs ?? this.#clockMs ?? device.env.clock.now();
+    const canTakeBack = hasStayed && canBeTakenBack(entry);
+    if (names.length > 0) label = names.join(", ").slice(0, labelUnitsMax).toWellFormed();
+    const item = { key: `${replica}:${seq}`, document, kind, label, sinceMs, canTakeBack };
+    return kind === "amendment" && does !== undefined ? { ...item, does } : item;
+  }
+}
+
+function timeIn({ kind, payload }: RawOperation): number | undefined {
+  const timeMs = kind === clockKind ? decode(payload, (reader) => reader.varint()) : undefined;
+  return isMalformed(timeMs) ? undefined : timeMs;
+}
+
+const firstWords = (text: string): string =>
+  plainWords(text.slice(0, readUnitsMax)).slice(0, labelUnitsMax).toWellFormed();
+
+/** What an amendment says; nothing of those that only point at a message. */
+function wordsOf(op: Amendment | undefined): string {
+  if (op === undefined) return "";
+  if (op.kind === "edit") return firstWords(op.text);
+  return op.kind === "react" || op.kind === "unreact" ? op.emoji : "";
+}

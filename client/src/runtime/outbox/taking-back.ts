@@ -1,0 +1,116 @@
+/** Takes back what was written here and has never left this device. Loaded when somebody asks for it. */
+import { amendmentOf } from "@skein/shared/chat/amendment.ts";
+import { fileKind, fileOf, objectsOf, wordsSaid } from "@skein/shared/chat/file.ts";
+import { postOf } from "@skein/shared/chat/post.ts";
+import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
+import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import { FileShelf } from "@skein/shared/device/file-shelf.ts";
+import { makeHollow } from "@skein/shared/device/hollowing.ts";
+import { DamagedEntries } from "@skein/shared/log/damage.ts";
+import { clockKind } from "@skein/shared/log/plain.ts";
+import type { TakenBack } from "../api/sync.ts";
+import { ChannelAmendments } from "../chat/channel-amendments.ts";
+import { whileAway } from "./handing.ts";
+import { tellHollow } from "./hollow-entries.ts";
+import { nameOfStamp, stampOfName } from "../chat/message-views.ts";
+import { openOwn } from "./own-entries.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+/** While a tab leads, entries of this device are applied within moments. */
+const appliedWithinMs = 1_500;
+
+export async function takeBack(core: SpaceCore, seq: number): Promise<TakenBack> {
+  const { device, tag } = core;
+  await core.untilApplied(core.head.get(), appliedWithinMs);
+  const [first, ...later] = await ownFrom(core, seq);
+  // With what its author made of its message since: nobody would see that, and it would leave all the same.
+  const entries = first ? [first, ...later.filter((entry) => changes(core, first, entry))] : [];
+  const hollow = await whileAway(core, () => makeHollow(device.kv, device.suite, tag, entries));
+  if (hollow === undefined || hollow.length === 0) return { kind: "too late" };
+  const operations = operationsOf(hollow);
+  const files = operations.flatMap((operation) =>
+    operation.kind === fileKind ? (fileOf(operation) ?? []) : [],
+  );
+  // Before anybody hears that the message is gone, and clears away what it had.
+  if (files.length > 0) {
+    const shelf = new FileShelf(device.kv, tag);
+    await shelf.unsay(files.flatMap(objectsOf), device.env.clock.now());
+  }
+  tellHollow(core, hollow);
+  const isMessage = operations.some((operation) => postOf(operation) !== undefined);
+  const said = operations
+    .flatMap(wordsOf)
+    .map((words, version) => wordsSaid(words, version, files));
+  const [answers] = namedBy("answer", operations);
+  // Made again, an edit would take the place of those that were made after it.
+  const editedLater = namedBy("edit", operationsOf(later));
+  const edits = isMessage
+    ? undefined
+    : namedBy("edit", operations).find((name) => !editedLater.includes(name));
+  const text = isMessage || edits !== undefined ? (said.at(-1) ?? "") : undefined;
+  const isReplaced = edits === undefined ? undefined : () => isEditedAfter(core, edits, first);
+  return { kind: "taken back", text, edits, isReplaced, answers, files };
+}
+
+/** Whether the message of that name has an edit that would have won over the one in `entry`. */
+async function isEditedAfter(
+  core: SpaceCore,
+  message: string,
+  entry: OpenedEntry | undefined,
+): Promise<boolean> {
+  const [stamp, plain] = [stampOfName(message), entry?.plain];
+  if (stamp === undefined || plain === undefined) return false;
+  await core.untilApplied(core.head.get(), appliedWithinMs);
+  const amendments = new ChannelAmendments(core, plain.document);
+  await amendments.readNamed([stamp]);
+  const stored = amendments.named(stamp);
+  if (stored === undefined) return false;
+  const amended = amendments.of(stored);
+  return amended.amendments.some(
+    (each) => each.op.kind === "edit" && amended.mayChange(each) && each.lamport >= plain.lamport,
+  );
+}
+
+/** Oldest first, as far as they can be read. */
+async function ownFrom(core: SpaceCore, seq: number): Promise<readonly OpenedEntry[]> {
+  const found: OpenedEntry[] = [];
+  try {
+    for (let next = seq; next <= core.head.get();) {
+      const opened = await openOwn(core, next);
+      if (opened.length === 0) break;
+      for (const entry of opened) found.push(entry);
+      next += opened.length;
+    }
+  } catch (error) {
+    if (!(error instanceof DamagedEntries)) throw error;
+  }
+  return found;
+}
+
+function changes(core: SpaceCore, message: OpenedEntry, { plain }: OpenedEntry): boolean {
+  const isOf = (operation: RawOperation): boolean => {
+    if (operation.kind === clockKind) return true;
+    const op = amendmentOf(operation);
+    if (op === undefined) return false;
+    if (op.kind === "expire") return true;
+    const { id, lamport } = op.message;
+    const isSame = id.replica === core.replica && id.seq === message.seq;
+    return isSame && lamport === message.plain?.lamport;
+  };
+  return plain?.operations.every(isOf) ?? false;
+}
+
+const operationsOf = (entries: readonly OpenedEntry[]): readonly RawOperation[] =>
+  entries.flatMap(({ plain }) => plain?.operations ?? []);
+
+/** The messages that they answer, or edit. */
+const namedBy = (kind: "answer" | "edit", operations: readonly RawOperation[]): readonly string[] =>
+  operations.map(amendmentOf).flatMap((op) => (op?.kind === kind ? nameOfStamp(op.message) : []));
+
+/** What a message says by it: the last counts. */
+function wordsOf(operation: RawOperation): readonly string[] {
+  const post = postOf(operation);
+  if (post !== undefined) return [post.text];
+  const op = amendmentOf(operation);
+  return op?.kind === "edit" ? [op.text] : [];
+}

@@ -1,0 +1,445 @@
+/**
+ * Who is here, in the leading tab: what the tabs of this device say of their person goes out as signed
+ * rumours, what others whisper comes in, and cursors pass both ways. Whom to tell what, and who does not
+ * answer any more, is for `Gossiper` to say (shared/presence); here its whispers are signed, checked and
+ * sent by the session that leads there.
+ */
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import {
+  type Rumour,
+  type RumourContent,
+  signRumour,
+  verifyRumour,
+} from "@skein/shared/gossip/rumour.ts";
+import {
+  type ConnectionsContent,
+  decodeWhisperContent,
+  encodeWhisperContent,
+  type KeyContent,
+  type Plea,
+  type ShownContent,
+  type WhisperContent,
+} from "@skein/shared/gossip/whisper-content.ts";
+import type { Addressee } from "@skein/shared/device/receipt-post.ts";
+import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import { isRefusal } from "@skein/shared/log/refusal.ts";
+import { Gossiper, type Outgoing } from "@skein/shared/presence/gossiper.ts";
+import type { OwnPresence } from "@skein/shared/presence/voice.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
+import type { Signal } from "@skein/shared/protocol/signal.ts";
+import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper.ts";
+import type { Replica } from "@skein/shared/replica.ts";
+import { Effects } from "@skein/shared/sync/effects.ts";
+import type { PassingOn } from "@skein/shared/sync/passing-on.ts";
+import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import { forgottenAfterMs } from "./attention-desk.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import type { IgnoredBecause, PresenceFact } from "../tabs/status.ts";
+import type { Attention } from "../tabs/tabs.ts";
+
+const strangersMax = 64;
+/** Nothing has come back on a direct connection for so long. */
+const silentAfterMs = 1_000;
+
+export interface AwarenessNews {
+  readonly document: DocumentId;
+  readonly from: ReplicaId;
+  /** Of the writer session that sent it: its client ids derive from it. */
+  readonly nonce: Uint8Array;
+  readonly update: Uint8Array;
+}
+
+export interface LeaderPresenceOptions {
+  readonly core: SpaceCore;
+  readonly replica: () => Replica;
+  readonly passingOn: PassingOn;
+  readonly onChanged: () => void;
+  /** `wakeAtMs` may be sooner. */
+  readonly onDue: () => void;
+  readonly onAwareness: (news: AwarenessNews) => void;
+  /** How far a member's device has, and has read, what was written here. */
+  readonly onReceipts: (from: ReplicaId, parts: readonly ReceiptPart[]) => void;
+  /** A member's device sets up a direct connection with this one. */
+  readonly onSignal: (from: ReplicaId, signal: Signal) => void;
+  /** The same for a conversation of the space. */
+  readonly onCarried: (from: ReplicaId, code: Uint8Array) => void;
+  /** Somebody was not given the space's newest keys; they may not be known here. */
+  readonly onPlea: (from: ReplicaId, plea: Plea) => void;
+  readonly onKeys: (from: ReplicaId, content: KeyContent) => void;
+  /** A member's device asks for this one's connections, or tells its own. */
+  readonly onConnections: (from: ReplicaId, content: ConnectionsContent) => void;
+  /** A member's device asks what this one shows, or tells what it shows itself. */
+  readonly onShown: (from: ReplicaId, content: ShownContent) => void;
+}
+
+/** What the gossiper wants said, or somebody else here. */
+interface Whisper {
+  readonly to: Outgoing["to"];
+  readonly content: Parameters<typeof encodeWhisperContent>[0];
+}
+
+interface Whispered {
+  readonly source: Session;
+  readonly publicKey: Uint8Array;
+  readonly bytes: Uint8Array;
+}
+
+interface Said {
+  readonly from: ReplicaId;
+  readonly nonce: Uint8Array;
+  readonly content: WhisperContent;
+  readonly isForAll: boolean;
+}
+
+interface TabAttention {
+  readonly attention: Attention;
+  readonly atMs: number;
+}
+
+export class LeaderPresence {
+  readonly #options: LeaderPresenceOptions;
+  readonly #effects: Effects;
+  readonly #gossiper: Gossiper;
+  readonly #window = new WhisperWindow();
+  readonly #tabs = new Map<string, TabAttention>();
+  /** The last whisper of those whose log has not told yet who they are. */
+  readonly #strangers = new Map<ReplicaId, Whispered>();
+  /** Direct connections on which something was whispered, and since when nothing has come back. */
+  readonly #unanswered = new WeakMap<Session, number>();
+  readonly #undo: () => void;
+  #ignored: ReadonlyMap<IgnoredBecause, number> = new Map();
+  #farewell: Uint8Array | undefined;
+
+  constructor(options: LeaderPresenceOptions) {
+    const { device, replica } = options.core;
+    this.#options = options;
+    this.#effects = new Effects(device.onBug);
+    this.#gossiper = new Gossiper({
+      self: replica,
+      incarnation: device.env.clock.now(),
+      replicasMax: limits.logsMax,
+      random: device.env.random,
+    });
+    this.#undo = options.core.membership.subscribe(() => this.#recognise());
+  }
+
+  /** Of everybody but this device. */
+  facts(): readonly PresenceFact[] {
+    const { core } = this.#options;
+    return this.#gossiper.presence.devices(this.#now()).flatMap((device) => {
+      if (device.replica === core.replica) return [];
+      const { replica, presence, where, typing, via, heardAtMs } = device;
+      return [{ replica, presence, where, typing, via, heardAtMs }];
+    });
+  }
+
+  /** For diagnostics: nobody is told when it changes. */
+  get ignored(): ReadonlyMap<IgnoredBecause, number> {
+    return this.#ignored;
+  }
+
+  /** Other devices that are here. */
+  here(): readonly Addressee[] {
+    const { presence } = this.#gossiper;
+    return [...presence.here()].flatMap((replica) => {
+      const rumour = presence.rumourOf(replica);
+      return rumour === undefined ? [] : [{ replica, incarnation: rumour.incarnation }];
+    });
+  }
+
+  tellReceipts(to: ReplicaId | undefined, parts: readonly ReceiptPart[]): void {
+    this.#whisper([{ to, content: { kind: "receipts", parts } }]);
+  }
+
+  attend(tab: string, attention: Attention): void {
+    this.#tabs.set(tab, { attention, atMs: this.#now() });
+    this.#look();
+  }
+
+  /** A session began: `present` are there to talk to. */
+  met(present: readonly ReplicaId[]): void {
+    this.#gossiper.meet(present, this.#now());
+    this.#look();
+  }
+
+  hear(source: Session, publicKey: Uint8Array, bytes: Uint8Array): void {
+    this.#unanswered.delete(source);
+    // The frame's buffer is the transport's.
+    const whispered = { source, publicKey: publicKey.slice(), bytes: bytes.slice() };
+    this.#effects.start(this.#open(whispered), (heard) => {
+      if (heard === undefined) return;
+      if (typeof heard === "string") return this.#ignore(heard);
+      const { from, nonce, content, isForAll } = heard;
+      if (isForAll) {
+        const { hereCount } = this.#gossiper.presence;
+        this.#options.passingOn.takeForAll(
+          this.#sessions(),
+          source,
+          { from, ...whispered },
+          hereCount,
+        );
+      }
+      switch (content.kind) {
+        case "awareness": {
+          const { document, update } = content;
+          return this.#options.onAwareness({ document, from, nonce, update });
+        }
+        case "signal":
+          // One whisper must not send everybody to an address of its author's choice.
+          if (isForAll) return this.#ignore("a signal for everybody");
+          return this.#options.onSignal(from, content.signal);
+        case "carried":
+          if (isForAll) return this.#ignore("a signal for everybody");
+          return this.#options.onCarried(from, content.code);
+        case "inquiry":
+        case "connections":
+          return this.#options.onConnections(from, content);
+        case "comparison":
+        case "shown":
+          return this.#options.onShown(from, content);
+        case "receipts":
+          return this.#options.onReceipts(from, content.parts);
+        case "plea":
+          return this.#options.onPlea(from, content);
+        case "lack":
+        case "keys":
+          return this.#options.onKeys(from, content);
+        case "unknown":
+          return;
+        default:
+          this.#effects.start(this.#genuine(from, publicKey, content), (rumours) => {
+            const now = this.#now();
+            if (this.#gossiper.hear(from, content, rumours, isForAll, now)) {
+              this.#options.onChanged();
+            }
+            this.#look();
+          });
+      }
+    });
+  }
+
+  tell(to: ReplicaId, content: ConnectionsContent | ShownContent): void {
+    this.#whisper([{ to, content }]);
+  }
+
+  /** By the direct connection alone: nobody else is to learn that there is a conversation. */
+  carry(to: ReplicaId, code: Uint8Array): void {
+    const { core } = this.#options;
+    const sealing = core.sealWhisper(encodeWhisperContent({ kind: "carried", code }), to);
+    this.#effects.start(sealing, (sealed) => {
+      const direct = this.#sessions().find(({ withRelay, proven }) => !withRelay && proven.has(to));
+      direct?.sendWhisper(core.sealer.publicKey, sealed);
+    });
+  }
+
+  /** Passes on what another tab of this device has sealed. */
+  forward(sealed: Uint8Array): void {
+    const { publicKey } = this.#options.core.sealer;
+    for (const session of this.#sessions()) session.sendWhisper(publicKey, sealed);
+  }
+
+  wakeAtMs(): number {
+    // Without anybody to talk to, what is known only grows old.
+    if (this.#sessions().length === 0) return this.#gossiper.presence.wakeAtMs;
+    return this.#gossiper.wakeAtMs;
+  }
+
+  tick(): void {
+    const now = this.#now();
+    for (const [tab, { atMs }] of this.#tabs) {
+      if (now >= atMs + forgottenAfterMs) this.#tabs.delete(tab);
+    }
+    this.#look();
+  }
+
+  /** A tab of this device is gone. After the last one only the farewell is left to say. */
+  forget(tab: string): void {
+    if (this.#tabs.delete(tab) && this.#tabs.size > 0) this.#look();
+  }
+
+  /**
+   * This device goes, unless another tab of it stays and leads. Said at once, for the page may not
+   * live to see a promise settle: what is sent was sealed before. If something else was said under
+   * the same number meanwhile, "left" is the greater of the two (gossip/rumour.ts).
+   */
+  leave(self: string): void {
+    const isAlone = [...this.#tabs.keys()].every((tab) => tab === self);
+    if (isAlone && this.#farewell !== undefined) this.forward(this.#farewell);
+    this.#farewell = undefined;
+  }
+
+  close(): void {
+    this.#undo();
+    this.#effects.close();
+  }
+
+  /** A whisper travels faster than the first entry of its author's log. */
+  #recognise(): void {
+    const { core } = this.#options;
+    for (const [replica, { source, publicKey, bytes }] of [...this.#strangers]) {
+      if (core.memberOf(replica) === undefined) continue;
+      this.#strangers.delete(replica);
+      this.hear(source, publicKey, bytes);
+    }
+  }
+
+  #look(): void {
+    const now = this.#now();
+    this.#gossiper.set(this.#own());
+    if (this.#sessions().length === 0) {
+      this.#gossiper.cutOff(now);
+      if (this.#gossiper.presence.expire(now)) this.#options.onChanged();
+      return;
+    }
+    const due = this.#gossiper.due(now);
+    if (due !== undefined) this.#say(due);
+    if (this.#gossiper.tick(now)) this.#options.onChanged();
+    this.#whisper(this.#gossiper.take());
+    this.#options.onDue();
+  }
+
+  /** The best that any tab says: somebody who types there before somebody who is there. */
+  #own(): OwnPresence {
+    const all = [...this.#tabs.values()]
+      .map(({ attention }) => attention)
+      .sort((a, b) => rankOf(b) - rankOf(a));
+    const best = all[0];
+    return {
+      status: all.some(({ active }) => active) ? "online" : "away",
+      where: best?.where,
+      typing: best?.typing ?? false,
+    };
+  }
+
+  #say(content: RumourContent): void {
+    const { device, tag, sealer } = this.#options.core;
+    this.#effects.start(signRumour(device.suite, sealer.secret, tag, content), (rumour) => {
+      this.#gossiper.said(rumour);
+      this.#whisper(this.#gossiper.take());
+      this.#effects.start(this.#sealFarewell(content), (farewell) => {
+        this.#farewell = farewell;
+      });
+    });
+  }
+
+  /** The rumour after `said`, in case it is the last. */
+  async #sealFarewell(said: RumourContent): Promise<Uint8Array> {
+    const { core } = this.#options;
+    const { suite } = core.device;
+    const version = said.version + 1;
+    const left = { ...said, version, status: "left", where: undefined, typing: false } as const;
+    const rumour = await signRumour(suite, core.sealer.secret, core.tag, left);
+    const plain = encodeWhisperContent({ kind: "presence", rumours: [rumour] });
+    return core.sealWhisper(plain, undefined);
+  }
+
+  #whisper(all: readonly Whisper[]): void {
+    const { core } = this.#options;
+    for (const { to, content } of all) {
+      this.#effects.start(core.sealWhisper(encodeWhisperContent(content), to), (sealed) => {
+        for (const session of this.#towards(to)) {
+          session.sendWhisper(core.sealer.publicKey, sealed);
+        }
+      });
+    }
+  }
+
+  /**
+   * A direct connection, or else whoever may know a way: relays, and without any all neighbours. These as well
+   * where the direct one is silent: it may be cut, and browsers take up to half a minute to notice.
+   */
+  #towards(to: ReplicaId | undefined): readonly Session[] {
+    const sessions = this.#sessions();
+    if (to === undefined) return sessions;
+    const direct = sessions.find(({ proven }) => proven.has(to));
+    if (direct !== undefined) {
+      const now = this.#now();
+      const sinceMs = this.#unanswered.get(direct) ?? now;
+      this.#unanswered.set(direct, sinceMs);
+      if (now < sinceMs + silentAfterMs) return [direct];
+    }
+    const relays = sessions.filter(({ withRelay }) => withRelay);
+    if (relays.length === 0) return sessions;
+    return direct === undefined ? relays : [direct, ...relays];
+  }
+
+  #ignore(because: IgnoredBecause): void {
+    const count = this.#ignored.get(because) ?? 0;
+    this.#ignored = new Map(this.#ignored).set(because, count + 1);
+  }
+
+  async #open(whispered: Whispered): Promise<Said | IgnoredBecause | undefined> {
+    const { core } = this.#options;
+    const { publicKey, bytes } = whispered;
+    const whisper = await verifyWhisper(core.device.suite, core.tag, publicKey, bytes);
+    // Whoever forwarded it cannot look inside: nobody here is to blame.
+    if (isRefusal(whisper)) return whisper.fault;
+    if (whisper.from === core.replica) return undefined;
+    if (core.memberOf(whisper.from) === undefined) {
+      const said = await this.#read(whisper);
+      const isPlea = typeof said === "object" && said.content.kind === "plea";
+      if (isPlea && this.#window.accept(whisper)) return said;
+      const strangers = this.#strangers;
+      strangers.delete(whisper.from);
+      strangers.set(whisper.from, whispered);
+      // Some never become members: they are forgotten first.
+      const [oldest] = strangers.keys();
+      if (strangers.size > strangersMax && oldest !== undefined) strangers.delete(oldest);
+      return "of no member";
+    }
+    return this.#window.accept(whisper) ? this.#read(whisper) : "heard before";
+  }
+
+  async #read(whisper: Parameters<typeof openWhisper>[1]): Promise<Said | IgnoredBecause> {
+    const { core } = this.#options;
+    const plain = await openWhisper(core.keyring, whisper);
+    if (plain === "unknown epoch") return "under an unknown key";
+    if (plain === "void") return "not to be opened";
+    const content = decodeWhisperContent(plain);
+    if (isMalformed(content)) return content.fault;
+    const isForAll = whisper.to === undefined;
+    return { from: whisper.from, nonce: whisper.nonce, content, isForAll };
+  }
+
+  /**
+   * Its rumours that are signed by whom they name, if they may be news. Nobody honest passes on a forged one,
+   * so none is looked at after the first.
+   */
+  async #genuine(
+    from: ReplicaId,
+    fromKey: Uint8Array,
+    content: Outgoing["content"],
+  ): Promise<readonly Rumour[]> {
+    const { core, replica } = this.#options;
+    const { suite } = core.device;
+    const genuine: Rumour[] = [];
+    for (const rumour of this.#gossiper.toCheck(from, content)) {
+      if (core.memberOf(rumour.replica) === undefined) continue;
+      const key =
+        rumour.replica === from
+          ? fromKey
+          : (replica().exchange.holdings.head(rumour.replica)?.publicKey ??
+            core.board.introductions.get(rumour.replica)?.publicKey);
+      if (key === undefined) continue;
+      if (!(await verifyRumour(suite, key, core.tag, rumour))) {
+        this.#ignore("with a forged rumour");
+        break;
+      }
+      genuine.push(rumour);
+    }
+    return genuine;
+  }
+
+  #sessions(): Session[] {
+    return [...this.#options.replica().exchange.sessions];
+  }
+
+  #now(): number {
+    return this.#options.core.device.env.clock.now();
+  }
+}
+
+const rankOf = ({ where, typing, active, visible }: Attention): number =>
+  (typing ? 8 : 0) + (active ? 4 : 0) + (where === undefined ? 0 : 2) + (visible ? 1 : 0);

@@ -1,0 +1,41 @@
+/** What the sync pill tells of a space, put together from the leader's status and the own log. */
+import type { Network, SyncState } from "../api/sync.ts";
+import { derived, type Observable, sameValue } from "../observable.ts";
+import type { Waiting } from "../outbox/outbox.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import type { LeaderStatus } from "../tabs/status.ts";
+
+export function syncStateOf(
+  core: SpaceCore,
+  status: Observable<LeaderStatus>,
+  outbox: Observable<Pick<Waiting, "silent">>,
+): Observable<SyncState> {
+  return derived(
+    [status, core.head, core.sent, outbox, core.outgoing, core.record],
+    ({ network: ofDevice, spaces }, head, { storedTo }, { silent }, files) => {
+      const space = spaces.get(core.tag);
+      const network = space?.network ?? notYet(ofDevice);
+      const sendsFiles = files.size > 0;
+      const unsent = Math.max(0, head - storedTo);
+      const online = space?.presence.filter(({ presence }) => presence !== "offline") ?? [];
+      return {
+        network,
+        waiting: Math.max(sendsFiles ? 1 : 0, unsent - silent),
+        sendsFiles,
+        filesStand: [...files].map((name) => space?.transfers.get(name)?.stands).find(Boolean),
+        mayOnlyRead: unsent > silent && core.mayOnlyRead,
+        missing: space?.missing ?? 0,
+        equal: space !== undefined && space.equal && unsent === 0 && !sendsFiles,
+        devicesOnline: online.length,
+        devicesDirect: space?.peers.direct.length ?? 0,
+        unknownDevices: space?.unknownDevices ?? 0,
+        coming: space?.snapshots.coming ?? 0,
+      };
+    },
+    sameValue,
+  );
+}
+
+/** Of a space that was just made, before the leader has taken it to its relay. */
+const notYet = (ofDevice: Network): Network =>
+  ofDevice.kind === "connected" ? { kind: "connecting", relay: ofDevice.relay } : ofDevice;

@@ -1,0 +1,160 @@
+/** How far own messages have come, and who has which message: computed for what is asked only. */
+import { type AttachedFile, nameOfObject, objectsOf } from "@skein/shared/chat/file.ts";
+import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
+import type { OpId } from "@skein/shared/crdt/crdt.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { deriveReceipt, type DeviceInfo, type Inquiry } from "@skein/shared/receipt/receipt.ts";
+import { membersAt } from "@skein/shared/space/member.ts";
+import type { MessageInfo, Receipt } from "../api/chat.ts";
+import { derived, type Observable, sameValue } from "../observable.ts";
+import type { SendingFaults } from "../outbox/sending-faults.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+export interface ChannelReceiptsOptions {
+  readonly core: SpaceCore;
+  readonly channel: DocumentId;
+  readonly faults: Observable<SendingFaults>;
+  /** Changes when messages come or are committed. */
+  readonly rows: Observable<unknown>;
+  /** The committed message under a key. */
+  readonly message: (key: string) => StoredMessage | undefined;
+  readonly files: (message: StoredMessage) => readonly AttachedFile[];
+  /** What its author has made of it since. */
+  readonly changes: (message: StoredMessage) => readonly OpId[];
+  /** Tells when `changes` may be others. */
+  readonly changed: Observable<unknown>;
+}
+
+export class ChannelReceipts {
+  readonly #options: ChannelReceiptsOptions;
+  readonly #sources: readonly Observable<unknown>[];
+  readonly #receipts = new Map<string, Observable<Receipt>>();
+  readonly #infos = new Map<string, Observable<MessageInfo>>();
+
+  constructor(options: ChannelReceiptsOptions) {
+    this.#options = options;
+    const { core, changed, faults } = options;
+    const sharing = core.device.privacy.sharing(core.tag);
+    const known = [core.membership, core.registersVersion, core.sent, core.outgoing];
+    this.#sources = [changed, ...known, faults, sharing];
+  }
+
+  /** Forgets all but these. Who still looks at one has it. */
+  keep(keys: ReadonlySet<string>): void {
+    for (const asked of [this.#receipts, this.#infos]) {
+      for (const key of asked.keys()) if (!keys.has(key)) asked.delete(key);
+    }
+  }
+
+  receipt(message: string): Observable<Receipt> {
+    let receipt = this.#receipts.get(message);
+    if (receipt === undefined) {
+      receipt = derived(this.#sourcesOf(message), () => this.#receipt(message), sameValue);
+      this.#receipts.set(message, receipt);
+    }
+    return receipt;
+  }
+
+  info(message: string): Observable<MessageInfo> {
+    let info = this.#infos.get(message);
+    if (info === undefined) {
+      info = derived(this.#sourcesOf(message), () => this.#info(message), sameValue);
+      this.#infos.set(message, info);
+    }
+    return info;
+  }
+
+  /** Not other messages: with each that comes all receipts on the screen would be worked out anew. */
+  #sourcesOf(key: string): readonly Observable<unknown>[] {
+    const { rows, message } = this.#options;
+    return [derived([rows], () => message(key)), ...this.#sources];
+  }
+
+  /** Who does not tell what they read is not told either. */
+  get #seesReads(): boolean {
+    const { device, tag } = this.#options.core;
+    return device.privacy.sharing(tag).get()?.shares === true;
+  }
+
+  #inquiry(message: StoredMessage): Inquiry {
+    const { core, channel } = this.#options;
+    const { replica, seq } = message.id;
+    const audience = membersAt(core.membership.get(), message);
+    return { document: channel, author: replica, seq, durable: true, audience };
+  }
+
+  /** Only this device has all of its files. */
+  #isOutgoing(message: StoredMessage): boolean {
+    const { core, files } = this.#options;
+    const outgoing = core.outgoing.get();
+    return (
+      outgoing.size > 0 &&
+      files(message)
+        .flatMap(objectsOf)
+        .some((object) => outgoing.has(nameOfObject(object)))
+    );
+  }
+
+  /** Only this device has what it says now, or that it is deleted. */
+  #isChanged(message: StoredMessage): boolean {
+    const { core, changes } = this.#options;
+    return changes(message).some(({ replica: author, seq }) => {
+      // Not remembered: it is for the message's audience, and entries before it may be for more.
+      const inquiry = { ...this.#inquiry(message), author, seq };
+      return deriveReceipt(core.ledger, core.roster, inquiry).level === "waiting";
+    });
+  }
+
+  #receipt(key: string): Receipt {
+    const { core, message, faults } = this.#options;
+    const stored = message(key);
+    if (stored === undefined) {
+      const of = Math.max(0, core.membership.get().members.size - 1);
+      return { level: "saving", delivered: 0, read: 0, of, sharing: 0, reason: undefined };
+    }
+    const receipt = core.ledger.receipt(core.roster, this.#inquiry(stored));
+    const { level, delivered, read, of, sharing } = receipt;
+    const counts = { delivered, of, ...(this.#seesReads ? { read, sharing } : unseen) };
+    if (level === "waiting") {
+      const { refused, damagedFrom } = faults.get();
+      const reason = stored.id.seq >= damagedFrom ? ({ kind: "damaged" } as const) : refused;
+      if (reason !== undefined) return { level: "failed", ...counts, reason };
+    }
+    if (this.#isOutgoing(stored)) {
+      const nobody = { delivered: 0, read: 0 };
+      return { level: "waiting", ...counts, ...nobody, reason: undefined, waitsFor: "file" };
+    }
+    const shown = level === "read" && !this.#seesReads ? "delivered" : level;
+    const isBehind = level !== "waiting" && this.#isChanged(stored);
+    return { level: shown, ...counts, reason: undefined, ...(isBehind && { waitsFor: "change" }) };
+  }
+
+  #info(key: string): MessageInfo {
+    const { core, message, files } = this.#options;
+    const stored = message(key);
+    if (stored === undefined) return { members: [], myOtherDevices: [], sentByMs: undefined };
+    const info = core.ledger.info(core.roster, this.#inquiry(stored));
+    const seesReads = this.#seesReads;
+    /** Without the time where it would tell when they read it. */
+    const shown = ({ reach, byMs }: Pick<DeviceInfo, "reach" | "byMs">) =>
+      reach === "read" && !seesReads
+        ? ({ level: "delivered", byMs: undefined } as const)
+        : { level: reach, byMs };
+    const devicesOf = (devices: readonly DeviceInfo[]) =>
+      devices.map((device) => ({ replica: device.replica, ...shown(device) }));
+    return {
+      members: info.members.map((each) => ({
+        member: each.member,
+        name: core.nameOf(each.member),
+        ...shown(each),
+        sharesReads: each.sharesReads,
+        devices: devicesOf(each.devices),
+      })),
+      myOtherDevices: devicesOf(info.myOtherDevices),
+      // That is when its words left. Its files may be only here still, and nobody notes when they follow.
+      sentByMs: files(stored).length === 0 ? info.sentByMs : undefined,
+    };
+  }
+}
+
+const unseen = { read: 0, sharing: 0 } as const;

@@ -1,0 +1,130 @@
+/**
+ * Receipts of one large space in the leading tab, ahead of the registers: what others are told of this
+ * device's clock and read marks (shared/device/receipt-post.ts), what they tell, and the question to be told
+ * again where something was lost. In small spaces all of it is silent.
+ */
+import { ReceiptPost } from "@skein/shared/device/receipt-post.ts";
+import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
+import type { ReplicaId } from "@skein/shared/id/id.ts";
+import type { LeaderPresence } from "../peers/leader-presence.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+/** Whoever is here has told by then that they have an entry, and each time it takes twice as long. */
+const missedAfterMs = 5_000;
+const missedAfterMsMax = 3_600_000;
+/** More are not asked one by one. */
+const askedMax = 20;
+
+export interface LeaderReceiptsOptions {
+  readonly core: SpaceCore;
+  readonly desk: RegisterDesk;
+  readonly presence: Pick<LeaderPresence, "here" | "tellReceipts">;
+}
+
+export class LeaderReceipts {
+  readonly #core: SpaceCore;
+  readonly #desk: RegisterDesk;
+  readonly #presence: LeaderReceiptsOptions["presence"];
+  readonly #post: ReceiptPost;
+  /** Own entries when this tab began to lead. */
+  readonly #headBefore: number;
+  readonly #undo: readonly (() => void)[];
+  #missedAfterMs = missedAfterMs;
+  #missedAtMs = Number.POSITIVE_INFINITY;
+
+  constructor({ core, desk, presence }: LeaderReceiptsOptions) {
+    this.#core = core;
+    this.#desk = desk;
+    this.#presence = presence;
+    this.#post = new ReceiptPost(core.device.env, desk);
+    this.#headBefore = core.head.get();
+    this.#undo = [
+      core.head.subscribe(() => {
+        this.#missedAfterMs = missedAfterMs;
+        this.#missedAtMs = this.#now() + missedAfterMs;
+      }),
+      // What was whispered is on no disk, where a new tab would find it.
+      core.device.tabs.on("here", () => {
+        if (desk.isInLargeSpace) this.#askOwn();
+      }),
+    ];
+  }
+
+  /** Others may be here than before. */
+  look(): void {
+    this.#post.look();
+  }
+
+  /**
+   * A session began. What was whispered while this device was cut off is lost: its person's other devices
+   * know what was read meanwhile, and if anything was written here everybody may have told how far they
+   * have it.
+   */
+  met(present: readonly ReplicaId[], wasCutOff: boolean): void {
+    this.#post.tellAgain(present);
+    if (!wasCutOff || !this.#desk.isInLargeSpace) return;
+    if (this.#core.head.get() > this.#headBefore) return this.#presence.tellReceipts(undefined, []);
+    this.#askOwn();
+  }
+
+  #askOwn(): void {
+    const own = this.#core.ownReplicas();
+    this.#ask(this.#here().filter((replica) => own.has(replica)));
+  }
+
+  hear(from: ReplicaId, parts: readonly ReceiptPart[]): void {
+    if (parts.length === 0) return this.#post.tellAgain([from]);
+    const { device, tag } = this.#core;
+    device.tabs.post({ kind: "receipts", space: tag, from, parts });
+    this.#core.heardReceipts(from, parts);
+  }
+
+  wakeAtMs(): number {
+    if (!this.#desk.isInLargeSpace) return Number.POSITIVE_INFINITY;
+    return Math.min(this.#post.wakeAtMs(), this.#missedAtMs);
+  }
+
+  /** There is somebody to talk to. */
+  tick(): void {
+    if (!this.#desk.isInLargeSpace) return;
+    const core = this.#core;
+    const letters = this.#post.take(() => ({
+      here: this.#presence.here(),
+      me: core.me,
+      memberOf: (log) => {
+        const signer = core.signerOf(log);
+        return signer === core.replica ? undefined : core.memberOf(signer);
+      },
+    }));
+    for (const { to, parts } of letters) this.#presence.tellReceipts(to, parts);
+    if (this.#now() >= this.#missedAtMs) this.#askWhoIsMissed();
+  }
+
+  close(): void {
+    for (const undo of this.#undo) undo();
+  }
+
+  /** A relay may lose whispers, and whoever told something does not know. */
+  #askWhoIsMissed(): void {
+    const { ledger, log, head } = this.#core;
+    const missed = this.#here().filter((each) => ledger.deliveredTo(each, log) < head.get());
+    this.#missedAfterMs = Math.min(2 * this.#missedAfterMs, missedAfterMsMax);
+    this.#missedAtMs =
+      missed.length === 0 ? Number.POSITIVE_INFINITY : this.#now() + this.#missedAfterMs;
+    this.#ask(missed);
+  }
+
+  #ask(replicas: readonly ReplicaId[]): void {
+    if (replicas.length > askedMax) return this.#presence.tellReceipts(undefined, []);
+    for (const replica of replicas) this.#presence.tellReceipts(replica, []);
+  }
+
+  #here(): readonly ReplicaId[] {
+    return this.#presence.here().map(({ replica }) => replica);
+  }
+
+  #now(): number {
+    return this.#core.device.env.clock.now();
+  }
+}

@@ -1,0 +1,224 @@
+/**
+ * Brings the messages of one channel into the index of its space, in stretches of Lamport time and the
+ * newest first: from the disk where an earlier search has kept their words (device/word-rows.ts), and else from the
+ * messages, whose words are kept then. Whoever has one makes one call at a time.
+ */
+import { toHex } from "@skein/shared/bytes/bytes.ts";
+import { type OrderKey, orderKey, timeKey } from "@skein/shared/chat/order-key.ts";
+import { keyOfId } from "@skein/shared/crdt/crdt.ts";
+import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
+import type { Message } from "@skein/shared/crdt/op/channel.ts";
+import { nameOfPending, pendingRow } from "@skein/shared/device/snapshot/pending-rows.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import { KeptWords, type Span } from "@skein/shared/device/word-rows.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { RemoteIndex } from "../../search/index-thread.ts";
+import { type MessageWords, type SaidMessage, wordsForm } from "../../search/message-scan.ts";
+import { amendedMessages, textOf } from "../chat/amended-messages.ts";
+import { authorsIn } from "../chat/channel-amendments.ts";
+import { shownMs } from "../shown-ms.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+/** Of a stretch that is made. An edit costs the next search one. */
+export const stretchMessages = 500;
+/** At a step: those that are kept, and those that have to be made. */
+const stretchesAtOnce = { read: 16, made: 8 } as const;
+
+const open = Number.POSITIVE_INFINITY;
+
+interface Indexed extends Span {
+  /** Some of its messages are still on their way to this device. */
+  readonly isPartial: boolean;
+}
+
+interface Read extends Indexed {
+  /** All that are here of its times, oldest first. */
+  readonly messages: readonly Message[];
+}
+
+export class ChannelWords {
+  readonly #core: SpaceCore;
+  readonly #index: RemoteIndex;
+  readonly #channel: DocumentId;
+  readonly #kept: KeptWords;
+  readonly #messagesAtOnce: number;
+  /** What the index has, the newest first. None overlap. */
+  #indexed: readonly Indexed[] = [];
+  /** Some of it was read while a snapshot's edits, deletions and files were still to come. */
+  #lacksAmendments = false;
+
+  constructor(core: SpaceCore, index: RemoteIndex, channel: DocumentId, messagesAtOnce: number) {
+    this.#core = core;
+    this.#index = index;
+    this.#channel = channel;
+    this.#kept = new KeptWords(core.device.kv, core.tag);
+    this.#messagesAtOnce = messagesAtOnce;
+  }
+
+  get isPartial(): boolean {
+    return this.#lacksAmendments || this.#indexed.some(({ isPartial }) => isPartial);
+  }
+
+  /** The newest times that the index lacks; they end with infinity if nothing is newer. */
+  get gap(): Span | undefined {
+    let to = open;
+    for (const indexed of this.#indexed) {
+      if (indexed.to < to) return { from: indexed.to + 1, to };
+      to = indexed.from - 1;
+    }
+    return to < 0 ? undefined : { from: 0, to };
+  }
+
+  /** Messages of these times have come, changed or gone: the index lets go of what it had of them. */
+  changed(times: readonly number[]): void {
+    this.#drop(({ from, to }) => times.some((time) => from <= time && time <= to));
+  }
+
+  /** A part of a snapshot has come: messages, or the edits and files of all of them. */
+  async filled(): Promise<void> {
+    const lacked = this.#lacksAmendments;
+    // Where the database does not say, the next step asks it again.
+    this.#lacksAmendments &&= await this.#areAmendmentsComing().catch(() => false);
+    this.#drop(({ isPartial }) => isPartial || lacked !== this.#lacksAmendments);
+  }
+
+  /** Makes the gap smaller. Fails if the database or the worker does. */
+  async read(): Promise<void> {
+    const { gap } = this;
+    if (gap === undefined) return;
+    const [newest] = await this.#kept.stretches(this.#channel, gap.to, 1);
+    if (newest === undefined || newest.from < gap.from || !isOfToday(newest.words)) {
+      return this.#make(gap);
+    }
+    if (newest.to < gap.to) return this.#make({ from: newest.to + 1, to: gap.to });
+    for (const kept of await this.#kept.stretches(this.#channel, gap.to, stretchesAtOnce.read)) {
+      const { from, to, words } = kept;
+      if (from >= gap.from && isOfToday(words)) this.#put({ from, to, isPartial: false }, words);
+    }
+  }
+
+  async #make(gap: Span): Promise<void> {
+    const [lease, areComing] = await Promise.all([this.#lease(), this.#areAmendmentsComing()]);
+    this.#lacksAmendments ||= areComing;
+    // Other channels wait with their newest.
+    const count = gap.to === open ? 1 : stretchesAtOnce.made;
+    const making: Promise<void>[] = [];
+    try {
+      for (let { to } = gap; to >= gap.from && making.length < count;) {
+        const read = await this.#newestOf({ from: gap.from, to });
+        // The worker and the disk do their part while the next one is read.
+        const made = this.#makeOf(read, lease);
+        made.catch(() => undefined);
+        making.push(made);
+        to = read.from - 1;
+      }
+    } finally {
+      // Also of a step that fails nothing comes into the index later.
+      await Promise.allSettled(making);
+    }
+    await Promise.all(making);
+  }
+
+  async #areAmendmentsComing(): Promise<boolean> {
+    const { device, tag } = this.#core;
+    const name = nameOfPending({ kind: "parked" });
+    const row = await device.kv.read([stores.pending], (tx) =>
+      pendingRow(tx, tag, this.#channel, name),
+    );
+    return row !== undefined;
+  }
+
+  /** Undefined in a channel of so few that nothing will be kept. */
+  async #lease(): Promise<string | undefined> {
+    const { device, tag } = this.#core;
+    const counts = await device.models.channel(tag, this.#channel);
+    if (!this.#isWorthKeeping(counts?.count ?? 0)) return undefined;
+    const lease = toHex(device.env.random.bytes(8));
+    await this.#kept.lease(this.#channel, lease);
+    return lease;
+  }
+
+  async #makeOf({ messages, ...indexed }: Read, lease: string | undefined): Promise<void> {
+    const { from, isPartial } = indexed;
+    const amended = await amendedMessages(this.#core, this.#channel, messages);
+    const words = await this.#index.ask("wordsOf", await this.#said(amended));
+    this.#put(indexed, words);
+
+    // Who has left out what has expired went by a clock, which may be wrong.
+    const isLasting = amended.length === messages.length && amended.every(this.#isSettled);
+    const to = indexed.to === open ? messages.at(-1)?.lamport : indexed.to;
+    // The newest few are kept with those that come after them; between two others nothing more will.
+    const isWorth = indexed.to !== open || this.#isWorthKeeping(messages.length);
+    if (isPartial || !isWorth || !isLasting || to === undefined || lease === undefined) return;
+    await this.#kept.keep(this.#channel, lease, { from, to, words });
+  }
+
+  /** A stretch that ends where the gap does. */
+  async #newestOf(gap: Span): Promise<Read> {
+    const { device, tag } = this.#core;
+    let before = gap.to === open ? undefined : (timeKey(gap.to + 1) as OrderKey);
+    for (let read: readonly Message[] = []; ;) {
+      const page = await device.models.messagesBefore(
+        tag,
+        this.#channel,
+        before,
+        this.#messagesAtOnce,
+      );
+      read = [...page.messages, ...read];
+      const [oldest] = read;
+      const isPartial = page.pending !== undefined && (oldest?.lamport ?? open) >= gap.from;
+      const isAll = oldest === undefined || !page.hasMore || isPartial;
+      // Of the oldest time there may be more.
+      const from = isAll ? gap.from : Math.max(gap.from, oldest.lamport + 1);
+      const messages = read.filter(({ lamport }) => lamport >= from);
+      if (isAll || from === gap.from || this.#isWorthKeeping(messages.length))
+        return { messages, from, to: gap.to, isPartial };
+      before = orderKey(oldest);
+    }
+  }
+
+  /** Fewer are read in no time. */
+  #isWorthKeeping(messages: number): boolean {
+    return 2 * messages >= this.#messagesAtOnce;
+  }
+
+  async #said(amended: readonly AmendedMessage[]): Promise<SaidMessage[]> {
+    const [first, last] = [amended[0]?.message, amended.at(-1)?.message];
+    if (first === undefined || last === undefined) return [];
+    const { device, tag } = this.#core;
+    const placed = await device.models.files(tag, this.#channel, first.lamport, last.lamport);
+    const filesByMessage = Map.groupBy(placed, ({ id, file }) =>
+      keyOfId({ ...id, index: id.index - file.back }),
+    );
+    return amended
+      .filter(({ isDeleted }) => !isDeleted)
+      .map((each) => {
+        const { id, lamport, timeMs } = each.message;
+        const names = filesByMessage.get(keyOfId(id))?.map(({ file }) => file.name);
+        return { id, lamport, atMs: shownMs(timeMs), text: textOf(each), files: names?.join(" ") };
+      });
+  }
+
+  /** Whether an edit counts cannot be told before this tab knows whose the devices are. */
+  readonly #isSettled = ({ message, amendments }: AmendedMessage): boolean => {
+    if (amendments.length === 0) return true;
+    const authors = authorsIn(this.#core);
+    return [message, ...amendments].every(({ id }) => authors.memberOf(id.replica) !== undefined);
+  };
+
+  #put(indexed: Indexed, words: MessageWords): void {
+    const members = words.authors.map((log) => authorsIn(this.#core).memberOf(log));
+    this.#index.tell("putStretch", { channel: this.#channel, to: indexed.to, words, members });
+    const at = this.#indexed.findLastIndex(({ to }) => to > indexed.to) + 1;
+    this.#indexed = this.#indexed.toSpliced(at, 0, indexed);
+  }
+
+  #drop(isStale: (indexed: Indexed) => boolean): void {
+    const stale = new Set(this.#indexed.filter(isStale));
+    for (const { to } of stale) this.#index.tell("dropStretch", this.#channel, to);
+    this.#indexed = this.#indexed.filter((indexed) => !stale.has(indexed));
+  }
+}
+
+const isOfToday = (words: unknown): words is MessageWords =>
+  (words as Partial<MessageWords>).form === wordsForm;

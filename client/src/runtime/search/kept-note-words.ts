@@ -1,0 +1,34 @@
+/** The words of notes: from the disk where an earlier search has kept them, and else from the notes, which takes Yjs. */
+import { type KeptNoteWords, KeptWords } from "@skein/shared/device/word-rows.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { NoteWords } from "./note-words.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+/** Raised when `noteWords` makes something else of a note. */
+const form = 2;
+
+/** Without those of which a part is still to come. */
+export async function wordsOfNotes(
+  core: SpaceCore,
+  notes: readonly DocumentId[],
+): Promise<ReadonlyMap<DocumentId, NoteWords>> {
+  const kept = new KeptWords(core.device.kv, core.tag);
+  const before = await kept.notes(notes);
+  const wordsByNote = new Map<DocumentId, NoteWords>();
+  const made = new Map<DocumentId, KeptNoteWords>();
+  for (const note of notes) {
+    const known = before.get(note) as (NoteWords & { readonly form: number }) | undefined;
+    if (known?.form === form) {
+      wordsByNote.set(note, known);
+      continue;
+    }
+    const { noteWords } = await import("./note-words.ts");
+    const read = await noteWords(core, note);
+    if (read === undefined) continue;
+    const { upTo, ...words } = read;
+    wordsByNote.set(note, words);
+    made.set(note, { upTo, words: { form, ...words } });
+  }
+  if (made.size > 0) await kept.keepNotes(made);
+  return wordsByNote;
+}

@@ -1,0 +1,99 @@
+/** The words of a note, read from what the database holds of it. Loads Yjs. */
+import * as Y from "yjs";
+import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { noteContent } from "@skein/shared/note/note-schema.ts";
+import { NoteSession } from "@skein/shared/note/note-session.ts";
+import { linklessBlocks, linklessMarks } from "../../mentions/linkless.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+export interface NoteWords {
+  /** Blocks stand on lines of their own. */
+  readonly text: string;
+  /** Where its links to the web lead, each with a space behind it. */
+  readonly addresses: string;
+  /** Stretches of it that can become no link to a note, in order: they are one, or another link, or code. */
+  readonly taken: readonly Taken[];
+}
+
+export interface Taken {
+  readonly from: number;
+  readonly to: number;
+  /** To which it links. */
+  readonly note: DocumentId | undefined;
+}
+
+/** With the number of the last update that is in them. Undefined while a part of the note is still to come. */
+export async function noteWords(
+  core: SpaceCore,
+  note: DocumentId,
+): Promise<(NoteWords & { readonly upTo: number }) | undefined> {
+  const { device, tag } = core;
+  const { snapshot, updates, upTo, pending } = await device.models.document(tag, note);
+  if (pending) return undefined;
+  const session = new NoteSession({
+    clock: device.env.clock,
+    // Nobody edits here; that a note is damaged is told to who opens it.
+    emit: () => {},
+    snapshot: snapshot?.bytes,
+    tail: new NoteAuthors(device.suite, note).authored(updates),
+  });
+  const reading = new Reading();
+  reading.read(noteContent(session.doc));
+  session.close();
+  const { text, addresses, taken } = reading;
+  return { text, addresses, taken, upTo };
+}
+
+class Reading implements NoteWords {
+  text = "";
+  addresses = "";
+  readonly taken: Taken[] = [];
+
+  read(node: unknown): void {
+    if (node instanceof Y.XmlText) return this.#readText(node);
+    if (!(node instanceof Y.XmlFragment)) return;
+    // An element is a fragment, too.
+    const name = node instanceof Y.XmlElement ? node.nodeName : "";
+    const from = this.text.length;
+    if (node instanceof Y.XmlElement && name === "noteLink") {
+      this.text += wordsOf(node.getAttribute("title"));
+      const note = wordsOf(node.getAttribute("note")) as DocumentId;
+      this.taken.push({ from, to: this.text.length, note });
+    } else if (node instanceof Y.XmlElement && name === "file") {
+      const { name: file, caption, alt } = node.getAttributes() as Record<string, unknown>;
+      this.text += [file, caption, alt].filter((words) => typeof words === "string").join(" ");
+      this.taken.push({ from, to: this.text.length, note: undefined });
+    } else {
+      const children = node.toArray();
+      for (const [at, child] of children.entries()) {
+        // A line that was split and joined again stays two texts.
+        const areTexts = child instanceof Y.XmlText && children[at - 1] instanceof Y.XmlText;
+        const goesOn = areTexts && node instanceof Y.XmlElement;
+        if (at > 0 && !goesOn) this.text += "\n";
+        this.read(child);
+      }
+      if (linklessBlocks.has(name)) {
+        this.taken.push({ from, to: this.text.length, note: undefined });
+      }
+    }
+  }
+
+  #readText(text: Y.XmlText): void {
+    const runs = text.toDelta() as readonly {
+      readonly insert: unknown;
+      readonly attributes?: { readonly link?: { readonly href?: unknown } | null };
+    }[];
+    for (const { insert, attributes = {} } of runs) {
+      const from = this.text.length;
+      this.text += typeof insert === "string" ? insert : " ";
+      const address = wordsOf(attributes.link?.href);
+      if (address !== "") this.addresses += `${address} `;
+      if (!linklessMarks.some((mark) => mark in attributes)) continue;
+      this.taken.push({ from, to: this.text.length, note: undefined });
+    }
+  }
+}
+
+/** An attribute is whatever somebody has sent, and `String` throws for some objects. */
+const wordsOf = (value: unknown): string => (typeof value === "string" ? value : "");

@@ -1,0 +1,73 @@
+/** The indexes of the tab that leads: made when somebody searches, and given up when nobody has for a while. */
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { TextQuery } from "../../search/text-query.ts";
+import type { FoundMentions } from "../api/notes.ts";
+import type { FoundTexts } from "../api/space.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceSearch } from "./space-search.ts";
+
+/** An index of a million messages takes about 100 MB. */
+const idleMsMax = 5 * 60_000;
+
+export class Searches {
+  readonly #bySpace = new Map<SpaceTag, Promise<SpaceSearch>>();
+  #idle: ReturnType<typeof setTimeout> | undefined;
+  #closed = false;
+
+  find(core: SpaceCore, query: TextQuery): Promise<FoundTexts | undefined> {
+    return this.#ask(core, (search) => search.find(query));
+  }
+
+  mentions(core: SpaceCore, note: DocumentId, title: string): Promise<FoundMentions | undefined> {
+    return this.#ask(core, (search) => search.mentions(note, title));
+  }
+
+  /** Undefined if it fails; the next question begins anew then. */
+  async #ask<T>(core: SpaceCore, ask: (search: SpaceSearch) => Promise<T>): Promise<T | undefined> {
+    if (this.#closed) return undefined;
+    clearTimeout(this.#idle);
+    this.#idle = setTimeout(() => this.#drop(), idleMsMax);
+    const opening = this.#bySpace.get(core.tag) ?? openSearch(core);
+    this.#bySpace.set(core.tag, opening);
+    try {
+      return await ask(await opening);
+    } catch {
+      // The worker has died, or the database does not answer, which others tell about.
+      if (this.#bySpace.get(core.tag) === opening) this.#bySpace.delete(core.tag);
+      closeOpened(opening);
+      return undefined;
+    }
+  }
+
+  /** The words of a space that the device has parted with leave the memory at once. */
+  keepOnly(spaces: ReadonlySet<SpaceTag>): void {
+    for (const [tag, opening] of this.#bySpace) {
+      if (spaces.has(tag)) continue;
+      this.#bySpace.delete(tag);
+      closeOpened(opening);
+    }
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#drop();
+  }
+
+  #drop(): void {
+    clearTimeout(this.#idle);
+    this.keepOnly(new Set());
+  }
+}
+
+/** Not before the space knows its members: whose a message is, and which edits count, goes by them. */
+async function openSearch(core: SpaceCore): Promise<SpaceSearch> {
+  const [{ SpaceSearch: Opened }] = await Promise.all([import("./space-search.ts"), core.ready]);
+  return new Opened(core);
+}
+
+function closeOpened(opening: Promise<SpaceSearch>): void {
+  opening.then(
+    (search) => search.close(),
+    () => undefined,
+  );
+}

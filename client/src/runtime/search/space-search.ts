@@ -1,0 +1,271 @@
+/**
+ * Full text search over one space, in the tab that leads. The index lives in a worker's memory, and is filled a step
+ * at a time from what earlier searches have kept and from the read models. What an answer shows is read anew from
+ * the database, so that an index that lags behind never shows a text that has changed.
+ * docs/decisions/2026-12-18-search-in-memory.md and 2026-12-26-search-is-kept.md say why.
+ */
+import { isAmendment, understandAmendment } from "@skein/shared/chat/amendment.ts";
+import { type OrderKey, stampOfKey } from "@skein/shared/chat/order-key.ts";
+import { postKind } from "@skein/shared/chat/post.ts";
+import { type AmendedMessage, rewordedAt, signedId } from "@skein/shared/crdt/op/amendment.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { plainWords } from "../../chat/markdown.ts";
+import { openIndex } from "../../search/index-thread.ts";
+import { foundMax, type TextQuery } from "../../search/text-query.ts";
+import { excerptAround, excerptAt, naming } from "../../search/words.ts";
+import { amendedMessages, textOf } from "../chat/amended-messages.ts";
+import type { FoundMentions, NoteMention } from "../api/notes.ts";
+import type { FoundText, FoundTexts } from "../api/space.ts";
+import { authorsIn } from "../chat/channel-amendments.ts";
+import { ChannelWords, stretchMessages } from "./channel-words.ts";
+import { wordsOfNotes } from "./kept-note-words.ts";
+import { nameOfStamp } from "../chat/message-views.ts";
+import type { NoteWords } from "./note-words.ts";
+import { updateKind } from "../spaces/operation-kinds.ts";
+import { shownMs } from "../shown-ms.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+/** At a step. */
+const notesAtOnce = 32;
+/** A small space is read by then, and answers at once with everything. */
+const waitMsMax = 200;
+/** More of either kind nobody looks through. */
+const mentionsMax = 100;
+
+export class SpaceSearch {
+  readonly #core: SpaceCore;
+  readonly #messagesAtOnce: number;
+  readonly #index = openIndex();
+  readonly #channels = new Map<DocumentId, ChannelWords>();
+  readonly #notes = new Map<DocumentId, NoteWords>();
+  readonly #unreadNotes = new Set<DocumentId>();
+  /** Of which a part is still to come. */
+  readonly #partialNotes = new Set<DocumentId>();
+  readonly #undo: readonly (() => void)[];
+  #isListed = false;
+  #reading: Promise<void> | undefined;
+  /** Reading and indexing are one step each: what was read before a deletion is not put in after it. */
+  #last: Promise<unknown> = Promise.resolve();
+  #closed = false;
+
+  constructor(core: SpaceCore, messagesAtOnce = stretchMessages) {
+    this.#core = core;
+    this.#messagesAtOnce = messagesAtOnce;
+    const readAnew = () => this.#afterStep(() => this.#forget());
+    this.#undo = [
+      core.onApplied.on((entries) => this.#afterStep(() => this.#applied(entries))),
+      core.onAnew.on(readAnew),
+      core.onMissed.on(readAnew),
+      core.onHollow.on(({ document, messages }) => {
+        const times = messages.map((key) => stampOfKey(key).lamport);
+        this.#afterStep(() => this.#channels.get(document)?.changed(times));
+      }),
+      core.onFilled.on((document) => this.#afterStep(() => this.#filled(document))),
+    ];
+  }
+
+  /** Fails if the database or the worker does. */
+  async find(query: TextQuery): Promise<FoundTexts> {
+    await this.#read();
+    // Of the index as it is asked: what comes in while the answer is read is not in that.
+    const isReading = this.#isReading;
+    const channels = [...this.#channels].filter(([, { isPartial }]) => isPartial);
+    const partial = [...channels.map(([channel]) => channel), ...this.#partialNotes];
+    const ids = await this.#index.ask("find", query);
+    const texts = await Promise.all(ids.map((id) => this.#found(id, query.words)));
+    const messages = ids.filter((id) => id.includes(" ")).length;
+    const isCut = messages >= foundMax.message || ids.length - messages >= foundMax.note;
+    return { texts: texts.filter((text) => text !== undefined), isCut, isReading, partial };
+  }
+
+  /** Other notes that link to `note`, and those that only say its title. Fails as `find` does. */
+  async mentions(note: DocumentId, title: string): Promise<FoundMentions> {
+    await this.#read();
+    const isReading = this.#isReading;
+    const linked: NoteMention[] = [];
+    for (const [from, { text, taken }] of this.#notes) {
+      const link = from === note ? undefined : taken.find((each) => each.note === note);
+      if (link !== undefined) linked.push({ note: from, excerpt: excerptAt(text, link.from) });
+    }
+    const said = naming(title);
+    const unlinked: NoteMention[] = [];
+    for (const id of said === undefined ? [] : await this.#index.ask("notesNaming", title)) {
+      const words = this.#notes.get(id);
+      const at = id === note || words === undefined ? undefined : untaken(words, said);
+      if (words === undefined || at === undefined) continue;
+      unlinked.push({ note: id, excerpt: excerptAt(words.text, at) });
+    }
+    return {
+      ...{ linked: linked.slice(0, mentionsMax), unlinked: unlinked.slice(0, mentionsMax) },
+      hasMore: Math.max(linked.length, unlinked.length) > mentionsMax,
+      isReading,
+    };
+  }
+
+  close(): void {
+    this.#closed = true;
+    for (const undo of this.#undo) undo();
+    this.#index.close();
+  }
+
+  /** What there is to read, as far as that takes no time. */
+  async #read(): Promise<void> {
+    this.#reading ??= this.#readAll().finally(() => {
+      this.#reading = undefined;
+    });
+    await soon(this.#reading);
+  }
+
+  get #isReading(): boolean {
+    return this.#nextStep() !== undefined;
+  }
+
+  async #readAll(): Promise<void> {
+    for (let isDone = false; !isDone && !this.#closed;) {
+      isDone = await this.#inTurn(async () => {
+        const step = this.#nextStep();
+        await step?.();
+        return step === undefined;
+      });
+    }
+  }
+
+  /** The newest messages of every channel, then notes, then older messages of all channels by their time. */
+  #nextStep(): (() => Promise<void>) | undefined {
+    if (!this.#isListed) return () => this.#list();
+    let next: { readonly channel: ChannelWords; readonly to: number } | undefined;
+    for (const channel of this.#channels.values()) {
+      const to = channel.gap?.to;
+      if (to !== undefined && (next === undefined || to > next.to)) next = { channel, to };
+    }
+    const isNewest = next?.to === Number.POSITIVE_INFINITY;
+    if (!isNewest && this.#unreadNotes.size > 0) return () => this.#readNotes();
+    return next && (() => next.channel.read());
+  }
+
+  async #list(): Promise<void> {
+    const { device, tag, documents } = this.#core;
+    const [channels, notes] = await Promise.all([
+      device.models.channels(tag),
+      device.models.tails(tag),
+    ]);
+    for (const channel of channels.keys()) this.#channel(channel);
+    for (const { document } of notes) this.#unreadNotes.add(document);
+    this.#unreadNotes.delete(documents.catalog);
+    this.#isListed = true;
+  }
+
+  async #readNotes(): Promise<void> {
+    const notes = [...this.#unreadNotes].slice(0, notesAtOnce);
+    const wordsByNote = await wordsOfNotes(this.#core, notes);
+    for (const note of notes) {
+      this.#unreadNotes.delete(note);
+      if (wordsByNote.has(note)) this.#partialNotes.delete(note);
+      else this.#partialNotes.add(note);
+    }
+    for (const [note, words] of wordsByNote) this.#notes.set(note, words);
+    const texts = [...wordsByNote].map(([id, { text, addresses }]) => ({ id, text, addresses }));
+    // Waited for, or the worker would answer nobody before it has taken in all notes.
+    await this.#index.ask("putNotes", texts);
+  }
+
+  #applied(entries: readonly ReadyEntry[]): void {
+    for (const [document, its] of Map.groupBy(entries, (entry) => entry.document)) {
+      if (document === undefined) continue;
+      const isNote = its.some(({ operations }) =>
+        operations.some(({ kind }) => kind === updateKind),
+      );
+      if (isNote) this.#unreadNotes.add(document);
+      const times = its.flatMap(timesChangedBy);
+      if (times.length > 0) this.#channel(document).changed(times);
+    }
+  }
+
+  async #filled(document: DocumentId): Promise<void> {
+    await this.#channels.get(document)?.filled();
+    if (this.#partialNotes.has(document)) this.#unreadNotes.add(document);
+  }
+
+  #forget(): void {
+    this.#isListed = false;
+    for (const known of [this.#channels, this.#notes, this.#partialNotes]) known.clear();
+    this.#index.clear();
+  }
+
+  #channel(id: DocumentId): ChannelWords {
+    const channel =
+      this.#channels.get(id) ?? new ChannelWords(this.#core, this.#index, id, this.#messagesAtOnce);
+    this.#channels.set(id, channel);
+    return channel;
+  }
+
+  /** As it is now; undefined if it is not there or deleted. */
+  async #found(id: string, words: string): Promise<FoundText | undefined> {
+    const [document, key] = id.split(" ") as [DocumentId, OrderKey | undefined];
+    if (key === undefined) {
+      const excerpt = excerptAround(this.#notes.get(document)?.text ?? "", words);
+      return { kind: "note", document, excerpt };
+    }
+    const amended = await this.#message(document, key);
+    if (amended === undefined || amended.isDeleted) return undefined;
+    const core = this.#core;
+    const { message } = amended;
+    const author = core.memberOf(message.id.replica);
+    const signed = { id: signedId(authorsIn(core), message.id), lamport: message.lamport };
+    return {
+      kind: "message",
+      document,
+      message: nameOfStamp(signed),
+      authorName: author === undefined ? "" : core.nameOf(author),
+      atMs: shownMs(message.timeMs),
+      excerpt: excerptAround(plainWords(textOf(amended)), words),
+    };
+  }
+
+  async #message(channel: DocumentId, key: OrderKey): Promise<AmendedMessage | undefined> {
+    const { device, tag } = this.#core;
+    const message = await device.models.message(tag, channel, key);
+    return message && (await amendedMessages(this.#core, channel, [message]))[0];
+  }
+
+  /** A step that is under way may have read what was there before. */
+  #afterStep(change: () => void | Promise<void>): void {
+    this.#inTurn(async () => change()).catch(this.#core.device.onBug);
+  }
+
+  #inTurn<T>(step: () => Promise<T>): Promise<T> {
+    const done = this.#last.then(step);
+    this.#last = done.catch(() => undefined);
+    return done;
+  }
+}
+
+/** Lamport times of the messages that an entry brings, or makes say something else. */
+function timesChangedBy({ lamport, operations }: ReadyEntry): number[] {
+  return operations.flatMap((operation) => {
+    if (operation.kind === postKind) return lamport;
+    const understood = isAmendment(operation.kind) ? understandAmendment(operation) : undefined;
+    return (understood?.kind === "known" ? rewordedAt(understood.op) : undefined) ?? [];
+  });
+}
+
+/** Where a note says it in words that could become a link. */
+function untaken({ text, taken }: NoteWords, said: RegExp | undefined): number | undefined {
+  for (const { index, 0: match } of said === undefined ? [] : text.matchAll(said)) {
+    const isTaken = taken.some(({ from, to }) => from < index + match.length && index < to);
+    if (!isTaken) return index;
+  }
+  return undefined;
+}
+
+/** Waits for it, but not long. */
+async function soon(work: Promise<void>): Promise<void> {
+  // It may fail when nobody waits any more; the next question tells.
+  work.catch(() => undefined);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const enough = new Promise<void>((done) => {
+    timer = setTimeout(done, waitMsMax);
+  });
+  await Promise.race([work, enough]).finally(() => clearTimeout(timer));
+}

@@ -1,0 +1,86 @@
+/**
+ * An owner deletes a space for everybody (docs/protocol.md section 10.5): they say when, in its settings, and each
+ * device leaves it then. Until then everybody is told, and any owner can take it back.
+ */
+import { isMalformed, Malformed } from "@skein/shared/bytes/malformed.ts";
+import { decode } from "@skein/shared/bytes/reader.ts";
+import { Writer } from "@skein/shared/bytes/writer.ts";
+import { compareStamps } from "@skein/shared/crdt/crdt.ts";
+import { encodeSetting, understandSetting } from "@skein/shared/space/setting.ts";
+import type { SpaceEnding } from "../api/space.ts";
+import { Cell, Soon } from "../observable.ts";
+import { shownMs } from "../shown-ms.ts";
+import type { SpaceCore } from "./space-core.ts";
+
+const key = "ending";
+const format = 1;
+const dayMs = 86_400_000;
+const endsAfterMs = 7 * dayMs;
+/** Who hears of it late has so long to save what they want to keep. */
+const toldForMs = dayMs;
+
+/** Undefined takes it back. */
+export async function sayEnding(core: SpaceCore, ends: boolean): Promise<void> {
+  const atMs = core.device.env.clock.now() + endsAfterMs;
+  const value = ends ? new Writer().u8(format).varint(atMs).finish() : undefined;
+  await core.append(core.documents.settings, () => [encodeSetting({ key, value })]);
+}
+
+export class Ending {
+  readonly state = new Cell<SpaceEnding | undefined>(undefined);
+  readonly #core: SpaceCore;
+  readonly #undo: (() => void)[];
+  readonly #look = new Soon(() => {
+    const { troubles } = this.#core.device;
+    this.#read().then(
+      () => troubles.storage("ending", undefined),
+      (error: unknown) => troubles.storage("ending", error),
+    );
+  });
+
+  constructor(core: SpaceCore) {
+    this.#core = core;
+    const look = () => this.#look.ask();
+    this.#undo = [
+      core.onMissed.on(look),
+      core.onApplied.on((entries) => {
+        if (entries.some(({ document }) => document === core.documents.settings)) look();
+      }),
+    ];
+    // A conversation ends with the space that it belongs to.
+    if (core.record.get().within === undefined) core.ready.then(look, () => {});
+  }
+
+  close(): void {
+    for (const undo of this.#undo) undo();
+  }
+
+  async #read(): Promise<void> {
+    const { device, tag, documents, membership } = this.#core;
+    const { members, memberByReplica } = membership.get();
+    const isOwners = (replica: Parameters<typeof memberByReplica.get>[0]) => {
+      const member = members.get(memberByReplica.get(replica) ?? ("" as never));
+      return member?.role === "owner" && member.removedBy === undefined;
+    };
+    const said = (await device.models.operations(tag, documents.settings)).flatMap((each) => {
+      const setting = understandSetting(each);
+      const isIt = setting.kind === "known" && setting.op.key === key && isOwners(each.id.replica);
+      return isIt ? [{ ...each, value: setting.op.value }] : [];
+    });
+    const last = said.toSorted(compareStamps).at(-1);
+    const atMs = last?.value && decode(last.value, readEnd);
+    if (last === undefined || atMs === undefined || isMalformed(atMs)) {
+      return this.state.set(undefined);
+    }
+    const by = memberByReplica.get(last.id.replica);
+    this.state.set({
+      by: by === undefined ? "" : this.#core.nameOf(by),
+      atMs: shownMs(Math.max(atMs, last.appliedAtMs + toldForMs)),
+    });
+  }
+}
+
+function readEnd(reader: Parameters<Parameters<typeof decode>[1]>[0]): number {
+  if (reader.u8() !== format) throw new Malformed("an end of a later version", "version");
+  return reader.varint();
+}

@@ -1,0 +1,89 @@
+/** What the leading tab says is wrong with a space, as troubles that people see, and when those are over. */
+import type { ReplicaId } from "@skein/shared/id/id.ts";
+import { codes } from "@skein/shared/protocol/codes.ts";
+import type { Network } from "../api/sync.ts";
+import type { SpaceCore } from "./space-core.ts";
+import type { HoleFact, SpaceStatus } from "../tabs/status.ts";
+
+/** @param isSeen false for what others handed over, and is no conversation that anybody sees. */
+export function tellTroubles(core: SpaceCore, status: SpaceStatus, isSeen: boolean): void {
+  const { troubles, env } = core.device;
+  const { tag: space } = core;
+  for (const { replica, healed } of status.forks) {
+    const author = othersName(core, replica);
+    troubles.raise({ kind: "fork", atMs: env.clock.now(), space, replica, author, healed });
+  }
+  for (const replica of status.snapshots.disputed) {
+    const author = othersName(core, replica);
+    const atMs = env.clock.now();
+    if (author === undefined) continue;
+    troubles.raise({ kind: "snapshot disputed", atMs, space, replica, author });
+  }
+  tellDamage(core, status.holes);
+  tellRefusal(core, status.network, isSeen);
+}
+
+function tellRefusal(core: SpaceCore, network: Network, isSeen: boolean): void {
+  const { troubles, env } = core.device;
+  const { tag: space } = core;
+  const kind =
+    network.kind !== "refused"
+      ? undefined
+      : network.code === codes.unknownSpace
+        ? "token needed"
+        : "access ended";
+  troubles.over(
+    (trouble) =>
+      (trouble.kind === "access ended" || trouble.kind === "token needed") &&
+      trouble.space === space &&
+      trouble.kind !== kind,
+  );
+  // What nobody sees is nobody's loss.
+  if (network.kind !== "refused" || !isSeen) return;
+  const { code, relay, reason: detail } = network;
+  const atMs = env.clock.now();
+  const { kind: spaceKind, admission, removed } = core.record.get();
+  if (kind === "access ended") {
+    const by = removed?.by && core.nameOf(removed.by);
+    const why = removed !== undefined ? "removed" : "new keys";
+    const reason = code === codes.unproven ? ({ why, ...(by && { by }) } as const) : {};
+    troubles.raise({ kind, atMs, space, code, detail, ...reason });
+  }
+  // Who was invited has no token and needs none: their settings stay on this device, as they may, and
+  // conversations come to the relay with whoever began them.
+  const isOwn = spaceKind !== "personal" && admission.kind !== "named";
+  if (kind === "token needed" && isOwn) troubles.raise({ kind, atMs, space, relay });
+}
+
+function tellDamage(core: SpaceCore, holes: readonly HoleFact[]): void {
+  const { troubles, env } = core.device;
+  const { tag: space } = core;
+  troubles.over(
+    (trouble) =>
+      trouble.kind === "damaged" &&
+      trouble.space === space &&
+      !holes.some(({ replica }) => replica === trouble.replica),
+  );
+  for (const replica of new Set(holes.map((hole) => hole.replica))) {
+    const own = holes.filter((hole) => hole.replica === replica);
+    const author = othersName(core, replica);
+    const { sentTo } = core.sent.get();
+    troubles.raise({
+      kind: "damaged",
+      atMs: env.clock.now(),
+      space,
+      replica,
+      changes: own.reduce((sum, { first, last }) => sum + last - first + 1, 0),
+      author,
+      shown: own.every(({ applied }) => applied),
+      sent: author !== undefined || own.every(({ last }) => last <= sentTo),
+    });
+  }
+}
+
+/** Undefined for this device itself. */
+function othersName(core: SpaceCore, replica: ReplicaId): string | undefined {
+  if (replica === core.replica) return undefined;
+  const member = core.membership.get().memberByReplica.get(replica);
+  return member === undefined ? "somebody unknown" : core.nameOf(member);
+}

@@ -1,0 +1,59 @@
+/**
+ * Notifications by the browser's service worker, which stays to answer a click when every tab is closed
+ * (worker/service-worker.ts). `Notification` alone would do without, but not on phones.
+ */
+import type { NotificationData } from "../../worker/messages.ts";
+import type { NotificationPort, NotifyPermission, SystemNotification } from "../platform.ts";
+
+/** After a first visit the worker is still being installed. */
+const installedWithinMs = 10_000;
+
+export function browserNotifications(): NotificationPort {
+  const isThere = "Notification" in globalThis && "serviceWorker" in navigator;
+  /** Undefined where the browser refuses it, as in some private windows. */
+  const worker = async () => {
+    const late = new Promise<undefined>((done) => setTimeout(done, installedWithinMs));
+    return Promise.race([navigator.serviceWorker.ready, late]);
+  };
+  const permission = async (): Promise<NotifyPermission> => {
+    if (!isThere) return "missing";
+    if (Notification.permission !== "granted") return Notification.permission;
+    return (await worker()) === undefined ? "missing" : "granted";
+  };
+  const all = async (tag?: string) => {
+    if (!isThere || Notification.permission !== "granted") return [];
+    return (await worker())?.getNotifications(tag === undefined ? {} : { tag }) ?? [];
+  };
+  return {
+    permission,
+    async ask() {
+      if (isThere) await Notification.requestPermission();
+      return permission();
+    },
+    async shown() {
+      return (await all()).map(({ tag, title, body, data }): SystemNotification => {
+        const { address, newest } = data as NotificationData;
+        return { tag, title, body, address, newest };
+      });
+    },
+    async show({ tag, title, body, address, newest }, isNews) {
+      const data: NotificationData = { address, newest };
+      // Not every browser knows `renotify`, nor do TypeScript's types.
+      const options: NotificationOptions & { readonly renotify: boolean } = {
+        ...{ tag, body, data, icon: "/icon-192.png", dir: "auto" },
+        ...{ renotify: isNews, silent: !isNews },
+      };
+      const registration = await worker();
+      // Refused where the permission was taken away a moment ago: then nobody wants to be told.
+      await registration?.showNotification(title, options).catch(() => {});
+    },
+    async close(tag) {
+      for (const notification of await all(tag)) notification.close();
+    },
+    badge(count) {
+      if (!("setAppBadge" in navigator)) return;
+      // Refused where the app is not installed, which is nobody's trouble.
+      (count === 0 ? navigator.clearAppBadge() : navigator.setAppBadge(count)).catch(() => {});
+    },
+  };
+}

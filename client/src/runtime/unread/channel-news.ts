@@ -1,0 +1,54 @@
+/** What is new to this person in a channel, as views tell it: how much, by whom, and who names them. */
+import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import { everybody } from "../../chat/inlines.ts";
+import { plainWords } from "../../chat/markdown.ts";
+import { excerptAt } from "../../search/words.ts";
+import type { ChannelNews } from "../api/chat.ts";
+import { newsIn } from "./new-messages.ts";
+import { shownMs } from "../shown-ms.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import type { Looking } from "./unread-messages.ts";
+
+export interface Told {
+  /** Undefined if there is none. */
+  readonly news: ChannelNews | undefined;
+  /** See `News`. */
+  readonly before: VersionVector;
+}
+
+export async function channelNews(
+  core: SpaceCore,
+  channel: DocumentId,
+  mark: VersionVector,
+  looking: Looking,
+): Promise<Told> {
+  const { messages, coming, before } = await newsIn(core, channel, mark, looking);
+  const count = messages.length + coming;
+  if (count === 0) return { news: undefined, before };
+  const counts = new Map<MemberId | undefined, number>();
+  for (const { author } of messages) counts.set(author, (counts.get(author) ?? 0) + 1);
+  const authors = [...counts]
+    .map(([member, of]) => ({ member, count: of }))
+    .sort((a, b) => b.count - a.count);
+  const mine = core.nameOf(core.me);
+  const mentions = messages
+    .filter(({ namesMe }) => namesMe)
+    .map(({ message, author, text, stored }) => ({
+      message,
+      author,
+      atMs: shownMs(stored.timeMs),
+      excerpt: excerptWith(plainWords(text), mine),
+    }));
+  const isMore = messages.length >= looking.countMax;
+  const first = messages[0]?.message;
+  return { news: { channel, count, isMore, authors, mentions, first }, before };
+}
+
+/** The line in which this person is called, by name or with everybody. */
+function excerptWith(words: string, name: string): string {
+  const places = [name, everybody].map((each) =>
+    words.toLowerCase().indexOf(`@${each.toLowerCase()}`),
+  );
+  return excerptAt(words, places.find((at) => at >= 0) ?? 0);
+}

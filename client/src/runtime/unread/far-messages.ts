@@ -1,0 +1,78 @@
+/**
+ * Messages that came late from long ago and stand so far back in a channel that nobody comes across them by
+ * looking through it: found by the entries that brought them, which say where they stand.
+ */
+import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { postOf } from "@skein/shared/chat/post.ts";
+import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import { openEntries } from "@skein/shared/device/opening.ts";
+import type { KeptMessage, Unread } from "@skein/shared/device/message-rows.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import { ifBranch } from "@skein/shared/log/branch.ts";
+import { zeroHash } from "@skein/shared/log/chain.ts";
+import { DamagedEntries } from "@skein/shared/log/damage.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+
+export interface FarMessages {
+  /** In the order of the channel. */
+  readonly messages: readonly KeptMessage[];
+  /** Of each author the last one before those, if it stands before `since` or its entry is not here any more. */
+  readonly before: VersionVector;
+}
+
+export async function farMessages(
+  core: SpaceCore,
+  channel: DocumentId,
+  far: Unread["far"],
+  since: OrderKey,
+): Promise<FarMessages> {
+  const messages: KeptMessage[] = [];
+  const before = new Map<ReplicaId, number>();
+  for (const { replica, seq } of far) {
+    const found = await messagesOf(core, channel, replica, seq);
+    const later = found.filter((message) => orderKey(message) > since);
+    const isFirst = !messages.some(({ id }) => id.replica === replica);
+    if (later.length === 0 && isFirst) before.set(replica, seq);
+    messages.push(...later);
+  }
+  return { messages: messages.sort((a, b) => (orderKey(a) < orderKey(b) ? -1 : 1)), before };
+}
+
+async function messagesOf(
+  core: SpaceCore,
+  channel: DocumentId,
+  replica: ReplicaId,
+  seq: number,
+): Promise<readonly KeptMessage[]> {
+  const plain = await plainOf(core, replica, seq);
+  if (plain === undefined) return [];
+  const { lamport, operations } = plain;
+  const found = operations.map(async (operation, index) => {
+    if (postOf(operation) === undefined) return undefined;
+    const key = orderKey({ id: { replica, seq, index }, lamport });
+    return core.device.models.message(core.tag, channel, key);
+  });
+  return (await Promise.all(found)).filter((message) => message !== undefined);
+}
+
+async function plainOf(core: SpaceCore, replica: ReplicaId, seq: number) {
+  const { device, tag, keyring } = core;
+  const { store } = device;
+  try {
+    const run = await store.read(tag, replica, seq, 1);
+    const [entry] = run?.entries ?? [];
+    if (run === undefined || entry === undefined) return undefined;
+    const hashes = await store.hashes(tag, replica, Math.max(1, seq - 1), seq);
+    const [previous, hash] = seq === 1 ? [zeroHash, hashes[0]] : hashes;
+    if (previous === undefined || hash === undefined) return undefined;
+    const { opened } = await openEntries(
+      { keyring, sessionNonce: (of, at) => store.sessionNonce(tag, of, at) },
+      { replica, first: seq, entries: [entry], previous, hashes: [hash], ...ifBranch(run.branch) },
+      new Map(),
+    );
+    return opened[0]?.plain;
+  } catch (error) {
+    if (error instanceof DamagedEntries) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,84 @@
+/**
+ * Which messages are new to this person, and which of them name them: the one answer that notifications,
+ * counts and lists of mentions rest on. New is what somebody else wrote and `mark` does not cover, a vector
+ * of what was read, or of what was told already.
+ */
+import { mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
+import type { OpId } from "@skein/shared/crdt/crdt.ts";
+import { signedId } from "@skein/shared/crdt/op/amendment.ts";
+import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
+import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import { calls } from "../../chat/inlines.ts";
+import { mentionsIn } from "../../chat/markdown.ts";
+import { amendedMessages, textOf } from "../chat/amended-messages.ts";
+import { authorsIn } from "../chat/channel-amendments.ts";
+import { nameOfStamp } from "../chat/message-views.ts";
+import { farMessages } from "./far-messages.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import { type Looking, unreadMessages } from "./unread-messages.ts";
+
+export interface NewMessage {
+  readonly stored: KeptMessage;
+  /** For `OpenChannel.reach`. */
+  readonly message: string;
+  readonly author: MemberId | undefined;
+  /** As it reads now. */
+  readonly text: string;
+  /** It mentions this person, or everybody in the channel. */
+  readonly namesMe: boolean;
+  /** The edit by which it first did, if it did not from the beginning. */
+  readonly namedBy: OpId | undefined;
+}
+
+export interface News {
+  /** Oldest first, without those that were deleted. */
+  readonly messages: readonly NewMessage[];
+  /** How many more are on their way to this device, with the history of the channel. */
+  readonly coming: number;
+  /** Added to the mark this spares the next look what this one found out. */
+  readonly before: VersionVector;
+}
+
+export async function newsIn(
+  core: SpaceCore,
+  channel: DocumentId,
+  mark: VersionVector,
+  looking: Looking,
+): Promise<News> {
+  const found = await unreadMessages(core, channel, mark, looking);
+  if (found === undefined) return { messages: [], coming: 0, before: new Map() };
+  const amended = await amendedMessages(core, channel, found.messages);
+  const far = await farMessages(core, channel, found.far, found.since);
+  for (const message of far.messages.toReversed()) {
+    amended.unshift(...(await amendedMessages(core, channel, [message])));
+  }
+  const authors = authorsIn(core);
+  // Most channels have nothing new, and a space may have a thousand names.
+  const members = amended.length === 0 ? [] : [...core.membership.get().members.keys()];
+  const names = members.map((member) => core.nameOf(member));
+  const mine = core.nameOf(core.me);
+  const namesMe = (text: string) => mentionsIn(text, names).some((name) => calls(name, mine));
+  const messages = amended
+    .filter(({ isDeleted }) => !isDeleted)
+    .map((each): NewMessage => {
+      const stored = each.message as KeptMessage;
+      const { id, lamport } = stored;
+      const text = textOf(each);
+      const isNamed = namesMe(text);
+      const edit =
+        isNamed && !namesMe(stored.text)
+          ? each.amendments.find(
+              (one) => one.op.kind === "edit" && each.mayChange(one) && namesMe(one.op.text),
+            )
+          : undefined;
+      return {
+        stored,
+        message: nameOfStamp({ id: signedId(authors, id), lamport }),
+        author: core.memberOf(id.replica),
+        text,
+        namesMe: isNamed,
+        namedBy: edit?.id,
+      };
+    });
+  return { messages, coming: found.coming, before: mergeVectors(found.before, far.before) };
+}

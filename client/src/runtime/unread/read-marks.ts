@@ -1,0 +1,218 @@
+/**
+ * How far this person has read in each document of a space: what their devices have published, and what
+ * the tabs of this one have seen since. Also what is unread, channel by channel: only where something
+ * changed is counted anew, and after a long count it rests.
+ */
+import { isAmendment } from "@skein/shared/chat/amendment.ts";
+import type { OrderKey } from "@skein/shared/chat/order-key.ts";
+import { postKind } from "@skein/shared/chat/post.ts";
+import { dominates, mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { ChannelNews } from "../api/chat.ts";
+import { Cell, sameValue, Soon } from "../observable.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import { type Settings, UnreadFlags } from "./unread-flags.ts";
+
+/** Counted at most; views say "more than". */
+const newsMax = 999;
+/** Likewise, while somebody looks at what is new. */
+const newsMaxWatched = 5_000;
+const countAfterMs = 50;
+/** Messages that come all the time are not to keep the tab busy; a count that is old for long is no good. */
+const restShare = 4;
+const restMsMax = 1_000;
+
+const none: VersionVector = new Map();
+
+export class ReadMarks {
+  /** By channel; channels without unread messages are left out. */
+  readonly news = new Cell<ReadonlyMap<DocumentId, ChannelNews>>(new Map());
+  /** Whether any channel has had a message since this tab was opened. */
+  readonly hasMessages = new Cell(false);
+  readonly #core: SpaceCore;
+  readonly #flags: UnreadFlags;
+  readonly #seen = new Map<DocumentId, VersionVector>();
+  readonly #undo: (() => void)[];
+  readonly #count: Soon;
+  /** Marks that channels were counted with. */
+  readonly #counted = new Map<DocumentId, VersionVector>();
+  /** What need not be looked for again: it was said before this person came. */
+  readonly #before = new Map<DocumentId, VersionVector>();
+  readonly #stale = new Set<DocumentId>();
+  /** All channels are to be counted. */
+  #isStale = true;
+  /** How this person was called when it was counted who mentions them. */
+  #name = "";
+  #counting = false;
+  #tookMs = 0;
+  #watchers = 0;
+
+  constructor(core: SpaceCore, settings: Settings) {
+    this.#core = core;
+    this.#flags = new UnreadFlags(settings, core.tag, (channel) => this.#recount(channel));
+    this.#count = new Soon(
+      () => this.#countStale(),
+      (run) => {
+        const restMs = Math.min(restMsMax, restShare * this.#tookMs);
+        setTimeout(run, Math.max(countAfterMs, restMs));
+      },
+    );
+    const recount = () => this.#recount();
+    this.#undo = [
+      core.onApplied.on((entries) => this.#applied(entries)),
+      core.onAnew.on(() => {
+        this.#before.clear();
+        this.#recount();
+      }),
+      core.onMissed.on(recount),
+      core.onHollow.on(({ document }) => this.#recount(document)),
+      core.onFilled.on((document) => this.#recount(document)),
+      core.registersVersion.subscribe(() => this.#compareRegisters()),
+      core.device.privacy.version.subscribe(() => this.#compareRegisters()),
+      // From then on marks stand in the personal space, and have to be looked for there.
+      core.device.privacy.sharing(core.tag).subscribe(() => {
+        if ((core.device.privacy.sharing(core.tag).get()?.since ?? 0) > 0) recount();
+      }),
+      core.membership.subscribe(recount),
+      core.device.tabs.on("wish", ({ wish }) => {
+        if (wish.kind === "read" && wish.space === core.tag) this.saw(wish.document, wish.vector);
+      }),
+      () => this.#flags.close(),
+    ];
+    void core.ready.then(recount);
+  }
+
+  /** The union of all own devices' marks. */
+  mark(document: DocumentId): VersionVector {
+    return mergeVectors(this.#seen.get(document) ?? none, this.#kept(document));
+  }
+
+  /** Where tabs of this device have shown more than any leader has kept. */
+  get unkept(): readonly DocumentId[] {
+    const ahead = [...this.#seen].filter(
+      ([document, seen]) => !dominates(this.#kept(document), seen),
+    );
+    return ahead.map(([document]) => document);
+  }
+
+  #kept(document: DocumentId): VersionVector {
+    let mark = this.#core.device.privacy.mark(document);
+    for (const replica of this.#core.ownReplicas()) {
+      mark = mergeVectors(mark, this.#core.board.readMark(document, replica));
+    }
+    return mark;
+  }
+
+  /** A tab of this device has shown so much. False if it was known. */
+  saw(document: DocumentId, vector: VersionVector): boolean {
+    const before = this.mark(document);
+    const after = mergeVectors(before, vector);
+    if (after === before) return false;
+    this.#seen.set(document, mergeVectors(this.#seen.get(document) ?? none, vector));
+    this.#recount(document);
+    return true;
+  }
+
+  /** From where on a channel counts as unread whatever the mark says. */
+  flag(channel: DocumentId): OrderKey | undefined {
+    return this.#flags.of(channel);
+  }
+
+  /** Resolves once it is kept; undefined takes the flag away. */
+  setFlag(channel: DocumentId, from: OrderKey | undefined): Promise<void> {
+    return this.#flags.set(channel, from);
+  }
+
+  /** Somebody looks at what is new, and is told of more of it. Returns its own undo. */
+  watch(): () => void {
+    if (this.#watchers++ === 0) this.#recount();
+    let isOver = false;
+    return () => {
+      if (!isOver) this.#watchers--;
+      isOver = true;
+    };
+  }
+
+  /** For who cannot wait until all is counted to know `hasMessages`. */
+  async lookForMessages(): Promise<void> {
+    if (this.hasMessages.get()) return;
+    const { device, tag } = this.#core;
+    if ((await device.models.channels(tag)).size > 0) this.hasMessages.set(true);
+  }
+
+  close(): void {
+    for (const undo of this.#undo) undo();
+  }
+
+  #applied(entries: readonly ReadyEntry[]): void {
+    for (const { document, operations } of entries) {
+      if (document === undefined || this.#stale.has(document)) continue;
+      // Others change nothing of what is unread.
+      if (operations.some(({ kind }) => kind === postKind || isAmendment(kind)))
+        this.#recount(document);
+    }
+  }
+
+  /** Registers change all the time; own marks and the own name, which others mention, seldom. */
+  #compareRegisters(): void {
+    if (this.#core.nameOf(this.#core.me) !== this.#name) return this.#recount();
+    for (const [channel, counted] of this.#counted) {
+      if (!dominates(counted, this.mark(channel))) this.#recount(channel);
+    }
+  }
+
+  #recount(channel?: DocumentId): void {
+    if (channel === undefined) this.#isStale = true;
+    else this.#stale.add(channel);
+    if (!this.#counting) this.#count.ask();
+  }
+
+  #countStale(): void {
+    if (this.#counting) return;
+    const { troubles } = this.#core.device;
+    this.#counting = true;
+    const done = (error?: unknown) => {
+      this.#counting = false;
+      troubles.storage("unread", error);
+      // After a failure the next change is occasion enough.
+      if (error !== undefined) this.#isStale = true;
+      else if (this.#isStale || this.#stale.size > 0) this.#count.ask();
+    };
+    this.#read().then(() => done(), done);
+  }
+
+  async #read(): Promise<void> {
+    const core = this.#core;
+    await core.device.shown;
+    const { channelNews } = await import("./channel-news.ts");
+    const isWhole = this.#isStale;
+    this.#isStale = false;
+    this.#name = core.nameOf(core.me);
+    if (isWhole) {
+      const channels = await core.device.models.channels(core.tag);
+      for (const channel of channels.keys()) this.#stale.add(channel);
+    }
+    const channels = [...this.#stale];
+    this.#stale.clear();
+    await core.know(channels.map((document) => ({ kind: "read", document }) as const));
+    await core.device.privacy.know(core.tag, channels);
+    const countMax = this.#watchers > 0 ? newsMaxWatched : newsMax;
+    const all = new Map(isWhole ? [] : this.news.get());
+    const { clock } = core.device.env;
+    const beganMs = clock.now();
+    for (const channel of channels) {
+      const mark = this.mark(channel);
+      this.#counted.set(channel, mark);
+      const known = mergeVectors(mark, this.#before.get(channel) ?? none);
+      const looking = { countMax, from: this.flag(channel) };
+      const { news, before } = await channelNews(core, channel, known, looking);
+      if (before.size > 0) this.#before.set(channel, mergeVectors(known, before));
+      if (news === undefined) all.delete(channel);
+      else all.set(channel, news);
+    }
+    this.#tookMs = clock.now() - beganMs;
+    if (!sameValue(all, this.news.get())) this.news.set(all);
+    await this.lookForMessages();
+  }
+}

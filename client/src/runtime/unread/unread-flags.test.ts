@@ -1,0 +1,43 @@
+import { describe, expect, it, vi } from "vitest";
+import type { OrderKey } from "@skein/shared/chat/order-key.ts";
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { Cell } from "../observable.ts";
+import { type Settings, UnreadFlags } from "./unread-flags.ts";
+
+const space = "0123456789abcdef0123456789abcdef" as SpaceTag;
+const channel = "00000000000000c1" as DocumentId;
+const message = `0000000000001f${"ab".repeat(16)}0000000000000c00` as OrderKey;
+
+function open() {
+  const kept = new Cell<string | undefined>(undefined);
+  const setSetting = vi.fn<Settings["setSetting"]>(async (_key, value) =>
+    kept.set(value || undefined),
+  );
+  const onChange = vi.fn<() => void>();
+  const flags = new UnreadFlags({ setting: () => kept, setSetting }, space, onChange);
+  return { kept, setSetting, onChange, flags };
+}
+
+describe("a flag on a message", () => {
+  it("is a setting in the form that the protocol names, and unset again", async () => {
+    const { setSetting, onChange, flags } = open();
+    expect(flags.of(channel)).toBeUndefined();
+    await flags.set(channel, message);
+    expect(flags.of(channel)).toBe(message);
+    await flags.set(channel, undefined);
+    expect(flags.of(channel)).toBeUndefined();
+    const key = "unread/0123456789abcdef0123456789abcdef/00000000000000c1";
+    const value = "1 0000000000001fabababababababababababababababab0000000000000c00";
+    expect(setSetting.mock.calls).toEqual([
+      [key, value],
+      [key, ""],
+    ]);
+    expect(onChange).toHaveBeenCalledTimes(2);
+  });
+
+  it("of another version counts as none", () => {
+    const { kept, flags } = open();
+    kept.set(`2 ${message}`);
+    expect(flags.of(channel)).toBeUndefined();
+  });
+});

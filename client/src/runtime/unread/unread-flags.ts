@@ -1,0 +1,62 @@
+/**
+ * "Mark unread": from which message on a channel counts as unread once more. It is nobody else's business, so
+ * it stands among the person's own settings and not in their read marks, which tell authors what was read and
+ * never go back.
+ */
+import type { OrderKey } from "@skein/shared/chat/order-key.ts";
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { App } from "../api/app.ts";
+import type { Observable } from "../observable.ts";
+
+export type Settings = Pick<App, "setting" | "setSetting">;
+
+/** Version 1, and the key of the message: docs/protocol.md section 4.5. */
+const form = /^1 ([0-9a-f]{62})$/;
+
+const flagOf = (value: string | undefined): OrderKey | undefined =>
+  form.exec(value ?? "")?.[1] as OrderKey | undefined;
+
+export class UnreadFlags {
+  readonly #settings: Settings;
+  readonly #space: SpaceTag;
+  readonly #onChange: (channel: DocumentId) => void;
+  readonly #flags = new Map<DocumentId, Observable<string | undefined>>();
+  readonly #undo: (() => void)[] = [];
+
+  constructor(settings: Settings, space: SpaceTag, onChange: (channel: DocumentId) => void) {
+    this.#settings = settings;
+    this.#space = space;
+    this.#onChange = onChange;
+  }
+
+  of(channel: DocumentId): OrderKey | undefined {
+    let flag = this.#flags.get(channel);
+    if (flag === undefined) {
+      flag = this.#settings.setting(this.#keyOf(channel));
+      this.#flags.set(channel, flag);
+      let before = flag.get();
+      this.#undo.push(
+        flag.subscribe(() => {
+          const now = this.#flags.get(channel)?.get();
+          if (now === before) return;
+          before = now;
+          this.#onChange(channel);
+        }),
+      );
+    }
+    return flagOf(flag.get());
+  }
+
+  /** Undefined takes it away. */
+  set(channel: DocumentId, from: OrderKey | undefined): Promise<void> {
+    return this.#settings.setSetting(this.#keyOf(channel), from === undefined ? "" : `1 ${from}`);
+  }
+
+  close(): void {
+    for (const undo of this.#undo) undo();
+  }
+
+  #keyOf(channel: DocumentId): string {
+    return `unread/${this.#space}/${channel}`;
+  }
+}
