@@ -58,6 +58,24 @@ describe("what is unread", () => {
     await untilNone(ana.space);
   });
 
+  it("is not held up by a mention that was passed, once all is marked as read", async () => {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    const there = await openGeneral(ben.space);
+    for (const text of ["@Ana, keys", "@Ana, seeds"]) await there.post(text);
+    await untilNews(ana.space, { count: 2 });
+    const news = ana.space.news.get()[0]!;
+    const here = await openGeneral(ana.space);
+    expect(news.mentions).toHaveLength(2);
+    const onSeen = markingPast(news, news.mentions[1]?.message)(here);
+    await here.markAllRead();
+    await untilNone(ana.space);
+    await there.post("Coming?");
+    await untilNews(ana.space, { count: 1 });
+    await untilThere(here, "Coming?");
+    onSeen(keyOf(here, "Coming?"));
+    await untilNone(ana.space);
+  });
+
   it("goes with deletions, says whom it names now, and leads to the first of it", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const there = await openGeneral(ben.space);

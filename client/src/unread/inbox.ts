@@ -30,6 +30,10 @@ export function markingPast(news: ChannelNews, message: string | undefined): Mar
   const earlier = names.slice(0, Math.max(0, names.indexOf(message ?? "")));
   return (channel) => {
     const unseen = new Set(channel.id === news.channel ? earlier : []);
+    // “Mark as read” covers them unseen.
+    channel.firstUnread.subscribe(() => {
+      if (channel.firstUnread.get() === undefined) unseen.clear();
+    });
     const seen = new Set<string>();
     const isBehindUnseen = (key: string) => {
       const its = stampOfName(channel.nameOf(key) ?? "")?.id;
