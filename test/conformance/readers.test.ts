@@ -1,5 +1,6 @@
 /** Members who may only read: how they come in, what they see, and what comes of what they forge. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { unsendable } from "@skein/client/spaces/unsendable.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { sealRegister } from "@skein/shared/crypto/sealed-register.ts";
 import { encodeNotice, noNotice } from "@skein/shared/device/snapshot/notice.ts";
@@ -216,4 +217,23 @@ it("a reader puts the space away without what cannot be sent, but only by saying
   await vi.waitFor(() => expect(ben.tab.app.away.get()).toHaveLength(1), eventually);
   expect(await ben.tab.app.bringBack(tag)).toBe(true);
   await untilMembers(spaceOf(ben.tab, tag), 2);
+});
+
+it("of what a reader has waiting only that is lost which is not in a conversation", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const { app } = ben.tab;
+  const tag = await app.converse(ben.space.tag, { kind: "direct", others: [ana.space.core.me] });
+  await vi.waitFor(() => {
+    expect(ben.space.conversations.get()).toHaveLength(1);
+    expect(ben.space.sync.get().waiting).toBe(0);
+  }, eventually);
+  ben.browser.online.set(false);
+  await (await openGeneral(ben.space)).post("To all");
+  const talk = await spaceOf(ben.tab, tag).openChannel(ben.space.conversations.get()[0]!.channel);
+  await talk.post("To Ana");
+  await vi.waitFor(() => {
+    expect(ben.space.outbox.get()).toHaveLength(2);
+    expect(ben.space.sync.get().waiting).toBe(2);
+  }, eventually);
+  expect(unsendable(app, ben.space)).toBe(1);
 });

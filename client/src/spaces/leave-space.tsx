@@ -7,6 +7,7 @@ import { counted } from "../ui/list-words.ts";
 import { tell } from "../ui/notices.tsx";
 import { useObservable } from "../ui/observable.ts";
 import { awaitedWords } from "../channels/awaited-words.ts";
+import { unsendable } from "./unsendable.ts";
 import "./leave-space.css";
 
 export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) {
@@ -18,9 +19,10 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   const role = useObservable(space.myRole);
   const awaited = awaitedWords(useObservable(space.conversations), members);
   const ending = useObservable(space.ending);
-  const { waiting, mayOnlyRead } = useObservable(space.sync);
+  const { mayOnlyRead } = useObservable(space.sync);
   const isReader = role === "reader" || mayOnlyRead;
-  const losesUnsent = isReader && waiting > 0;
+  const lost = isReader ? unsendable(app, space) : 0;
+  const losesUnsent = lost > 0;
   const [busy, setBusy] = useState<"here" | "everywhere">();
   const [failed, setFailed] = useState(false);
   const others = members.filter(({ isMe }) => !isMe);
@@ -63,7 +65,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
             <p className="parting-words">
               You stay a member, and your other devices keep it.{" "}
               {losesUnsent
-                ? `You may only read here now, so ${counted(waiting, "change")} of yours cannot be sent, and will be lost.`
+                ? `You may only read here now, so ${counted(lost, "change")} of yours cannot be sent, and will be lost.`
                 : "What you wrote here is sent first; until then it stays."}{" "}
               You can open the space on this device again, from the list of spaces, for as long as a
               relay or another device has it.
