@@ -27,6 +27,7 @@ test("holes that last are told once, with whether what they said is shown all th
     { replica: ana, first: 2, last: 3, applied: true },
     { replica: ana, first: 8, last: 9, applied: false },
   ]);
+  expect(watch.facts(holes, new Map([[ana, 9]])).at(-1)?.applied).toBe(true);
   expect(watch.tick(5_000)).toBe(false);
   expect(watch.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
 });
