@@ -456,7 +456,9 @@ async function zoomedIn(tab: DeviceTab): Promise<void> {
   const whole = { ratio: 0.98 };
   await page.getByRole("button", { name: "Close message info" }).press("Enter");
   await page.setViewportSize({ width: 320, height: 180 });
-  await expect(page.getByRole("button", { name: "Back to channels" })).toBeInViewport(whole);
+  const back = page.getByRole("button", { name: "Back to channels" });
+  await expect(back).toBeInViewport(whole);
+  await expect(composer).toBeFocused();
   await tab.message("fourth").press("ArrowUp");
   await expect(tab.message("third").getByText("third")).toBeInViewport(whole);
   await expect(composer).toBeInViewport(whole);
@@ -472,6 +474,9 @@ async function zoomedIn(tab: DeviceTab): Promise<void> {
   await expect(page.getByRole("listbox", { name: "Members" })).toBeInViewport(whole);
   await composer.clear();
   await page.setViewportSize({ width: 1_280, height: 720 });
+  // The channel is drawn anew in the other frame, and its field takes the caret.
+  await expect(back).toBeHidden();
+  await expect(composer).toBeFocused();
 }
 
 test("a conversation is led, and a note written, by keyboard alone", async ({ browser }) => {
