@@ -24,13 +24,13 @@ async function relay({ limits, yjs = yjsRooms() }: RelayStage) {
   });
   cleanups.push(() => running.close());
   const { port, adminPort } = running;
-  const refusals = async (reason: YjsRefusal): Promise<number> => {
+  const metric = async (name: string): Promise<number> => {
     const told = await (await fetch(`http://127.0.0.1:${adminPort}/metrics`)).text();
-    return Number(
-      new RegExp(`^skein_yjs_refused_total{reason="${reason}"} (\\d+)$`, "m").exec(told)?.[1],
-    );
+    return Number(new RegExp(`^${name} (\\d+)$`, "m").exec(told)?.[1]);
   };
-  return { port, refusals, enter: (room = "r") => new YjsEditor({ port, room }).synced() };
+  const refusals = (reason: YjsRefusal) => metric(`skein_yjs_refused_total{reason="${reason}"}`);
+  const enter = (room = "r") => new YjsEditor({ port, room }).synced();
+  return { port, metric, refusals, enter };
 }
 
 const write = (length: number) => (editor: YjsEditor) => editor.write("x".repeat(length));
@@ -125,7 +125,7 @@ describe("who sends", () => {
 });
 
 test("a room for which there is no memory is refused with 503 and the time to wait", async () => {
-  const { port, enter } = await relay({ limits: { yjsHeldBytesMax: 5_000 } });
+  const { port, metric, enter } = await relay({ limits: { yjsHeldBytesMax: 5_000 } });
   await enter();
   const refused = await RelayClient.connect(port, { path: "/yjs/another" }).catch(
     (error: unknown) => error,
@@ -137,5 +137,6 @@ test("a room for which there is no memory is refused with 503 and the time to wa
   // Who is there may have company, and who leaves makes room.
   await enter();
   YjsEditor.closeAll();
+  await expect.poll(() => metric("skein_yjs_held_bytes"), { timeout: 15_000 }).toBe(0);
   await enter("another");
 });
