@@ -3,7 +3,13 @@
  * Reactions are left out: all of them would be by whoever imports.
  */
 import { draftEdit, encodeAmendment } from "@skein/shared/chat/amendment.ts";
-import { type AttachedFile, encodeFile, filePiecesMax, filesMax } from "@skein/shared/chat/file.ts";
+import {
+  type AttachedFile,
+  encodeFile,
+  filePiecesMax,
+  filesMax,
+  namesOf,
+} from "@skein/shared/chat/file.ts";
 import { draftPost, postOf } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type Expiry, saidToExpireAtMs } from "@skein/shared/crdt/op/expiry.ts";
@@ -98,7 +104,7 @@ async function operationsOf(
   const text = movedNotes(message.text, notes);
   const body = [...(text === "" ? [] : [text]), ...missing].join("\n");
   const standsIn = body === "" && name === "";
-  const names = attached.map((file) => file.name).join(", ");
+  const names = namesOf(attached);
   const whole = postsOf(standsIn ? names : name === "" ? body : `${name} ${body}`);
   const fits = whole.length > 0;
   const own = fits ? whole : postsOf(text);
