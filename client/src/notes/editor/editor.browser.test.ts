@@ -294,6 +294,18 @@ it("a table of others with room for a million cells is not drawn, and stays", as
   expect((at.content.get(1) as Y.XmlElement).length).toBe(101);
 });
 
+it.each([
+  ["a list", () => node("bulletList", {}, node("listItem", {}, paragraph("one")))],
+  ["a quote", () => node("blockquote", {}, paragraph("one"))],
+  ["a rule", () => node("horizontalRule", {})],
+])("in a note that begins with %s, Delete as the first key takes one letter", async (_, first) => {
+  const at = bench((content) => content.push([first(), paragraph("two")]));
+  const before = prose(at).textContent;
+  at.editor()!.editor.view.focus();
+  await userEvent.keyboard("{Delete}");
+  expect(prose(at).textContent).toBe(before.slice(1));
+});
+
 it("keys that come later leave the note as it is drawn", () => {
   const at = bench((content) => content.push([paragraph("words")]));
   const { editor } = at.editor()!;

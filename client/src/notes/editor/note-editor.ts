@@ -3,7 +3,8 @@
  * comes from the shared document, so that no Trusted Types sink is touched outside a paste.
  */
 import { Editor } from "@tiptap/core";
-import type { EditorProps } from "@tiptap/pm/view";
+import { Selection } from "@tiptap/pm/state";
+import type { EditorProps, EditorView } from "@tiptap/pm/view";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import type * as Y from "yjs";
 import type { OpenNote } from "../../runtime/api/notes.ts";
@@ -82,6 +83,7 @@ export function noteEditor(options: NoteEditorOptions): NoteEditor | undefined {
       makePatient(made.schema, () => queueMicrotask(options.onStranger));
     },
   });
+  caretIntoFirstLine(editor.view);
   hideFromReact(editor.view.dom);
   const onEdit = (_update: Uint8Array, origin: unknown) => {
     if (origin === ySyncPluginKey) later(options.onEdit);
@@ -97,6 +99,16 @@ export function noteEditor(options: NoteEditorOptions): NoteEditor | undefined {
     editor.destroy();
   }
   return { editor, destroy };
+}
+
+/**
+ * The binding leaves the caret one step into the note, which in a list, a quote or a table is before the first line and
+ * not in it: there Delete would take the whole line.
+ */
+function caretIntoFirstLine(view: EditorView): void {
+  const { selection, tr } = view.state;
+  const inLine = Selection.findFrom(selection.$head, 1, true);
+  if (inLine?.eq(selection) === false) view.dispatch(tr.setSelection(inLine));
 }
 
 /**
