@@ -4,7 +4,10 @@ import { firefoxLaunchOptions } from "../../scripts/firefox.ts";
 import chromium from "./playwright.config.ts";
 
 const inChromiumAlone = {
-  "they start or steer Chromium itself": [/(copies|crash|first-minute|ticks|trouble)\.spec/],
+  "they start or steer Chromium itself": [
+    /(copies|crash|first-minute|ticks|trouble)\.spec/,
+    /being composed/,
+  ],
   "they watch a page's sockets": [
     /blind\.spec/,
     /one socket|frozen leader|replica=b|forges nothing/,

@@ -85,6 +85,27 @@ test("two people type at the very same place, and both see the same in the end",
   }
 });
 
+test("a word that is being composed is there once, though somebody makes a heading of its line", async () => {
+  await ana.tab.newNote("Composed");
+  await ben.tab.openNote("Composed");
+  await ana.tab.type("Say ");
+  const input = await ana.context.newCDPSession(ana.tab.page);
+  const compose = (text: string) =>
+    input.send("Input.imeSetComposition", {
+      ...{ text, selectionStart: text.length, selectionEnd: text.length },
+    });
+  await compose("ni");
+  await expect.poll(() => ben.tab.lines()).toEqual(["Say ni"]);
+  await ben.tab.editor.press("Control+Alt+1");
+  await expect(ben.tab.noteLevel).toHaveText(/On 1 other device|Seen by Ana/);
+  await compose("nihao");
+  await input.send("Input.insertText", { text: "你好" });
+  for (const { tab } of [ana, ben]) {
+    await expect(tab.editor.getByRole("heading")).toBeVisible();
+    await expect.poll(() => tab.lines()).toEqual(["Say 你好"]);
+  }
+});
+
 /** Types as a person does, key by key; the keys come without pauses. */
 async function retype(tab: DeviceTab, { line, keys }: Part): Promise<void> {
   await tab.caretAtEndOf(line);

@@ -55,6 +55,7 @@ const noteOf = (session: NoteSession<Peer>, awareness: Awareness): OpenNote => (
   ...{ readOnly: new Cell(false), trouble: new Cell(undefined) },
   ...{ files: undefined as never, changedBy: [], close: () => Promise.resolve() },
   cover: () => () => {},
+  hold: () => {},
 });
 
 interface Opened {

@@ -62,6 +62,7 @@ function bench(fill: (content: Y.XmlFragment) => void = () => {}, editable = tru
     files: undefined as never,
     changedBy: [],
     cover: () => () => {},
+    hold: () => {},
     close: () => Promise.resolve(),
   };
   const written: Uint8Array[] = [];

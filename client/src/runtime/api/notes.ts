@@ -114,6 +114,8 @@ export interface OpenNote {
   readonly changedBy: readonly MemberId[];
   /** Something lies over this view of it: nothing counts as seen there until what is returned is called. */
   cover(): () => void;
+  /** While it is held, what others write stays out of `doc`, as if it were still on its way. */
+  readonly hold: (isHeld: boolean) => void;
   /** Flushes and lets go. Idempotent. */
   close(): Promise<void>;
 }

@@ -42,7 +42,7 @@ export interface LiveNoteOptions {
   readonly onCursor: (update: Uint8Array) => void;
 }
 
-export class LiveNote implements Omit<OpenNote, "changedBy" | "cover"> {
+export class LiveNote {
   readonly id: DocumentId;
   readonly fragment = "content";
   readonly doc: Y.Doc;
@@ -66,6 +66,7 @@ export class LiveNote implements Omit<OpenNote, "changedBy" | "cover"> {
   #viewers = 0;
   #pulling = false;
   #pullAgain = false;
+  #isHeld = false;
   #wake: ReturnType<typeof setTimeout> | undefined;
   #seen: ReturnType<typeof setTimeout> | undefined;
   #persisting: Promise<void> = Promise.resolve();
@@ -153,6 +154,17 @@ export class LiveNote implements Omit<OpenNote, "changedBy" | "cover"> {
     // What was applied between reading and listening.
     this.#pull();
     this.#look();
+  }
+
+  /** What is the same for all who have opened it. */
+  get shared(): Omit<OpenNote, "changedBy" | "cover" | "close"> {
+    const { id, fragment, doc, awareness, level, readOnly, trouble, files } = this;
+    const hold = (isHeld: boolean) => {
+      const isLetGo = this.#isHeld && !isHeld;
+      this.#isHeld = isHeld;
+      if (isLetGo && this.#closing === undefined) this.#pull();
+    };
+    return { id, fragment, doc, awareness, level, readOnly, trouble, files, hold };
   }
 
   /** A cursor in another tab or on another device; `nonce` is of the writer session that says so. */
@@ -299,12 +311,12 @@ export class LiveNote implements Omit<OpenNote, "changedBy" | "cover"> {
     const { core, document } = this.#options;
     const { models } = core.device;
     const after = await models.updatesAfter(core.tag, document, this.#upTo);
-    if (this.#closing !== undefined) return;
+    if (this.#closing !== undefined || this.#isHeld) return;
     if (after !== undefined) return this.#take(after.updates, after.upTo);
     // A snapshot has swallowed some of what we lack: it holds all before it. Or the space began with
     // one anew, which knows nothing of this note: then all that there is comes again.
     const { snapshot, updates, upTo, pending } = await models.document(core.tag, document);
-    if (this.#closing !== undefined) return;
+    if (this.#closing !== undefined || this.#isHeld) return;
     if (pending) return this.#options.onWanted();
     // If not, what it covers has not arrived, and the session has ended with the reason.
     if (snapshot !== undefined && !this.#session.merge(snapshot.bytes)) return;

@@ -189,16 +189,8 @@ function handleOf(
     live.countViewers(isViewed ? 1 : -1);
   };
   count(0);
-  const { id, fragment, doc, awareness, level, readOnly, trouble, files } = live;
   return {
-    id,
-    fragment,
-    doc,
-    awareness,
-    level,
-    readOnly,
-    trouble,
-    files,
+    ...live.shared,
     changedBy,
     cover() {
       count(1);

@@ -69,6 +69,7 @@ const notes: Notes = {
     const open: OpenNote = {
       ...{ id: idOf(note), doc: session.doc, fragment: "content", awareness, changedBy: [] },
       cover: () => () => {},
+      hold: () => {},
       level: new Cell({ level: "none", otherDevices: 0, seenBy: [] }),
       ...{ readOnly: new Cell(false), trouble: new Cell(undefined) },
       ...{ files: undefined as never, close: () => Promise.resolve() },
