@@ -106,6 +106,19 @@ test("a word that is being composed is there once, though somebody makes a headi
   }
 });
 
+test("who leaves the title sees the one that somebody gave the note meanwhile", async () => {
+  await ana.tab.newNote("Beans");
+  await ben.tab.openNote("Beans");
+  const titleOf = ({ tab }: Person) => tab.page.getByRole("textbox", { name: "Title of the note" });
+  await titleOf(ana).fill("Peas");
+  await expect(titleOf(ben)).toHaveValue("Peas");
+  await titleOf(ben).fill("Leeks");
+  await titleOf(ben).press("Enter");
+  await expect(ana.tab.page).toHaveTitle(/Leeks/);
+  await titleOf(ana).press("Enter");
+  await expect(titleOf(ana)).toHaveValue("Leeks");
+});
+
 /** Types as a person does, key by key; the keys come without pauses. */
 async function retype(tab: DeviceTab, { line, keys }: Part): Promise<void> {
   await tab.caretAtEndOf(line);

@@ -463,8 +463,10 @@ function Title({ onReady, note, title, readOnly, onEnter, onLeave }: TitleProps)
     attempt(space.renameNote(note, name.trim()), "The title could not be saved. Please try again.");
   }, [space, note]);
   useEffect(() => save, [save]);
-  // A title that arrives replaces what was typed, unless somebody is still typing.
+  // A title that arrives replaces what was typed; for somebody who may still be typing, when they leave the field.
+  const hasArrived = useRef(false);
   useEffect(() => {
+    hasArrived.current = true;
     if (document.activeElement !== field.current) setTyped(undefined);
   }, [title]);
 
@@ -494,10 +496,12 @@ function Title({ onReady, note, title, readOnly, onEnter, onLeave }: TitleProps)
         setTyped(next);
         onLeave();
         pending.current = next;
+        hasArrived.current = false;
         clearTimeout(timer.current);
         timer.current = setTimeout(save, saveAfterMs);
       }}
       onBlur={() => {
+        if (hasArrived.current) setTyped(undefined);
         save();
         onLeave();
       }}
