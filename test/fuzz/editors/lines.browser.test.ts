@@ -53,15 +53,19 @@ async function begin(kind?: string): Promise<readonly [Person, Person]> {
   caretIn(editor, "bees", 0);
   if (kind !== undefined) become(kind)(editor);
   await share();
-  for (const { editor: made } of people) {
-    caretIn(made.editor, "bees", 0);
-    // Nobody undoes what it began with.
-    const { undoManager } = yUndoPluginKey.getState(made.editor.state) as {
-      readonly undoManager: Y.UndoManager;
-    };
-    undoManager.clear();
+  for (const person of people) {
+    caretIn(person.editor.editor, "bees", 0);
+    forgetUndoing(person);
   }
   return [ana, ben];
+}
+
+/** Nobody undoes what it began with. */
+function forgetUndoing({ editor: { editor } }: Person): void {
+  const { undoManager } = yUndoPluginKey.getState(editor.state) as {
+    readonly undoManager: Y.UndoManager;
+  };
+  undoManager.clear();
 }
 
 async function share(): Promise<void> {
@@ -322,4 +326,121 @@ it("words stay where they are if somebody says that a block stands for the lette
   await share();
   ana.comeBack();
   expect(linesOf(ana.editor)).toEqual(["first line", "ees sleep", "last line"]);
+});
+
+it("a line that is duplicated twice is there three times for everybody", async () => {
+  const [ana, ben] = await begin();
+  moveBlocks(ana.editor.editor, "duplicate");
+  moveBlocks(ana.editor.editor, "duplicate");
+  await share();
+  expect(linesOf(ben.editor).slice(1, -1)).toEqual(["bees sleep", "bees sleep", "bees sleep"]);
+});
+
+/** In place of all else: three rows of two cells. */
+async function beginTable(): Promise<readonly [Person, Person]> {
+  const [ana, ben] = await begin();
+  const cell = (text: string) => ({
+    type: "tableCell",
+    content: [{ type: "paragraph", content: [{ type: "text", text }] }],
+  });
+  const rows = ["a", "b", "c"].map((row) => ({
+    type: "tableRow",
+    content: [cell(`${row}1`), cell(`${row}2`)],
+  }));
+  ana.editor.editor.commands.setContent({
+    type: "doc",
+    content: [{ type: "table", content: rows }],
+  });
+  await share();
+  forgetUndoing(ana);
+  return [ana, ben];
+}
+
+const cellsOf = ({ editor: { editor } }: Person): readonly (readonly string[])[] =>
+  editor.state.doc.children
+    .flatMap((block) => (block.type.name === "table" ? block.children : []))
+    .map((row) => row.children.map(({ textContent }) => textContent));
+
+it("a row whose cells are all merged with those above stays a row for everybody", async () => {
+  const [ana, ben] = await beginTable();
+  const { editor } = ana.editor;
+  const cellOf = (words: string) => {
+    caretIn(editor, words, 0);
+    return editor.state.selection.$from.before(-1);
+  };
+  editor.commands.setCellSelection({ anchorCell: cellOf("a1"), headCell: cellOf("b2") });
+  editor.commands.mergeCells();
+  await share();
+  expect(cellsOf(ben)).toEqual([["a1a2b1b2"], [], ["c1", "c2"]]);
+});
+
+it("who writes on in a row that was taken away leaves its cells as they were seen", async () => {
+  const [ana, ben] = await beginTable();
+  caretIn(ana.editor.editor, "b2", 0);
+  ana.editor.editor.commands.deleteColumn();
+  caretIn(ana.editor.editor, "b1", 0);
+  ana.editor.editor.commands.deleteRow();
+  caretIn(ben.editor.editor, "b2", 2);
+  type(ben.editor.editor.view, "late");
+  await share();
+  caretIn(ben.editor.editor, "late", 0);
+  ben.editor.editor.commands.goToPreviousCell();
+  type(ben.editor.editor.view, "a");
+  await share();
+  expect(cellsOf(ana)[1]).toEqual(["a", "late"]);
+});
+
+it("a cell that somebody takes from such a row stays away", async () => {
+  const [ana, ben] = await beginTable();
+  caretIn(ana.editor.editor, "b1", 0);
+  ana.editor.editor.commands.deleteTable();
+  caretIn(ben.editor.editor, "b2", 2);
+  type(ben.editor.editor.view, "late");
+  await share();
+  caretIn(ben.editor.editor, "late", 0);
+  ben.editor.editor.commands.goToPreviousCell();
+  ben.editor.editor.commands.deleteColumn();
+  await share();
+  expect(cellsOf(ana)).toEqual([["late"]]);
+});
+
+/** Ben has written, and drawn a rule, in a column that Ana took away. */
+async function beginWithLateWords(cell: string): Promise<readonly [Person, Person]> {
+  const [ana, ben] = await beginTable();
+  caretIn(ana.editor.editor, cell, 0);
+  ana.editor.editor.commands.deleteColumn();
+  caretIn(ben.editor.editor, cell, 2);
+  type(ben.editor.editor.view, "late");
+  ben.editor.editor.commands.setHorizontalRule();
+  await share();
+  forgetUndoing(ben);
+  caretIn(ben.editor.editor, "late", 0);
+  return [ana, ben];
+}
+
+it("late words stay in their cell when a column comes behind it", async () => {
+  const [ana, ben] = await beginWithLateWords("b2");
+  ben.editor.editor.commands.addColumnAfter();
+  await share();
+  expect(cellsOf(ana)[1]).toEqual(["b1late", ""]);
+  ben.editor.editor.commands.undo();
+  await share();
+  expect(cellsOf(ana)[1]).toEqual(["b1late"]);
+});
+
+it("late words stay in their cell when a column comes before it", async () => {
+  const [ana, ben] = await beginWithLateWords("b1");
+  ben.editor.editor.commands.addColumnBefore();
+  await share();
+  expect(cellsOf(ana)[1]).toEqual(["", "b2late"]);
+  ben.editor.editor.commands.undo();
+  await share();
+  expect(cellsOf(ana)[1]).toEqual(["b2late"]);
+});
+
+it("late words are there once when their column is brought back", async () => {
+  const [ana, ben] = await beginWithLateWords("b2");
+  ana.editor.editor.commands.undo();
+  await share();
+  expect(cellsOf(ben)[1]).toEqual(["b1", "b2late"]);
 });

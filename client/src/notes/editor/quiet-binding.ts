@@ -144,8 +144,14 @@ class KnownNodes {
       let at = holderShown(type);
       for (; at instanceof Y.AbstractType; at = at.parent) mapping.delete(at);
     }
+    // Late words of a cell that was taken away may be seen in another one now.
+    const rows = [...changed.keys()].flatMap((type) => [type, type._item?.parent].filter(isRow));
+    for (const row of new Set(rows)) for (const cell of row.toArray()) mapping.delete(cell);
   }
 }
+
+const isRow = (type: unknown): type is Y.XmlElement =>
+  type instanceof Y.XmlElement && type.nodeName === "tableRow";
 
 /**
  * The binding looks for the caret in what others have just written, and throws where the note has become shorter

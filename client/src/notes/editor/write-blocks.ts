@@ -39,7 +39,7 @@ export function writeBlocks(
   if (doc === null) throw new Error("a note without its document");
   const places: Place[] = [];
   collect(content, before, 0, changedIn(before, after));
-  const { linesAt, blocks } = whereabouts(places, after, new Mapping([...maps]));
+  const { linesAt, blocks, lineIn } = whereabouts(places, after, new Mapping([...maps]));
   const texts: (readonly [type: Y.XmlElement, node: Node])[] = [];
   const left = new Map<Y.XmlFragment, readonly Y.XmlElement[]>();
   const written: Y.XmlElement[] = [];
@@ -87,14 +87,18 @@ export function writeBlocks(
     node: Node,
     start: number,
   ): void {
-    const { first, last } = sameAtEnds(children, node, mapping);
+    const anew = isRow(node) ? cellsToMakeAnew(children, node) : [];
+    for (const cell of anew) left.set(cell, cell.toArray() as Y.XmlElement[]);
+    const usable = (type: Y.XmlElement | undefined) =>
+      type !== undefined && anew.includes(type) ? undefined : type;
+    const { first, last } = sameAtEnds(children.map(usable), node, start, isSame);
     // What no editor shows stays.
     const old = children.slice(first, children.length - last).filter((type) => mapping.has(type));
     const now: (readonly [child: Node, at: number])[] = [];
     node.forEach((child, offset, index) => {
       if (index >= first && index < node.childCount - last) now.push([child, start + offset]);
     });
-    const wanted = reused(old, now);
+    const wanted = reused(old, now).map(usable);
     const kept = inOrder(old, wanted);
     let previous = children[first - 1] ?? null;
     for (const [index, [child, at]] of now.entries()) {
@@ -110,12 +114,28 @@ export function writeBlocks(
         for (const line of linesAt(at)) if (line !== type) takeOverLine(type, line);
         texts.push([type, child]);
       } else {
+        // A row that was taken away is there again with all cells that were seen in it.
+        if (isRow(child)) bringBack(type);
         writeAttributes(type, child);
         write(type, isKept ? (type.toArray() as Y.XmlElement[]) : [], child, at + 1);
       }
     }
     const gone = old.filter((type) => !kept.has(type));
     if (gone.length > 0) left.set(parent, gone);
+  }
+
+  /** Those that show late words of a cell that was taken away, where a new cell beside them would show these instead. */
+  function cellsToMakeAnew(cells: readonly Y.XmlElement[], row: Node): readonly Y.XmlElement[] {
+    if (row.children.every(({ type }, index) => type.name === cells[index]?.nodeName)) return [];
+    const showsOthers = (cell: Y.XmlElement) =>
+      cell.toArray().some(({ _item: item }) => item?.parent !== cell);
+    return cells.filter((cell) => lineIn.has(cell) && showsOthers(cell));
+  }
+
+  /** A block and its copy are one node: only the steps tell them apart. */
+  function isSame(type: unknown, child: Node, at: number): boolean {
+    const line = lineIn.get(type) ?? at;
+    return mapping.get(type) === child && line >= at && line < at + child.nodeSize;
   }
 
   /** The element that each block was before, if it is one of these. */
@@ -133,6 +153,8 @@ export function writeBlocks(
     return wanted.map((type, index) => {
       const [child, at] = now[index] ?? [];
       if (type !== undefined || child === undefined || at === undefined) return type;
+      // Nobody sees a row that has lost all its cells, as to merged ones above it; one that never had any is seen.
+      if (isRow(child) && child.childCount === 0) return undefined;
       const { firstChild, lastChild } = child;
       const isIt = (each: Y.XmlElement) => {
         const was = mapping.get(each) as Node;
@@ -156,6 +178,7 @@ export function writeBlocks(
   }
 }
 
+const isRow = ({ type }: Node): boolean => type.name === "tableRow";
 const isTextBlock = (node: unknown): boolean => (node as Node | undefined)?.isTextblock === true;
 
 /** From here to there in the document before. */
@@ -193,16 +216,18 @@ interface Ends {
 function sameAtEnds(
   types: readonly unknown[],
   node: Node,
-  mapping: ReadonlyMap<unknown, unknown>,
+  start: number,
+  isSame: (type: unknown, child: Node, at: number) => boolean,
 ): Ends {
   const count = Math.min(types.length, node.childCount);
   let [first, last] = [0, 0];
-  while (first < count && mapping.get(types[first]) === node.child(first)) first++;
-  while (
-    first + last < count &&
-    mapping.get(types[types.length - 1 - last]) === node.child(node.childCount - 1 - last)
-  ) {
-    last++;
+  for (let at = start; first < count && isSame(types[first], node.child(first), at);) {
+    at += node.child(first++).nodeSize;
+  }
+  for (let at = start + node.content.size; first + last < count; last++) {
+    const child = node.child(node.childCount - 1 - last);
+    at -= child.nodeSize;
+    if (!isSame(types.at(-1 - last), child, at)) break;
   }
   return { first, last };
 }
@@ -222,6 +247,8 @@ interface Whereabouts {
   readonly linesAt: (at: number) => readonly Y.XmlElement[];
   /** Other blocks, by place. */
   readonly blocks: ReadonlyMap<number, Y.XmlElement>;
+  /** By element: the place in the new document of one of the lines that it held. */
+  readonly lineIn: ReadonlyMap<unknown, number>;
 }
 
 function whereabouts(places: readonly Place[], after: Node, mapping: Mapping): Whereabouts {
@@ -238,7 +265,12 @@ function whereabouts(places: readonly Place[], after: Node, mapping: Mapping): W
   }
   if (cut.size > 0) findCut();
   const joined = new Map<number, readonly Y.XmlElement[]>();
+  const lineIn = new Map<unknown, number>();
   for (const [place, all] of at) {
+    for (const { type } of all) {
+      let holder: unknown = type;
+      for (; holder instanceof Y.XmlElement; holder = holder.parent) lineIn.set(holder, place);
+    }
     // What others write in an empty line meanwhile is no part of the one that it is joined to.
     const written = all.filter(({ node }) => node.content.size > 0);
     joined.set(
@@ -246,7 +278,7 @@ function whereabouts(places: readonly Place[], after: Node, mapping: Mapping): W
       (written.length > 0 ? written : all.slice(0, 1)).map(({ type }) => type),
     );
   }
-  return { linesAt: (place) => joined.get(place) ?? [], blocks };
+  return { linesAt: (place) => joined.get(place) ?? [], blocks, lineIn };
 
   /** Some steps put anew what they only move: to another place, or behind the line before. */
   function findCut(): void {
