@@ -1,5 +1,5 @@
 /** What can be done with a note or a folder in the list, and its menu. */
-import { useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import {
   Archive,
   Copy,
@@ -172,16 +172,20 @@ interface RenameInputProps {
   readonly value: string;
   /** Undefined: left as it was. */
   readonly onDone: (value: string | undefined) => void;
+  /** By Enter or Escape, and not by going somewhere else. */
+  readonly onKeyedOut: () => void;
 }
 
-export function RenameInput({ value, onDone }: RenameInputProps) {
+export function RenameInput({ value, onDone, onKeyedOut }: RenameInputProps) {
   const [text, setText] = useState(value);
+  const field = useRef<HTMLInputElement>(null);
+  // `autoFocus` comes too early: the page is inert until the effects of the menu that led here are cleaned up.
+  useEffect(() => field.current?.focus(), []);
   return (
     <input
+      ref={field}
       className="row-input"
       aria-label="Name of the note"
-      // oxlint-disable-next-line jsx-a11y/no-autofocus -- the person just asked to rename
-      autoFocus
       dir="auto"
       value={text}
       maxLength={200}
@@ -189,9 +193,10 @@ export function RenameInput({ value, onDone }: RenameInputProps) {
       onChange={(event) => setText(event.target.value)}
       onBlur={() => onDone(text.trim())}
       onKeyDown={(event) => {
-        if (isComposing(event.nativeEvent)) return;
-        if (event.key === "Enter") onDone(text.trim());
-        else if (event.key === "Escape") onDone(undefined);
+        const { key, nativeEvent } = event;
+        if (isComposing(nativeEvent) || (key !== "Enter" && key !== "Escape")) return;
+        onDone(key === "Enter" ? text.trim() : undefined);
+        onKeyedOut();
       }}
     />
   );

@@ -35,9 +35,11 @@ function spaceWith(notes: readonly CatalogNote[]): Space {
       ),
     );
   };
+  const renameNote = async (id: DocumentId, title: string) =>
+    tree.set(new NoteTree(tree.get().notes.map((at) => (at.id === id ? { ...at, title } : at))));
   return {
     ...{ tag: "garden" as SpaceTag, tree, notes: new Cell([]), favourites: new Cell([]) },
-    ...{ noteSort: new Cell("hand"), myRole: new Cell("editor"), moveNote },
+    ...{ noteSort: new Cell("hand"), myRole: new Cell("editor"), moveNote, renameNote },
   } as unknown as Space;
 }
 
@@ -114,3 +116,17 @@ it.skipIf(server.browser === "firefox")(
     expect(document.querySelector("[data-drop]")).toBeNull();
   },
 );
+
+it("Rename in the menu of a row leads into its name, and Enter and Escape lead back to the row", async () => {
+  show([noteOf("Bees")]);
+  const rename = async (keys: string) => {
+    await page.getByRole("button", { name: "More about Bees" }).click();
+    await page.getByRole("menuitem", { name: "Rename" }).click();
+    await expect.element(page.getByRole("textbox", { name: "Name of the note" })).toHaveFocus();
+    await userEvent.keyboard(keys);
+  };
+  await rename("Wasps{Escape}");
+  await expect.element(page.getByRole("link", { name: "Bees" })).toHaveFocus();
+  await rename("Wax{Enter}");
+  await expect.element(page.getByRole("link", { name: "Wax" })).toHaveFocus();
+});

@@ -9,6 +9,7 @@ import { Cell } from "../../runtime/observable.ts";
 import { useSpace, useWays } from "../../ui/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
+import { focusWhenFree } from "../../ui/focus-when-free.ts";
 import { useMayWrite } from "../../ui/may-write.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { useNewNote } from "./new-note.ts";
@@ -220,15 +221,17 @@ const NoteRow = memo(function NoteRow({ note, isCurrent, isExpanded }: NoteRowPr
   const [renames, setRenames] = useState(false);
   const gestures = useNoteGestures(note);
   const { id, title, kind } = note;
+  const row = useRef<HTMLDivElement>(null);
   if (renames) {
     return (
-      <div className="row">
+      <div className="row" ref={row}>
         <RenameInput
           value={title}
           onDone={(name) => {
             setRenames(false);
             gestures.rename(name);
           }}
+          onKeyedOut={() => focusWhenFree(() => row.current?.querySelector(".row-link") ?? null)}
         />
       </div>
     );
@@ -247,7 +250,7 @@ const NoteRow = memo(function NoteRow({ note, isCurrent, isExpanded }: NoteRowPr
     else if (key === "Delete") gestures.trash();
   };
   return (
-    <div className="row">
+    <div className="row" ref={row}>
       {kind === "folder" ? (
         <BareButton
           className="row-link"
