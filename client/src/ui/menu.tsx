@@ -83,7 +83,10 @@ function Opener({
   const trigger = useRef<HTMLButtonElement>(null);
   /** Undefined until it is opened for the first time. */
   const [isOpen, setOpen] = useState<boolean>();
+  /** Each opening is drawn anew: one that is called back while it fades away would not take the focus again. */
+  const [openings, setOpenings] = useState(0);
   const change = (open: boolean) => {
+    if (open && isOpen !== true) setOpenings(openings + 1);
     setOpen(open);
     onOpenChange?.(open);
   };
@@ -109,6 +112,7 @@ function Opener({
       </OpenerContext>
       {isOpen !== undefined && (
         <Failure
+          key={openings}
           what="What opens here"
           onClose={() => {
             change(false);

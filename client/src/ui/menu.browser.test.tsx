@@ -1,0 +1,28 @@
+import { createRoot } from "react-dom/client";
+import { expect, it, onTestFinished } from "vitest";
+import { page, userEvent } from "vitest/browser";
+import { BareButton } from "./bare-button.tsx";
+import { Menu } from "./menu.tsx";
+
+it("a menu that is opened again while it fades away has the focus, so that Escape closes it", async () => {
+  document.body.innerHTML =
+    '<style>.popover[data-exiting] { transition: opacity 60s }</style><div id="here"></div>';
+  const root = createRoot(document.querySelector("#here") ?? document.body);
+  onTestFinished(() => root.unmount());
+  root.render(
+    <Menu label="Bees" groups={[[{ id: "feed", label: "Feed", onAction: () => {} }]]}>
+      <BareButton>More</BareButton>
+    </Menu>,
+  );
+  const more = page.getByRole("button", { name: "More" });
+  const isInMenu = () => document.activeElement?.closest('[role="menu"]') instanceof Element;
+  await more.click();
+  await expect.poll(isInMenu).toBe(true);
+  await userEvent.keyboard("{Escape}");
+  await expect.element(more).toHaveAttribute("aria-expanded", "false");
+  (more.element() as HTMLElement).focus();
+  await userEvent.keyboard("{Enter}");
+  await expect.poll(isInMenu).toBe(true);
+  await userEvent.keyboard("{Escape}");
+  await expect.element(more).toHaveAttribute("aria-expanded", "false");
+});
