@@ -16,7 +16,6 @@ import { watchAttention } from "./ui/attention.ts";
 import { afterFrames } from "./ui/frames.ts";
 import { watchPointer } from "./ui/pointer.ts";
 import { watchRareSheets } from "./ui/rare-sheets.ts";
-import { watchRegions } from "./ui/regions.ts";
 import { guardUnsaved } from "./unsaved.ts";
 import { watchUpdates } from "./updates.ts";
 
@@ -34,7 +33,6 @@ else root.render(<Gate obstacle={obstacle} />);
 async function start(): Promise<void> {
   const platform = browserPlatform();
   watchAttention(platform.page.active);
-  watchRegions();
   watchPointer();
   watchRareSheets();
   watchInstall();
@@ -59,6 +57,11 @@ async function start(): Promise<void> {
   await afterFrames(2);
   shown.resolve();
   watchUpdates();
+  import("./ui/keyboard-ways.ts").then(
+    ({ watchKeyboardWays }) => watchKeyboardWays(),
+    // Tab leads everywhere without it, and the next page tries again.
+    () => {},
+  );
 }
 
 /** Somebody who looks at the lock is shown nothing else, and the way there stays in the address. */

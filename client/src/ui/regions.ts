@@ -9,7 +9,8 @@ const focusable =
 
 /** Begins to listen; returns its own undo. */
 export function watchRegions(): () => void {
-  const remember = ({ target }: FocusEvent) => {
+  const remember = () => {
+    const target = document.activeElement;
     if (!(target instanceof HTMLElement)) return;
     const region = target.closest("[data-region]");
     if (region !== null) lastFocus.set(region, target);
@@ -19,6 +20,7 @@ export function watchRegions(): () => void {
     event.preventDefault();
     moveToRegion(event.shiftKey ? -1 : 1);
   };
+  remember();
   document.addEventListener("focusin", remember);
   document.addEventListener("keydown", cycle);
   return () => {
