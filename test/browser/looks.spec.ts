@@ -455,10 +455,12 @@ async function zoomedIn(tab: DeviceTab): Promise<void> {
   const { keyboard } = page;
   const whole = { ratio: 0.98 };
   await page.getByRole("button", { name: "Close message info" }).press("Enter");
+  await tab.message("second").focus();
   await page.setViewportSize({ width: 320, height: 180 });
   const back = page.getByRole("button", { name: "Back to channels" });
   await expect(back).toBeInViewport(whole);
-  await expect(composer).toBeFocused();
+  // What is open is not drawn anew in the other frame: also when a phone is turned, people stay where they are.
+  await expect(tab.message("second")).toBeFocused();
   await tab.message("fourth").press("ArrowUp");
   await expect(tab.message("third").getByText("third")).toBeInViewport(whole);
   await expect(composer).toBeInViewport(whole);
@@ -474,7 +476,6 @@ async function zoomedIn(tab: DeviceTab): Promise<void> {
   await expect(page.getByRole("listbox", { name: "Members" })).toBeInViewport(whole);
   await composer.clear();
   await page.setViewportSize({ width: 1_280, height: 720 });
-  // The channel is drawn anew in the other frame, and its field takes the caret.
   await expect(back).toBeHidden();
   await expect(composer).toBeFocused();
 }

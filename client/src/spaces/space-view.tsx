@@ -56,24 +56,30 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
   }, [app]);
   return (
     <SpaceContext value={space}>
-      {phone ? (
-        <Phone open={open} place={place} />
-      ) : (
-        <div className="frame">
+      {/* One tree for both, so that what is open stays as it is when a phone is turned. */}
+      <div className={phone ? "phone" : "frame"}>
+        {phone ? (
+          <PhoneBar slim={documentOf(place) !== undefined} />
+        ) : (
           <Sidebar>{!isAlone && <SidebarContent place={place} />}</Sidebar>
-          <main className="main" data-region="content">
-            <TroublesBar isTalking={place.kind === "channel"} />
+        )}
+        <main className={phone ? "phone-main" : "main"} data-region="content">
+          <TroublesBar isTalking={place.kind === "channel"} />
+          {phone && place.kind === "space" && !isPage(place.list) ? (
+            <PhoneList place={place} />
+          ) : (
             <Content open={open} place={place} />
-          </main>
-          {!narrow && side !== undefined && (
-            <SideBeside side={side}>
-              <SidePart side={side} open={open}>
-                <SideContent side={side} />
-              </SidePart>
-            </SideBeside>
           )}
-        </div>
-      )}
+        </main>
+        {phone && <PhoneTabs place={place} />}
+        {!narrow && side !== undefined && (
+          <SideBeside side={side}>
+            <SidePart side={side} open={open}>
+              <SideContent side={side} />
+            </SidePart>
+          </SideBeside>
+        )}
+      </div>
       {narrow && side !== undefined && (
         <SidePart side={side} open={open} onClose={() => setSide(undefined)}>
           <SideSheet side={side} />
@@ -170,28 +176,16 @@ const tabs: readonly {
   { list: "members", label: "Members", icon: <Users aria-hidden /> },
 ];
 
-function Phone({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
-  const isOpen = documentOf(place) !== undefined;
-  const list = place.kind === "space" ? (place.list ?? "notes") : undefined;
+function PhoneList({ place }: { readonly place: Extract<Place, { kind: "space" }> }) {
+  const list = place.list ?? "notes";
   return (
-    <div className="phone">
-      <PhoneBar slim={isOpen} />
-      <main className="phone-main" data-region="content">
-        <TroublesBar isTalking={place.kind === "channel"} />
-        {isOpen || isPage(list) ? (
-          <Content open={open} place={place} />
-        ) : (
-          <div className="phone-list">
-            {list === "notes" && <NotesList place={place} heading />}
-            {list === "channels" && <UnreadLink place={place} />}
-            {list === "channels" && <ChannelsList place={place} heading />}
-            {list === "channels" && <DirectList place={place} />}
-            {list === "members" && <MembersList heading />}
-            <InviteButton />
-          </div>
-        )}
-      </main>
-      <PhoneTabs place={place} />
+    <div className="phone-list">
+      {list === "notes" && <NotesList place={place} heading />}
+      {list === "channels" && <UnreadLink place={place} />}
+      {list === "channels" && <ChannelsList place={place} heading />}
+      {list === "channels" && <DirectList place={place} />}
+      {list === "members" && <MembersList heading />}
+      <InviteButton />
     </div>
   );
 }
