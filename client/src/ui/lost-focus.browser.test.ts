@@ -57,3 +57,14 @@ it("stays where a view has put it, and with nobody after a click", async () => {
   await settled();
   expect(document.activeElement).toBe(document.body);
 });
+
+it("does not go back to what somebody has left and scrolls out of sight", async () => {
+  const byId = drawn(() => {});
+  byId("back").focus();
+  await afterFrames(2);
+  byId("back").blur();
+  await userEvent.keyboard("{Shift}");
+  byId("content").style.translate = "0 -200vh";
+  for (let turn = 0; turn < 3; turn++) await afterFrames(2);
+  expect(document.activeElement).toBe(document.body);
+});

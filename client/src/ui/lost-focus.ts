@@ -3,6 +3,7 @@
  * browser then gives it to nobody; a screen reader falls silent, and Tab may begin at the top (WCAG 2.4.3). Views that
  * know where it should go see to that themselves (`Fleeting`). This is for all others: it goes to the nearest part of the page
  * that is still there. Never to a neighbour, on which the same key pressed twice would act as well.
+ * It does not notice what goes while it is scrolled out of sight, nor a button that is disabled.
  */
 import { afterFrames } from "./frames.ts";
 import { isInOverlay } from "./keys.ts";
@@ -19,6 +20,8 @@ export function watchLostFocus(): () => void {
 
   const rescue = (): void => {
     if (!isByKeys || document.activeElement !== document.body) return;
+    // Only out of sight: it was left on purpose, and would get the keys that are meant to scroll.
+    if ((inOverlay[0] ?? inPage[0])?.getClientRects().length) return;
     [...inOverlay, ...inPage, ...document.querySelectorAll("main")].some(takesFocus);
   };
   // No event tells that an element was taken out or hidden, and this costs nothing while people type.
