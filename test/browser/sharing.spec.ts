@@ -112,6 +112,12 @@ test("who leaves the title sees the one that somebody gave the note meanwhile", 
   const titleOf = ({ tab }: Person) => tab.page.getByRole("textbox", { name: "Title of the note" });
   await titleOf(ana).fill("Peas");
   await expect(titleOf(ben)).toHaveValue("Peas");
+  // A look at another window in the middle of one's own title takes nothing from it.
+  await titleOf(ana).fill("Sweet peas ");
+  await expect(ana.tab.page).toHaveTitle(/Sweet peas/);
+  await titleOf(ana).blur();
+  await titleOf(ana).focus();
+  await expect(titleOf(ana)).toHaveValue("Sweet peas ");
   await titleOf(ben).fill("Leeks");
   await titleOf(ben).press("Enter");
   await expect(ana.tab.page).toHaveTitle(/Leeks/);

@@ -453,6 +453,7 @@ function Title({ onReady, note, title, readOnly, onEnter, onLeave }: TitleProps)
   const [typed, setTyped] = useState<string>();
   const pending = useRef<string>(undefined);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const saved = useRef<string>(undefined);
   const shown = typed ?? title;
 
   const save = useCallback(() => {
@@ -460,13 +461,17 @@ function Title({ onReady, note, title, readOnly, onEnter, onLeave }: TitleProps)
     const name = pending.current;
     pending.current = undefined;
     if (name === undefined) return;
-    attempt(space.renameNote(note, name.trim()), "The title could not be saved. Please try again.");
+    saved.current = name.trim();
+    attempt(
+      space.renameNote(note, saved.current),
+      "The title could not be saved. Please try again.",
+    );
   }, [space, note]);
   useEffect(() => save, [save]);
   // A title that arrives replaces what was typed; for somebody who may still be typing, when they leave the field.
   const hasArrived = useRef(false);
   useEffect(() => {
-    hasArrived.current = true;
+    hasArrived.current = title !== saved.current;
     if (document.activeElement !== field.current) setTyped(undefined);
   }, [title]);
 

@@ -361,7 +361,7 @@ const cellsOf = ({ editor: { editor } }: Person): readonly (readonly string[])[]
     .flatMap((block) => (block.type.name === "table" ? block.children : []))
     .map((row) => row.children.map(({ textContent }) => textContent));
 
-it("a row whose cells are all merged with those above stays a row for everybody", async () => {
+it("a row whose cells are all merged with those above stays a row for everybody, also when a split is undone", async () => {
   const [ana, ben] = await beginTable();
   const { editor } = ana.editor;
   const cellOf = (words: string) => {
@@ -370,6 +370,12 @@ it("a row whose cells are all merged with those above stays a row for everybody"
   };
   editor.commands.setCellSelection({ anchorCell: cellOf("a1"), headCell: cellOf("b2") });
   editor.commands.mergeCells();
+  await share();
+  expect(cellsOf(ben)).toEqual([["a1a2b1b2"], [], ["c1", "c2"]]);
+  forgetUndoing(ana);
+  editor.commands.splitCell();
+  await share();
+  editor.commands.undo();
   await share();
   expect(cellsOf(ben)).toEqual([["a1a2b1b2"], [], ["c1", "c2"]]);
 });

@@ -98,7 +98,9 @@ export function writeBlocks(
     node.forEach((child, offset, index) => {
       if (index >= first && index < node.childCount - last) now.push([child, start + offset]);
     });
-    const wanted = reused(old, now).map(usable);
+    const wanted = reused(old, now).map((type, index) =>
+      fillsOrEmpties(type, now[index]?.[0]) ? undefined : usable(type),
+    );
     const kept = inOrder(old, wanted);
     let previous = children[first - 1] ?? null;
     for (const [index, [child, at]] of now.entries()) {
@@ -153,8 +155,6 @@ export function writeBlocks(
     return wanted.map((type, index) => {
       const [child, at] = now[index] ?? [];
       if (type !== undefined || child === undefined || at === undefined) return type;
-      // Nobody sees a row that has lost all its cells, as to merged ones above it; one that never had any is seen.
-      if (isRow(child) && child.childCount === 0) return undefined;
       const { firstChild, lastChild } = child;
       const isIt = (each: Y.XmlElement) => {
         const was = mapping.get(each) as Node;
@@ -179,6 +179,16 @@ export function writeBlocks(
 }
 
 const isRow = ({ type }: Node): boolean => type.name === "tableRow";
+
+/**
+ * Nobody sees a row that has lost all its cells, as to merged ones above it; one that never had any is seen. So such a
+ * row is made anew, and also when it gets cells, which Undo may take again.
+ */
+function fillsOrEmpties(type: Y.XmlElement | undefined, node: Node | undefined): boolean {
+  if (type === undefined || node === undefined || !isRow(node)) return false;
+  return (type.length === 0) !== (node.childCount === 0);
+}
+
 const isTextBlock = (node: unknown): boolean => (node as Node | undefined)?.isTextblock === true;
 
 /** From here to there in the document before. */

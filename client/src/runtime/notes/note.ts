@@ -290,6 +290,7 @@ export class LiveNote {
 
   /** Takes what was applied to the note since the last time, one read at a time. */
   #pull(): void {
+    if (this.#isHeld) return;
     if (this.#pulling) {
       this.#pullAgain = true;
       return;
