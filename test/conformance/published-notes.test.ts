@@ -43,6 +43,7 @@ class Note implements CarriedNote {
   readonly doc: Y.Doc;
   readonly fragment = "content";
   readonly readOnly = new Cell(false);
+  isHeld = () => false;
   untilSafe = async (): Promise<void> => {};
 
   constructor(doc = newDocument()) {
@@ -156,6 +157,18 @@ it("tells the room nothing that could still be lost with this device", async () 
   expect(textOf(contentOf(fred))).toBe("from Fred");
   isSafe();
   await until(() => textOf(contentOf(fred)) === note.text);
+});
+
+it("writes nothing into a note in which a word is being composed, and all of it afterwards", async () => {
+  room = "held";
+  const note = new Note();
+  const fred = await stranger();
+  write(contentOf(fred), "from Fred");
+  const whileHeld: string[] = [];
+  note.isHeld = () => whileHeld.push(note.text) < 3;
+  carry(note);
+  await until(() => note.text === "from Fred");
+  expect(whileHeld.slice(0, 3)).toEqual(["", "", ""]);
 });
 
 it("goes on after the note could not be saved for a while", async () => {

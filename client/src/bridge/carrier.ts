@@ -33,6 +33,8 @@ export interface CarriedNote {
   readonly fragment: string;
   /** A newer version wrote in it, which this one would not understand. */
   readonly readOnly: Observable<boolean>;
+  /** Somebody composes a word in it here, which what others write would spoil. */
+  isHeld(): boolean;
   /** Resolves when all that stands in it by now is stored elsewhere, too. */
   untilSafe(): Promise<void>;
 }
@@ -171,6 +173,7 @@ export class Carrier {
   #join(): void {
     const { env, note, onBug } = this.#options;
     if (note.readOnly.get()) return this.#end({ kind: "refused", reason: "newer version" });
+    if (note.isHeld()) return this.#after(joinEveryMs, () => this.#join());
     const atMs = env.clock.now();
     try {
       const outcome = this.#bridge.join();

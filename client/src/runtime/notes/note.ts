@@ -156,6 +156,10 @@ export class LiveNote {
     this.#look();
   }
 
+  get isHeld(): boolean {
+    return this.#isHeld;
+  }
+
   /** What is the same for all who have opened it. */
   get shared(): Omit<OpenNote, "changedBy" | "cover" | "close"> {
     const { id, fragment, doc, awareness, level, readOnly, trouble, files } = this;

@@ -77,7 +77,8 @@ export class OpenNotes {
   async carry(note: DocumentId): Promise<CarriedNote & { readonly close: () => Promise<void> }> {
     const { live, leave } = await this.#join(note);
     const { doc, fragment, readOnly } = live;
-    return { doc, fragment, readOnly, untilSafe: () => live.untilSent(), close: leave };
+    const [isHeld, untilSafe] = [() => live.isHeld, () => live.untilSent()];
+    return { doc, fragment, readOnly, isHeld, untilSafe, close: leave };
   }
 
   async #join(
