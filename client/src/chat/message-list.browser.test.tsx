@@ -276,6 +276,8 @@ describe("the list stands", () => {
     const button = () =>
       [...document.querySelectorAll("button")].find((each) => each.textContent === "First unread");
     await expect.poll(button).toBeDefined();
+    const newest = row("r:199:0")!.getBoundingClientRect();
+    expect(button()!.getBoundingClientRect().bottom).toBeLessThan(newest.top);
     button()!.click();
     expect(sought).toEqual(["r:20:0"]);
     channel.show(0, 100);

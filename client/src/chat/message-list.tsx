@@ -312,6 +312,15 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     event.preventDefault();
   };
 
+  const toFirstUnread = firstUnread !== undefined && (
+    <Button
+      size="small"
+      icon={lineAway === "above" ? <ArrowUp aria-hidden /> : <ArrowDown aria-hidden />}
+      onPress={() => seek(firstUnread)}
+    >
+      First unread
+    </Button>
+  );
   return (
     <div className="log-frame">
       {/* Moving through the list is the list's own business; rows are its stops. */}
@@ -395,16 +404,9 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
           }}
         </Virtualizer>
       </div>
+      {lineAway === "above" && <div className="log-jump log-jump-up">{toFirstUnread}</div>}
       <div className="log-jump">
-        {lineAway !== undefined && firstUnread !== undefined && (
-          <Button
-            size="small"
-            icon={lineAway === "above" ? <ArrowUp aria-hidden /> : <ArrowDown aria-hidden />}
-            onPress={() => seek(firstUnread)}
-          >
-            First unread
-          </Button>
-        )}
+        {lineAway === "below" && toFirstUnread}
         {(far || hasNewer || unseen > 0) && (
           <Button size="small" icon={<ArrowDown aria-hidden />} onPress={toNewest}>
             {unseen > 0 ? `${unseen} new` : "Newest"}
