@@ -328,12 +328,27 @@ it("words stay where they are if somebody says that a block stands for the lette
   expect(linesOf(ana.editor)).toEqual(["first line", "ees sleep", "last line"]);
 });
 
-it("a line that is duplicated twice is there three times for everybody", async () => {
+it("a line that is copied twice by dragging, as the very same node, is there three times for everybody", async () => {
+  const [ana, ben] = await begin();
+  const { view } = ana.editor.editor;
+  const { $from } = view.state.selection;
+  view.dispatch(view.state.tr.insert($from.after(1), $from.node(1)));
+  view.dispatch(view.state.tr.insert($from.after(1), $from.node(1)));
+  await share();
+  expect(linesOf(ben.editor).slice(1, -1)).toEqual(["bees sleep", "bees sleep", "bees sleep"]);
+});
+
+it("of a line and its copies the one goes that is deleted, not one that somebody writes in", async () => {
   const [ana, ben] = await begin();
   moveBlocks(ana.editor.editor, "duplicate");
   moveBlocks(ana.editor.editor, "duplicate");
   await share();
-  expect(linesOf(ben.editor).slice(1, -1)).toEqual(["bees sleep", "bees sleep", "bees sleep"]);
+  moveBlocks(ana.editor.editor, "delete");
+  const { doc } = ben.editor.editor.state;
+  ben.editor.editor.commands.setTextSelection(doc.child(0).nodeSize + doc.child(1).nodeSize + 5);
+  type(ben.editor.editor.view, " never");
+  await share();
+  expect(linesOf(ben.editor).slice(1, -1)).toEqual(["bees never sleep", "bees sleep"]);
 });
 
 /** In place of all else: three rows of two cells. */

@@ -3,7 +3,7 @@
  * neighbour, to the other side: so the caret stays where it is.
  */
 import type { Editor } from "@tiptap/core";
-import type { Node, NodeRange } from "@tiptap/pm/model";
+import { Fragment, type Node, NodeRange } from "@tiptap/pm/model";
 
 export type BlockMove = "up" | "down" | "duplicate" | "delete";
 
@@ -22,7 +22,9 @@ export function moveBlocks(editor: Editor, move: BlockMove): boolean {
       else if (range.depth > 0) continue;
       else tr.delete(start, end);
     } else if (move === "duplicate") {
-      tr.insert(end, state.doc.slice(start, end).content);
+      // Nodes of their own: what is written into the note goes by which nodes are still the same (write-blocks.ts).
+      const { content } = state.doc.slice(start, end);
+      tr.insert(end, Fragment.fromJSON(state.schema, content.toJSON()));
     } else {
       const neighbour = parent.maybeChild(move === "up" ? startIndex - 1 : endIndex);
       // In a list, a callout or a cell it ends at its edge; then that moves as a whole.
