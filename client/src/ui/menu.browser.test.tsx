@@ -4,9 +4,8 @@ import { page, userEvent } from "vitest/browser";
 import { BareButton } from "./bare-button.tsx";
 import { Menu } from "./menu.tsx";
 
-it("a menu that is opened again while it fades away has the focus, so that Escape closes it", async () => {
-  document.body.innerHTML =
-    '<style>.popover[data-exiting] { transition: opacity 60s }</style><div id="here"></div>';
+it("a menu that is opened by a key has the focus at once, also right after it was closed", async () => {
+  document.body.innerHTML = '<style>:root { --motion: 60s }</style><div id="here"></div>';
   const root = createRoot(document.querySelector("#here") ?? document.body);
   onTestFinished(() => root.unmount());
   root.render(

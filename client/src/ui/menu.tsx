@@ -63,10 +63,10 @@ export function Panel({ children, onOpenChange, ...panel }: PanelProps) {
   );
 }
 
-interface Opened {
+/** It is open as long as it is rendered: while it faded away it would still take keys. */
+export interface Opened {
   readonly trigger: RefObject<HTMLButtonElement | null>;
-  readonly isOpen: boolean;
-  readonly onOpenChange: (isOpen: boolean) => void;
+  readonly onClose: () => void;
 }
 
 function Opener({
@@ -81,22 +81,19 @@ function Opener({
   readonly opened: (state: Opened) => ReactNode;
 }) {
   const trigger = useRef<HTMLButtonElement>(null);
-  /** Undefined until it is opened for the first time. */
-  const [isOpen, setOpen] = useState<boolean>();
-  /** Each opening is drawn anew: one that is called back while it fades away would not take the focus again. */
-  const [openings, setOpenings] = useState(0);
+  const [isOpen, setOpen] = useState(false);
   const change = (open: boolean) => {
-    if (open && isOpen !== true) setOpenings(openings + 1);
     setOpen(open);
     onOpenChange?.(open);
   };
+  const onClose = () => change(false);
   return (
     <>
       <OpenerContext
         value={{
           ref: trigger,
           "aria-haspopup": popup,
-          "aria-expanded": isOpen === true,
+          "aria-expanded": isOpen,
           onClick: () => change(true),
           ...(popup === "menu" && {
             onKeyDown: (event) => {
@@ -110,16 +107,9 @@ function Opener({
       >
         {children}
       </OpenerContext>
-      {isOpen !== undefined && (
-        <Failure
-          key={openings}
-          what="What opens here"
-          onClose={() => {
-            change(false);
-            setOpen(undefined);
-          }}
-        >
-          <Meanwhile>{opened({ trigger, isOpen, onOpenChange: change })}</Meanwhile>
+      {isOpen && (
+        <Failure what="What opens here" onClose={onClose}>
+          <Meanwhile>{opened({ trigger, onClose })}</Meanwhile>
         </Failure>
       )}
     </>

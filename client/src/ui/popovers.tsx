@@ -1,28 +1,29 @@
 /** What opens beside a button, loaded when it is first wanted: a menu, or a panel with anything in it. */
-import type { RefObject } from "react";
-import {
-  Dialog as AriaDialog,
-  Menu as AriaMenu,
-  MenuItem,
-  Popover,
-  type PopoverProps,
-} from "react-aria-components";
+import type { ComponentProps } from "react";
+import { Dialog as AriaDialog, Menu as AriaMenu, MenuItem, Popover } from "react-aria-components";
 import { Covers } from "./covers.tsx";
-import type { MenuProps, PanelProps } from "./menu.tsx";
+import type { MenuProps, Opened, PanelProps } from "./menu.tsx";
 import "./popovers.css";
 
-interface Opened {
-  readonly trigger: RefObject<HTMLButtonElement | null>;
-  readonly isOpen: boolean;
-  readonly onOpenChange: (isOpen: boolean) => void;
+/**
+ * React Aria takes a key on a plain button for a screen reader's click, and gives the focus only when every transition
+ * in the page has ended: never, if one's element is taken out meanwhile. No key would then reach what has opened.
+ */
+function takeFocus(popover: HTMLElement | null): void {
+  if (popover === null) return;
+  requestAnimationFrame(() => {
+    if (popover.contains(document.activeElement)) return;
+    popover.querySelector<HTMLElement>('[role="menuitem"], [role="dialog"]')?.focus();
+  });
 }
 
-const place = ({ trigger, isOpen, onOpenChange }: Opened): PopoverProps => ({
+const place = ({ trigger, onClose }: Opened): ComponentProps<typeof Popover> => ({
+  ref: takeFocus,
   className: "popover",
   offset: 4,
   triggerRef: trigger,
-  isOpen,
-  onOpenChange,
+  isOpen: true,
+  onOpenChange: onClose,
 });
 
 export function MenuPopover({
@@ -33,13 +34,13 @@ export function MenuPopover({
 }: Pick<MenuProps, "label" | "groups" | "placement"> & Opened) {
   return (
     <Popover {...place(opened)} placement={placement} aria-label={label}>
-      <Covers onClose={() => opened.onOpenChange(false)} />
+      <Covers onClose={opened.onClose} />
       <AriaMenu
         className="menu"
         aria-label={label}
         // oxlint-disable-next-line jsx-a11y/no-autofocus -- arrow keys go on from the first entry
         autoFocus="first"
-        onClose={() => opened.onOpenChange(false)}
+        onClose={opened.onClose}
       >
         {groups.flatMap((entries, group) =>
           entries.map((entry, index) => (
@@ -71,9 +72,9 @@ export function PanelPopover({
 }: Pick<PanelProps, "label" | "content"> & Opened) {
   return (
     <Popover {...place(opened)} placement="bottom end">
-      <Covers onClose={() => opened.onOpenChange(false)} />
+      <Covers onClose={opened.onClose} />
       <AriaDialog className="panel-popover" aria-label={label}>
-        {content(() => opened.onOpenChange(false))}
+        {content(opened.onClose)}
       </AriaDialog>
     </Popover>
   );
