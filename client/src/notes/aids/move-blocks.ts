@@ -3,7 +3,7 @@
  * neighbour, to the other side: so the caret stays where it is.
  */
 import type { Editor } from "@tiptap/core";
-import { Fragment, type Node, NodeRange } from "@tiptap/pm/model";
+import { Fragment, type Node, type NodeRange } from "@tiptap/pm/model";
 
 export type BlockMove = "up" | "down" | "duplicate" | "delete";
 
