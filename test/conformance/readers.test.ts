@@ -1,5 +1,6 @@
 /** Members who may only read: how they come in, what they see, and what comes of what they forge. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import * as Y from "yjs";
 import { unsendable } from "@skein/client/spaces/unsendable.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { sealRegister } from "@skein/shared/crypto/sealed-register.ts";
@@ -199,6 +200,30 @@ it("a founder who was made a reader is told why their last words stay here, and 
   await ana.tab.app.leave(ana.space.tag);
   await untilMembers(ben.space, 1);
   await vi.waitFor(() => expect(ana.tab.app.space(ana.space.tag)).toBeUndefined(), eventually);
+});
+
+it("who was made a reader by an owner who was away is told which of their words nobody sees, until they count", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const [anas, bens] = [await openGeneral(ana.space), await openGeneral(ben.space)];
+  const note = await ben.space.openNote(await ben.space.createNote("Beans"));
+  await untilKept(ana.space, ben.space);
+  ana.browser.online.set(false);
+  await ana.space.setRole(ben.space.core.me, "reader");
+  note.doc.getXmlFragment(note.fragment).push([new Y.XmlElement("paragraph")]);
+  const posted = await bens.post("Not knowing");
+  if (posted.kind !== "posted") throw new Error(posted.kind);
+  const levels = () => [bens.receipt(posted.message).get(), note.level.get()];
+  const untilTheyAre = (...wanted: readonly object[]) =>
+    vi.waitFor(() => expect(levels()).toMatchObject(wanted), eventually);
+  await untilTheyAre({ level: "sent" }, { level: "sent" });
+  ana.browser.online.set(true);
+  const failed = { level: "failed", reason: { kind: "does not count" } };
+  await untilTheyAre(failed, { level: "does not count" });
+  expect(textsIn(anas)).toEqual([]);
+  await ana.space.setRole(ben.space.core.me, "editor");
+  await untilTheyAre({ level: "delivered" }, { level: "delivered" });
+  await vi.waitFor(() => expect(textsIn(anas)).toEqual(["Not knowing"]), eventually);
+  await note.close();
 });
 
 it("a reader puts the space away without what cannot be sent, but only by saying so", async () => {

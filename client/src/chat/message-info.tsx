@@ -202,7 +202,7 @@ function Level({
       <span className="sync-words">
         {sentence}
         {caution !== undefined && <span className="sync-aside">{caution}</span>}
-        {info.sentByMs !== undefined && (
+        {info.sentByMs !== undefined && receipt.level !== "failed" && (
           <span className="sync-aside">Safe {byWords(info.sentByMs, nowMs)}</span>
         )}
         {info.myOtherDevices.length > 0 && (

@@ -24,6 +24,8 @@ export function levelWords(
       return { glyph: "clock", words: "Saved on this device" };
     case "sent":
       return { glyph: "tick", words: "Sent: safe to close" };
+    case "does not count":
+      return { glyph: "alert", words: "Nobody else sees your last changes: you may only read now" };
     case "delivered":
       return { glyph: "double tick", words: `On ${counted(otherDevices, "other device")}` };
     case "read": {

@@ -176,8 +176,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
         </BareButton>
       )}
       <h1 className="visually-hidden">{name}</h1>
-      {!mayWrite && <p className="note-level">You can read this note, and not change it.</p>}
-      {mayWrite && note !== undefined && <LevelLine note={note} />}
+      {note !== undefined && <LevelLine note={note} mayWrite={mayWrite} />}
       <span className="bar-space" />
       {isJustRead && mayWrite && <WriteAgain note={id} />}
       {row?.published !== undefined && <OpenToOthers note={id} published={row.published} />}
@@ -298,9 +297,12 @@ function OpenToOthers({
   );
 }
 
-function LevelLine({ note }: { readonly note: OpenNote }) {
+function LevelLine({ note, mayWrite }: { readonly note: OpenNote; readonly mayWrite: boolean }) {
   const members = useMembers();
   const level = useObservable(useMemo(() => heldSteady(note.level, levelRules), [note]));
+  if (!mayWrite && level.level !== "does not count") {
+    return <p className="note-level">You can read this note, and not change it.</p>;
+  }
   const shown = levelWords(level, (member) => members.find(({ id }) => id === member)?.name);
   return (
     <output className="note-level" data-testid="note-level">

@@ -122,7 +122,8 @@ export interface OpenNote {
 
 /** How far the newest change of mine in this note has come. */
 export interface NoteLevel {
-  readonly level: "none" | "saving" | "waiting" | "sent" | "delivered" | "read";
+  /** “Does not count”: an owner who had not seen it has taken this person's right to write. */
+  readonly level: "none" | "saving" | "waiting" | "sent" | "delivered" | "read" | "does not count";
   readonly otherDevices: number;
   readonly seenBy: readonly MemberId[];
 }

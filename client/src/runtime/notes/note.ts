@@ -387,6 +387,7 @@ export class LiveNote {
           if (seq === 0) return "none";
           if (seenBy.length > 0) return "read";
           if (otherDevices > 0) return "delivered";
+          if (!core.counts({ replica: own, seq })) return "does not count";
           return seq <= sentTo ? "sent" : "waiting";
         }
       },

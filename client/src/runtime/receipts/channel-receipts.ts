@@ -120,6 +120,10 @@ export class ChannelReceipts {
       const reason = stored.id.seq >= damagedFrom ? ({ kind: "damaged" } as const) : refused;
       if (reason !== undefined) return { level: "failed", ...counts, reason };
     }
+    // Whoever has applied it all the same makes it count for everybody.
+    if (level === "sent" && delivered === 0 && !core.counts(stored.id)) {
+      return { level: "failed", ...counts, reason: { kind: "does not count" } };
+    }
     if (this.#isOutgoing(stored)) {
       const nobody = { delivered: 0, read: 0 };
       return { level: "waiting", ...counts, ...nobody, reason: undefined, waitsFor: "file" };
