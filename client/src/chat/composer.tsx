@@ -13,6 +13,7 @@ import { useApp, useSpace } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { BareButton } from "../ui/bare-button.tsx";
 import { IconButton } from "../ui/button.tsx";
+import { useGrowing } from "../ui/growing.ts";
 import { isComposing, isPlain, isSending } from "../ui/keys.ts";
 import { bytesInWords, bytesOverInWords } from "../ui/list-words.ts";
 import { Failure } from "../ui/failure.tsx";
@@ -95,7 +96,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   }, [app, space, channel]);
 
   useStrayKeys(field);
-  useLayoutEffect(() => grow(field.current), [text]);
+  useGrowing(field, text);
   // Who answers or edits wants to write, also by touch.
   useEffect(() => {
     if (isAbout) focusEnd(field.current);
@@ -367,17 +368,6 @@ function WaitingForFiles() {
       {useLate() && "This message goes out as soon as its files are ready."}
     </output>
   );
-}
-
-/** Where the browser does not do it: to measure lays the page out twice more for every key. */
-function grow(field: HTMLTextAreaElement | null): void {
-  const box = field?.parentElement;
-  if (!field || !box || CSS.supports("field-sizing", "content")) return;
-  // Or the list above would be longer for that moment, and be left scrolled back by as much.
-  box.style.minHeight = `${box.offsetHeight}px`;
-  field.style.height = "auto";
-  field.style.height = `${field.scrollHeight}px`;
-  box.style.minHeight = "";
 }
 
 function problemWords(result: Exclude<PostResult, { kind: "posted" }>): string {

@@ -6,6 +6,7 @@ import { MentionContext } from "../chat/message-words.tsx";
 import type { PostResult } from "../runtime/api/chat.ts";
 import { troubleWords } from "../spaces/trouble-words.ts";
 import { Button } from "../ui/button.tsx";
+import { useGrowing } from "../ui/growing.ts";
 import { isComposing, isPlain, isSending } from "../ui/keys.ts";
 import "../chat/composer.css";
 
@@ -40,13 +41,10 @@ export function CommentField({
   const [isBusy, setBusy] = useState(false);
   /** The caret goes behind a name as soon as that stands there. */
   const caretAfter = useRef<number>(undefined);
+  useGrowing(field, text);
   useLayoutEffect(() => {
-    const element = field.current;
-    if (element === null) return;
-    element.style.height = "auto";
-    element.style.height = `${element.scrollHeight + 2}px`;
     if (caretAfter.current === undefined) return;
-    element.setSelectionRange(caretAfter.current, caretAfter.current);
+    field.current?.setSelectionRange(caretAfter.current, caretAfter.current);
     caretAfter.current = undefined;
   }, [text]);
 

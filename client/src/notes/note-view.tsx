@@ -1,5 +1,5 @@
 /** A note: how far my newest change has come, who else is in it, its title and its text. */
-import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import {
   BookOpen,
   ChevronLeft,
@@ -29,6 +29,7 @@ import { BareButton } from "../ui/bare-button.tsx";
 import { Button, IconButton } from "../ui/button.tsx";
 import { isComposing } from "../ui/keys.ts";
 import { useMayWrite } from "../ui/may-write.ts";
+import { useGrowing } from "../ui/growing.ts";
 import { useMembers } from "../ui/members.ts";
 import { usePhone } from "../ui/media.ts";
 import { namesInWords } from "../ui/list-words.ts";
@@ -480,12 +481,7 @@ function Title({ onReady, note, title, readOnly, onEnter, onLeave }: TitleProps)
   useEffect(() => {
     if (takeFresh(note)) field.current?.focus();
   }, [note]);
-  useLayoutEffect(() => {
-    const element = field.current;
-    if (element === null) return;
-    element.style.height = "auto";
-    element.style.height = `${element.scrollHeight}px`;
-  }, [shown]);
+  useGrowing(field, shown);
 
   return (
     <textarea
