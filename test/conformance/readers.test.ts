@@ -202,27 +202,34 @@ it("a founder who was made a reader is told why their last words stay here, and 
   await vi.waitFor(() => expect(ana.tab.app.space(ana.space.tag)).toBeUndefined(), eventually);
 });
 
-it("who was made a reader by an owner who was away is told which of their words nobody sees, until they count", async () => {
+it("who was made a reader by an owner who was away is told which of their words others do not see, until they count", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
+  // That another reader has them does not make them count.
+  const { tab } = await arrive(world, "Cleo");
+  const cleo = await joined(tab, await inviteFrom(ana.space, "reader"));
+  for (const each of [ana.space, ben.space, cleo]) await untilMembers(each, 3);
   const [anas, bens] = [await openGeneral(ana.space), await openGeneral(ben.space)];
+  const before = await bens.post("Before");
   const note = await ben.space.openNote(await ben.space.createNote("Beans"));
   await untilKept(ana.space, ben.space);
   ana.browser.online.set(false);
   await ana.space.setRole(ben.space.core.me, "reader");
   note.doc.getXmlFragment(note.fragment).push([new Y.XmlElement("paragraph")]);
   const posted = await bens.post("Not knowing");
-  if (posted.kind !== "posted") throw new Error(posted.kind);
-  const levels = () => [bens.receipt(posted.message).get(), note.level.get()];
+  if (before.kind !== "posted" || posted.kind !== "posted") throw new Error("not posted");
+  await bens.edit(before.message, "Edited");
+  const levels = () => [posted, before].map(({ message }) => bens.receipt(message).get());
   const untilTheyAre = (...wanted: readonly object[]) =>
-    vi.waitFor(() => expect(levels()).toMatchObject(wanted), eventually);
-  await untilTheyAre({ level: "sent" }, { level: "sent" });
+    vi.waitFor(() => expect([note.level.get(), ...levels()]).toMatchObject(wanted), eventually);
+  await untilKept(cleo, ben.space);
+  await untilTheyAre({ level: "delivered" }, { delivered: 1 }, {});
   ana.browser.online.set(true);
   const failed = { level: "failed", reason: { kind: "does not count" } };
-  await untilTheyAre(failed, { level: "does not count" });
-  expect(textsIn(anas)).toEqual([]);
+  await untilTheyAre({ level: "does not count" }, failed, { waitsFor: "change" });
+  expect(textsIn(anas)).toEqual(["Before"]);
   await ana.space.setRole(ben.space.core.me, "editor");
-  await untilTheyAre({ level: "delivered" }, { level: "delivered" });
-  await vi.waitFor(() => expect(textsIn(anas)).toEqual(["Not knowing"]), eventually);
+  await untilTheyAre({ level: "delivered" }, { level: "delivered" }, { level: "delivered" });
+  await vi.waitFor(() => expect(textsIn(anas)).toEqual(["Edited", "Not knowing"]), eventually);
   await note.close();
 });
 

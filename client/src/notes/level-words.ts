@@ -25,7 +25,10 @@ export function levelWords(
     case "sent":
       return { glyph: "tick", words: "Sent: safe to close" };
     case "does not count":
-      return { glyph: "alert", words: "Nobody else sees your last changes: you may only read now" };
+      return {
+        glyph: "alert",
+        words: "Others may not see your last changes: you may only read now",
+      };
     case "delivered":
       return { glyph: "double tick", words: `On ${counted(otherDevices, "other device")}` };
     case "read": {

@@ -210,7 +210,7 @@ export function faultWords(fault: SendingFault): string {
     return "You may only read here now. It stays on this device, and is sent if an owner lets you write again.";
   }
   if (fault.kind === "does not count") {
-    return "An owner had taken your right to write here meanwhile, so nobody else sees it. They will if an owner lets you write again.";
+    return "An owner had made you a reader meanwhile, so others may not see it. They will if an owner lets you write again.";
   }
   if (fault.code === codes.unknownSpace) {
     return `${fault.relay} takes new spaces only with its operator’s token. Enter it, and this is sent.`;

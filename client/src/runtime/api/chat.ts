@@ -245,7 +245,7 @@ export type SendingFault =
   | { readonly kind: "refused"; readonly code: number; readonly relay: string }
   /** This person was made a reader before it went out. */
   | { readonly kind: "read only" }
-  /** It went out, but an owner who had not seen it had taken this person's right to write: nobody applies it. */
+  /** It went out, but an owner who had not seen it had made this person a reader: others do not apply it. */
   | { readonly kind: "does not count" }
   /** This device's disk has spoilt it, or what comes before it. */
   | { readonly kind: "damaged" };

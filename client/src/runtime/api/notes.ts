@@ -122,7 +122,7 @@ export interface OpenNote {
 
 /** How far the newest change of mine in this note has come. */
 export interface NoteLevel {
-  /** “Does not count”: an owner who had not seen it has taken this person's right to write. */
+  /** “Does not count”: an owner who had not seen it has made this person a reader. */
   readonly level: "none" | "saving" | "waiting" | "sent" | "delivered" | "read" | "does not count";
   readonly otherDevices: number;
   readonly seenBy: readonly MemberId[];

@@ -23,6 +23,7 @@ import { Cell, derived, type Observable, sameValue } from "../observable.ts";
 import { noteEntries } from "./note-entries.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import type { NotePeer, NotePeers } from "./note-peers.ts";
+import { isCutOff } from "../receipts/cut-off.ts";
 import type { SpaceCore } from "../spaces/space-core.ts";
 
 /** Entries of this very device are applied within moments while any tab leads. */
@@ -362,7 +363,7 @@ export class LiveNote {
     const privacy = core.device.privacy.sharing(core.tag);
     const sources = [this.#saving, this.#ownSeq, core.sent, core.membership, privacy] as const;
     return derived(
-      [...sources, core.registersVersion],
+      [...sources, core.registersVersion, core.record],
       (saving, seq, { sentTo }, { members }, sharing): NoteLevel => {
         const own = core.log;
         let otherDevices = 0;
@@ -385,9 +386,9 @@ export class LiveNote {
         function levelOf(): NoteLevel["level"] {
           if (saving) return "saving";
           if (seq === 0) return "none";
+          if (isCutOff(core, { replica: own, seq })) return "does not count";
           if (seenBy.length > 0) return "read";
           if (otherDevices > 0) return "delivered";
-          if (!core.counts({ replica: own, seq })) return "does not count";
           return seq <= sentTo ? "sent" : "waiting";
         }
       },

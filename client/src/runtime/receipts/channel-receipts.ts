@@ -9,6 +9,7 @@ import type { MessageInfo, Receipt } from "../api/chat.ts";
 import { derived, type Observable, sameValue } from "../observable.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { SpaceCore } from "../spaces/space-core.ts";
+import { isCutOff } from "./cut-off.ts";
 
 export interface ChannelReceiptsOptions {
   readonly core: SpaceCore;
@@ -99,6 +100,7 @@ export class ChannelReceipts {
   #isChanged(message: StoredMessage): boolean {
     const { core, changes } = this.#options;
     return changes(message).some(({ replica: author, seq }) => {
+      if (isCutOff(core, { replica: author, seq })) return true;
       // Not remembered: it is for the message's audience, and entries before it may be for more.
       const inquiry = { ...this.#inquiry(message), author, seq };
       return deriveReceipt(core.ledger, core.roster, inquiry).level === "waiting";
@@ -120,8 +122,7 @@ export class ChannelReceipts {
       const reason = stored.id.seq >= damagedFrom ? ({ kind: "damaged" } as const) : refused;
       if (reason !== undefined) return { level: "failed", ...counts, reason };
     }
-    // Whoever has applied it all the same makes it count for everybody.
-    if (level === "sent" && delivered === 0 && !core.counts(stored.id)) {
+    if (isCutOff(core, stored.id)) {
       return { level: "failed", ...counts, reason: { kind: "does not count" } };
     }
     if (this.#isOutgoing(stored)) {

@@ -303,11 +303,6 @@ export class SpaceCore {
     return !this.mayWrite && this.record.get().removed === undefined;
   }
 
-  /** Not beyond where the log of who may no longer write is cut. */
-  counts({ replica, seq }: { readonly replica: ReplicaId; readonly seq: number }): boolean {
-    return seq <= (this.membership.get().reach.get(replica) ?? Infinity);
-  }
-
   /** By their own word, or by an owner's. */
   get hasLeft(): boolean {
     return this.membership.get().members.get(this.me)?.hasLeft === true;
