@@ -78,3 +78,15 @@ it("selected words have their tools also where the text took the focus just as t
   editor.commands.setTextSelection({ from: 1, to: 4 });
   await expect.element(page.getByRole("toolbar", { name: "Selected words" })).toBeVisible();
 });
+
+it("Escape leads from a menu of these tools back to the words, which are still selected", async () => {
+  const { editor } = open(lines, (made) => (
+    <SelectionTools editor={made} onLink={() => {}} onComment={() => {}} />
+  ));
+  editor.chain().focus().setTextSelection({ from: 1, to: 4 }).run();
+  await page.getByRole("button", { name: /^Turn into/ }).click();
+  await expect.poll(() => document.activeElement?.closest('[role="menu"]')).toBeTruthy();
+  await userEvent.keyboard("{Escape}");
+  await expect.poll(() => document.activeElement).toBe(editor.view.dom);
+  expect(getSelection()?.toString()).toBe("one");
+});

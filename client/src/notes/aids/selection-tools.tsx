@@ -71,13 +71,18 @@ export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProp
   );
   if (shown === null || (!isOpen && (!shown.isWords || !hasFocus || isSelecting))) return null;
   const { from, to, on, kind } = shown;
+  const onOpenChange = (opens: boolean) => {
+    setOpen(opens);
+    // These tools go with what they opened, so the focus has no button to come back to.
+    if (!opens) editor.commands.focus();
+  };
   return (
     <Floating editor={editor} from={from} to={to} side="above">
       <div className="selection-tools">
         <Toolbar label="Selected words">
           <Menu
             label="Turn into"
-            onOpenChange={setOpen}
+            onOpenChange={onOpenChange}
             groups={[
               blockKinds
                 .filter(({ isHere }) => isHere !== undefined)
@@ -107,7 +112,7 @@ export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProp
           ))}
           <Panel
             label="Colours"
-            onOpenChange={setOpen}
+            onOpenChange={onOpenChange}
             content={(close) => <ColourPanel editor={editor} onLeave={close} />}
           >
             <IconButton label="Colours">
