@@ -66,8 +66,26 @@ export function watchPaints(): void {
     if (list === null) throw new Error("no list");
     return list;
   };
+  /** Playwright sets no end to a script in the page: what never comes would keep the bench waiting for ever. */
+  const patient = (asks: Record<string, (given: never) => unknown>) => {
+    const waitMsMax = 120_000;
+    const bounded = Object.entries(asks).map(([name, each]) => [
+      name,
+      (given: never) =>
+        new Promise((resolve, reject) => {
+          const late = new Error(
+            `bench.${name}(${String(given ?? "")}) waited ${waitMsMax} ms in vain`,
+          );
+          const timer = setTimeout(() => reject(late), waitMsMax);
+          void Promise.resolve(each(given))
+            .then(resolve, reject)
+            .finally(() => clearTimeout(timer));
+        }),
+    ]);
+    return Object.fromEntries(bounded) as unknown;
+  };
   Object.assign(globalThis, {
-    bench: {
+    bench: patient({
       opened: () => opened,
       /** Wall clock, as precise as it is. */
       said: async (text: string) => {
@@ -109,7 +127,7 @@ export function watchPaints(): void {
         }
         return readMs.splice(0);
       },
-    },
+    }),
   });
 }
 
@@ -123,7 +141,7 @@ interface Bench {
   said(text: string): Promise<{ readonly keyAt: number; readonly at: number }>;
   led(): Promise<number>;
   ledToUnread(): Promise<number>;
-  reads(): readonly number[];
+  reads(): Promise<readonly number[]>;
   scrollBack(pages: number): Promise<number>;
   wheelBack(pages: number): Promise<readonly number[]>;
 }
