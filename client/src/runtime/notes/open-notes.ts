@@ -2,12 +2,11 @@
  * The notes of a space that are open in this tab: one editing session each, however often a note is opened,
  * and the cursors in them, to and from other tabs and devices.
  */
-import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { CarriedNote } from "../../bridge/carrier.ts";
 import type { OpenNote } from "../api/notes.ts";
-import { cursorAddresses, cursorReaders } from "./cursor-readers.ts";
+import { cursorReaders } from "./cursor-readers.ts";
 import type { LeaderLink } from "../tabs/leader-link.ts";
 import type { LiveNote } from "./note.ts";
 import type { NotePeers } from "./note-peers.ts";
@@ -24,9 +23,6 @@ export interface OpenNotesOptions {
   /** A note that is opened is still to come. */
   readonly onWanted: (document: DocumentId) => void;
 }
-
-/** A name and two positions are a few hundred bytes. */
-const cursorBytesMax = 8_192;
 
 interface Shared {
   readonly opening: Promise<LiveNote>;
@@ -113,15 +109,18 @@ export class OpenNotes {
   async #begin(document: DocumentId): Promise<LiveNote> {
     const { core, peers, onSeen, onWanted } = this.#options;
     await this.#closing.get(document);
-    // Yjs comes with the first note that is opened.
-    const { LiveNote: Note } = await import("./note.ts");
+    // Yjs comes with the first note that is opened, and so does all that can be whispered.
+    const [{ LiveNote: Note }, { tellCursor }] = await Promise.all([
+      import("./note.ts"),
+      import("./tell-cursor.ts"),
+    ]);
     return Note.open({
       core,
       document,
       peers,
       onSeen: (vector) => onSeen(document, vector),
       onWanted: () => onWanted(document),
-      onCursor: (update) => this.#tellCursor(document, update),
+      onCursor: (update) => tellCursor(this.#options, this.#presence, document, update),
     });
   }
 
@@ -139,20 +138,6 @@ export class OpenNotes {
   get #presence(): readonly PresenceFact[] {
     const { core, link } = this.#options;
     return link.status.get().spaces.get(core.tag)?.presence ?? [];
-  }
-
-  #tellCursor(document: DocumentId, update: Uint8Array): void {
-    const { core, link } = this.#options;
-    const { device, tag: space, replica: from, nonce } = core;
-    device.tabs.post({ kind: "awareness", space, document, from, nonce, update });
-    if (update.length > cursorBytesMax) return;
-    const presence = this.#presence;
-    const plain = encodeWhisperContent({ kind: "awareness", document, update });
-    for (const to of cursorAddresses(cursorReaders(document, presence), presence)) {
-      core
-        .sealWhisper(plain, to)
-        .then((sealed) => link.wish({ kind: "whisper", space, sealed }), device.onBug);
-    }
   }
 
   async #leave(note: DocumentId, shared: Shared, live: LiveNote): Promise<void> {

@@ -1,0 +1,28 @@
+/** Tells other tabs and devices where this person's cursor is in a note. */
+import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { cursorAddresses, cursorReaders } from "./cursor-readers.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
+import type { LeaderLink } from "../tabs/leader-link.ts";
+import type { PresenceFact } from "../tabs/status.ts";
+
+/** A name and two positions are a few hundred bytes. */
+const cursorBytesMax = 8_192;
+
+/** @param update as y-protocols encodes it. */
+export function tellCursor(
+  { core, link }: { readonly core: SpaceCore; readonly link: LeaderLink },
+  presence: readonly PresenceFact[],
+  document: DocumentId,
+  update: Uint8Array,
+): void {
+  const { device, tag: space, replica: from, nonce } = core;
+  device.tabs.post({ kind: "awareness", space, document, from, nonce, update });
+  if (update.length > cursorBytesMax) return;
+  const plain = encodeWhisperContent({ kind: "awareness", document, update });
+  for (const to of cursorAddresses(cursorReaders(document, presence), presence)) {
+    core
+      .sealWhisper(plain, to)
+      .then((sealed) => link.wish({ kind: "whisper", space, sealed }), device.onBug);
+  }
+}
