@@ -161,7 +161,8 @@ export async function textMs(page: Page, origin: string): Promise<number> {
   await page.goto(`${origin}/theme.js`, { waitUntil: "commit" });
   return page.evaluate(
     () =>
-      new Promise<number>((resolve) => {
+      new Promise<number>((resolve, reject) => {
+        setTimeout(() => reject(new Error("a page of a few words was not painted")), 120_000);
         const observer = new PerformanceObserver((list) => {
           const [first] = list.getEntriesByName("first-contentful-paint");
           if (first !== undefined) resolve(first.startTime);
@@ -175,7 +176,8 @@ export async function textMs(page: Page, origin: string): Promise<number> {
 export async function bareKeyMs(page: Page): Promise<number> {
   const shown = page.evaluate(
     () =>
-      new Promise<number>((resolve) => {
+      new Promise<number>((resolve, reject) => {
+        setTimeout(() => reject(new Error("a plain paragraph was not painted")), 120_000);
         const written = document.createElement("p");
         written.textContent = `plum ${performance.now()}`;
         written.setAttribute("elementtiming", "word");
