@@ -18,6 +18,7 @@ test.afterEach(async () => {
 
 test("direct connections that are cut for 3, 8 and 20 s go on by themselves", async ({
   browser,
+  browserName,
 }) => {
   test.slow();
   const arrive = async (name: string) => {
@@ -43,6 +44,9 @@ test("direct connections that are cut for 3, 8 and 20 s go on by themselves", as
 
   const said = ["before"];
   for (const seconds of [3, 8, 20]) {
+    // Firefox gives up after 30 s without an answer to what it asks every 4 to 6 s (RFC 7675, section 5.1): cuts
+    // that follow each other sooner are one to it.
+    if (browserName === "firefox") await ana.page.waitForTimeout(7_000);
     proxy.isCut = true;
     await ana.say(`Ana, cut for ${seconds} s`);
     await ben.say(`Ben, cut for ${seconds} s`);
