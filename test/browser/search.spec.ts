@@ -35,3 +35,38 @@ test("words are found in messages and notes without a network, and lead to where
     await relay.remove();
   }
 });
+
+test("a mention that search leads past stays unread until it has been seen", async ({
+  browser,
+  relay,
+}) => {
+  const { ana, ben } = await pairUp(browser, relay);
+  const [{ tab: a }, { tab: b }] = [ana, ben];
+  await a.openChannel();
+  await b.openChannel();
+  await b.newChannel("other");
+  const screens = "\nand so on".repeat(80);
+  for (const text of [`Before${screens}`, "@Ben, the keys", `Between${screens}`, "Ripe plums"]) {
+    await a.say(text);
+  }
+  const findAndOpen = async (words: string) => {
+    await b.page.keyboard.press("ControlOrMeta+k");
+    await b.page.getByRole("combobox", { name: /^Find/ }).fill(words);
+    await b.page.getByRole("option", { name: words }).first().click();
+    await expect(b.message(words)).toBeFocused();
+  };
+  await expect(a.tick("Ripe plums")).toHaveAccessibleName(/^Delivered/);
+  await findAndOpen("Ripe plums");
+  // Half as long again as it takes until something in view counts as read.
+  await b.page.waitForTimeout(1_500);
+  await expect(a.tick("Ripe plums")).toHaveAccessibleName(/^Delivered/);
+  await findAndOpen("the keys");
+  await expect(a.tick("Ripe plums")).toHaveAccessibleName(/Read by everyone/);
+
+  // What is told of a message goes with its channel.
+  await a.tick("Ripe plums").click();
+  const info = a.page.getByRole("heading", { name: "Message info" });
+  await expect(info).toBeVisible();
+  await a.newChannel("third");
+  await expect(info).toBeHidden();
+});

@@ -5,7 +5,7 @@ import type { Space } from "@skein/client/runtime/api/space.ts";
 import { farMessages } from "@skein/client/runtime/unread/far-messages.ts";
 import { levelKey, levelValue } from "@skein/client/runtime/unread/notify-settings.ts";
 import { newsIn } from "@skein/client/runtime/unread/new-messages.ts";
-import { markingPast } from "@skein/client/unread/inbox.ts";
+import { Marking } from "@skein/client/unread/marking.ts";
 import { eventually, openGeneral, spaceOf, together, untilKept } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 
@@ -46,11 +46,14 @@ describe("what is unread", () => {
     await untilKept(ana.space, ben.space);
     const news = ana.space.news.get()[0]!;
     const here = await openGeneral(ana.space);
-    const onSeen = markingPast(news, news.mentions[2]?.message)(here);
-    const sees = (text: string) => onSeen(keyOf(here, text));
+    const marking = new Marking(here, ana.space.news);
+    marking.ledTo(news.mentions[2]!.message);
+    const sees = (text: string) => marking.saw(keyOf(here, text));
     sees("@Ana, seeds");
     sees("And a spade");
     await untilNews(ana.space, { count: 3, mentions: news.mentions });
+    // Led back to the first, the second is still one that was passed.
+    marking.ledTo(news.mentions[0]!.message);
     sees("@Ana, keys");
     await untilNews(ana.space, { count: 2 });
     expect(ana.space.news.get()[0]?.mentions).toEqual(news.mentions.slice(1));
@@ -66,13 +69,30 @@ describe("what is unread", () => {
     const news = ana.space.news.get()[0]!;
     const here = await openGeneral(ana.space);
     expect(news.mentions).toHaveLength(2);
-    const onSeen = markingPast(news, news.mentions[1]?.message)(here);
+    const marking = new Marking(here, ana.space.news);
+    marking.ledTo(news.mentions[1]!.message);
     await here.markAllRead();
     await untilNone(ana.space);
     await there.post("Coming?");
     await untilNews(ana.space, { count: 1 });
     await untilThere(here, "Coming?");
-    onSeen(keyOf(here, "Coming?"));
+    marking.saw(keyOf(here, "Coming?"));
+    await untilNone(ana.space);
+  });
+
+  it("is not held up by a mention that was passed and is deleted", async () => {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    const there = await openGeneral(ben.space);
+    for (const text of ["@Ana, keys", "Seeds"]) await there.post(text);
+    await untilNews(ana.space, { count: 2 });
+    const here = await openGeneral(ana.space);
+    const marking = new Marking(here, ana.space.news);
+    marking.ledTo(here.nameOf(keyOf(here, "Seeds"))!);
+    const marked = vi.spyOn(here, "markRead");
+    marking.saw(keyOf(here, "Seeds"));
+    expect(marked).not.toHaveBeenCalled();
+    there.remove(keyOf(there, "@Ana, keys"));
+    ben.space.removals.finish();
     await untilNone(ana.space);
   });
 

@@ -1,5 +1,5 @@
 /** Who has read a message, who has got it, who is still without it; with checkpoints and devices. */
-import { useMemo } from "react";
+import { useEffect, useMemo } from "react";
 import { X } from "lucide-react";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { Message, MessageInfo, OpenChannel } from "../runtime/api/chat.ts";
@@ -23,6 +23,9 @@ export function MessageInfoPanel({ message }: { readonly message: string }) {
   const { setSide } = useWays();
   const channels = useObservable(openChannels);
   const channel = channels.find((open) => open.messages.get().some(({ key }) => key === message));
+  useEffect(() => {
+    if (channel === undefined) setSide(undefined);
+  }, [channel, setSide]);
   return (
     <>
       <div className="panel-head">
@@ -31,13 +34,7 @@ export function MessageInfoPanel({ message }: { readonly message: string }) {
           <X aria-hidden />
         </IconButton>
       </div>
-      <div className="panel-body">
-        {channel === undefined ? (
-          <p className="panel-quiet">Choose a message in an open channel.</p>
-        ) : (
-          <Details channel={channel} message={message} />
-        )}
-      </div>
+      <div className="panel-body">{channel && <Details channel={channel} message={message} />}</div>
     </>
   );
 }

@@ -176,6 +176,7 @@ function draw(channel: OpenChannel, wanted?: Sought): void {
   const space = {
     channels: new Cell(channels),
     members: new Cell([]),
+    news: new Cell([]),
     myRole: new Cell("owner"),
   } as unknown as Space;
   root?.render(

@@ -20,12 +20,11 @@ import { dayWords } from "../ui/time-words.ts";
 import { StaysLine, useStays } from "./channel-stays.tsx";
 import { useFocusKept } from "./focus-kept.ts";
 import { MessageRow } from "./message-row.tsx";
-import { ReadWatch } from "./read-watch.ts";
 import { placeIn, watchPlace } from "./reading-place.ts";
 import { rowsOf, type Row } from "./rows.ts";
 import { useMoves } from "./row-moves.ts";
-import { soughtMessage } from "./sought-message.ts";
 import { useUnreadLine } from "./unread-line.ts";
+import { useReadWatch } from "./use-read-watch.ts";
 import { markUnread, mayChange, removeMessage, useConversing } from "./writing.ts";
 import "./message-list.css";
 
@@ -87,10 +86,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   );
   // Virtua counts from the top of what scrolls: not told, it leaves out rows that are in view.
   const [abovePx, measureAbove] = useHeight();
-  const [watch] = useState(
-    () =>
-      new ReadWatch(soughtMessage.get()?.marking?.(channel) ?? ((key) => channel.markRead(key))),
-  );
+  const watch = useReadWatch(channel, sought && channel.nameOf(sought.message));
 
   // Where the reader is
 

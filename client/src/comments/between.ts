@@ -1,7 +1,6 @@
 /** What the text of a note and the list of its comments tell each other: they stand in different parts of the app. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
-import type { Marking } from "../chat/sought-message.ts";
 import { Cell } from "../runtime/observable.ts";
 
 /** Words on which somebody wants to comment. */
@@ -13,9 +12,7 @@ export const commentedWords = new Cell<
 export const selectedWords = new Cell<(() => void) | undefined>(undefined);
 
 /** A thread, by its name, that is to be seen in the text (from the list), or in the list (from the text). */
-export type SoughtThread =
-  | { readonly note: DocumentId; readonly name: string; readonly marking?: Marking }
-  | undefined;
+export type SoughtThread = { readonly note: DocumentId; readonly name: string } | undefined;
 export const threadInText = new Cell<SoughtThread>(undefined);
 export const threadInList = new Cell<SoughtThread>(undefined);
 

@@ -4,7 +4,8 @@ import { Check, MoreHorizontal, Pencil, RotateCcw, Trash2, X } from "lucide-reac
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
 import { MentionContext, MessageWords, useMentionable } from "../chat/message-words.tsx";
-import { ReadWatch } from "../chat/read-watch.ts";
+import type { ReadWatch } from "../chat/read-watch.ts";
+import { useReadWatch } from "../chat/use-read-watch.ts";
 import type { Message } from "../runtime/api/chat.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
@@ -66,9 +67,8 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   const news = useObservable(useSpace().news).find((each) => each.note === note);
   const mayWrite = useMayWrite();
   const [showsResolved, setShowsResolved] = useState(false);
-  const [watch] = useState(
-    () => new ReadWatch(sought?.marking?.(channel) ?? ((key) => channel.markRead(key))),
-  );
+  const soughtName = sought?.note === note ? sought.name : undefined;
+  const watch = useReadWatch(channel, soughtName);
   useEffect(() => {
     if (commentedWords.get() === undefined) selectedWords.get()?.();
     return () => {
@@ -89,7 +89,6 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
     return one === other ? 0 : one - other;
   });
   const resolved = threads.filter(({ mark }) => mark.isResolved);
-  const soughtName = sought?.note === note ? sought.name : undefined;
   const has = ({ messages }: CommentThread, name: string | undefined) =>
     name !== undefined && messages.some(({ key }) => channel.nameOf(key) === name);
   const isSought = (thread: CommentThread) => thread.name === soughtName || has(thread, soughtName);

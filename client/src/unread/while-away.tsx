@@ -14,7 +14,7 @@ import { BareButton } from "../ui/bare-button.tsx";
 import { counted, namesInWords } from "../ui/list-words.ts";
 import { useNow, useObservable } from "../ui/observable.ts";
 import { agoWords } from "../ui/time-words.ts";
-import { markingPast, mentionsInOrder, whereWords } from "./inbox.ts";
+import { mentionsInOrder, whereWords } from "./inbox.ts";
 import "./while-away.css";
 
 /** The oldest; who has more than this to catch up with reads the channels. */
@@ -127,13 +127,12 @@ function Line({ sign, of, message, children }: LineProps) {
       <BareButton
         className="away-line"
         onPress={() => {
-          const marking = markingPast(of, message);
           if (note !== undefined) {
-            threadInList.set(message === undefined ? undefined : { note, name: message, marking });
+            threadInList.set(message === undefined ? undefined : { note, name: message });
             go({ kind: "note", space: space.tag, note });
             return setSide({ kind: "comments", note });
           }
-          if (message !== undefined) soughtMessage.set({ channel, message, marking });
+          if (message !== undefined) soughtMessage.set({ channel, message });
           go({ kind: "channel", space: conversation ?? space.tag, channel });
         }}
       >

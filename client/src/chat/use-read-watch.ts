@@ -1,0 +1,43 @@
+/** Marks as read what somebody looks at in a list of messages. */
+import { useEffect, useState } from "react";
+import type { ChannelNews, OpenChannel } from "../runtime/api/chat.ts";
+import type { Observable } from "../runtime/observable.ts";
+import { useSpace } from "../ui/app-context.ts";
+import type { Marking } from "../unread/marking.ts";
+import { ReadWatch } from "./read-watch.ts";
+
+/**
+ * @param channel the same for as long as the list is shown.
+ * @param ledTo the name of the message to which somebody was led last.
+ */
+export function useReadWatch(channel: OpenChannel, ledTo: string | undefined): ReadWatch {
+  const { news } = useSpace();
+  const [{ watch, lead, end }] = useState(() => reading(channel, news));
+  useEffect(() => {
+    if (ledTo !== undefined) lead(ledTo);
+  }, [lead, ledTo]);
+  useEffect(() => end, [end]);
+  return watch;
+}
+
+function reading(channel: OpenChannel, news: Observable<readonly ChannelNews[]>) {
+  /** Nothing is passed until somebody is led. Where it cannot be loaded, what they see is marked as ever. */
+  let marking: Promise<Marking | undefined> | undefined;
+  return {
+    watch: new ReadWatch((key) => {
+      if (marking === undefined) channel.markRead(key);
+      else void marking.then((its) => (its ? its.saw(key) : channel.markRead(key)));
+    }),
+    lead: (message: string) => {
+      marking ??= import("../unread/marking.ts").then(
+        (part) => new part.Marking(channel, news),
+        () => undefined,
+      );
+      void marking.then((its) => its?.ledTo(message));
+    },
+    end: () => {
+      void marking?.then((its) => its?.close());
+      marking = undefined;
+    },
+  };
+}
