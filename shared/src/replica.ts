@@ -13,20 +13,16 @@
  *     its causal past applied; each entry once (device/store.ts 2 to 4).
  *  2. The delivery clock that is published never names more than is applied.
  *  3. A deposed leader changes nothing and sends nothing.
- *  4. What is opened ahead of delivery is at most `aheadMax` entries and `aheadBytesMax` of each log,
- *     `waitingBytesMax` of all, and of each log the run that goes beyond; what waits in memory to be opened is at most `unopenedBytesMax`.
+ *  4. What is opened ahead of delivery is bounded (device/intake.ts 1).
  *  5. While parts of a snapshot are still to come the delivery clock stays where it was.
  *  6. What the host shows while it is on its way to the disk (`onArriving`) is signed, of a member, and builds on
  *     what is in front of people already. Nothing else follows from it, and nobody is told.
- *  7. At rest the gate has examined every log as far as there are keys for it, whatever may wait in memory: who
- *     holds the same entries and keys sees the same members.
+ *  7. Who holds the same entries and keys sees the same members (device/intake.ts 2).
  */
 import { entriesWithin } from "./clock/version-vector.ts";
-import { parentOf } from "./device/branch-parent.ts";
 import { Delivery, readyOf } from "./device/delivery.ts";
-import { type HashedRun, openEntries, type OpenedRun } from "./device/opening.ts";
+import { Intake } from "./device/intake.ts";
 import type { Gate } from "./device/gate.ts";
-import { Unopened } from "./device/unopened.ts";
 import type { RegisterDesk } from "./device/register-desk.ts";
 import type { Installation } from "./device/snapshot/install.ts";
 import { applyMax } from "./device/projection.ts";
@@ -40,32 +36,17 @@ import type {
 import type { Keyring } from "./crypto/keyring.ts";
 import type { Env } from "./env.ts";
 import type { EpochId, RegisterName, ReplicaId, SpaceTag } from "./id/id.ts";
-import { type Branch, ifBranch, signerOf } from "./log/branch.ts";
-import { zeroHash } from "./log/chain.ts";
-import { DamagedEntries } from "./log/damage.ts";
-import { lastSeq, runEntriesMax } from "./log/entry.ts";
 import type { LogHead, Split, SplitOff, StoredRegister, VerifiedRun } from "./log/store.ts";
 import type { VerifyingSuite } from "./log/suite.ts";
 import { codes } from "./protocol/codes.ts";
-import { limits } from "./protocol/limits.ts";
 import type { BlobShelf } from "./sync/blob-line.ts";
 import { Effects } from "./sync/effects.ts";
 import { Exchange, type ExchangeHost, type LogsSplit } from "./sync/exchange.ts";
 import type { Listed } from "./sync/comparison.ts";
 import type { Session } from "./sync/session.ts";
 
-/**
- * Entries of one log that may wait for their past in memory: a full run, so that the next one is opened
- * while it is applied.
- */
-const aheadMax = runEntriesMax;
-/** The same in bytes, of one log and of all, before the run that goes beyond. */
-const aheadBytesMax = 2 * 1024 * 1024;
-const waitingBytesMax = 32 * 1024 * 1024;
 /** Of a run with more people do not see each entry come. */
 const arrivingMax = 8;
-/** What came and waits in memory to be opened: some seconds of a fast line. */
-const unopenedBytesMax = 32 * 1024 * 1024;
 /** A tab that dies right after its commit tells nobody of it: so often the own log is asked itself. */
 const ownHeadEveryMs = 30_000;
 /** Everything is applied anew at most so often: whoever signs branch after branch costs no more. */
@@ -167,31 +148,14 @@ export class Replica implements ExchangeHost {
   readonly exchange: Exchange;
   readonly #options: ReplicaOptions;
   readonly #effects: Effects;
-  #delivery: Delivery;
-  readonly #nonces = new Map<ReplicaId, Map<number, Uint8Array>>();
-  /** Of each signer. */
-  readonly #branches = new Map<ReplicaId, Set<ReplicaId>>();
-  /** Of each branch the log that it left. */
-  readonly #parents = new Map<ReplicaId, ReplicaId>();
-  /** Branches of which no parent is held, and none is needed. */
-  readonly #rooted = new Set<ReplicaId>();
+  /** Another one after every installation. */
+  #intake: Intake;
   #ownLog: ReplicaId;
   #sparesDroppedTo = 0;
   /** When everything was applied anew last. */
   #anewAtMs = Number.NEGATIVE_INFINITY;
-  #unopened = new Unopened(unopenedBytesMax);
   /** Up to where entries of a log are shown that are not applied yet. */
   readonly #arriving = new Map<ReplicaId, number>();
-  /** Logs whose next entries are being read and opened. */
-  readonly #loading = new Set<ReplicaId>();
-  /** Up to where logs that are held back, or stand still, were read for what they say of members. */
-  readonly #scouted = new Map<ReplicaId, number>();
-  /** Logs of which more is held than may wait in memory: mostly their past comes in a moment. */
-  readonly #full = new Set<ReplicaId>();
-  /** Logs that go on, after all that was read of them, under a key we were not given yet. */
-  readonly #unknownEpochs = new Map<ReplicaId, EpochId>();
-  /** Counts installations; what was read or opened before one is dropped. */
-  #generation = 0;
   #installing: { readonly fill: Fill; readonly done: (outcome: Outcome) => void } | undefined;
   #isPartial: boolean;
   #applied: AppliedState;
@@ -212,7 +176,6 @@ export class Replica implements ExchangeHost {
     this.#isPartial = base.isPartial;
     this.#ownLog = base.ownLog;
     this.#lookedAtMs = options.env.clock.now();
-    this.#delivery = this.#newDelivery();
     const { env, suite, tag, store } = options;
     this.exchange = new Exchange({
       env,
@@ -236,27 +199,33 @@ export class Replica implements ExchangeHost {
         putRegisters: (registers) => store.putRegisters(tag, registers),
       },
     });
+    this.#intake = this.#newIntake(undefined);
     this.exchange.ownLogs.add(options.self).add(base.ownLog);
-    for (const head of base.heads) this.#know(head);
-    for (const head of base.heads) this.#load(head.replica);
+    for (const head of base.heads) this.#intake.know(head);
+    for (const head of base.heads) this.#intake.load(head.replica);
     // The last leader may have died between applying and telling.
     this.#tellClock();
   }
 
-  #newDelivery(): Delivery {
-    const { self, gate } = this.#options;
-    return new Delivery(this.#applied, (entry) =>
+  #newIntake(before: Intake | undefined): Intake {
+    const { self, gate, store, tag, keyring, host, onBug } = this.#options;
+    const delivery = new Delivery(this.#applied, (entry) =>
       entry.replica === self ? "through" : gate.passes(entry),
+    );
+    return new Intake(
+      {
+        ...{ delivery, exchange: this.exchange, store, tag, keyring, gate, onBug },
+        isAtRest: () => this.isAtRest,
+        onOpened: () => this.#deliver(),
+        onChanged: () => host.onChanged(),
+        onFailed: (error) => this.#failed(error),
+      },
+      before,
     );
   }
 
-  /** The log exists: dependencies may name it, and its author is the signer. */
-  #know({ replica, branch }: Pick<LogHead | VerifiedRun, "replica" | "branch">): void {
-    this.#delivery.know(replica, branch);
-    if (branch === undefined) return;
-    const known = this.#branches.get(branch.signer) ?? new Set();
-    this.#branches.set(branch.signer, known.add(replica));
-    this.#options.gate.know(replica, branch.signer);
+  get #delivery(): Delivery {
+    return this.#intake.delivery;
   }
 
   /** Where this device's own entries go: its replica's log, or the branch of it that it wrote. */
@@ -289,9 +258,7 @@ export class Replica implements ExchangeHost {
 
   /** Whether nothing is being read, opened or applied. */
   get isAtRest(): boolean {
-    return (
-      this.#loading.size === 0 && this.#applying === undefined && this.#installing === undefined
-    );
+    return this.#intake.isIdle && this.#applying === undefined && this.#installing === undefined;
   }
 
   /** Whether the rest of that log is kept and not applied, because of who wrote it. */
@@ -305,13 +272,7 @@ export class Replica implements ExchangeHost {
    */
   waitsForOthers(replica: ReplicaId): boolean {
     const isBusy = this.#applying !== undefined || this.#installing !== undefined;
-    if (isBusy || this.#loading.has(replica)) return false;
-    if (this.#delivery.waiting(replica) > 0) return true;
-    const head = this.exchange.holdings.head(replica);
-    if (head?.branch === undefined || head.branch.seq === 1 || this.#rooted.has(replica))
-      return false;
-    const parent = this.#parents.get(replica);
-    return parent === undefined || this.#delivery.appliedTo(parent) < head.branch.seq - 1;
+    return !isBusy && this.#intake.standsStill(replica);
   }
 
   // What the tab tells
@@ -322,23 +283,21 @@ export class Replica implements ExchangeHost {
     // Told late, of what has been taken apart since.
     if (head.replica !== this.#ownLog) return;
     this.exchange.ownHeld(head, newest);
-    this.#know(head);
+    this.#intake.know(head);
     // Nothing that is at hand is read from the disk again.
-    const isNext = newest !== undefined && newest.first >= this.#delivery.nextSeq(head.replica);
-    if (isNext) this.#unopened.add(newest);
-    this.#load(head.replica);
+    if (newest !== undefined) this.#intake.keep(newest);
+    this.#intake.load(head.replica);
     this.#options.host.onChanged();
   }
 
   /** Logs whose next entry to be read is sealed under a key that this device was not given. */
   get unknownEpochs(): ReadonlyMap<ReplicaId, EpochId> {
-    return this.#unknownEpochs;
+    return this.#intake.unknownEpochs;
   }
 
   /** Keys or members are known now that were not: try again what waited for them. */
   reconsider(): void {
-    this.#unknownEpochs.clear();
-    for (const replica of this.exchange.holdings.logs.keys()) this.#load(replica);
+    this.#intake.reconsider();
     this.#deliver();
   }
 
@@ -408,6 +367,7 @@ export class Replica implements ExchangeHost {
   close(): void {
     this.#deposed = true;
     this.#effects.close();
+    this.#intake.close();
     this.#installing?.done("fenced");
     for (const session of [...this.exchange.sessions]) session.closed();
   }
@@ -415,32 +375,22 @@ export class Replica implements ExchangeHost {
   // ExchangeHost
 
   onVerified(run: VerifiedRun): void {
-    const { host, keyring, env } = this.#options;
+    const { host, env } = this.#options;
     const { replica, first, entries, branch } = run;
-    if (host.onArriving === undefined || branch !== undefined || this.#branches.has(replica))
+    if (host.onArriving === undefined || branch !== undefined || this.#intake.hasBranches(replica))
       return;
     if (entries.length > arrivingMax || first > this.#shownTo(replica) + 1) return;
     // While somebody types in a note here, what others say is drawn when its turn comes.
     if (this.#options.turnToStore?.() !== undefined) return;
-    const generation = this.#generation;
-    const sessionNonce = (of: ReplicaId, seq: number) => this.#sessionNonce(of, seq);
-    // What it says of writer sessions does not count before it is in the log.
-    const nonces = new Map(this.#nonces.get(replica));
-    this.#effects.start(
-      openEntries({ keyring, sessionNonce }, run, nonces),
-      ({ opened }) => {
-        if (generation !== this.#generation) return;
-        const now = env.clock.now();
-        // After the disk has refused them some come again, and are shown.
-        const news = opened.filter(({ seq }) => seq > this.#shownTo(replica));
-        for (const each of this.#delivery.foresee(news, (log) => this.#shownTo(log))) {
-          if (host.onArriving?.(readyOf(each, now)) !== true) return;
-          this.#arriving.set(replica, each.entry.seq);
-        }
-      },
-      // It comes the longer way.
-      () => {},
-    );
+    this.#intake.peek(run, (opened) => {
+      const now = env.clock.now();
+      // After the disk has refused them some come again, and are shown.
+      const news = opened.filter(({ seq }) => seq > this.#shownTo(replica));
+      for (const each of this.#delivery.foresee(news, (log) => this.#shownTo(log))) {
+        if (host.onArriving?.(readyOf(each, now)) !== true) return;
+        this.#arriving.set(replica, each.entry.seq);
+      }
+    });
   }
 
   #shownTo(replica: ReplicaId): number {
@@ -454,10 +404,10 @@ export class Replica implements ExchangeHost {
     if (isNewBranch && branch.signer === this.#options.self) {
       this.#options.host.onFork(branch.signer, branch.seq);
     }
-    this.#know(run);
-    if (first >= this.#delivery.nextSeq(replica)) this.#unopened.add(run);
-    this.#loadKin(replica);
-    this.#scoutAtRest();
+    this.#intake.know(run);
+    this.#intake.keep(run);
+    this.#intake.loadKin(replica);
+    this.#intake.scoutAtRest();
     this.#options.host.onChanged();
   }
 
@@ -472,7 +422,7 @@ export class Replica implements ExchangeHost {
 
   onStored(session: Session, replica: ReplicaId): void {
     if (replica === this.#ownLog) this.#ownStored(session);
-    this.#scoutAtRest();
+    this.#intake.scoutAtRest();
     this.#options.host.onChanged();
   }
 
@@ -492,7 +442,7 @@ export class Replica implements ExchangeHost {
 
   onCompared(session: Session): void {
     this.#ownStored(session);
-    this.#scoutAtRest();
+    this.#intake.scoutAtRest();
     this.#options.host.onChanged();
   }
 
@@ -511,20 +461,20 @@ export class Replica implements ExchangeHost {
   }
 
   onFound(head: LogHead): void {
-    this.#know(head);
-    this.#loadKin(head.replica);
+    this.#intake.know(head);
+    this.#intake.loadKin(head.replica);
     this.#options.host.onChanged();
   }
 
   onSplit(replica: ReplicaId, { branch }: LogsSplit): void {
     this.#arriving.delete(replica);
-    this.#know(branch);
+    this.#intake.know(branch);
     if (replica === this.#ownLog) {
       this.#ownLog = branch.replica;
       this.exchange.ownLogs.add(branch.replica);
     }
     this.#options.host.onSplit(replica, branch.replica);
-    this.#loadKin(branch.replica);
+    this.#intake.loadKin(branch.replica);
     this.#options.host.onChanged();
   }
 
@@ -541,7 +491,7 @@ export class Replica implements ExchangeHost {
   }
 
   onSessionClosed(): void {
-    this.#scoutAtRest();
+    this.#intake.scoutAtRest();
     this.#options.host.onChanged();
   }
 
@@ -559,217 +509,10 @@ export class Replica implements ExchangeHost {
 
   onMended(replica: ReplicaId): void {
     this.#options.host.onHoles(replica);
-    this.#loadKin(replica);
+    this.#intake.loadKin(replica);
   }
 
   onIdle(): void {}
-
-  // Opening
-
-  #load(replica: ReplicaId): void {
-    if (this.#deposed || this.#loading.has(replica)) return;
-    const first = this.#delivery.nextSeq(replica);
-    if (this.#unknownEpochs.has(replica) && first > (this.#scouted.get(replica) ?? 0)) return;
-    const head = this.exchange.holdings.head(replica);
-    if (head === undefined || head.to < first) return;
-    if (this.#isFullOf(replica)) {
-      if (this.#delivery.isHeldBack(replica)) this.#scout(replica);
-      else this.#full.add(replica);
-      return;
-    }
-    this.#full.delete(replica);
-    if (head.branch !== undefined && !this.#isRooted(head, head.branch)) return;
-    const atHand = this.#unopened.take(replica, first);
-    if (atHand !== undefined) return this.#open(atHand);
-    this.#loading.add(replica);
-    const generation = this.#generation;
-    this.#effects.start(
-      this.#read(replica, first),
-      (run) => {
-        if (generation !== this.#generation) return;
-        this.#loading.delete(replica);
-        if (run !== undefined && run.first === this.#delivery.nextSeq(replica)) this.#open(run);
-        // It was taken apart while it was read, and has come again. If not, another tab's append was not
-        // told yet.
-        else if (run === undefined && this.exchange.holdings.head(replica) !== head) {
-          this.#load(replica);
-        }
-      },
-      (error) => {
-        if (generation === this.#generation) this.#loading.delete(replica);
-        // The exchange has heard of it, asks others, and tells when it is mended.
-        if (!(error instanceof DamagedEntries)) this.#failed(error);
-      },
-    );
-  }
-
-  /**
-   * Somebody who was removed may have removed others at the same time, long after what waits here of their log.
-   * Who stays is judged by all that is said, so the rest is read for that, and opened again if it ever counts.
-   */
-  #scout(replica: ReplicaId): void {
-    const to = this.exchange.holdings.to(replica);
-    const first = Math.max(this.#delivery.nextSeq(replica), (this.#scouted.get(replica) ?? 0) + 1);
-    if (first > to || this.#unknownEpochs.has(replica)) return;
-    this.#loading.add(replica);
-    const generation = this.#generation;
-    const over = (run: OpenedRun | undefined): void => {
-      if (generation !== this.#generation) return;
-      this.#loading.delete(replica);
-      this.#scouted.set(replica, run === undefined ? to : first - 1 + run.opened.length);
-      this.#lacks(replica, run?.unknownEpoch);
-      this.#load(replica);
-      this.#deliver();
-      this.#options.host.onChanged();
-    };
-    const scouted = this.#read(replica, first).then((run) => run && this.#examine(run));
-    this.#effects.start(scouted, over, (error) => {
-      if (generation === this.#generation) this.#loading.delete(replica);
-      if (!(error instanceof DamagedEntries)) this.#failed(error);
-    });
-  }
-
-  /**
-   * The same of logs that wait for a past which is not coming (invariant 7). While one that is may be on its way,
-   * whoever catches up would open all twice.
-   */
-  #scoutAtRest(): void {
-    if (this.#full.size === 0 || this.#deposed || !this.isAtRest) return;
-    const sessions = [...this.exchange.sessions];
-    if (sessions.length > 0 && !sessions.some(({ equal }) => equal)) return;
-    const logs = [...this.#full];
-    this.#full.clear();
-    for (const replica of logs) this.#scout(replica);
-  }
-
-  /** Unless the key has come while the run was examined: nobody would say so again. */
-  #lacks(replica: ReplicaId, epoch: EpochId | undefined): void {
-    if (epoch === undefined || this.#options.keyring.has(epoch)) return;
-    this.#unknownEpochs.set(replica, epoch);
-  }
-
-  /** What waits for its past may wait for ever, and there may be many logs of it (invariant 4). */
-  #isFullOf(replica: ReplicaId): boolean {
-    const count = this.#delivery.waiting(replica);
-    if (count === 0) return false;
-    return (
-      count >= aheadMax ||
-      this.#delivery.waitingBytes(replica) >= aheadBytesMax ||
-      this.#delivery.waitingBytes() >= waitingBytesMax
-    );
-  }
-
-  async #read(replica: ReplicaId, first: number): Promise<HashedRun | undefined> {
-    const run = await this.exchange.read(replica, first, limits.runBytesMax);
-    if (run === undefined) return undefined;
-    const before = Math.max(1, first - 1);
-    const hashes = await this.exchange.hashes(replica, before, lastSeq(run));
-    const previous = first === 1 ? zeroHash : hashes[0];
-    const own = first === 1 ? hashes : hashes.slice(1);
-    if (previous === undefined || own.length < run.entries.length) return undefined;
-    const { branch, entries } = run;
-    return { replica, first, entries, previous, hashes: own, ...ifBranch(branch) };
-  }
-
-  /** A branch comes out after what it has in common with the log that it left. */
-  #isRooted(head: LogHead, { seq }: Branch): boolean {
-    const { replica } = head;
-    if (seq === 1 || this.#rooted.has(replica)) return true;
-    const parent = this.#parents.get(replica);
-    if (parent !== undefined) return this.#delivery.appliedTo(parent) >= seq - 1;
-    this.#loading.add(replica);
-    const generation = this.#generation;
-    const held = () =>
-      this.#kinOf(head)
-        .map(({ to }) => to)
-        .join();
-    const before = held();
-    const over = (found: ReplicaId | undefined): void => {
-      if (generation !== this.#generation) return;
-      this.#loading.delete(replica);
-      if (found !== undefined) this.#parents.set(replica, found);
-      // What a snapshot had of it came out with the snapshot, which says what it goes on with.
-      else if (this.#delivery.appliedTo(replica) >= seq) this.#rooted.add(replica);
-      // Where it is not held yet, what comes of that log looks again; or has come meanwhile.
-      else if (held() === before) return;
-      this.#load(replica);
-    };
-    const hashes = (log: ReplicaId, first: number, last: number) =>
-      this.exchange.hashes(log, first, last);
-    this.#effects.start(parentOf(replica, seq, this.#kinOf(head), hashes), over, (error) => {
-      over(undefined);
-      if (!(error instanceof DamagedEntries)) this.#failed(error);
-    });
-    return false;
-  }
-
-  #kinOf(head: LogHead): LogHead[] {
-    const signer = signerOf(head);
-    const logs = [signer, ...(this.#branches.get(signer) ?? [])];
-    return logs.flatMap((each) => this.exchange.holdings.head(each) ?? []);
-  }
-
-  /** Branches of the same key may have waited for this log. */
-  #loadKin(replica: ReplicaId): void {
-    const head = this.exchange.holdings.head(replica);
-    for (const kin of head === undefined ? [] : this.#kinOf(head)) this.#load(kin.replica);
-  }
-
-  /** A branch may go on with writer sessions that were opened before it. */
-  async #sessionNonce(replica: ReplicaId, seq: number): Promise<Uint8Array | undefined> {
-    const { store, tag } = this.#options;
-    const nonce = await store.sessionNonce(tag, replica, seq);
-    const parent = this.#parents.get(replica);
-    const branch = this.exchange.holdings.head(replica)?.branch;
-    const isBefore = branch !== undefined && seq < branch.seq;
-    if (nonce !== undefined || parent === undefined || !isBefore) return nonce;
-    return this.#sessionNonce(parent, seq);
-  }
-
-  /** Opens it, and takes in what it says of members. */
-  async #examine(run: HashedRun): Promise<OpenedRun> {
-    const { keyring, gate } = this.#options;
-    const nonces = this.#nonces.get(run.replica) ?? new Map<number, Uint8Array>();
-    this.#nonces.set(run.replica, nonces);
-    const opening = {
-      keyring,
-      sessionNonce: (of: ReplicaId, seq: number) => this.#sessionNonce(of, seq),
-    };
-    const result = await openEntries(opening, run, nonces);
-    await gate.examine(result.opened);
-    return result;
-  }
-
-  #open(run: HashedRun): void {
-    const { replica } = run;
-    this.#loading.add(replica);
-    const generation = this.#generation;
-    this.#effects.start(
-      this.#examine(run),
-      (result) => {
-        if (generation !== this.#generation) return;
-        this.#loading.delete(replica);
-        this.#opened(replica, result);
-      },
-      (error) => {
-        if (generation === this.#generation) this.#loading.delete(replica);
-        this.#failed(error);
-      },
-    );
-  }
-
-  #opened(replica: ReplicaId, { opened, unknownEpoch }: OpenedRun): void {
-    for (const entry of opened) {
-      if (entry.seq === this.#delivery.nextSeq(replica)) this.#delivery.add(entry);
-    }
-    if (unknownEpoch !== undefined) this.#scouted.delete(replica);
-    this.#lacks(replica, unknownEpoch);
-    this.#deliver();
-    // It was on its way until now, and is not any more.
-    if (this.#delivery.isHeldBack(replica)) this.#options.host.onChanged();
-    this.#load(replica);
-    this.#scoutAtRest();
-  }
 
   // Applying
 
@@ -777,7 +520,7 @@ export class Replica implements ExchangeHost {
     if (this.#deposed || this.#applying !== undefined || this.#installing !== undefined) return;
     this.#options.gate.cameOut(entriesWithin(this.#applied.vector));
     const delivered = this.#delivery.take(applyMax);
-    if (delivered.length === 0) return this.#scoutAtRest();
+    if (delivered.length === 0) return this.#intake.scoutAtRest();
     const now = this.#options.env.clock.now();
     const application: Application = {
       before: this.#applied,
@@ -804,7 +547,7 @@ export class Replica implements ExchangeHost {
         host.onApplied(entries, after);
         // Members may have been admitted by these very entries.
         for (const replica of new Set(entries.map((entry) => entry.replica))) {
-          this.#loadKin(replica);
+          this.#intake.loadKin(replica);
         }
         this.#tellClock();
         this.#publishDue();
@@ -917,27 +660,19 @@ export class Replica implements ExchangeHost {
   }
 
   #goOnFrom(base: ReplicaBase): void {
-    this.#generation++;
+    this.#intake.close();
     this.#arriving.clear();
     this.#applied = base.applied;
     this.#isPartial = base.isPartial;
-    this.#delivery = this.#newDelivery();
-    this.#unopened = new Unopened(unopenedBytesMax);
-    this.#nonces.clear();
-    this.#parents.clear();
-    this.#rooted.clear();
-    this.#loading.clear();
-    this.#unknownEpochs.clear();
-    this.#scouted.clear();
-    this.#full.clear();
+    this.#intake = this.#newIntake(this.#intake);
     for (const head of base.heads) this.exchange.began(head);
     this.#goOnIn(base.ownLog);
     // Those among them that came in since the base was read.
     const { logs } = this.exchange.holdings;
-    for (const head of logs.values()) this.#know(head);
+    for (const head of logs.values()) this.#intake.know(head);
     // Told without entries: whoever keeps something of the read models reads it anew.
     this.#options.host.onApplied([], base.applied);
-    for (const replica of [...logs.keys()]) this.#load(replica);
+    this.#intake.loadAll();
     this.#tellClock();
     this.#options.host.onChanged();
   }
@@ -981,7 +716,7 @@ export class Replica implements ExchangeHost {
       this.#apply(this.#applying);
     }
     for (const register of unpublished) this.publish(register);
-    for (const replica of [...this.exchange.holdings.logs.keys()]) this.#load(replica);
+    this.#intake.loadAll();
     this.exchange.compare();
   }
 
