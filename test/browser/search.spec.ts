@@ -3,6 +3,9 @@ import { keepsApp, pairUp } from "./harness/people.ts";
 import { RelayProcess } from "./harness/relay-process.ts";
 import { test } from "./harness/test.ts";
 
+/** Half as long again as it takes until something in view counts as read. */
+const unreadForMs = 1_500;
+
 test("words are found in messages and notes without a network, and lead to where they stand", async ({
   browser,
 }) => {
@@ -49,6 +52,7 @@ test("a mention that search leads past stays unread until it has been seen", asy
   for (const text of [`Before${screens}`, "@Ben, the keys", `Between${screens}`, "Ripe plums"]) {
     await a.say(text);
   }
+  await a.say(`After${"\nand so on".repeat(20)}`);
   const findAndOpen = async (words: string) => {
     await b.page.keyboard.press("ControlOrMeta+k");
     await b.page.getByRole("combobox", { name: /^Find/ }).fill(words);
@@ -57,8 +61,12 @@ test("a mention that search leads past stays unread until it has been seen", asy
   };
   await expect(a.tick("Ripe plums")).toHaveAccessibleName(/^Delivered/);
   await findAndOpen("Ripe plums");
-  // Half as long again as it takes until something in view counts as read.
-  await b.page.waitForTimeout(1_500);
+  await b.page.waitForTimeout(unreadForMs);
+  await expect(a.tick("Ripe plums")).toHaveAccessibleName(/^Delivered/);
+  await b.openChannel("other");
+  await b.openChannel();
+  await expect(b.message("Ripe plums")).toBeInViewport();
+  await b.page.waitForTimeout(unreadForMs);
   await expect(a.tick("Ripe plums")).toHaveAccessibleName(/^Delivered/);
   await findAndOpen("the keys");
   await expect(a.tick("Ripe plums")).toHaveAccessibleName(/Read by everyone/);

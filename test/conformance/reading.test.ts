@@ -96,6 +96,29 @@ describe("what is unread", () => {
     await untilNone(ana.space);
   });
 
+  it("goes once a mention that was passed is seen, also where the channel was elsewhere meanwhile", async () => {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    const there = await openGeneral(ben.space);
+    await Promise.all(Array.from({ length: 450 }, (_, at) => there.post(`plum ${at}`)));
+    await untilNews(ana.space, { count: 450 });
+    const before = await openGeneral(ana.space);
+    await before.markAllRead();
+    before.close();
+    for (const text of ["@Ana, keys", "Seeds"]) await there.post(text);
+    await untilNews(ana.space, { count: 2 });
+    const here = await openGeneral(ana.space);
+    const mention = here.nameOf(keyOf(here, "@Ana, keys"))!;
+    const marking = new Marking(here, ana.space.news);
+    marking.ledTo(here.nameOf(keyOf(here, "Seeds"))!);
+    marking.saw(keyOf(here, "Seeds"));
+    await here.reachDay(0);
+    expect(textsOf(here)).not.toContain("Seeds");
+    marking.saw(keyOf(here, "plum 0"));
+    await here.reach(mention);
+    marking.saw(keyOf(here, "@Ana, keys"));
+    await untilNone(ana.space);
+  });
+
   it("goes with deletions, says whom it names now, and leads to the first of it", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const there = await openGeneral(ben.space);

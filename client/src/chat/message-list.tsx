@@ -86,7 +86,9 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   );
   // Virtua counts from the top of what scrolls: not told, it leaves out rows that are in view.
   const [abovePx, measureAbove] = useHeight();
-  const watch = useReadWatch(channel, sought && channel.nameOf(sought.message));
+  // Who comes back to where they were may have been led there.
+  const [leftAt] = useState(() => placeIn(channel.id)?.message);
+  const watch = useReadWatch(channel, sought ? channel.nameOf(sought.message) : leftAt);
 
   // Where the reader is
 

@@ -61,8 +61,9 @@ export class ReadWatch {
     for (const { target, isIntersecting, intersectionRatio, intersectionRect } of entries) {
       const key = this.#keyByMessage.get(target);
       if (key === undefined) continue;
-      const list = target.closest("[role=log]");
-      const fills = list !== null && intersectionRect.height >= list.clientHeight / 2;
+      // Comments stand in a panel that is about as high as the window.
+      const listPx = target.closest("[role=log]")?.clientHeight ?? innerHeight;
+      const fills = intersectionRect.height >= listPx / 2;
       if (isIntersecting && (intersectionRatio >= shareMin || fills)) {
         this.#timer.appear(key, performance.now());
       } else {

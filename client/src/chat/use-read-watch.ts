@@ -8,7 +8,7 @@ import { ReadWatch } from "./read-watch.ts";
 
 /**
  * @param channel the same for as long as the list is shown.
- * @param ledTo the name of the message to which somebody was led last.
+ * @param ledTo the name of a message before which somebody may not have seen everything.
  */
 export function useReadWatch(channel: OpenChannel, ledTo: string | undefined): ReadWatch {
   const { news } = useSpace();
@@ -23,14 +23,16 @@ export function useReadWatch(channel: OpenChannel, ledTo: string | undefined): R
 function reading(channel: OpenChannel, news: Observable<readonly ChannelNews[]>) {
   /** Nothing is passed until somebody is led. Where it cannot be loaded, what they see is marked as ever. */
   let marking: Promise<Marking | undefined> | undefined;
+  const seen = new Set<string | undefined>();
   return {
     watch: new ReadWatch((key) => {
+      seen.add(channel.nameOf(key));
       if (marking === undefined) channel.markRead(key);
       else void marking.then((its) => (its ? its.saw(key) : channel.markRead(key)));
     }),
     lead: (message: string) => {
       marking ??= import("../unread/marking.ts").then(
-        (part) => new part.Marking(channel, news),
+        (part) => new part.Marking(channel, news, seen),
         () => undefined,
       );
       void marking.then((its) => its?.ledTo(message));

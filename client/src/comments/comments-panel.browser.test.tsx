@@ -20,7 +20,12 @@ it("a resolved comment that is unread is shown, and stays when it has been read"
   const comments = {
     note,
     threads: new Cell(["Long ago", "Twice?", "Once, @Ana"].map(resolved)),
-    channel: { hasOlder: new Cell(false), nameOf: (key: string) => key, markRead: () => {} },
+    channel: {
+      messages: new Cell([]),
+      hasOlder: new Cell(false),
+      nameOf: (key: string) => key,
+      markRead: () => {},
+    },
     drafts: { of: () => "" },
     close: () => {},
   };

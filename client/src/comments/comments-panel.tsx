@@ -17,7 +17,7 @@ import { useMayWrite } from "../ui/may-write.ts";
 import { useNarrow } from "../ui/media.ts";
 import { Menu } from "../ui/menu.tsx";
 import { tell } from "../ui/notices.tsx";
-import { useNow, useObservable } from "../ui/observable.ts";
+import { useNow, useObservable, useShown } from "../ui/observable.ts";
 import { momentWords } from "../ui/time-words.ts";
 import { useOpen } from "../ui/use-open.ts";
 import {
@@ -67,8 +67,9 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   const news = useObservable(useSpace().news).find((each) => each.note === note);
   const mayWrite = useMayWrite();
   const [showsResolved, setShowsResolved] = useState(false);
-  const soughtName = sought?.note === note ? sought.name : undefined;
-  const watch = useReadWatch(channel, soughtName);
+  // They stand in the order of the text, so that any may be seen before an older one.
+  const newest = useShown(channel.messages, (all) => all.findLast(({ pending }) => !pending)?.key);
+  const watch = useReadWatch(channel, newest && channel.nameOf(newest));
   useEffect(() => {
     if (commentedWords.get() === undefined) selectedWords.get()?.();
     return () => {
@@ -89,6 +90,7 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
     return one === other ? 0 : one - other;
   });
   const resolved = threads.filter(({ mark }) => mark.isResolved);
+  const soughtName = sought?.note === note ? sought.name : undefined;
   const has = ({ messages }: CommentThread, name: string | undefined) =>
     name !== undefined && messages.some(({ key }) => channel.nameOf(key) === name);
   const isSought = (thread: CommentThread) => thread.name === soughtName || has(thread, soughtName);

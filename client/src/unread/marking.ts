@@ -16,15 +16,25 @@ export class Marking {
   /** As they were known then. In the list of what is new they are looked for further back than elsewhere. */
   #mentionsThen: readonly Mention[] = [];
   /** By their names. */
-  readonly #seen = new Set<string | undefined>();
+  readonly #seen: Set<string | undefined>;
   /** Seen and not marked, by their keys. */
   readonly #held = new Set<string>();
-  readonly close: () => void;
+  readonly #undo: readonly (() => void)[];
 
-  constructor(channel: OpenChannel, news: Observable<readonly ChannelNews[]>) {
+  /** @param seen names of what was seen in the list before. */
+  constructor(
+    channel: OpenChannel,
+    news: Observable<readonly ChannelNews[]>,
+    seen: Iterable<string | undefined> = [],
+  ) {
     this.#channel = channel;
     this.#news = news;
-    this.close = news.subscribe(() => this.#mark());
+    this.#seen = new Set(seen);
+    this.#undo = [news, channel.messages].map((each) => each.subscribe(() => this.#mark()));
+  }
+
+  close(): void {
+    for (const undo of this.#undo) undo();
   }
 
   /** From anywhere: a notification, search, a quote. @param message by its name. */
@@ -47,7 +57,9 @@ export class Marking {
     const passed = this.#passed();
     for (const key of this.#held) {
       const id = stampOfName(this.#channel.nameOf(key) ?? "")?.id;
-      if (passed.some((its) => its.id.replica === id?.replica && its.id.seq <= id.seq)) continue;
+      // The channel has moved on, and marks only what it shows. Nobody tells again that it was seen.
+      if (id === undefined) continue;
+      if (passed.some((its) => its.id.replica === id.replica && its.id.seq <= id.seq)) continue;
       this.#held.delete(key);
       this.#channel.markRead(key);
     }
