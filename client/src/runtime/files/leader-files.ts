@@ -29,12 +29,14 @@ import type { Sleeper } from "../../transport/alarm.ts";
 import { authorsIn } from "../chat/channel-amendments.ts";
 import type { SpaceCore } from "../spaces/space-core.ts";
 
-/** Relays keep what nobody speaks of for thirty days. */
-const renewEveryMs = 7 * 24 * 3_600_000;
-/** There is other work when a relay has just let this device in. */
-const renewAfterMs = 60_000;
-const readAtOnce = 64;
 const dayMs = 24 * 3_600_000;
+/** Relays keep what nobody speaks of for thirty days: a visit that renews nothing takes this much from them. */
+const renewEveryMs = dayMs;
+/** There is other work when a relay has just let this device in; but many a visit is short. */
+const renewAfterMs = 10_000;
+/** Whether it is due, while a connection lasts. */
+const lookEveryMs = 3_600_000;
+const readAtOnce = 64;
 /** Chosen, and in no draft: its tab has died. In part, and never the rest: nobody has it, or wants it. */
 const forgottenAfterMs = { chosen: dayMs, coming: 30 * dayMs } as const;
 /** Kind `0x32`. */
@@ -112,7 +114,7 @@ export class LeaderFiles implements Sleeper {
     this.transfers.tick();
     const now = this.#options.core.device.env.clock.now();
     if (now < this.#renewAtMs) return;
-    this.#renewAtMs = Number.POSITIVE_INFINITY;
+    this.#renewAtMs = now + lookEveryMs;
     this.#try(this.#renew());
   }
 
@@ -261,16 +263,17 @@ export class LeaderFiles implements Sleeper {
 
   /**
    * Any device of any member does this for all files of the space, so they last as long as anybody comes by
-   * once a month; and who has one that a relay has lost brings it again.
+   * every four weeks; and who has one that a relay has lost brings it again.
    */
   async #renew(): Promise<void> {
     const { core, sessions } = this.#options;
     const { clock } = core.device.env;
     const name = renewalOf(core);
-    if (clock.now() - ((await this.#renewals.get(name)) ?? 0) < renewEveryMs) return;
+    // Either way: the clock may have been set back.
+    if (Math.abs(clock.now() - ((await this.#renewals.get(name)) ?? 0)) < renewEveryMs) return;
     const relay = [...sessions()].find(({ withRelay, isClosed }) => withRelay && !isClosed);
     if (relay === undefined) return;
-    // Files in parts of a snapshot that are still to come are seen to at the next connection.
+    // Files in parts of a snapshot that are still to come are seen to at the next look.
     const knowsAll = (await core.device.models.pending(core.tag)).length === 0;
     for await (const files of this.#allFiles()) {
       if (!(await this.#renewAll(relay, files))) return;
@@ -312,7 +315,7 @@ export class LeaderFiles implements Sleeper {
     return true;
   }
 
-  /** A database that fails is told of elsewhere; the next leader, or the next week, does it again. */
+  /** A database that fails is told of elsewhere; the next leader, or the next day, does it again. */
   #try(work: Promise<unknown>): void {
     const { device, tag } = this.#options.core;
     work.then(
