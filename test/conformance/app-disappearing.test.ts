@@ -434,3 +434,66 @@ it("a conversation stays in the list when all that was said in it is gone", asyn
   const back = await another(ben);
   await vi.waitFor(() => expect(names(back)).toEqual(["Ana"]), eventually);
 });
+
+/** Ana says `early`, and three days later `late`; all of it stays for a week. */
+async function twoTimes(early: readonly string[], late: readonly string[], isBenLooking = true) {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  ben.tab.active.set(isBenLooking);
+  await setStays(ana, 7, [ben]);
+  await Promise.all(early.map((words) => ana.channel.post(words)));
+  await shows(ben, early);
+  await untilKept(ben.space, ana.space);
+  world.aheadMs += 3 * dayMs;
+  for (const { space } of [ana, ben]) space.syncNow();
+  await Promise.all(late.map((words) => ana.channel.post(words)));
+  await shows(ben, [...early, ...late]);
+  await untilKept(ben.space, ana.space);
+  return [ana, ben] as const;
+}
+
+const numbered = (word: string, length: number) =>
+  Array.from({ length }, (_, number) => `${word} ${number}`);
+
+it("the edit of a message that is far from the newest goes with it", async () => {
+  const [ana, ben] = await twoTimes(["The code is 1234"], numbered("plum", 70));
+  const name = ana.channel.nameOf(keyOf(ana, "The code is 1234"))!;
+  // As the outbox does when a cancelled edit is to go out after all.
+  const beside = await openGeneral(ana.space);
+  expect(textsIn(beside)).not.toContain("The code is 1234");
+  await beside.edit(name, "The code is 9876");
+  await vi.waitFor(() => expect(textsIn(ben.channel)[0]).toBe("The code is 9876"), eventually);
+  await untilKept(ben.space, ana.space);
+  world.aheadMs += 30 * dayMs;
+  for (const { space } of [ana, ben]) space.syncNow();
+  const { device, tag } = ben.space.core;
+  const left = () => device.models.amendments(tag, ben.channel.id, 0, 1_000_000);
+  await vi.waitFor(async () => expect(await left()).toEqual([]), eventually);
+});
+
+it.each(["was open", "is opened"])(
+  "new messages begin at the next one when the first has disappeared from a channel that %s",
+  async (how) => {
+    const [, ben] = await twoTimes(["first"], numbered("plum", 10), false);
+    if (how === "is opened") ben.tab.close();
+    world.aheadMs += 5 * dayMs;
+    const back = how === "is opened" ? await another(ben) : ben;
+    const isThere = () => expect(back.channel.firstUnread.get()).toBe(keyOf(back, "plum 0"));
+    // At once: the list is placed by it.
+    if (how === "is opened") isThere();
+    back.space.syncNow();
+    await vi.waitFor(isThere, eventually);
+  },
+);
+
+it("who stands among messages that all disappear sees those that follow", async () => {
+  const [, ben] = await twoTimes(numbered("old", 55), numbered("new", 100));
+  const oldest = ben.channel.nameOf(keyOf(ben, "old 0"))!;
+  await ben.channel.markAllRead();
+  ben.channel.close();
+  const channel = await openGeneral(ben.space);
+  await channel.reach(oldest);
+  expect(textsIn(channel)).not.toContain("new 0");
+  world.aheadMs += 5 * dayMs;
+  ben.space.syncNow();
+  await vi.waitFor(() => expect(textsIn(channel)[0]).toBe("new 0"), eventually);
+});

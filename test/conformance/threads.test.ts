@@ -218,3 +218,39 @@ it("goes on without its first message, though nobody told that it has disappeare
   });
   await expect.poll(() => thread.texts()?.slice(-2), eventually).toEqual(["Plums?", "Yes"]);
 });
+
+it("holds together when its first message has disappeared", async () => {
+  const [{ space, channel }] = await talking(world, "Ana");
+  const untilApplied = async (texts: readonly string[]) => {
+    await vi.waitFor(() => expect(space.core.pending).toBe(0), eventually);
+    await space.core.untilApplied(space.core.head.get());
+    await vi.waitFor(() => expect(textsIn(channel)).toEqual(texts), eventually);
+  };
+  await space.setStays(channel.id, 7);
+  await channel.post("Plums?");
+  await untilApplied(["Plums?"]);
+  await space.core.untilSent(space.core.head.get());
+  world.aheadMs += 3 * dayMs;
+  const answers = ["Yes", "No", "Maybe"];
+  for (const text of answers) await channel.post(text, keyOf(channel, "Plums?"));
+  await untilApplied(["Plums?", ...answers]);
+  world.aheadMs += 5 * dayMs;
+  space.syncNow();
+  const { device, tag } = space.core;
+  const count = async () => (await device.models.channel(tag, channel.id))?.count;
+  await vi.waitFor(async () => expect(await count()).toBe(3), eventually);
+  const thread = await space.openThread(channel.id, channel.nameOf(keyOf(channel, "No"))!);
+  expect(thread?.messages.get().map(({ text }) => text)).toEqual(answers);
+});
+
+it("shows as deleted what can still be had back, as the channel does", async () => {
+  const [{ space, channel }] = await talking(world, "Ana");
+  await channel.post("Plums?");
+  const name = await vi.waitUntil(() => channel.nameOf(keyOf(channel, "Plums?")), eventually);
+  await space.core.untilApplied(space.core.head.get());
+  const thread = await space.openThread(channel.id, name);
+  const undo = channel.remove(keyOf(channel, "Plums?"));
+  expect(thread?.messages.get()).toMatchObject([{ isDeleted: true, text: "" }]);
+  undo();
+  expect(thread?.messages.get()).toMatchObject([{ isDeleted: false, text: "Plums?" }]);
+});

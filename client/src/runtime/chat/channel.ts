@@ -29,10 +29,10 @@ import { isEditOf, KeptDraft } from "./draft.ts";
 import { FirstUnread, type Reading } from "../unread/first-unread.ts";
 import { Cell, derived, type Observable } from "../observable.ts";
 import { forgetRemoval, noteRemoval } from "./left-removals.ts";
-import { MessageViews, nameOfStamp, stampOfName } from "./message-views.ts";
+import { expiresMs, MessageViews, nameOfStamp, stampOfName } from "./message-views.ts";
 import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { HollowEntry, SpaceCore } from "../spaces/space-core.ts";
 
 /** Shown above where the person left off. */
 const unreadContext = 20;
@@ -157,10 +157,8 @@ export class LiveChannel implements OpenChannel {
       }),
       core.onArriving.on((entry) => this.#applied([entry])),
       core.onApplied.on((entries) => this.#applied(entries)),
-      core.onHollow.on(({ replica, seq }) => {
-        if (isEditOf(core, this.draft.get(), { replica, seq })) this.#draft.endEdit();
-        this.#amendments.remove(replica, seq);
-        if (this.#window.remove(replica, seq)) this.#changed();
+      core.onHollow.on((entry) => {
+        this.#gone(entry).catch((error: unknown) => troubles.storage(`channel ${channel}`, error));
       }),
       core.onAnew.on(() => {
         this.#window.beginAnew();
@@ -291,6 +289,10 @@ export class LiveChannel implements OpenChannel {
   async edit(message: string, text: string): Promise<PostResult> {
     const { core } = this.#options;
     const stored = await this.#stored(message);
+    // Of one that stands elsewhere it is not known yet whether it is deleted, and how long it stays.
+    if (stored !== undefined && this.#keyHere(message) === undefined) {
+      await this.#amendments.readNamed([this.#amendments.stampOf(stored)]);
+    }
     if (stored === undefined || this.#amendments.of(stored).isDeleted) {
       throw new Error("the message is not here any more");
     }
@@ -425,8 +427,35 @@ export class LiveChannel implements OpenChannel {
     const { oldest, hasOlder } = this.#window;
     if (hasOlder && oldest !== undefined && oldest > orderKey(first))
       await this.#pages.older(unreadPage);
-    const shown = unread.find((message) => !this.#amendments.of(message).isDeleted);
-    this.#unread.begin(shown);
+    this.#unread.begin(unread.find((message) => this.#isReadable(message)));
+  }
+
+  /** Its time may be over though nobody has let go of it yet. */
+  #isReadable(message: StoredMessage): boolean {
+    const { core } = this.#options;
+    const amended = this.#amendments.of(message);
+    const untilMs = expiresMs(core, amended) ?? Infinity;
+    return !amended.isDeleted && untilMs > core.device.env.clock.now();
+  }
+
+  /** What an entry said has disappeared, or was taken back. */
+  async #gone({ replica, seq }: HollowEntry): Promise<void> {
+    if (isEditOf(this.#options.core, this.draft.get(), { replica, seq })) this.#draft.endEdit();
+    this.#amendments.remove(replica, seq);
+    const { newest } = this.#window;
+    const wasHere = this.#window.remove(replica, seq);
+    if (wasHere) this.#changed();
+    const wasFirstUnread = this.#unread.forget(replica, seq);
+    // An empty window has no end from which to read on.
+    if (wasHere && newest !== undefined && this.#window.length === 0 && this.#window.hasNewer) {
+      await this.#pages.around(newest);
+    }
+    if (wasFirstUnread) await this.#findUnread();
+  }
+
+  async #findUnread(): Promise<void> {
+    const first = (await this.#unread.find()).find((message) => this.#isReadable(message));
+    if (first !== undefined) this.#unread.begin(first);
   }
 
   /** Its message may have gone while nobody had the channel open. */
@@ -487,9 +516,7 @@ export class LiveChannel implements OpenChannel {
 
   async #showAnew(): Promise<void> {
     await Promise.all([this.#pages.newest(true), this.#amendments.readPins()]);
-    if (this.firstUnread.get() !== undefined) return;
-    const [first] = await this.#unread.find();
-    if (first !== undefined) this.#unread.begin(first);
+    if (this.firstUnread.get() === undefined) await this.#findUnread();
   }
 
   /** Of all that is shown: more of it may have come than was told of. */

@@ -3,7 +3,7 @@
  * always comes later than what it answers, so going through the channel once finds them.
  */
 import { orderKey } from "@skein/shared/chat/order-key.ts";
-import { compareStamps, type Delivered, keyOfId } from "@skein/shared/crdt/crdt.ts";
+import { compareStamps, type Delivered, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
@@ -34,28 +34,38 @@ export class LiveThread implements OpenThread {
   /** What was applied before all was read. */
   #early: ReadyEntry[] | undefined = [];
 
-  /** @param message as `reach` takes it. Undefined if it is not here. */
+  /**
+   * Undefined if the message is not here.
+   * @param message as `reach` takes it.
+   * @param hidden names of messages that are about to be deleted.
+   */
   static async open(
     core: SpaceCore,
     channel: DocumentId,
     message: string,
+    hidden: Observable<ReadonlySet<string>>,
   ): Promise<LiveThread | undefined> {
     await core.ready;
     // It is read from the disk, and may be opened by a message that is still on its way there.
     await core.untilSeen();
-    const thread = new LiveThread(core, channel, message);
+    const thread = new LiveThread(core, channel, message, hidden);
     if (await thread.#begin(message)) return thread;
     thread.close();
     return undefined;
   }
 
-  private constructor(core: SpaceCore, channel: DocumentId, message: string) {
+  private constructor(
+    core: SpaceCore,
+    channel: DocumentId,
+    message: string,
+    hidden: Observable<ReadonlySet<string>>,
+  ) {
     this.#core = core;
     this.#channel = channel;
     this.#amendments = new ChannelAmendments(core, channel);
-    const views = new MessageViews(core, this.#amendments, new Cell(new Set<string>()));
+    const views = new MessageViews(core, this.#amendments, hidden);
     this.messages = derived(
-      [this.#rows, core.membership, core.registersVersion, this.#amendments.version],
+      [this.#rows, core.membership, core.registersVersion, this.#amendments.version, hidden],
       (rows) => views.standing(rows.map((row) => views.of(row))),
     );
     let isOpen = true;
@@ -113,7 +123,10 @@ export class LiveThread implements OpenThread {
     if (first === undefined) return false;
     await this.#take(first);
     const { models } = this.#core.device;
-    let after: number | Delivered<Amendment> = first.lamport + 1;
+    // What it answers has disappeared, or is still to come, and others answer that too.
+    const above = this.#above(first);
+    if (above !== undefined) this.#names.add(nameOfStamp(above));
+    let after: number | Delivered<Amendment> = (above ?? first).lamport + 1;
     let looked = 0;
     for (let isDone = false; !isDone;) {
       const page = await models.amendmentsAfter(this.#core.tag, this.#channel, after, readAtOnce);
@@ -135,15 +148,20 @@ export class LiveThread implements OpenThread {
     return true;
   }
 
-  /** Where it all began. Somebody may claim to answer what came later: that is followed no further. */
+  /** What it answers. Somebody may claim to answer what came later: that is not followed. */
+  #above(message: StoredMessage): Stamp | undefined {
+    const above = this.#amendments.of(message).answers;
+    return above !== undefined && above.lamport < message.lamport ? above : undefined;
+  }
+
+  /** Where it all began, as far as that is here. */
   async #firstOf(name: string): Promise<StoredMessage | undefined> {
     const stamp = stampOfName(name);
     let first = stamp && (await this.#amendments.find(stamp));
     while (first !== undefined) {
       await this.#amendments.read([first]);
-      const above = this.#amendments.of(first).answers;
-      if (above === undefined || above.lamport >= first.lamport) return first;
-      const next = await this.#amendments.find(above);
+      const above = this.#above(first);
+      const next: StoredMessage | undefined = above && (await this.#amendments.find(above));
       if (next === undefined) return first;
       first = next;
     }

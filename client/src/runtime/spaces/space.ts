@@ -509,7 +509,7 @@ export class LiveSpace implements Space {
 
   async openThread(channel: DocumentId, message: string): Promise<OpenThread | undefined> {
     const { LiveThread } = await import("../chat/thread.ts");
-    return LiveThread.open(this.core, channel, message);
+    return LiveThread.open(this.core, channel, message, this.removals.hidden);
   }
 
   files(): Promise<SpaceFiles> {

@@ -6,7 +6,7 @@ import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { covers, seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { compareStamps, keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { Cell } from "../observable.ts";
 import type { SpaceCore } from "../spaces/space-core.ts";
 import { type UnreadHere, unreadMessages } from "./unread-messages.ts";
@@ -72,6 +72,14 @@ export class FirstUnread {
   begin(first: StoredMessage | undefined, key = first && keyOfId(first.id)): void {
     this.#first = first;
     this.key.set(key);
+  }
+
+  /** What that entry said is gone. True if the line stood at it, and is to be found anew. */
+  forget(replica: ReplicaId, seq: number): boolean {
+    const id = this.#first?.id;
+    if (id?.replica !== replica || id.seq !== seq) return false;
+    this.begin(undefined);
+    return true;
   }
 
   /** The first one, if that is its key, wherever it stands. */
