@@ -13,15 +13,15 @@
  *     its causal past applied; each entry once (device/store.ts 2 to 4).
  *  2. The delivery clock that is published never names more than is applied.
  *  3. A deposed leader changes nothing and sends nothing.
- *  4. What is opened ahead of delivery is bounded (device/intake.ts 1).
+ *  4. What is opened ahead of delivery is bounded (device/log-opener.ts 1).
  *  5. While parts of a snapshot are still to come the delivery clock stays where it was.
  *  6. What the host shows while it is on its way to the disk (`onArriving`) is signed, of a member, and builds on
  *     what is in front of people already. Nothing else follows from it, and nobody is told.
- *  7. Who holds the same entries and keys sees the same members (device/intake.ts 2).
+ *  7. Who holds the same entries and keys sees the same members (device/log-opener.ts 2).
  */
 import { entriesWithin } from "./clock/version-vector.ts";
 import { Delivery, readyOf } from "./device/delivery.ts";
-import { Intake } from "./device/intake.ts";
+import { LogOpener } from "./device/log-opener.ts";
 import type { Gate } from "./device/gate.ts";
 import type { RegisterDesk } from "./device/register-desk.ts";
 import type { Installation } from "./device/snapshot/install.ts";
@@ -149,7 +149,7 @@ export class Replica implements ExchangeHost {
   readonly #options: ReplicaOptions;
   readonly #effects: Effects;
   /** Another one after every installation. */
-  #intake: Intake;
+  #opener: LogOpener;
   #ownLog: ReplicaId;
   #sparesDroppedTo = 0;
   /** When everything was applied anew last. */
@@ -199,20 +199,20 @@ export class Replica implements ExchangeHost {
         putRegisters: (registers) => store.putRegisters(tag, registers),
       },
     });
-    this.#intake = this.#newIntake(undefined);
+    this.#opener = this.#newOpener(undefined);
     this.exchange.ownLogs.add(options.self).add(base.ownLog);
-    for (const head of base.heads) this.#intake.know(head);
-    for (const head of base.heads) this.#intake.load(head.replica);
+    for (const head of base.heads) this.#opener.know(head);
+    for (const head of base.heads) this.#opener.load(head.replica);
     // The last leader may have died between applying and telling.
     this.#tellClock();
   }
 
-  #newIntake(before: Intake | undefined): Intake {
+  #newOpener(before: LogOpener | undefined): LogOpener {
     const { self, gate, store, tag, keyring, host, onBug } = this.#options;
     const delivery = new Delivery(this.#applied, (entry) =>
       entry.replica === self ? "through" : gate.passes(entry),
     );
-    return new Intake(
+    return new LogOpener(
       {
         ...{ delivery, exchange: this.exchange, store, tag, keyring, gate, onBug },
         isAtRest: () => this.isAtRest,
@@ -225,7 +225,7 @@ export class Replica implements ExchangeHost {
   }
 
   get #delivery(): Delivery {
-    return this.#intake.delivery;
+    return this.#opener.delivery;
   }
 
   /** Where this device's own entries go: its replica's log, or the branch of it that it wrote. */
@@ -258,7 +258,7 @@ export class Replica implements ExchangeHost {
 
   /** Whether nothing is being read, opened or applied. */
   get isAtRest(): boolean {
-    return this.#intake.isIdle && this.#applying === undefined && this.#installing === undefined;
+    return this.#opener.isIdle && this.#applying === undefined && this.#installing === undefined;
   }
 
   /** Whether the rest of that log is kept and not applied, because of who wrote it. */
@@ -272,7 +272,7 @@ export class Replica implements ExchangeHost {
    */
   waitsForOthers(replica: ReplicaId): boolean {
     const isBusy = this.#applying !== undefined || this.#installing !== undefined;
-    return !isBusy && this.#intake.standsStill(replica);
+    return !isBusy && this.#opener.standsStill(replica);
   }
 
   // What the tab tells
@@ -283,21 +283,21 @@ export class Replica implements ExchangeHost {
     // Told late, of what has been taken apart since.
     if (head.replica !== this.#ownLog) return;
     this.exchange.ownHeld(head, newest);
-    this.#intake.know(head);
+    this.#opener.know(head);
     // Nothing that is at hand is read from the disk again.
-    if (newest !== undefined) this.#intake.keep(newest);
-    this.#intake.load(head.replica);
+    if (newest !== undefined) this.#opener.keep(newest);
+    this.#opener.load(head.replica);
     this.#options.host.onChanged();
   }
 
   /** Logs whose next entry to be read is sealed under a key that this device was not given. */
   get unknownEpochs(): ReadonlyMap<ReplicaId, EpochId> {
-    return this.#intake.unknownEpochs;
+    return this.#opener.unknownEpochs;
   }
 
   /** Keys or members are known now that were not: try again what waited for them. */
   reconsider(): void {
-    this.#intake.reconsider();
+    this.#opener.reconsider();
     this.#deliver();
   }
 
@@ -367,7 +367,7 @@ export class Replica implements ExchangeHost {
   close(): void {
     this.#deposed = true;
     this.#effects.close();
-    this.#intake.close();
+    this.#opener.close();
     this.#installing?.done("fenced");
     for (const session of [...this.exchange.sessions]) session.closed();
   }
@@ -377,12 +377,12 @@ export class Replica implements ExchangeHost {
   onVerified(run: VerifiedRun): void {
     const { host, env } = this.#options;
     const { replica, first, entries, branch } = run;
-    if (host.onArriving === undefined || branch !== undefined || this.#intake.hasBranches(replica))
+    if (host.onArriving === undefined || branch !== undefined || this.#opener.hasBranches(replica))
       return;
     if (entries.length > arrivingMax || first > this.#shownTo(replica) + 1) return;
     // While somebody types in a note here, what others say is drawn when its turn comes.
     if (this.#options.turnToStore?.() !== undefined) return;
-    this.#intake.peek(run, (opened) => {
+    this.#opener.peek(run, (opened) => {
       const now = env.clock.now();
       // After the disk has refused them some come again, and are shown.
       const news = opened.filter(({ seq }) => seq > this.#shownTo(replica));
@@ -404,10 +404,10 @@ export class Replica implements ExchangeHost {
     if (isNewBranch && branch.signer === this.#options.self) {
       this.#options.host.onFork(branch.signer, branch.seq);
     }
-    this.#intake.know(run);
-    this.#intake.keep(run);
-    this.#intake.loadKin(replica);
-    this.#intake.scoutAtRest();
+    this.#opener.know(run);
+    this.#opener.keep(run);
+    this.#opener.loadKin(replica);
+    this.#opener.scoutAtRest();
     this.#options.host.onChanged();
   }
 
@@ -422,7 +422,7 @@ export class Replica implements ExchangeHost {
 
   onStored(session: Session, replica: ReplicaId): void {
     if (replica === this.#ownLog) this.#ownStored(session);
-    this.#intake.scoutAtRest();
+    this.#opener.scoutAtRest();
     this.#options.host.onChanged();
   }
 
@@ -442,7 +442,7 @@ export class Replica implements ExchangeHost {
 
   onCompared(session: Session): void {
     this.#ownStored(session);
-    this.#intake.scoutAtRest();
+    this.#opener.scoutAtRest();
     this.#options.host.onChanged();
   }
 
@@ -461,20 +461,20 @@ export class Replica implements ExchangeHost {
   }
 
   onFound(head: LogHead): void {
-    this.#intake.know(head);
-    this.#intake.loadKin(head.replica);
+    this.#opener.know(head);
+    this.#opener.loadKin(head.replica);
     this.#options.host.onChanged();
   }
 
   onSplit(replica: ReplicaId, { branch }: LogsSplit): void {
     this.#arriving.delete(replica);
-    this.#intake.know(branch);
+    this.#opener.know(branch);
     if (replica === this.#ownLog) {
       this.#ownLog = branch.replica;
       this.exchange.ownLogs.add(branch.replica);
     }
     this.#options.host.onSplit(replica, branch.replica);
-    this.#intake.loadKin(branch.replica);
+    this.#opener.loadKin(branch.replica);
     this.#options.host.onChanged();
   }
 
@@ -491,7 +491,7 @@ export class Replica implements ExchangeHost {
   }
 
   onSessionClosed(): void {
-    this.#intake.scoutAtRest();
+    this.#opener.scoutAtRest();
     this.#options.host.onChanged();
   }
 
@@ -509,7 +509,7 @@ export class Replica implements ExchangeHost {
 
   onMended(replica: ReplicaId): void {
     this.#options.host.onHoles(replica);
-    this.#intake.loadKin(replica);
+    this.#opener.loadKin(replica);
   }
 
   onIdle(): void {}
@@ -520,7 +520,7 @@ export class Replica implements ExchangeHost {
     if (this.#deposed || this.#applying !== undefined || this.#installing !== undefined) return;
     this.#options.gate.cameOut(entriesWithin(this.#applied.vector));
     const delivered = this.#delivery.take(applyMax);
-    if (delivered.length === 0) return this.#intake.scoutAtRest();
+    if (delivered.length === 0) return this.#opener.scoutAtRest();
     const now = this.#options.env.clock.now();
     const application: Application = {
       before: this.#applied,
@@ -547,7 +547,7 @@ export class Replica implements ExchangeHost {
         host.onApplied(entries, after);
         // Members may have been admitted by these very entries.
         for (const replica of new Set(entries.map((entry) => entry.replica))) {
-          this.#intake.loadKin(replica);
+          this.#opener.loadKin(replica);
         }
         this.#tellClock();
         this.#publishDue();
@@ -660,19 +660,19 @@ export class Replica implements ExchangeHost {
   }
 
   #goOnFrom(base: ReplicaBase): void {
-    this.#intake.close();
+    this.#opener.close();
     this.#arriving.clear();
     this.#applied = base.applied;
     this.#isPartial = base.isPartial;
-    this.#intake = this.#newIntake(this.#intake);
+    this.#opener = this.#newOpener(this.#opener);
     for (const head of base.heads) this.exchange.began(head);
     this.#goOnIn(base.ownLog);
     // Those among them that came in since the base was read.
     const { logs } = this.exchange.holdings;
-    for (const head of logs.values()) this.#intake.know(head);
+    for (const head of logs.values()) this.#opener.know(head);
     // Told without entries: whoever keeps something of the read models reads it anew.
     this.#options.host.onApplied([], base.applied);
-    this.#intake.loadAll();
+    this.#opener.loadAll();
     this.#tellClock();
     this.#options.host.onChanged();
   }
@@ -716,7 +716,7 @@ export class Replica implements ExchangeHost {
       this.#apply(this.#applying);
     }
     for (const register of unpublished) this.publish(register);
-    this.#intake.loadAll();
+    this.#opener.loadAll();
     this.exchange.compare();
   }
 

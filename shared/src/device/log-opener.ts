@@ -37,7 +37,7 @@ const waitingBytesMax = 32 * 1024 * 1024;
 /** What came and waits in memory to be opened: some seconds of a fast line. */
 const unopenedBytesMax = 32 * 1024 * 1024;
 
-export interface IntakeOptions {
+export interface LogOpenerOptions {
   readonly tag: SpaceTag;
   readonly delivery: Delivery;
   readonly exchange: Pick<Exchange, "holdings" | "sessions" | "read" | "hashes">;
@@ -55,10 +55,10 @@ export interface IntakeOptions {
   readonly onBug: (error: unknown) => void;
 }
 
-export class Intake {
+export class LogOpener {
   readonly delivery: Delivery;
-  readonly #options: IntakeOptions;
-  readonly #exchange: IntakeOptions["exchange"];
+  readonly #options: LogOpenerOptions;
+  readonly #exchange: LogOpenerOptions["exchange"];
   readonly #effects: Effects;
   readonly #nonces = new Map<ReplicaId, Map<number, Uint8Array>>();
   /** Of each signer. */
@@ -78,7 +78,7 @@ export class Intake {
   readonly #unknownEpochs = new Map<ReplicaId, EpochId>();
 
   /** @param before whose place it takes: which logs have forked stays known. */
-  constructor(options: IntakeOptions, before: Intake | undefined) {
+  constructor(options: LogOpenerOptions, before: LogOpener | undefined) {
     this.#options = options;
     this.delivery = options.delivery;
     this.#exchange = options.exchange;
