@@ -29,6 +29,20 @@ const pause = () => new Promise((done) => setTimeout(done, 1_500));
 
 const spaces = ({ app }: Tab) => app.spaces.get().map(({ name }) => name);
 
+it("who has left is not told that they were removed, also on a device that was away", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const second = await alsoOn(world, ben);
+  second.browser.online.set(false);
+  await ben.tab.app.leave(ben.space.tag);
+  await vi.waitFor(() => expect(ana.space.members.get()).toHaveLength(1), eventually);
+  await pause();
+  second.browser.online.set(true);
+  for (const { app } of [ben.tab, second.tab]) {
+    await vi.waitFor(() => expect(app.space(ana.space.tag)).toBeUndefined(), eventually);
+    expect(app.troubles.get()).toEqual([]);
+  }
+});
+
 it("who leaves a space has left it on all devices, and may join again", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const second = await linked(ben.tab, world.browser("Ben’s second"));

@@ -116,7 +116,8 @@ export function LeaveDialog({
         ) : (
           <p>
             Nothing more that is written there is meant for you, and it is deleted from all your
-            devices, as soon as the others can know that you left. What you wrote stays with them.
+            devices, as soon as the others can know that you left. What you wrote stays with them;
+            what another device of yours has not sent yet is lost.
             {row?.kind === "private" && " You cannot be added to it again."}
           </p>
         )}

@@ -86,7 +86,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
             <p className="parting-words">
               {others.length === 0
                 ? "You are the only member: nobody can open it any more then, you included. It goes from all your devices, and its relay keeps only what nobody can read."
-                : "It goes from all your devices, with its private conversations. The others see that you left, and keep what you wrote; what the relay does not take from you never reaches them. You can come back only if somebody invites you."}
+                : "It goes from all your devices, with its private conversations. The others see that you left, and keep what you wrote; what the relay does not take from you, and what another device of yours has not sent yet, is lost. You can come back only if somebody invites you."}
               {others.length > 0 &&
                 isLastOwner &&
                 " You are the only owner: whoever has been here longest becomes one."}

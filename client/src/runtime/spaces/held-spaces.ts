@@ -275,6 +275,7 @@ export class HeldSpaces {
     this.#opening.delete(core.tag);
     this.#summarise();
     space.close();
+    this.#device.troubles.over((trouble) => "space" in trouble && trouble.space === core.tag);
     const { forgetSpace } = await import("./forget-space.ts");
     await forgetSpace(this.#device, core.tag);
   }

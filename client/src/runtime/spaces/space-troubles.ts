@@ -42,8 +42,9 @@ function tellRefusal(core: SpaceCore, network: Network, isSeen: boolean): void {
   if (network.kind !== "refused" || !isSeen) return;
   const { code, relay, reason: detail } = network;
   const atMs = env.clock.now();
-  const { kind: spaceKind, admission, removed } = core.record.get();
-  if (kind === "access ended") {
+  const { kind: spaceKind, admission, removed, left } = core.record.get();
+  // Who leaves is shut out by their own wish.
+  if (kind === "access ended" && left !== "leaving" && left !== "gone") {
     const by = removed?.by && core.nameOf(removed.by);
     const why = removed !== undefined ? "removed" : "new keys";
     const reason = code === codes.unproven ? ({ why, ...(by && { by }) } as const) : {};
