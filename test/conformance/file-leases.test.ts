@@ -1,8 +1,9 @@
 /** A relay keeps a file for as long as somebody of its space comes by. */
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { LeaderFiles } from "@skein/client/runtime/files/leader-files.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import { another, eventually, talking, type Talker } from "../support/app-people.ts";
+import { another, eventually, talking, type Talker, textsIn } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 
 let world: AppWorld;
@@ -26,14 +27,19 @@ async function visit({ space }: Talker): Promise<void> {
   asked.mockRestore();
 }
 
-it("each day's first visit counts, also a short one", async () => {
-  const [ana] = await talking(world, "Ana");
+/** Only the relay has it then. */
+async function sendFile(ana: Talker): Promise<void> {
   const files = await ana.space.files();
   const object = await files.keep(new Blob(["Dear Ben"]), () => {}, new AbortController().signal);
   const file = { name: "letter.txt", object, preview: undefined };
   await files.say([file]);
   await ana.channel.post("A letter", undefined, [file]);
   await vi.waitFor(async () => expect(await files.free([object])).toHaveLength(1), eventually);
+}
+
+it("each day's first visit counts, also a short one", async () => {
+  const [ana] = await talking(world, "Ana");
+  await sendFile(ana);
   await visit(ana);
   ana.tab.close();
   world.aheadMs += 2 * dayMs;
@@ -43,9 +49,39 @@ it("each day's first visit counts, also a short one", async () => {
   expect(await relay.store.sweepBlobs(nowMs + 31 * dayMs, 100)).toBe(1);
 });
 
+it("a visit counts also for files that it hears of late", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  ben.tab.close();
+  await sendFile(ana);
+  await ana.space.core.untilSent(ana.space.core.head.get());
+  ana.tab.close();
+  world.aheadMs += 27 * dayMs;
+  const slow = Promise.withResolvers<void>();
+  const read = relay.store.read.bind(relay.store);
+  vi.spyOn(relay.store, "read").mockImplementation((...all) =>
+    slow.promise.then(() => read(...all)),
+  );
+  const back = await another(ben);
+  await vi.waitFor(() => expect(back.space.sync.get().network.kind).toBe("connected"), eventually);
+  for (let second = 0; second < 12; second++) {
+    world.aheadMs += 1_000;
+    back.space.syncNow();
+    await sleep(50);
+  }
+  slow.resolve();
+  await vi.waitFor(() => expect(textsIn(back.channel)).toEqual(["A letter"]), eventually);
+  await visit(back);
+  expect(await relay.store.sweepBlobs(world.env.clock.now() + 29 * dayMs, 100)).toBe(0);
+});
+
 it("a device that stays connected looks again by itself", async () => {
   const [ana] = await talking(world, "Ana");
-  const files = new LeaderFiles({ core: ana.space.core, sessions: () => [], onChanged: () => {} });
+  const files = new LeaderFiles({
+    core: ana.space.core,
+    sessions: () => [],
+    isAtRest: () => true,
+    onChanged: () => {},
+  });
   onTestFinished(() => files.close());
   files.connected();
   world.aheadMs += 60_000;

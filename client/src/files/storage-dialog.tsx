@@ -79,7 +79,7 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
         <p>
           {here === undefined || here.length === 0
             ? `Files that you have sent or looked at stay on this device.${here ? " There are none at the moment." : ""}`
-            : `${counted(here.length, "file")} of ${name} with ${bytesInWords(roomOf(here))}. Whatever the relay has can be removed here: it is fetched again when you look at it. The relay keeps it as long as somebody of the space is online every four weeks.`}
+            : `${counted(here.length, "file")} of ${name} with ${bytesInWords(roomOf(here))}. Whatever the relay has can be removed here: it is fetched again when you look at it. The relay keeps it as long as somebody who can open it is online every four weeks.`}
         </p>
         <ul className="kept" aria-label="Files on this device">
           {here?.slice(0, listedMax).map((listed) => (

@@ -48,6 +48,8 @@ const renewalOf = ({ tag }: SpaceCore): string => `files/${tag}`;
 export interface LeaderFilesOptions {
   readonly core: SpaceCore;
   readonly sessions: () => Iterable<Session>;
+  /** Whether all that is held is applied, as far as it can be. */
+  readonly isAtRest: () => boolean;
   readonly onChanged: () => void;
 }
 
@@ -59,6 +61,8 @@ export class LeaderFiles implements Sleeper {
   readonly #undo: () => void;
   #stopKeeping: () => void = () => {};
   #renewAtMs = Number.POSITIVE_INFINITY;
+  /** After a renewal that may not have known all files. */
+  #renewAgainMs = renewAfterMs;
   #closed = false;
 
   constructor(options: LeaderFilesOptions) {
@@ -102,8 +106,12 @@ export class LeaderFiles implements Sleeper {
   /** A relay or another device is there. */
   connected(): void {
     this.transfers.connected();
-    const now = this.#options.core.device.env.clock.now();
-    this.#renewAtMs = Math.min(this.#renewAtMs, now + renewAfterMs);
+    this.#renewAgainMs = renewAfterMs;
+    this.#renewWithin(renewAfterMs);
+  }
+
+  #renewWithin(ms: number): void {
+    this.#renewAtMs = Math.min(this.#renewAtMs, this.#options.core.device.env.clock.now() + ms);
   }
 
   wakeAtMs(): number {
@@ -266,20 +274,25 @@ export class LeaderFiles implements Sleeper {
    * every four weeks; and who has one that a relay has lost brings it again.
    */
   async #renew(): Promise<void> {
-    const { core, sessions } = this.#options;
+    const { core, sessions, isAtRest, onChanged } = this.#options;
     const { clock } = core.device.env;
     const name = renewalOf(core);
     // Either way: the clock may have been set back.
     if (Math.abs(clock.now() - ((await this.#renewals.get(name)) ?? 0)) < renewEveryMs) return;
     const relay = [...sessions()].find(({ withRelay, isClosed }) => withRelay && !isClosed);
     if (relay === undefined) return;
-    // Files in parts of a snapshot that are still to come are seen to at the next look.
-    const knowsAll = (await core.device.models.pending(core.tag)).length === 0;
+    // Entries, and parts of a snapshot, that are still to come may have files too.
+    const knowsAll =
+      relay.equal && isAtRest() && (await core.device.models.pending(core.tag)).length === 0;
     for await (const files of this.#allFiles()) {
       if (!(await this.#renewAll(relay, files))) return;
     }
-    if (this.#closed || !knowsAll) return;
-    await this.#renewals.update(name, () => clock.now());
+    if (this.#closed) return;
+    if (knowsAll) return void (await this.#renewals.update(name, () => clock.now()));
+    this.#renewWithin(this.#renewAgainMs);
+    this.#renewAgainMs *= 2;
+    // It wants to be called at another time now.
+    onChanged();
   }
 
   /** Lets go of those that a relay has in whole; undefined if none answers. */
@@ -315,7 +328,7 @@ export class LeaderFiles implements Sleeper {
     return true;
   }
 
-  /** A database that fails is told of elsewhere; the next leader, or the next day, does it again. */
+  /** A database that fails is told of elsewhere; the next leader, or the next look, does it again. */
   #try(work: Promise<unknown>): void {
     const { device, tag } = this.#options.core;
     work.then(

@@ -309,6 +309,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#files = new LeaderFiles({
       core,
       sessions: () => this.replica.exchange.sessions,
+      isAtRest: () => this.replica.isAtRest,
       onChanged: () => host.onChanged(),
     });
     this.#expiry = new LeaderExpiry({
