@@ -119,6 +119,19 @@ describe("what is unread", () => {
     await untilNone(ana.space);
   });
 
+  it("stays for a mention that somebody was led to and has not seen", async () => {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    const there = await openGeneral(ben.space);
+    for (const text of ["@Ana, keys", "Seeds"]) await there.post(text);
+    await untilNews(ana.space, { count: 2 });
+    const here = await openGeneral(ana.space);
+    const marked = vi.spyOn(here, "markRead");
+    const marking = new Marking(here, ana.space.news);
+    marking.ledTo(here.nameOf(keyOf(here, "@Ana, keys"))!);
+    marking.saw(keyOf(here, "Seeds"));
+    expect(marked).not.toHaveBeenCalled();
+  });
+
   it("goes with deletions, says whom it names now, and leads to the first of it", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const there = await openGeneral(ben.space);

@@ -88,7 +88,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   const [abovePx, measureAbove] = useHeight();
   // Who comes back to where they were may have been led there.
   const [leftAt] = useState(() => placeIn(channel.id)?.message);
-  const watch = useReadWatch(channel, sought ? channel.nameOf(sought.message) : leftAt);
+  const watch = useReadWatch(channel, attention, sought ? channel.nameOf(sought.message) : leftAt);
 
   // Where the reader is
 

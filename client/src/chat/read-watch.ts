@@ -3,7 +3,7 @@
  * is in read-timer.ts; this is its eyes: an IntersectionObserver, the page's attention, one timer. It
  * watches as long as there is something to watch.
  */
-import { attention } from "../ui/attention.ts";
+import type { Observable } from "../runtime/observable.ts";
 import { ReadTimer } from "./read-timer.ts";
 
 /** A message counts as in view when this much of it is, or when it fills half of the list. */
@@ -13,13 +13,16 @@ const thresholds = [0, shareMin, ...Array.from({ length: 24 }, (_, step) => Math
 
 export class ReadWatch {
   readonly #onRead: (key: string) => void;
-  readonly #timer = new ReadTimer(attention.get());
+  readonly #attention: Observable<boolean>;
+  readonly #timer: ReadTimer;
   readonly #keyByMessage = new Map<Element, string>();
   #observer: IntersectionObserver | undefined;
   #unwatch: (() => void) | undefined;
   #wake: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(onRead: (key: string) => void) {
+  constructor(attention: Observable<boolean>, onRead: (key: string) => void) {
+    this.#attention = attention;
+    this.#timer = new ReadTimer(attention.get());
     this.#onRead = onRead;
   }
 
@@ -43,10 +46,10 @@ export class ReadWatch {
       threshold: thresholds,
     });
     const attend = () => {
-      this.#timer.look(attention.get(), performance.now());
+      this.#timer.look(this.#attention.get(), performance.now());
       this.#check();
     };
-    this.#unwatch = attention.subscribe(attend);
+    this.#unwatch = this.#attention.subscribe(attend);
     attend();
   }
 

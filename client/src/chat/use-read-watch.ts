@@ -8,11 +8,16 @@ import { ReadWatch } from "./read-watch.ts";
 
 /**
  * @param channel the same for as long as the list is shown.
- * @param ledTo the name of a message before which somebody may not have seen everything.
+ * @param attention likewise: whether somebody looks at where it stands.
+ * @param ledTo the name of a message up to which somebody may not have seen everything.
  */
-export function useReadWatch(channel: OpenChannel, ledTo: string | undefined): ReadWatch {
+export function useReadWatch(
+  channel: OpenChannel,
+  attention: Observable<boolean>,
+  ledTo: string | undefined,
+): ReadWatch {
   const { news } = useSpace();
-  const [{ watch, lead, end }] = useState(() => reading(channel, news));
+  const [{ watch, lead, end }] = useState(() => reading(channel, news, attention));
   useEffect(() => {
     if (ledTo !== undefined) lead(ledTo);
   }, [lead, ledTo]);
@@ -20,12 +25,16 @@ export function useReadWatch(channel: OpenChannel, ledTo: string | undefined): R
   return watch;
 }
 
-function reading(channel: OpenChannel, news: Observable<readonly ChannelNews[]>) {
+function reading(
+  channel: OpenChannel,
+  news: Observable<readonly ChannelNews[]>,
+  attention: Observable<boolean>,
+) {
   /** Nothing is passed until somebody is led. Where it cannot be loaded, what they see is marked as ever. */
   let marking: Promise<Marking | undefined> | undefined;
   const seen = new Set<string | undefined>();
   return {
-    watch: new ReadWatch((key) => {
+    watch: new ReadWatch(attention, (key) => {
       seen.add(channel.nameOf(key));
       if (marking === undefined) channel.markRead(key);
       else void marking.then((its) => (its ? its.saw(key) : channel.markRead(key)));

@@ -8,6 +8,7 @@ import type { ReadWatch } from "../chat/read-watch.ts";
 import { useReadWatch } from "../chat/use-read-watch.ts";
 import type { Message } from "../runtime/api/chat.ts";
 import { useSpace, useWays } from "../ui/app-context.ts";
+import { attention, attentionInSheet } from "../ui/attention.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { BareButton } from "../ui/bare-button.tsx";
@@ -69,7 +70,8 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   const [showsResolved, setShowsResolved] = useState(false);
   // They stand in the order of the text, so that any may be seen before an older one.
   const newest = useShown(channel.messages, (all) => all.findLast(({ pending }) => !pending)?.key);
-  const watch = useReadWatch(channel, newest && channel.nameOf(newest));
+  const looking = useNarrow() ? attentionInSheet : attention;
+  const watch = useReadWatch(channel, looking, newest && channel.nameOf(newest));
   useEffect(() => {
     if (commentedWords.get() === undefined) selectedWords.get()?.();
     return () => {

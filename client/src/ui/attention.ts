@@ -10,11 +10,15 @@ let isActive = false;
 
 export const attention = new Cell(false);
 
-/** The same, touched or not: who watches others write is still in the note, and is sent their cursors. */
+/** The same for what stands in a sheet, which itself lies on top. */
+export const attentionInSheet = new Cell(false);
+
+/** As `attention`, touched or not: who watches others write is still in the note, and is sent their cursors. */
 export const inFront = new Cell(false);
 
 function update(): void {
   attention.set(isActive && overlays === 0);
+  attentionInSheet.set(isActive && overlays === 1);
   inFront.set(document.visibilityState === "visible" && document.hasFocus() && overlays === 0);
 }
 

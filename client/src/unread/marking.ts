@@ -70,7 +70,7 @@ export class Marking {
     if (ledTo === undefined) return [];
     return this.#mentions()
       .flatMap(({ message }) => (this.#seen.has(message) ? [] : (stampOfName(message) ?? [])))
-      .filter((stamp) => compareStamps(stamp, ledTo) < 0);
+      .filter((stamp) => compareStamps(stamp, ledTo) <= 0);
   }
 
   /** Those that are unread. */
