@@ -485,15 +485,18 @@ it.each(["was open", "is opened"])(
   },
 );
 
-it("who stands among messages that all disappear sees those that follow", async () => {
-  const [, ben] = await twoTimes(numbered("old", 55), numbered("new", 100));
-  const oldest = ben.channel.nameOf(keyOf(ben, "old 0"))!;
-  await ben.channel.markAllRead();
-  ben.channel.close();
-  const channel = await openGeneral(ben.space);
-  await channel.reach(oldest);
-  expect(textsIn(channel)).not.toContain("new 0");
-  world.aheadMs += 5 * dayMs;
-  ben.space.syncNow();
-  await vi.waitFor(() => expect(textsIn(channel)[0]).toBe("new 0"), eventually);
-});
+it.each([55, 200])(
+  "who stands among %i messages that all disappear sees those that follow",
+  async (count) => {
+    const [, ben] = await twoTimes(numbered("old", count), numbered("new", 100));
+    const oldest = ben.channel.nameOf(keyOf(ben, "old 0"))!;
+    await ben.channel.markAllRead();
+    ben.channel.close();
+    const channel = await openGeneral(ben.space);
+    await channel.reach(oldest);
+    expect(textsIn(channel)).not.toContain("new 0");
+    world.aheadMs += 5 * dayMs;
+    ben.space.syncNow();
+    await vi.waitFor(() => expect(textsIn(channel)[0]).toBe("new 0"), eventually);
+  },
+);

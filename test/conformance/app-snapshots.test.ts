@@ -12,6 +12,7 @@ import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { SnapshotShelf } from "@skein/shared/device/snapshot/shelf.ts";
 import { plainText } from "@skein/client/bridge/content.ts";
+import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import type { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
@@ -532,4 +533,136 @@ it("brings a note that is open up to date when its space begins anew by a snapsh
   const texts = (await Promise.all(said)).map((content) => content && plainText(content));
   expect(texts).toEqual(["pink, red and white", "pink, red ", "red "]);
   history.close();
+}, 90_000);
+
+/** Ana and Ben in a space; Ben can come back by a snapshot of what happened while he was away. */
+async function withBen() {
+  const ana = await world.browser("Ana").tab();
+  await ana.app.introduce("Ana");
+  const space = spaceOf(ana, await ana.app.createSpace("Garden"));
+  const ben = await joined("Ben", await link(space));
+  const general = await space.openChannel(space.core.documents.general);
+  const sayMany = async (count: number) => {
+    for (let said = 0; said < count; said += 250) {
+      const posts = Array.from({ length: 250 }, () => draftPost("plum", Date.now()));
+      await space.core.append(general.id, () =>
+        posts.flatMap((post) => (post.kind === "refused" ? [] : [post.operation])),
+      );
+    }
+  };
+  const publish = async () => {
+    for (let entry = 0; entry < 70; entry++) {
+      await space.core.append(general.id, () => [{ kind: 0x7f, payload: new Uint8Array() }]);
+    }
+    await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
+    await vi.waitFor(() => expect(space.sync.get().equal).toBe(true), eventually);
+    const [relay, manifest] = [world.relayAt("http://relay.test")!, await manifestOf(space)];
+    relay.stop();
+    await relay.store.begin(space.tag, manifest.logs);
+    relay.start();
+    return { relay, manifest };
+  };
+  const comeBack = () => {
+    ben.browser.online.set(true);
+    return untilKept(ben.space, space);
+  };
+  return { space, ben, general, sayMany, publish, comeBack };
+}
+
+/** Once it is committed. */
+function nameOf(channel: OpenChannel, words: string): Promise<string> {
+  const key = () => channel.messages.get().find(({ text }) => text === words)?.key ?? "";
+  return vi.waitUntil(() => channel.nameOf(key()), eventually);
+}
+
+async function remove(
+  { space, general }: { space: LiveSpace; general: OpenChannel },
+  name: string,
+) {
+  general.remove((await general.reach(name)) ?? "");
+  space.removals.finish();
+  await vi.waitUntil(() => space.removals.hidden.get().size === 0, eventually);
+}
+
+it("tells an open channel what became of pinned and quoted messages of long ago", async () => {
+  const { space, ben, general, sayMany, publish, comeBack } = await withBen();
+  for (const words of ["The code is 1234", "At five"]) await general.post(words);
+  const [code, time] = [
+    await nameOf(general, "The code is 1234"),
+    await nameOf(general, "At five"),
+  ];
+  await general.pin((await general.reach(time)) ?? "", true);
+  await sayMany(2_500);
+  await general.post("Good", code);
+  await untilKept(ben.space, space);
+  const before = await ben.space.openChannel(general.id);
+  await before.markAllRead();
+  before.close();
+  const his = await ben.space.openChannel(general.id);
+  const shown = () => [his.pinned.get()[0]?.text, his.messages.get().at(-1)?.answers?.text];
+  expect(shown()).toEqual(["At five", "The code is 1234"]);
+  ben.browser.online.set(false);
+  await remove({ space, general }, code);
+  await general.edit(time, "At seven");
+  await publish();
+  await comeBack();
+  await expect.poll(shown, eventually).toEqual(["At seven", ""]);
+}, 90_000);
+
+it("takes from an open channel and its thread what was to disappear and was deleted meanwhile", async () => {
+  const { space, ben, general, publish, comeBack } = await withBen();
+  await general.post("The code?");
+  const question = await nameOf(general, "The code?");
+  await space.setStays(general.id, 7);
+  await vi.waitUntil(() => space.channels.get()[0]?.stays?.days === 7, eventually);
+  await general.post("1234", question);
+  const answer = await nameOf(general, "1234");
+  await untilKept(ben.space, space);
+  const lists = [
+    await ben.space.openChannel(general.id),
+    await ben.space.openThread(general.id, question),
+  ];
+  const shown = () =>
+    lists.map((list) =>
+      list?.messages
+        .get()
+        .map(({ text }) => text)
+        .join(),
+    );
+  expect(shown()).toEqual(["The code?,1234", "The code?,1234"]);
+  ben.browser.online.set(false);
+  await remove({ space, general }, answer);
+  await publish();
+  await comeBack();
+  await expect.poll(shown, eventually).toEqual(["The code?", "The code?"]);
+}, 90_000);
+
+it("keeps an edit that was begun while its message is still to come", async () => {
+  const { space, ben, general, sayMany, publish, comeBack } = await withBen();
+  const his = await ben.space.openChannel(general.id);
+  await his.post("Plums");
+  const edit = {
+    message: await nameOf(his, "Plums"),
+    text: "Plums, and all that I have to say of pears",
+  };
+  await untilKept(space, ben.space);
+  his.changeDraft({ edit });
+  his.close();
+  ben.browser.online.set(false);
+  await sayMany(3_000);
+  const { relay, manifest } = await publish();
+  const [oldest] = manifest.parts.flatMap((part) => (part.kind === "channel" ? part.segments : []));
+  const blob = relay.store.blob.bind(relay.store);
+  const withheld = vi
+    .spyOn(relay.store, "blob")
+    .mockImplementation(async (tag, id) =>
+      oldest?.object.chunks.includes(id) ? undefined : blob(tag, id),
+    );
+  await comeBack();
+  const again = await ben.space.openChannel(general.id);
+  expect(again.draft.get().edit).toEqual(edit);
+  expect(again.draftAbout.get()).toBeUndefined();
+  withheld.mockRestore();
+  await expect.poll(() => again.draftAbout.get()?.text, eventually).toBe("Plums");
+  expect(again.draft.get().edit).toEqual(edit);
 }, 90_000);

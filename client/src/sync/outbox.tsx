@@ -188,11 +188,18 @@ async function takeBack(space: Space, { key, document }: OutboxItem): Promise<vo
       return tell("It may have reached somebody already. You can still delete it for everybody.");
     }
     if (taken.text === undefined) return tell("Taken back. Nobody has seen it.");
+    const forgetting =
+      taken.files.length > 0
+        ? setTimeout(() => void forget(space, document, taken), undoForMs)
+        : undefined;
     tell("Taken back. Nobody has seen it.", {
       label: "Undo",
-      run: () => attempt(writeAgain(space, document, taken), "It could not be brought back."),
+      run: () => {
+        // It may be cancelled once more, and has its full time then.
+        clearTimeout(forgetting);
+        attempt(writeAgain(space, document, taken), "It could not be brought back.");
+      },
     });
-    if (taken.files.length > 0) setTimeout(() => void forget(space, document, taken), undoForMs);
   } catch {
     tell("That could not be saved. It is still to be sent.");
   }

@@ -216,7 +216,9 @@ export async function messagesFrom(
     pending,
   });
   if (hole !== undefined && hole.first <= from) return page(true, hole.first);
-  let segment = await segmentWith(tx, space, channel, from);
+  // Where all messages of the oldest segment have disappeared, it has too.
+  let segment =
+    (await segmentWith(tx, space, channel, from)) ?? (await segmentAfter(tx, space, channel, from));
   while (segment !== undefined) {
     for (const message of segment.messages) {
       const key = orderKey(message);

@@ -12,6 +12,7 @@ import {
   type PlacedFile,
 } from "@skein/shared/chat/file.ts";
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { covers } from "@skein/shared/clock/version-vector.ts";
 import { type Delivered, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import {
   AmendedMessage,
@@ -179,6 +180,31 @@ export class ChannelAmendments {
     if (first === undefined || last === undefined) return;
     await this.#readTimes(first.lamport, last.lamport);
     await this.readNamed(messages.flatMap((message) => this.of(message).answers ?? []));
+  }
+
+  /** As `read`, also of those that were read by name: more may have become of them than was told. */
+  async readAgain(messages: readonly Message[]): Promise<void> {
+    const [first = 0, last = -1] = [messages[0]?.lamport, messages.at(-1)?.lamport];
+    const times = new Set([...this.#named.values()].flatMap((message) => message?.lamport ?? []));
+    const outside = [...times].filter((time) => time < first || time > last);
+    await Promise.all([this.read(messages), ...outside.map((time) => this.#readTimes(time, time))]);
+  }
+
+  /**
+   * Those of `shown`, and of those read by name, that were to disappear and have, though nobody told: a snapshot
+   * has neither them nor their deletion.
+   */
+  async vanished(shown: readonly Message[]): Promise<readonly Message[]> {
+    const applied = this.#core.vector.get();
+    const passing = [...shown, ...this.#named.values()]
+      .flatMap((message) => message ?? [])
+      .filter(
+        (message) =>
+          covers(applied, message.id.replica, message.id.seq) &&
+          this.of(message).expiry !== undefined,
+      );
+    const found = await Promise.all(passing.map((message) => this.find(this.stampOf(message))));
+    return passing.filter((_, at) => found[at] === undefined);
   }
 
   /** Forgets what became of messages outside these times, but for those that are quoted or pinned. */

@@ -32,7 +32,7 @@ import { forgetRemoval, noteRemoval } from "./left-removals.ts";
 import { expiresMs, MessageViews, nameOfStamp, stampOfName } from "./message-views.ts";
 import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
-import type { HollowEntry, SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../spaces/space-core.ts";
 
 /** Shown above where the person left off. */
 const unreadContext = 20;
@@ -172,7 +172,9 @@ export class LiveChannel implements OpenChannel {
         );
       }),
       core.onFilled.on((document) => {
-        if (document === channel) this.#filled();
+        if (document !== channel) return;
+        this.#filled();
+        if (aboutOf(this.draft.get()) && !this.draftAbout.get()) readDraft();
       }),
       // Somebody comes from another tab, which may have the same channel open, or goes there.
       platform.page.active.subscribe(() => {
@@ -439,7 +441,7 @@ export class LiveChannel implements OpenChannel {
   }
 
   /** What an entry said has disappeared, or was taken back. */
-  async #gone({ replica, seq }: HollowEntry): Promise<void> {
+  async #gone({ replica, seq }: Pick<OpId, "replica" | "seq">): Promise<void> {
     if (isEditOf(this.#options.core, this.draft.get(), { replica, seq })) this.#draft.endEdit();
     this.#amendments.remove(replica, seq);
     const { newest } = this.#window;
@@ -455,7 +457,8 @@ export class LiveChannel implements OpenChannel {
 
   async #findUnread(): Promise<void> {
     const first = (await this.#unread.find()).find((message) => this.#isReadable(message));
-    if (first !== undefined) this.#unread.begin(first);
+    // Somebody may have marked one meanwhile.
+    if (this.firstUnread.get() === undefined) this.#unread.begin(first);
   }
 
   /** Its message may have gone while nobody had the channel open. */
@@ -464,18 +467,20 @@ export class LiveChannel implements OpenChannel {
     const { edit, answers } = this.draft.get();
     const stamps = [edit?.message, answers].flatMap((name) => stampOfName(name ?? "") ?? []);
     const edited = stampOfName(edit?.message ?? "");
-    // Asked first: a message that is applied and not found is gone, any other may still come.
+    // Asked first: one that is not found afterwards, and cannot come any more, is gone.
     const mayCome =
-      edited !== undefined && edit?.text !== undefined && !(await this.#isApplied(edited));
+      edited !== undefined && edit?.text !== undefined && (await this.#mayCome(edited));
     await this.#amendments.readNamed(stamps);
     if (mayCome && this.#amendments.named(edited) === undefined) return;
     if (this.draftAbout.get()?.isDeleted !== false) this.#draft.endEdit();
   }
 
-  async #isApplied({ id }: Stamp): Promise<boolean> {
+  /** By its entry, or in a part of a snapshot, which counts as applied before it is here. */
+  async #mayCome({ id }: Stamp): Promise<boolean> {
     const { device, tag } = this.#options.core;
     const { vector } = await device.store.applied(tag);
-    return id.seq <= (vector.get(id.replica) ?? 0);
+    if (id.seq > (vector.get(id.replica) ?? 0)) return true;
+    return (await device.models.pending(tag)).some(({ document }) => document === this.id);
   }
 
   /** One that stands in the window is known at once. */
@@ -499,6 +504,8 @@ export class LiveChannel implements OpenChannel {
   /** A leader that died told nobody of its last application, or a snapshot has brought any number. */
   async #readNewest(): Promise<void> {
     const { core, channel } = this.#options;
+    const shown = this.#window.rows.flatMap(({ stored }) => stored ?? []);
+    for (const { id } of await this.#amendments.vanished(shown)) await this.#gone(id);
     const page = await core.device.models.messagesBefore(core.tag, channel, undefined, applyMax);
     const holeTo =
       page.pending && (await core.device.models.pendingTo(core.tag, channel, page.pending));
@@ -523,7 +530,7 @@ export class LiveChannel implements OpenChannel {
   #readAmendments(): void {
     const { troubles } = this.#options.core.device;
     const shown = this.#window.rows.flatMap(({ stored }) => stored ?? []);
-    Promise.all([this.#amendments.read(shown), this.#amendments.readPins()]).catch(
+    Promise.all([this.#amendments.readAgain(shown), this.#amendments.readPins()]).catch(
       (error: unknown) => troubles.storage(`channel ${this.id}`, error),
     );
   }

@@ -3,7 +3,13 @@
  * always comes later than what it answers, so going through the channel once finds them.
  */
 import { orderKey } from "@skein/shared/chat/order-key.ts";
-import { compareStamps, type Delivered, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
+import {
+  compareStamps,
+  type Delivered,
+  keyOfId,
+  type OpId,
+  type Stamp,
+} from "@skein/shared/crdt/crdt.ts";
 import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
@@ -84,12 +90,7 @@ export class LiveThread implements OpenThread {
         if (this.#early === undefined) this.#applied(ours);
         else this.#early.push(...ours);
       }),
-      core.onHollow.on(({ replica, seq }) => {
-        const isGone = ({ stored }: WindowRow) =>
-          stored?.id.replica === replica && stored.id.seq === seq;
-        this.#rows.set(this.#rows.get().filter((row) => !isGone(row)));
-        this.#amendments.remove(replica, seq);
-      }),
+      core.onHollow.on((entry) => this.#gone(entry)),
       // Their names stay, and so they come again.
       core.onAnew.on(() => {
         this.#rows.set([]);
@@ -112,8 +113,17 @@ export class LiveThread implements OpenThread {
     this.#undo();
   }
 
+  #gone({ replica, seq }: Pick<OpId, "replica" | "seq">): void {
+    const isGone = ({ stored }: WindowRow) =>
+      stored?.id.replica === replica && stored.id.seq === seq;
+    this.#rows.set(this.#rows.get().filter((row) => !isGone(row)));
+    this.#amendments.remove(replica, seq);
+  }
+
   /** Any of its messages may have disappeared since, also the one by which it was opened. */
   async #beginAgain(opened: string): Promise<void> {
+    // All of its messages are known by name.
+    for (const { id } of await this.#amendments.vanished([])) this.#gone(id);
     const known = this.#rows.get().flatMap(({ key }) => this.nameOf(key) ?? []);
     for (const message of [...known, opened]) if (await this.#begin(message)) return;
   }
