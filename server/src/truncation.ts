@@ -36,8 +36,20 @@ export async function takeOrder(
   if (parsed === undefined || isMalformed(parsed)) return refused("foreign", "no such space");
   const order = await verifyTruncation(suite, space, parsed.adminKey, bytes);
   if (isRefusal(order)) return order;
-  const kept = await store.putOrder(space, { number: order.number, bytes, dueMs });
+  const put = () => store.putOrder(space, { number: order.number, bytes, dueMs });
+  let kept = await put();
+  // Nobody is left to give the last order again, and it covers all that the one which waits does.
+  if (kept.number < order.number && isLast(bytes) && !isLast(kept.bytes)) {
+    await store.orderDone(space, kept.number);
+    kept = await put();
+  }
   return equalBytes(kept.bytes, bytes) ? order.bases : [];
+}
+
+/** Of a space that is deleted for everybody: no snapshot stands for it (docs/protocol.md section 10.5). */
+function isLast(order: Uint8Array): boolean {
+  const parsed = parseTruncation(order);
+  return !isMalformed(parsed) && parsed.snapshot.every((byte) => byte === 0);
 }
 
 /**

@@ -566,7 +566,7 @@ async function withBen() {
     ben.browser.online.set(true);
     return untilKept(ben.space, space);
   };
-  return { space, ben, general, sayMany, publish, comeBack };
+  return { ana, space, ben, general, sayMany, publish, comeBack };
 }
 
 /** Once it is committed. */
@@ -665,4 +665,25 @@ it("keeps an edit that was begun while its message is still to come", async () =
   withheld.mockRestore();
   await expect.poll(() => again.draftAbout.get()?.text, eventually).toBe("Plums");
   expect(again.draft.get().edit).toEqual(edit);
+}, 90_000);
+
+it("is kept at the relay by a member who has only confirmed it, while its author is away", async () => {
+  const { ana, space, ben, general } = await withBen();
+  // So that he does not make one of his own.
+  ben.tab.close();
+  world.snapshots = { ...eager, publishEntries: 1_000_000, worthEntries: 1_000_000 };
+  for (let number = 0; number < 70; number++) await general.post(`plum ${number}`);
+  await vi.waitFor(() => expect(published(space)).toHaveLength(1), eventually);
+  await vi.waitFor(() => expect(space.sync.get().equal).toBe(true), eventually);
+  const relay = world.relayAt("http://relay.test")!;
+  ana.close();
+  world.aheadMs += 20 * 86_400_000;
+  const asked = vi.spyOn(relay.store, "keepBlobs");
+  const his = spaceOf(await ben.browser.tab(), space.tag);
+  await vi.waitFor(() => {
+    world.aheadMs += 1_000;
+    his.syncNow();
+    expect(asked).toHaveResolved();
+  }, eventually);
+  expect(await relay.store.sweepBlobs(world.env.clock.now() + 29 * 86_400_000, 100)).toBe(0);
 }, 90_000);

@@ -80,6 +80,7 @@ it("a device that stays connected looks again by itself", async () => {
     core: ana.space.core,
     sessions: () => [],
     isAtRest: () => true,
+    renewMore: () => Promise.resolve(true),
     onChanged: () => {},
   });
   onTestFinished(() => files.close());

@@ -1,7 +1,10 @@
 /** Parting with a space: on all devices of a person, or on one. */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import { encodeTruncation } from "@skein/shared/log/truncation.ts";
 import { PersonalSettings } from "@skein/client/runtime/settings.ts";
 import {
+  another,
   arrive,
   eventually,
   inviteFrom,
@@ -13,7 +16,7 @@ import {
   untilMembers,
   untilNewKeys,
 } from "../support/app-people.ts";
-import { AppWorld, type RelayHost, type Tab } from "../support/app-world.ts";
+import { AppWorld, ObjectSocket, type RelayHost, type Tab } from "../support/app-world.ts";
 import { alsoOn, linked } from "../support/second-device.ts";
 
 let world: AppWorld;
@@ -310,7 +313,6 @@ it("an owner deletes a space for everybody, who are told before, and the relay l
   const [ana, ben] = await talking(world, "Ana", "Ben");
   await ben.channel.post("The plums are mine");
   const ending = ({ space }: typeof ana) => space.ending.get();
-  const dayMs = 86_400_000;
   // Nobody but an owner can say so.
   await ben.space.setEnding(true);
   await ana.space.setEnding(true);
@@ -333,4 +335,49 @@ it("an owner deletes a space for everybody, who are told before, and the relay l
   }
   const orders = await relay.store.dueOrders(Date.now() + world.aheadMs + 365 * dayMs, 10);
   expect(orders.some(({ space }) => space === ana.space.tag)).toBe(true);
+});
+
+it("a deletion that was stopped while a device was away does not happen there", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.space.setEnding(true);
+  await vi.waitFor(() => expect(ben.space.ending.get()).toBeDefined(), eventually);
+  ben.tab.close();
+  await ana.space.setEnding(false);
+  await ana.channel.post("We stay");
+  await vi.waitFor(() => expect(ana.space.core.pending).toBe(0), eventually);
+  await ana.space.core.untilSent(ana.space.core.head.get());
+  ana.tab.close();
+  world.aheadMs += 8 * dayMs;
+  // For a moment it is connected, and has not heard what it lacks.
+  const deliver = Reflect.get(ObjectSocket.prototype, "deliver");
+  const far = vi.spyOn(ObjectSocket.prototype, "deliver").mockImplementation(function (
+    this: ObjectSocket,
+    frame,
+  ) {
+    setTimeout(() => deliver.call(this, frame), 80);
+  });
+  onTestFinished(() => far.mockRestore());
+  const back = await another(ben);
+  await vi.waitFor(() => expect(textsIn(back.channel)).toEqual(["We stay"]), eventually);
+  await pause();
+  expect(spaces(back.tab)).toEqual(["Garden"]);
+});
+
+it("the order to let go of a deleted space takes the place of one for a snapshot that waits", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { tag } = ana.space;
+  await ana.space.setEnding(true);
+  await ana.space.core.untilSent(ana.space.core.head.get());
+  const statement = { suite: ana.space.core.device.suite.id, space: tag, number: 1, rows: [] };
+  const bytes = encodeTruncation({
+    ...statement,
+    snapshot: new Uint8Array(32).fill(7),
+    signature: new Uint8Array(64),
+  });
+  await relay.store.putOrder(tag, { number: 1, bytes, dueMs: Date.now() + 30 * dayMs });
+  world.aheadMs += 8 * dayMs;
+  ana.tab.app.connectNow();
+  await vi.waitFor(() => expect(spaces(ana.tab)).toEqual([]), eventually);
+  const [due] = await relay.store.dueOrders(world.env.clock.now() + 365 * dayMs, 10);
+  expect(due?.order.number).toBeGreaterThan(1);
 });

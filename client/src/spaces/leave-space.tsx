@@ -67,8 +67,9 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
               {losesUnsent
                 ? `You may only read here now, so ${counted(lost, "change")} of yours cannot be sent, and will be lost.`
                 : "What you wrote here is sent first; until then it stays."}{" "}
-              You can open the space on this device again, from the list of spaces, for as long as a
-              relay or another device has it.
+              You can open the space on this device again, from the list of spaces, for as long as
+              another device has it. If it is on no device that comes online, the relay lets go of
+              its files after four weeks, and in a large space of its history too.
             </p>
           </div>
           <Button
@@ -109,7 +110,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
                 Everyone is told now, and their devices let go of it in seven days. Until then any
                 owner can stop it, and people can export what they want to keep. The relay deletes
                 its sealed copy some weeks later. What somebody has copied, or has on a device that
-                never comes back online, nobody can delete.
+                stays away for more than five weeks, nobody can delete.
               </p>
             </div>
             <Button look="danger" isDisabled={busy !== undefined} onPress={end}>

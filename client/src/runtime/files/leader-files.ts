@@ -50,6 +50,8 @@ export interface LeaderFilesOptions {
   readonly sessions: () => Iterable<Session>;
   /** Whether all that is held is applied, as far as it can be. */
   readonly isAtRest: () => boolean;
+  /** What else of the space lies at the relay under a lease, with the files. False if that is to be done again. */
+  readonly renewMore: (relay: Session) => Promise<boolean>;
   readonly onChanged: () => void;
 }
 
@@ -274,7 +276,7 @@ export class LeaderFiles implements Sleeper {
    * every four weeks; and who has one that a relay has lost brings it again.
    */
   async #renew(): Promise<void> {
-    const { core, sessions, isAtRest, onChanged } = this.#options;
+    const { core, sessions, isAtRest, renewMore, onChanged } = this.#options;
     const { clock } = core.device.env;
     const name = renewalOf(core);
     // Either way: the clock may have been set back.
@@ -287,8 +289,9 @@ export class LeaderFiles implements Sleeper {
     for await (const files of this.#allFiles()) {
       if (!(await this.#renewAll(relay, files))) return;
     }
+    const isDone = !this.#closed && (await renewMore(relay)) && knowsAll;
     if (this.#closed) return;
-    if (knowsAll) return void (await this.#renewals.update(name, () => clock.now()));
+    if (isDone) return void (await this.#renewals.update(name, () => clock.now()));
     this.#renewWithin(this.#renewAgainMs);
     this.#renewAgainMs *= 2;
     // It wants to be called at another time now.

@@ -32,8 +32,11 @@ export class Ending {
   readonly #undo: (() => void)[];
   readonly #look = new Soon(() => {
     const { troubles } = this.#core.device;
-    this.#read().then(
-      () => troubles.storage("ending", undefined),
+    readEnding(this.#core).then(
+      (ending) => {
+        this.state.set(ending);
+        troubles.storage("ending", undefined);
+      },
       (error: unknown) => troubles.storage("ending", error),
     );
   });
@@ -54,30 +57,31 @@ export class Ending {
   close(): void {
     for (const undo of this.#undo) undo();
   }
+}
 
-  async #read(): Promise<void> {
-    const { device, tag, documents, membership } = this.#core;
-    const { members, memberByReplica } = membership.get();
-    const isOwners = (replica: Parameters<typeof memberByReplica.get>[0]) => {
-      const member = members.get(memberByReplica.get(replica) ?? ("" as never));
-      return member?.role === "owner" && member.removedBy === undefined;
-    };
-    const said = (await device.models.operations(tag, documents.settings)).flatMap((each) => {
-      const setting = understandSetting(each);
-      const isIt = setting.kind === "known" && setting.op.key === key && isOwners(each.id.replica);
-      return isIt ? [{ ...each, value: setting.op.value }] : [];
-    });
-    const last = said.toSorted(compareStamps).at(-1);
-    const atMs = last?.value && decode(last.value, readEnd);
-    if (last === undefined || atMs === undefined || isMalformed(atMs)) {
-      return this.state.set(undefined);
-    }
-    const by = memberByReplica.get(last.id.replica);
-    this.state.set({
-      by: by === undefined ? "" : this.#core.nameOf(by),
-      atMs: shownMs(Math.max(atMs, last.appliedAtMs + toldForMs)),
-    });
+/** As the database has it now; undefined if the space goes on. */
+export async function readEnding(core: SpaceCore): Promise<SpaceEnding | undefined> {
+  const { device, tag, documents, membership } = core;
+  const { members, memberByReplica } = membership.get();
+  const isOwners = (replica: Parameters<typeof memberByReplica.get>[0]) => {
+    const member = members.get(memberByReplica.get(replica) ?? ("" as never));
+    return member?.role === "owner" && member.removedBy === undefined;
+  };
+  const said = (await device.models.operations(tag, documents.settings)).flatMap((each) => {
+    const setting = understandSetting(each);
+    const isIt = setting.kind === "known" && setting.op.key === key && isOwners(each.id.replica);
+    return isIt ? [{ ...each, value: setting.op.value }] : [];
+  });
+  const last = said.toSorted(compareStamps).at(-1);
+  const atMs = last?.value && decode(last.value, readEnd);
+  if (last === undefined || atMs === undefined || isMalformed(atMs)) {
+    return undefined;
   }
+  const by = memberByReplica.get(last.id.replica);
+  return {
+    by: by === undefined ? "" : core.nameOf(by),
+    atMs: shownMs(Math.max(atMs, last.appliedAtMs + toldForMs)),
+  };
 }
 
 function readEnd(reader: Parameters<Parameters<typeof decode>[1]>[0]): number {

@@ -310,6 +310,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       core,
       sessions: () => this.replica.exchange.sessions,
       isAtRest: () => this.replica.isAtRest,
+      renewMore: (relay) => this.#snapshots.keeper.renewOffered(relay),
       onChanged: () => host.onChanged(),
     });
     this.#expiry = new LeaderExpiry({
@@ -423,6 +424,15 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
 
   get #hasRelay(): boolean {
     return [...this.replica.exchange.sessions].some(({ withRelay }) => withRelay);
+  }
+
+  /** Whether that party has said what it holds, and all of it that counts is applied here. */
+  hasAllOf(session: Session): boolean {
+    return (
+      session.isFollowing &&
+      session.missing + this.#backlog().missing === 0 &&
+      this.replica.isAtRest
+    );
   }
 
   status(network: Network, peers: PeerFacts): SpaceStatus {

@@ -22,6 +22,7 @@ import { Asking } from "../invites/asked.ts";
 import { FrontDesk } from "../invites/front-desk.ts";
 import { makeCode, takeCode } from "../peers/hand-codes.ts";
 import { shownKeys } from "../keys/key-record.ts";
+import { readEnding } from "../spaces/ending.ts";
 import { LeaderSpace, type LeaderSpaceHost } from "../spaces/leader-space.ts";
 import { DeviceSettingsRecord } from "../device-settings.ts";
 import { Cell, Events, type Observable, sameValue, Soon } from "../observable.ts";
@@ -274,6 +275,19 @@ export class Leader {
     );
     if (answer.kind === "refused") return answer;
     return { kind: "done", relay };
+  }
+
+  /**
+   * Whether the time has come for a space that an owner deletes, by all that its relay has: it may have been stopped
+   * while this device was away. What views were told is a moment behind, and nobody can take a leaving back.
+   */
+  async isToEnd(tag: SpaceTag): Promise<boolean> {
+    const [space, relay] = [this.#spaces.get(tag), this.#transport.session(tag)];
+    if (space === undefined || relay === undefined || !space.hasAllOf(relay)) return false;
+    const { device } = space.core;
+    const coming = await device.models.pending(tag);
+    const ending = await readEnding(space.core);
+    return coming.length === 0 && ending !== undefined && device.env.clock.now() >= ending.atMs;
   }
 
   /** False if the space's relay could not be told: it is tried again. */

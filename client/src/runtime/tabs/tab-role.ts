@@ -87,12 +87,10 @@ export class TabRole {
     if (leader === undefined || this.#isEnding) return;
     this.#isEnding = true;
     try {
-      for (const { tag, within, ending, core, sync } of this.#spaces.all.get()) {
+      for (const { tag, within, ending, core } of this.#spaces.all.get()) {
         const { atMs = Number.POSITIVE_INFINITY } = ending.get() ?? {};
-        const { network, missing } = sync.get();
-        const isLevel = network.kind === "connected" && missing === 0;
         const isOver = within !== undefined || core.record.get().left !== undefined;
-        if (isOver || !isLevel || env.clock.now() < atMs) continue;
+        if (isOver || env.clock.now() < atMs || !(await leader.isToEnd(tag))) continue;
         const inner = this.#spaces.all.get().filter((each) => each.within === tag);
         for (const each of inner) await leader.end(each.tag);
         if (await leader.end(tag)) await this.#spaces.part(tag, "leave");

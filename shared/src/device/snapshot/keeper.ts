@@ -168,6 +168,11 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     this.#options.host.onChanged();
   }
 
+  /** See `Upkeep`. */
+  renewOffered(relay: Session): Promise<boolean> {
+    return this.#upkeep.renewOffered(relay);
+  }
+
   wakeAtMs(): number {
     return this.phase === "settled" ? this.#upkeep.wakeAtMs() : this.#arrival.wakeAtMs();
   }

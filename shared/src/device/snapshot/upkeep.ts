@@ -588,6 +588,23 @@ export class Upkeep {
     return true;
   }
 
+  /**
+   * The snapshot by which somebody would come in, whoever made it: its author may stay away for longer than a lease,
+   * while the relay has let go of the entries. Its pieces need not be here. False if the relay did not answer.
+   */
+  async renewOffered(relay: Session): Promise<boolean> {
+    const offer = this.#offers().find((each) => !this.#useless.has(offerKey(each)));
+    const manifest = offer && (await this.#options.source.manifest(offer));
+    if (offer === undefined || manifest === undefined || manifest === "void")
+      return !relay.isClosed;
+    const ids = [...new Set([...offer.root.chunks, ...blobsOf(manifest)])];
+    for (let at = 0; at < ids.length; at += limits.blobsMax) {
+      const blobs = ids.slice(at, at + limits.blobsMax);
+      if ((await relay.askForBlob({ type: "keep", blobs })).type !== "lacking") return false;
+    }
+    return true;
+  }
+
   async #order(): Promise<boolean> {
     const { host, source } = this.#options;
     const offer = this.#confirmed();
