@@ -106,3 +106,21 @@ it("a request is declined, taken back, or over with its link, and every owner se
   ben.app.connectNow();
   await vi.waitFor(() => expect(states(ben)).toEqual(["closed"]), eventually);
 });
+
+it.each([
+  ["the link was revoked since", 2],
+  ["a month has passed", 31 * 24],
+])("who was let in while they were away comes in, though %s", async (_, hours) => {
+  const [ana] = await together(world, "Ana");
+  const link = await askingLink(ana.space);
+  const { browser, tab: ben } = await arrive(world, "Ben");
+  await ben.app.ask(link);
+  await vi.waitFor(() => expect(states(ben)).toEqual(["waiting"]), eventually);
+  ben.close();
+  const asker = await vi.waitUntil(() => ana.space.askers.get()[0], eventually);
+  expect(await ana.space.answerAsker(asker.id, true)).toBe(true);
+  if (hours === 2) await ana.space.revokeInvite(ana.space.invites.get()[0]?.id ?? "");
+  world.aheadMs += hours * 3_600_000;
+  const { app } = await browser.tab();
+  await vi.waitFor(() => expect(app.spaces.get()).toHaveLength(1), eventually);
+});

@@ -26,7 +26,8 @@ const lives = [
   { value: "day", label: "1 day", ms: 24 * hourMs },
   { value: "week", label: "7 days", ms: 7 * 24 * hourMs },
   { value: "month", label: "30 days", ms: 30 * 24 * hourMs },
-  { value: "never", label: "Never", ms: undefined },
+  // A relay keeps none for longer.
+  { value: "year", label: "1 year", ms: 365 * 24 * hourMs },
 ] as const;
 const uses = [
   { value: "1", label: "Once", count: 1 },

@@ -11,6 +11,7 @@ import type { Env } from "@skein/shared/env.ts";
 import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
+import type { VersionRow } from "@skein/shared/protocol/messages.ts";
 import type { NewSpace } from "@skein/shared/space/new-space.ts";
 import { noShelf } from "@skein/shared/sync/blob-line.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
@@ -36,6 +37,9 @@ export class Anteroom {
   readonly #effects: Effects;
   readonly #exchange: Exchange;
   #isRead = false;
+  /** What a relay has said to hold, and whether it has said all. */
+  readonly #listed = new Map<string, VersionRow>();
+  #isListed = false;
   /** Of others and of this party, the newest of each, by name and replica. */
   readonly #registers = new Map<string, StoredRegister>();
 
@@ -67,7 +71,13 @@ export class Anteroom {
           onChanged();
         },
         onCompared: onChanged,
-        onListed: (session, { kind }) => {
+        onListed: (session, listed) => {
+          const { kind } = listed;
+          if (kind === "versions") for (const row of listed.rows) this.#listed.set(keyOf(row), row);
+          this.#isListed ||=
+            kind === "versions"
+              ? listed.isComplete
+              : kind === "equal" && listed.what === "versions";
           // What they lack goes out in this very moment.
           if (kind !== "heads") queueMicrotask(() => this.#askWhetherRead(session));
         },
@@ -87,6 +97,16 @@ export class Anteroom {
   /** A relay has got all that this party has left here. */
   get isRead(): boolean {
     return this.#isRead;
+  }
+
+  /** Whether `read` has all that a relay held under that topic when this party came. */
+  async hasAll(topic: string): Promise<boolean> {
+    const name = await this.#sealer.keyring.registerName(topic);
+    const isHere = (row: VersionRow) =>
+      (this.#registers.get(keyOf(row))?.number ?? -1) >= row.number;
+    return (
+      this.#isListed && [...this.#listed.values()].every((row) => row.name !== name || isHere(row))
+    );
   }
 
   #askWhetherRead(session: Session): void {

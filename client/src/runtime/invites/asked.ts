@@ -178,6 +178,8 @@ export class Asking {
     const { device, enter } = this.#options;
     const { asked, room, answerSecret } = waiting;
     const place = { anteroom: room.access.tag, asker: room.replica };
+    // Asked first: an answer may come while the others are read.
+    const isHeard = await room.hasAll(answerTopic(room.replica));
     for (const { plain } of await room.read(answerTopic(room.replica))) {
       const answer = await openAnswer(device.suite, place, answerSecret, plain);
       if (answer === undefined) continue;
@@ -189,7 +191,8 @@ export class Asking {
       await personal.set(key, "");
       return;
     }
-    await this.#readLink(personal, key, asked);
+    // Who was let in while they were away comes in, whatever has become of the link.
+    if (isHeard) await this.#readLink(personal, key, asked);
   }
 
   /** It may have been revoked, or lead elsewhere. */
