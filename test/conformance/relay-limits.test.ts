@@ -292,7 +292,8 @@ describe("a connection", () => {
     client.push(space, replica, runs[0]);
     await expect.poll(() => running.sockets.pausedCount, { interval: 1 }).toBe(1);
     expect(await client.store(space, replica, runs[1])).toBe(2);
-    expect(running.sockets.pausedCount).toBe(0);
+    // That frame was read when the debt was just paid, and may owe a millisecond itself.
+    await expect.poll(() => running.sockets.pausedCount, { interval: 1 }).toBe(0);
   });
 
   test("with a frame beyond 256 KiB is ended by the WebSocket's own code", async () => {
