@@ -124,3 +124,21 @@ it.each([
   const { app } = await browser.tab();
   await vi.waitFor(() => expect(app.spaces.get()).toHaveLength(1), eventually);
 });
+
+it("who was let in while their open page had no network is not given up on a month later", async () => {
+  const [ana] = await together(world, "Ana");
+  const link = await askingLink(ana.space);
+  const { browser, tab: ben } = await arrive(world, "Ben");
+  await ben.app.ask(link);
+  await vi.waitFor(() => expect(states(ben)).toEqual(["waiting"]), eventually);
+  browser.online.set(false);
+  const asker = await vi.waitUntil(() => ana.space.askers.get()[0], eventually);
+  expect(await ana.space.answerAsker(asker.id, true)).toBe(true);
+  world.aheadMs += 31 * 24 * 3_600_000;
+  // Whatever is set makes the device look at its requests.
+  await ben.app.setSetting("theme", "dark");
+  await new Promise((done) => setTimeout(done, 500));
+  expect(states(ben)).toEqual(["waiting"]);
+  browser.online.set(true);
+  await vi.waitFor(() => expect(ben.app.spaces.get()).toHaveLength(1), eventually);
+});

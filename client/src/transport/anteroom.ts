@@ -80,6 +80,7 @@ export class Anteroom {
               : kind === "equal" && listed.what === "versions";
           // What they lack goes out in this very moment.
           if (kind !== "heads") queueMicrotask(() => this.#askWhetherRead(session));
+          if (this.#isListed) onChanged();
         },
       },
     });
@@ -99,7 +100,7 @@ export class Anteroom {
     return this.#isRead;
   }
 
-  /** Whether `read` has all that a relay held under that topic when this party came. */
+  /** Whether `read` has all that a relay held under that topic when it said what it holds. */
   async hasAll(topic: string): Promise<boolean> {
     const name = await this.#sealer.keyring.registerName(topic);
     const isHere = (row: VersionRow) =>
@@ -107,6 +108,12 @@ export class Anteroom {
     return (
       this.#isListed && [...this.#listed.values()].every((row) => row.name !== name || isHere(row))
     );
+  }
+
+  /** Only what a relay says from now on counts for `hasAll`. */
+  forgetListed(): void {
+    this.#listed.clear();
+    this.#isListed = false;
   }
 
   #askWhetherRead(session: Session): void {

@@ -285,7 +285,10 @@ export class LeaderFiles implements Sleeper {
     if (relay === undefined) return;
     // Entries, and parts of a snapshot, that are still to come may have files too.
     const knowsAll =
-      relay.equal && isAtRest() && (await core.device.models.pending(core.tag)).length === 0;
+      relay.isFollowing &&
+      relay.missing === 0 &&
+      isAtRest() &&
+      (await core.device.models.pending(core.tag)).length === 0;
     for await (const files of this.#allFiles()) {
       if (!(await this.#renewAll(relay, files))) return;
     }

@@ -17,7 +17,7 @@ import {
 import { formatInviteLink, inviteCodeHash } from "@skein/shared/space/invite-link.ts";
 import { seedBytes } from "@skein/shared/crypto/access-keys.ts";
 import { Anteroom } from "../../transport/anteroom.ts";
-import { relayOrigin } from "../../transport/address.ts";
+import { type RelayOrigin, relayOrigin } from "../../transport/address.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
 import type { InviteRefusal } from "../api/invites.ts";
 import { allAsked } from "./asked-rows.ts";
@@ -57,6 +57,9 @@ interface Waiting {
   readonly asked: Asked;
   readonly room: Anteroom;
   readonly answerSecret: Uint8Array;
+  readonly relay: RelayOrigin;
+  /** Nobody will answer any more; whether somebody has, the relay is asked once more. */
+  isClosing: boolean;
 }
 
 const lookEveryMs = 100;
@@ -166,7 +169,7 @@ export class Asking {
     if (request === undefined) return undefined;
     // Under the time of when it was asked: each device of the person says the same once.
     await room.put(requestTopic, request, asked.atMs);
-    const waiting = { asked, room, answerSecret };
+    const waiting = { asked, room, answerSecret, relay, isClosing: false };
     this.#waiting.set(key, waiting);
     // One that was taken back a moment ago may be there still.
     transport.remove(space.tag);
@@ -179,7 +182,7 @@ export class Asking {
     const { asked, room, answerSecret } = waiting;
     const place = { anteroom: room.access.tag, asker: room.replica };
     // Asked first: an answer may come while the others are read.
-    const isHeard = await room.hasAll(answerTopic(room.replica));
+    const isOver = waiting.isClosing && (await room.hasAll(answerTopic(room.replica)));
     for (const { plain } of await room.read(answerTopic(room.replica))) {
       const answer = await openAnswer(device.suite, place, answerSecret, plain);
       if (answer === undefined) continue;
@@ -191,21 +194,35 @@ export class Asking {
       await personal.set(key, "");
       return;
     }
-    // Who was let in while they were away comes in, whatever has become of the link.
-    if (isHeard) await this.#readLink(personal, key, asked);
+    if (isOver) await this.#end(personal, key, asked, "closed");
+    else if (!waiting.isClosing) await this.#readLink(personal, key, waiting);
+  }
+
+  /**
+   * Who was let in while they were away comes in, whatever has become of the link. By a new session: the one that
+   * there is may have died in their sleep.
+   */
+  #beginClosing(waiting: Waiting): void {
+    const { transport } = this.#options;
+    const { room, relay } = waiting;
+    waiting.isClosing = true;
+    transport.remove(room.access.tag);
+    room.forgetListed();
+    transport.add(room.access, [relay]);
   }
 
   /** It may have been revoked, or lead elsewhere. */
-  async #readLink(personal: PersonalSettings, key: string, asked: Asked): Promise<void> {
+  async #readLink(personal: PersonalSettings, key: string, waiting: Waiting): Promise<void> {
     const { device } = this.#options;
+    const { asked } = waiting;
     const now = device.env.clock.now();
-    if (now > asked.atMs + requestLifeMs) return this.#end(personal, key, asked, "closed");
+    if (now > asked.atMs + requestLifeMs) return this.#beginClosing(waiting);
     const readAtMs = this.#readAtMs.get(key) ?? asked.atMs;
     if (now < readAtMs + readLinkEveryMs) return;
     this.#readAtMs.set(key, now);
     const found = await findInvite(device, [], formatInviteLink(asked.relay, asked.token));
     if (!("preview" in found)) {
-      if (found.reason === "unknown or revoked") await this.#end(personal, key, asked, "closed");
+      if (found.reason === "unknown or revoked") this.#beginClosing(waiting);
       return;
     }
     const { asking } = found;

@@ -139,6 +139,8 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   readonly #expiry: LeaderExpiry;
   readonly #files: LeaderFiles;
   readonly #snapshots: LeaderSnapshots;
+  /** Applications that the space of this tab, and its members, have not taken in yet. */
+  #telling = 0;
   readonly #host: LeaderSpaceHost;
   readonly #noticeName: RegisterName;
   readonly #effects: Effects;
@@ -431,7 +433,8 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     return (
       session.isFollowing &&
       session.missing + this.#backlog().missing === 0 &&
-      this.replica.isAtRest
+      this.replica.isAtRest &&
+      this.#telling === 0
     );
   }
 
@@ -649,7 +652,9 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       entries: entries.map(withoutUpdates),
       state,
     });
-    this.#effects.start(core.applied(entries, state), () => this.onChanged());
+    this.#telling++;
+    const told = core.applied(entries, state).finally(() => this.#telling--);
+    this.#effects.start(told, () => this.onChanged());
   }
 
   onChanged(): void {

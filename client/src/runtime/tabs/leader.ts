@@ -285,7 +285,10 @@ export class Leader {
     const [space, relay] = [this.#spaces.get(tag), this.#transport.session(tag)];
     if (space === undefined || relay === undefined || !space.hasAllOf(relay)) return false;
     const { device } = space.core;
-    const coming = await device.models.pending(tag);
+    const { settings, membership } = space.core.documents;
+    const coming = (await device.models.pending(tag)).filter(
+      ({ document }) => document === settings || document === membership,
+    );
     const ending = await readEnding(space.core);
     return coming.length === 0 && ending !== undefined && device.env.clock.now() >= ending.atMs;
   }

@@ -589,20 +589,22 @@ export class Upkeep {
   }
 
   /**
-   * The snapshot by which somebody would come in, whoever made it: its author may stay away for longer than a lease,
-   * while the relay has let go of the entries. Its pieces need not be here. False if the relay did not answer.
+   * The snapshots by which somebody would come in, whoever made them: an author may stay away for longer than a lease,
+   * while the relay has let go of the entries. Their pieces need not be here. False if the relay did not answer.
    */
   async renewOffered(relay: Session): Promise<boolean> {
-    const offer = this.#offers().find((each) => !this.#useless.has(offerKey(each)));
-    const manifest = offer && (await this.#options.source.manifest(offer));
-    if (offer === undefined || manifest === undefined || manifest === "void")
-      return !relay.isClosed;
-    const ids = [...new Set([...offer.root.chunks, ...blobsOf(manifest)])];
-    for (let at = 0; at < ids.length; at += limits.blobsMax) {
-      const blobs = ids.slice(at, at + limits.blobsMax);
-      if ((await relay.askForBlob({ type: "keep", blobs })).type !== "lacking") return false;
+    let left = renewedOffersMax;
+    for (const offer of this.#offers()) {
+      const manifest = await this.#options.source.manifest(offer);
+      if (manifest === undefined || manifest === "void") continue;
+      const ids = [...new Set([...offer.root.chunks, ...blobsOf(manifest)])];
+      for (let at = 0; at < ids.length; at += limits.blobsMax) {
+        const blobs = ids.slice(at, at + limits.blobsMax);
+        if ((await relay.askForBlob({ type: "keep", blobs })).type !== "lacking") return false;
+      }
+      if (--left === 0) break;
     }
-    return true;
+    return !relay.isClosed;
   }
 
   async #order(): Promise<boolean> {
@@ -634,6 +636,9 @@ export class Upkeep {
     await shelf.sweep(needed);
   }
 }
+
+/** The best offer may name pieces that are nowhere: newcomers take the next one then. */
+const renewedOffersMax = 2;
 
 /** Nobody tells of time that somebody has to spare. */
 const lookEveryMsMin = 1_000;
