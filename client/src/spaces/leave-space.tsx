@@ -67,9 +67,9 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
               {losesUnsent
                 ? `You may only read here now, so ${counted(lost, "change")} of yours cannot be sent, and will be lost.`
                 : "What you wrote here is sent first; until then it stays."}{" "}
-              You can open the space on this device again, from the list of spaces, for as long as
-              another device has it. If it is on no device that comes online, the relay lets go of
-              its files after four weeks, and in a large space of its history too.
+              You can open the space on this device again, from the list of spaces, for as long as a
+              relay or another device has it. If it is on no device that comes online, the relay
+              lets go of its files after four weeks, and in a large space of its history too.
             </p>
           </div>
           <Button
