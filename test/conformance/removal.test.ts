@@ -298,6 +298,30 @@ it("an owner who is removed reads nothing of it while their keys still open the 
   await untilStored(ana);
 });
 
+it("nor where the relay goes away for a while just when it is to take the new keys", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.space.setRole(idOf(ben), "owner");
+  await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
+  await untilStored(ana);
+  const pause = (ms: number) => new Promise((done) => setTimeout(done, ms));
+  const put = relay.store.putRotation.bind(relay.store);
+  const putting = vi
+    .spyOn(relay.store, "putRotation")
+    .mockImplementationOnce(() => {
+      ana.browser.online.set(false);
+      return new Promise(() => {});
+    })
+    .mockImplementation((...change) => pause(500).then(() => put(...change)));
+  await ana.space.removeMember(idOf(ben));
+  await vi.waitFor(() => expect(putting).toHaveBeenCalled(), eventually);
+  // Longer than entries wait for the relay.
+  await pause(3_500);
+  ana.browser.online.set(true);
+  await vi.waitFor(() => expect(network(ben)).toBe("refused"), eventually);
+  expect(ben.space.core.membership.get().members.get(idOf(ben))?.hasLeft).toBe(false);
+  await untilStored(ana);
+}, 30_000);
+
 it("who was removed by a more senior owner does not come back by having removed them", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await removeEachOther(ana, ben);

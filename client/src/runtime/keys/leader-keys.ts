@@ -309,11 +309,14 @@ export class LeaderKeys {
 
   #release(): void {
     if (this.#relayFirst === undefined) return;
-    const { core } = this.#options;
+    const { core, hasRelay } = this.#options;
     const { timer, waiting } = this.#relayFirst;
     this.#relayFirst = undefined;
     clearTimeout(timer);
-    this.#wasFirst = hashOf(core.device.suite, core.record.get().certificates.at(-1));
+    // One that went away meanwhile has not had its turn.
+    if (hasRelay?.() === true) {
+      this.#wasFirst = hashOf(core.device.suite, core.record.get().certificates.at(-1));
+    }
     waiting.resolve();
   }
 
@@ -609,7 +612,10 @@ export class LeaderKeys {
     const by = { certificates: coming, admin: seeds.admin };
     const handed = { grants: epoch.grants, gone, older: [] };
     for (const order of await sealRotation(suite, env.random, core.tag, before, by, handed)) {
-      if ((await request({ type: "truncate", order })).kind === "refused") return;
+      if ((await request({ type: "truncate", order })).kind !== "refused") continue;
+      // It may be back before anybody has said that it was away, and entries wait for it only so long.
+      if (this.#options.hasRelay?.() !== true) this.#deliverAtMs = this.#now + soonMs;
+      return;
     }
     this.#deliverAtMs = 0;
     await core.changeRecord((record) => ({
