@@ -143,6 +143,48 @@ it("what never left is taken back for good, in every tab, and the rest goes out 
   await vi.waitFor(() => expect(again.space.sync.get()).toMatchObject({ equal: true }), eventually);
 });
 
+/** Ana wrote while alone. A second tab has read that for its outbox, and hears of it when `answer` is called. */
+async function whileAnotherTabReads() {
+  const [ana] = await talking(world, "Ana", "Ben");
+  const second = await another(ana);
+  await untilKept(ana.space, ana.space);
+  relay.stop();
+  await untilAlone(ana);
+  await waitsFor(second, []);
+  const { store } = second.space.core.device;
+  const read = store.read.bind(store);
+  const answer = Promise.withResolvers<void>();
+  let hasRead = false;
+  store.read = async (...asked) => {
+    const runs = await read(...asked);
+    hasRead = true;
+    await answer.promise;
+    return runs;
+  };
+  for (const words of ["one", "two"]) await ana.channel.post(words);
+  await waitsFor(ana, ["one", "two"]);
+  await vi.waitUntil(() => hasRead, eventually);
+  return { ana, second, answer: () => answer.resolve() };
+}
+
+it("what is taken back while another tab reads it does not stand in that tab's outbox", async () => {
+  const { ana, second, answer } = await whileAnotherTabReads();
+  await ana.space.takeBack(itemOf(ana, "one").key);
+  await shows(second, ["two"]);
+  answer();
+  await waitsFor(second, ["two"]);
+});
+
+it("nor does that tab offer to take back what went into a backup meanwhile", async () => {
+  const { ana, second, answer } = await whileAnotherTabReads();
+  const told = new Promise((done) => second.space.core.onBackedUp.on(done));
+  await ana.tab.app.backUp(cheap);
+  await told;
+  answer();
+  await waitsFor(second, ["one", "two"]);
+  expect(second.space.outbox.get().map(({ canTakeBack }) => canTakeBack)).toEqual([false, false]);
+});
+
 it("an edit that is taken back can be made again, unless a later one stands in its place", async () => {
   const [ana] = await talking(world, "Ana");
   const { channel, space } = ana;

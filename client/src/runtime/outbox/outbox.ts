@@ -47,6 +47,8 @@ export class Outbox {
   readonly #undo: (() => void)[];
   readonly #look: Soon;
   #looking = false;
+  /** What is being read may be from before it was taken back, or went into a backup. */
+  #isOvertaken = false;
   #closed = false;
   #clockMs: number | undefined;
   /** Entries up to this one are no news when they are read: they are from before this tab, or were read before. */
@@ -75,11 +77,14 @@ export class Outbox {
       }),
       core.onBackedUp.on(() => {
         this.#known.clear();
+        this.#isOvertaken = true;
         this.#oldTo = core.head.get();
         this.#look.ask();
       }),
       core.onHollow.on(({ replica, seq }) => {
-        if (replica !== core.log || !this.#known.has(seq)) return;
+        if (replica !== core.log || seq < this.#first) return;
+        this.#isOvertaken = true;
+        if (!this.#known.has(seq)) return;
         this.#known.set(seq, undefined);
         this.#tell();
       }),
@@ -127,10 +132,12 @@ export class Outbox {
 
   async #readMissing(): Promise<void> {
     const { device, tag } = this.#core;
-    const unhanded = await readUnhanded(device.kv, tag);
     for (let seq = this.#nextMissing(); seq !== undefined; seq = this.#nextMissing()) {
+      this.#isOvertaken = false;
       if (!this.#known.has(seq - 1)) this.#clockMs = await this.#clockBefore(seq);
       const opened = await this.#open(seq);
+      const unhanded = await readUnhanded(device.kv, tag);
+      if (this.#isOvertaken) continue;
       if (opened instanceof DamagedEntries) {
         const last = Math.max(seq, Math.min(opened.last, this.#core.head.get()));
         for (let at = seq; at <= last; at++) this.#known.set(at, this.#unreadable(at));
