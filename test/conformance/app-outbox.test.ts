@@ -147,10 +147,12 @@ it("what never left is taken back for good, in every tab, and the rest goes out 
 async function whileAnotherTabReads() {
   const [ana] = await talking(world, "Ana", "Ben");
   const second = await another(ana);
-  await untilKept(ana.space, ana.space);
+  await ana.space.core.untilSent(ana.space.core.head.get() + ana.space.core.pending);
+  for (const { space } of [ana, second]) {
+    await vi.waitFor(() => expect(space.sync.get().waiting).toBe(0), eventually);
+  }
   relay.stop();
   await untilAlone(ana);
-  await waitsFor(second, []);
   const { store } = second.space.core.device;
   const read = store.read.bind(store);
   const answer = Promise.withResolvers<void>();
@@ -173,6 +175,7 @@ it("what is taken back while another tab reads it does not stand in that tab's o
   await shows(second, ["two"]);
   answer();
   await waitsFor(second, ["two"]);
+  expect(second.space.sync.get().waiting).toBe(1);
 });
 
 it("nor does that tab offer to take back what went into a backup meanwhile", async () => {

@@ -129,15 +129,20 @@ export class ChannelPages {
   }
 
   #inTurn(read: () => Promise<void>): Promise<void> {
-    const { window, onChanged } = this.#options;
-    const done = this.#last
-      .then(() => {
-        window.beginReading();
-        return read();
-      })
-      .finally(() => window.endReading())
-      .then(onChanged);
+    const done = this.#last.then(() => this.#read(read)).then(this.#options.onChanged);
     this.#last = done.catch(() => {});
     return done;
+  }
+
+  async #read(read: () => Promise<void>): Promise<void> {
+    const { window } = this.#options;
+    for (let again = true; again;) {
+      window.beginReading();
+      try {
+        await read();
+      } finally {
+        again = window.endReading();
+      }
+    }
   }
 }

@@ -24,7 +24,7 @@ import type { Draft, Message, MessageInfo, OpenChannel, PostResult, Receipt } fr
 import { ChannelAmendments } from "./channel-amendments.ts";
 import { ChannelPages, firstPage } from "./channel-pages.ts";
 import { ChannelReceipts } from "../receipts/channel-receipts.ts";
-import { ChannelWindow, type WindowRow } from "./channel-window.ts";
+import { ChannelWindow, entryKey, type WindowRow } from "./channel-window.ts";
 import { isEditOf, KeptDraft } from "./draft.ts";
 import { FirstUnread, type Reading } from "../unread/first-unread.ts";
 import { Cell, derived, type Observable } from "../observable.ts";
@@ -503,6 +503,13 @@ export class LiveChannel implements OpenChannel {
 
   /** A leader that died told nobody of its last application, or a snapshot has brought any number. */
   async #readNewest(): Promise<void> {
+    const removed = new Set<string>();
+    const stop = this.#options.core.onHollow.on((entry) => void removed.add(entryKey(entry)));
+    await this.#addNewest(removed).finally(stop);
+  }
+
+  /** @param removed grows meanwhile: the page may be from before. */
+  async #addNewest(removed: ReadonlySet<string>): Promise<void> {
     const { core, channel } = this.#options;
     const shown = this.#window.rows.flatMap(({ stored }) => stored ?? []);
     for (const { id } of await this.#amendments.vanished(shown)) await this.#gone(id);
@@ -516,7 +523,9 @@ export class LiveChannel implements OpenChannel {
       return this.#readAmendments();
     }
     await this.#amendments.read(page.messages);
-    const news = page.messages.filter((message) => this.#window.add(message));
+    const news = page.messages.filter(
+      (message) => !removed.has(entryKey(message.id)) && this.#window.add(message),
+    );
     if (news.length > 0) this.#changed();
     this.#readAmendments();
   }
