@@ -6,7 +6,7 @@ import { farMessages } from "@skein/client/runtime/unread/far-messages.ts";
 import { levelKey, levelValue } from "@skein/client/runtime/unread/notify-settings.ts";
 import { newsIn } from "@skein/client/runtime/unread/new-messages.ts";
 import { Marking } from "@skein/client/unread/marking.ts";
-import { eventually, openGeneral, spaceOf, together, untilKept } from "../support/app-people.ts";
+import { eventually, openGeneral, postTogether, spaceOf, together, untilKept } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 
 let world: AppWorld;
@@ -99,7 +99,10 @@ describe("what is unread", () => {
   it("goes once a mention that was passed is seen, also where the channel was elsewhere meanwhile", async () => {
     const [ana, ben] = await together(world, "Ana", "Ben");
     const there = await openGeneral(ben.space);
-    await Promise.all(Array.from({ length: 450 }, (_, at) => there.post(`plum ${at}`)));
+    for (const from of [0, 150, 300]) {
+      const plums = Array.from({ length: 150 }, (_, at) => `plum ${from + at}`);
+      await postTogether({ ...ben, channel: there }, plums);
+    }
     await untilNews(ana.space, { count: 450 });
     const before = await openGeneral(ana.space);
     await before.markAllRead();

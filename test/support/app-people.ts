@@ -1,5 +1,6 @@
 /** People who share a space, each with a browser of their own (app-world.ts). */
 import { expect, vi } from "vitest";
+import { draftPost } from "@skein/shared/chat/post.ts";
 import { readUnhanded } from "@skein/shared/device/hollowing.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
@@ -96,7 +97,6 @@ export async function joined(tab: Tab, link: string): Promise<LiveSpace> {
   return spaceOf(tab, tag);
 }
 
-/** What is written from then on is for all of them. */
 /** So many certificates are there, and the relay has them: sessions change with them. */
 export const untilNewKeys = ({ core }: LiveSpace, count: number) =>
   vi.waitFor(() => {
@@ -104,6 +104,7 @@ export const untilNewKeys = ({ core }: LiveSpace, count: number) =>
     expect([certificates.length, undelivered, ahead]).toEqual([count, undefined, undefined]);
   }, eventually);
 
+/** What is written from then on is for all of them. */
 export const untilMembers = (space: Space, count: number) =>
   vi.waitFor(() => expect(space.members.get()).toHaveLength(count), eventually);
 
@@ -127,6 +128,20 @@ export function openGeneral(space: Space): Promise<OpenChannel> {
   const [first] = space.channels.get();
   if (first === undefined) throw new Error("no channel");
   return space.openChannel(first.id);
+}
+
+/** In one entry, so 255 at most: a signature and a commit for each of hundreds take a busy machine many seconds. */
+export async function postTogether(
+  { space: { core }, channel }: Talker,
+  texts: readonly string[],
+): Promise<void> {
+  const operations = texts.map((text) => {
+    const draft = draftPost(text, core.device.env.clock.now());
+    if (draft.kind === "refused") throw new Error(draft.reason);
+    return draft.operation;
+  });
+  const { head } = await core.append(channel.id, () => operations);
+  await core.untilApplied(head.to);
 }
 
 /** Messages of others are shown before they are on the disk, and gone again for who closes the tab in between. */
