@@ -6,7 +6,14 @@ import { farMessages } from "@skein/client/runtime/unread/far-messages.ts";
 import { levelKey, levelValue } from "@skein/client/runtime/unread/notify-settings.ts";
 import { newsIn } from "@skein/client/runtime/unread/new-messages.ts";
 import { Marking } from "@skein/client/unread/marking.ts";
-import { eventually, openGeneral, postTogether, spaceOf, together, untilKept } from "../support/app-people.ts";
+import {
+  eventually,
+  openGeneral,
+  postTogether,
+  spaceOf,
+  together,
+  untilKept,
+} from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 
 let world: AppWorld;

@@ -30,6 +30,14 @@ it("files are forgotten with the messages that are not shown any more", () => {
   expect(counts).toEqual([0, 1]);
 });
 
+it("files go with their entry, and another one under the same id has its own", () => {
+  const amendments = new ChannelAmendments({} as SpaceCore, "00000000000000c1" as DocumentId);
+  amendments.addFiles(filesOf(1, 1));
+  amendments.remove(replica, 1);
+  amendments.addFiles(filesOf(1, 2));
+  expect(amendments.filesOf({ id: idOf(1), lamport: 1 })).toHaveLength(2);
+});
+
 it("a message has no more files than anybody may send with it", () => {
   const amendments = new ChannelAmendments({} as SpaceCore, "00000000000000c1" as DocumentId);
   amendments.addFiles(filesOf(1, 200));

@@ -25,6 +25,7 @@ import {
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import { ChannelReads } from "./channel-reads.ts";
 import { Cell } from "../observable.ts";
 import type { SpaceCore } from "../spaces/space-core.ts";
 
@@ -49,6 +50,8 @@ export const pinsShownMax = 500;
 export class ChannelAmendments {
   /** Counts changes. */
   readonly version = new Cell(0);
+  /** Whoever reads more of the same channel runs that here too: they hear of `remove` and `beginAnew`. */
+  readonly reads = new ChannelReads();
   readonly #core: SpaceCore;
   readonly #channel: DocumentId;
   /** By the Lamport time of the message that is meant, then by their own names. */
@@ -217,7 +220,9 @@ export class ChannelAmendments {
 
   async readPins(): Promise<void> {
     const { models } = this.#core.device;
-    this.add(await models.pins(this.#core.tag, this.#channel));
+    await this.reads.run(async ({ stands }) => {
+      this.add((await models.pins(this.#core.tag, this.#channel)).filter(stands));
+    });
     await this.readNamed(this.#pinned);
   }
 
@@ -229,22 +234,18 @@ export class ChannelAmendments {
   /** Reads messages that may stand anywhere. Those that were not found are looked for again. */
   async readNamed(stamps: readonly Stamp[]): Promise<void> {
     const missing = stamps.filter((stamp) => this.named(stamp) === undefined);
-    await Promise.all(
-      missing.map(async (stamp) => {
-        const message = await this.find(stamp);
-        if (message !== undefined) await this.#readTimes(message.lamport, message.lamport);
-        // It may have come meanwhile.
-        this.#named.set(nameOfStamp(stamp), message ?? this.named(stamp));
-      }),
-    );
+    await Promise.all(missing.map((stamp) => this.#readByName(stamp)));
     if (missing.some((stamp) => this.named(stamp) !== undefined)) this.#changed();
   }
 
-  /** What an own entry said is taken back. */
+  /** What an entry said was taken back, or has disappeared. */
   remove(replica: ReplicaId, seq: number): void {
     const isOf = ({ id }: Stamp) => id.replica === replica && id.seq === seq;
+    const isNameOf = (name: string) => name.startsWith(`${replica}:${seq}:`);
+    this.reads.remove({ replica, seq });
+    for (const name of this.#files.keys()) if (isNameOf(name)) this.#files.delete(name);
     for (const answers of this.#answers.values()) {
-      for (const name of answers) if (name.startsWith(`${replica}:${seq}:`)) answers.delete(name);
+      for (const name of answers) if (isNameOf(name)) answers.delete(name);
     }
     for (const held of [this.#pins, ...this.#byTime.values()]) {
       for (const [name, amendment] of held) if (isOf(amendment)) held.delete(name);
@@ -257,6 +258,7 @@ export class ChannelAmendments {
 
   /** All is applied anew, and comes again as it is. */
   beginAnew(): void {
+    this.reads.beginAnew();
     this.#byTime.clear();
     this.#files.clear();
     this.#answers.clear();
@@ -277,14 +279,26 @@ export class ChannelAmendments {
     return undefined;
   }
 
-  async #readTimes(first: number, last: number): Promise<void> {
+  #readByName(stamp: Stamp): Promise<void> {
+    return this.reads.run(async ({ stands }) => {
+      const message = await this.find(stamp);
+      if (message !== undefined) await this.#readTimes(message.lamport, message.lamport);
+      if (!stands(message ?? stamp)) return;
+      // It may have come meanwhile.
+      this.#named.set(nameOfStamp(stamp), message ?? this.named(stamp));
+    });
+  }
+
+  #readTimes(first: number, last: number): Promise<void> {
     const { device, tag } = this.#core;
-    const [amendments, files] = await Promise.all([
-      device.models.amendments(tag, this.#channel, first, last),
-      device.models.files(tag, this.#channel, first, last),
-    ]);
-    this.add(amendments);
-    this.addFiles(files);
+    return this.reads.run(async ({ stands }) => {
+      const [amendments, files] = await Promise.all([
+        device.models.amendments(tag, this.#channel, first, last),
+        device.models.files(tag, this.#channel, first, last),
+      ]);
+      this.add(amendments.filter(stands));
+      this.addFiles(files.filter(stands));
+    });
   }
 
   #foldPins(): void {

@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { ChannelPages, type ChannelPagesOptions } from "./channel-pages.ts";
+import { ChannelReads } from "./channel-reads.ts";
 import { ChannelWindow } from "./channel-window.ts";
 
 const message = (lamport: number): Message => ({
@@ -9,22 +10,51 @@ const message = (lamport: number): Message => ({
   ...{ lamport, timeMs: lamport, text: `m${lamport}` },
 });
 
-it("what comes late to a place that is just being read is there afterwards", async () => {
-  const window = new ChannelWindow();
-  window.prepend({ messages: [message(5)], hasMore: true });
-  const models = {
-    async messagesBefore() {
-      const messages = [message(2), message(4)];
-      // Applied after the database has answered.
-      window.add(message(3));
-      return { messages, hasMore: false, pending: undefined };
-    },
+/** A window with m5. The database has m2 and m4 before it and m6 and m8 behind; `meanwhile` follows its answer. */
+function paging(meanwhile: (window: ChannelWindow, reads: ChannelReads) => void) {
+  const [window, reads] = [new ChannelWindow(), new ChannelReads()];
+  window.prepend({ messages: [message(5), message(6)], hasMore: true });
+  window.dropNewest(1);
+  const answer = (times: readonly number[]) => async () => {
+    meanwhile(window, reads);
+    return { messages: times.map(message), hasMore: false, pending: undefined };
   };
   const pages = new ChannelPages({
-    core: { device: { models } },
-    ...{ window, amendments: { read: async () => {} } },
+    core: { device: { models: { messagesBefore: answer([2, 4]), messagesFrom: answer([6, 8]) } } },
+    ...{ window, amendments: { reads, read: async () => {} } },
     ...{ onChanged() {}, onLeft() {}, onWanted() {} },
   } as unknown as ChannelPagesOptions);
+  return { pages, texts: () => window.rows.map(({ text }) => text) };
+}
+
+it("what comes late to a place that is just being read is there afterwards", async () => {
+  const { pages, texts } = paging((window) => window.add(message(3)));
   await pages.older();
-  expect(window.rows.map(({ text }) => text)).toEqual(["m2", "m3", "m4", "m5"]);
+  expect(texts()).toEqual(["m2", "m3", "m4", "m5"]);
+});
+
+it.each([
+  ["older", ["m4", "m5"]],
+  ["newer", ["m5", "m8"]],
+  ["newest", ["m4"]],
+] as const)("what has gone while %s messages were read is left out", async (way, left) => {
+  const { pages, texts } = paging((_, reads) => {
+    for (const time of [2, 6]) reads.remove(message(time).id);
+  });
+  await pages[way]();
+  expect(texts()).toEqual(left);
+});
+
+it("an id that has gone may be applied again at once, and is read again later", async () => {
+  let isFirst = true;
+  const { pages, texts } = paging((window, reads) => {
+    if (!isFirst) return;
+    reads.remove(message(2).id);
+    window.add({ ...message(2), text: "applied since" });
+  });
+  await pages.older();
+  expect(texts()).toEqual(["applied since", "m4", "m5"]);
+  isFirst = false;
+  await pages.newest();
+  expect(texts()).toEqual(["m2", "m4"]);
 });

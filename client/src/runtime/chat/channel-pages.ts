@@ -4,8 +4,10 @@
  */
 import type { OrderKey } from "@skein/shared/chat/order-key.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
+import type { MessagePage } from "@skein/shared/device/message-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelAmendments } from "./channel-amendments.ts";
+import type { Read } from "./channel-reads.ts";
 import type { ChannelWindow } from "./channel-window.ts";
 import { Cell } from "../observable.ts";
 import type { SpaceCore } from "../spaces/space-core.ts";
@@ -30,6 +32,12 @@ export interface ChannelPagesOptions {
   readonly onWanted: () => void;
 }
 
+/** Messages that stand side by side, oldest first, and how those of them that still stand get into the window. */
+interface Found {
+  readonly messages: readonly StoredMessage[];
+  readonly place: (standing: readonly StoredMessage[]) => void;
+}
+
 export class ChannelPages {
   /** What comes before the window is not on this device yet. */
   readonly olderComing = new Cell(false);
@@ -43,12 +51,16 @@ export class ChannelPages {
   older(limit = pageMessages): Promise<void> {
     const { window } = this.#options;
     return this.#inTurn(async () => {
-      if (!window.hasOlder) return;
+      if (!window.hasOlder) return undefined;
       this.#letGo((count) => window.dropNewest(count));
-      const page = await this.#before(window.oldest, limit);
-      await this.#amended(page.messages);
-      window.prepend(page);
-      this.#setComing(page.pending);
+      const { messages, hasMore, pending } = await this.#before(window.oldest, limit);
+      return {
+        messages,
+        place: (standing) => {
+          window.prepend({ messages: standing, hasMore });
+          this.#setComing(pending);
+        },
+      };
     });
   }
 
@@ -56,13 +68,18 @@ export class ChannelPages {
     const { window } = this.#options;
     return this.#inTurn(async () => {
       const { newest } = window;
-      if (!window.hasNewer || newest === undefined) return;
+      if (!window.hasNewer || newest === undefined) return undefined;
       this.#letGo((count) => window.dropOldest(count));
       // Behind that message, before any other.
-      const page = await this.#from(`${newest}\0` as OrderKey, pageMessages);
-      await this.#amended(page.messages);
-      window.append(page);
-      if (page.pending !== undefined) this.#options.onWanted();
+      const from = `${newest}\0` as OrderKey;
+      const { messages, hasMore, pending } = await this.#from(from, pageMessages);
+      return {
+        messages,
+        place: (standing) => {
+          window.append({ messages: standing, hasMore });
+          if (pending !== undefined) this.#options.onWanted();
+        },
+      };
     });
   }
 
@@ -70,11 +87,9 @@ export class ChannelPages {
   newest(isAnew = false): Promise<void> {
     const { window } = this.#options;
     return this.#inTurn(async () => {
-      if (!window.hasNewer && !isAnew) return;
+      if (!window.hasNewer && !isAnew) return undefined;
       const page = await this.#before(undefined, firstPage);
-      await this.#amended(page.messages);
-      this.#show(page.messages, page.hasMore, false);
-      this.#setComing(page.pending);
+      return { messages: page.messages, place: (standing) => this.#show(standing, page, false) };
     });
   }
 
@@ -85,15 +100,14 @@ export class ChannelPages {
         this.#from(key, aroundMessages),
       ]);
       const messages = [...before.messages, ...from.messages];
-      await this.#amended(messages);
-      this.#show(messages, before.hasMore, from.hasMore);
-      this.#setComing(before.pending);
+      return { messages, place: (standing) => this.#show(standing, before, from.hasMore) };
     });
   }
 
-  #show(messages: readonly StoredMessage[], hasOlder: boolean, hasNewer: boolean): void {
-    this.#options.window.show(messages, hasOlder, hasNewer);
+  #show(messages: readonly StoredMessage[], older: MessagePage, hasNewer: boolean): void {
+    this.#options.window.show(messages, older.hasMore, hasNewer);
     this.#options.onLeft();
+    this.#setComing(older.pending);
   }
 
   #before(key: OrderKey | undefined, limit: number) {
@@ -104,11 +118,6 @@ export class ChannelPages {
   #from(key: OrderKey, limit: number) {
     const { core, channel } = this.#options;
     return core.device.models.messagesFrom(core.tag, channel, key, limit);
-  }
-
-  /** Nobody is shown, not even for a moment, what was deleted or said otherwise since. */
-  #amended(messages: readonly StoredMessage[]): Promise<void> {
-    return this.#options.amendments.read(messages);
   }
 
   #setComing(pending: OrderKey | undefined): void {
@@ -128,21 +137,33 @@ export class ChannelPages {
     onChanged();
   }
 
-  #inTurn(read: () => Promise<void>): Promise<void> {
-    const done = this.#last.then(() => this.#read(read)).then(this.#options.onChanged);
+  #inTurn(find: () => Promise<Found | undefined>): Promise<void> {
+    const { amendments, onChanged } = this.#options;
+    const done = this.#last.then(async () => {
+      let isDone = false;
+      while (!isDone) isDone = await amendments.reads.run((read) => this.#read(find, read));
+      onChanged();
+    });
     this.#last = done.catch(() => {});
     return done;
   }
 
-  async #read(read: () => Promise<void>): Promise<void> {
-    const { window } = this.#options;
-    for (let again = true; again;) {
-      window.beginReading();
-      try {
-        await read();
-      } finally {
-        again = window.endReading();
-      }
+  /** False if all that was found has gone meanwhile: an empty window has no end from which to read on. */
+  async #read(find: () => Promise<Found | undefined>, read: Read): Promise<boolean> {
+    const { window, amendments } = this.#options;
+    window.beginReading();
+    try {
+      const found = await find();
+      if (found === undefined) return true;
+      // Nobody is shown, not even for a moment, what was deleted or said otherwise since.
+      await amendments.read(found.messages.filter(read.stands));
+      if (read.isVoid) return true;
+      const standing = found.messages.filter(read.stands);
+      if (standing.length === 0 && found.messages.length > 0) return false;
+      found.place(standing);
+      return true;
+    } finally {
+      window.endReading();
     }
   }
 }

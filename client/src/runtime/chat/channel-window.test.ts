@@ -20,40 +20,6 @@ const page = (first: number, last: number, hasMore: boolean) => ({
 const texts = (window: ChannelWindow) => window.rows.map(({ text }) => text);
 
 describe("a channel's window", () => {
-  it.each(["prepend", "append", "show"] as const)(
-    "leaves out of a page what was removed while it was read, until it comes again: %s (7)",
-    (how) => {
-      const window = new ChannelWindow();
-      window.prepend({ messages: [], hasMore: false });
-      const read = (meanwhile: () => void) => {
-        window.beginReading();
-        meanwhile();
-        if (how === "show") window.show(page(1, 3, false).messages, false, false);
-        else window[how](page(1, 3, false));
-        window.endReading();
-        return texts(window);
-      };
-      const removeTwo = () => {
-        for (const seq of [1, 2]) window.remove(a, seq);
-        window.add(message(1, "applied since"));
-      };
-      expect(read(removeTwo)).toEqual(["applied since", "m3"]);
-      expect(read(() => {})).toContain("m2");
-    },
-  );
-
-  it("stays as it is, and has a page read again, where nothing is left of that (7)", () => {
-    const window = new ChannelWindow();
-    window.prepend(page(8, 9, true));
-    window.beginReading();
-    for (const seq of [1, 2]) window.remove(a, seq);
-    window.show(page(1, 2, false).messages, false, true);
-    expect([window.endReading(), texts(window)]).toEqual([true, ["m8", "m9"]]);
-    window.beginReading();
-    window.show(page(3, 4, false).messages, false, true);
-    expect([window.endReading(), texts(window)]).toEqual([false, ["m3", "m4"]]);
-  });
-
   it("holds a message once, however it came (1)", () => {
     const window = new ChannelWindow();
     window.add(message(3));
@@ -127,17 +93,6 @@ describe("a channel's window", () => {
     expect(window.rows.map(({ key }) => key)).toEqual([keyOfId(message(1).id), "x"]);
     expect(window.message("x")).toEqual(committed);
     expect(window.isPending("x")).toBe(false);
-  });
-
-  it("has nothing of a page that was read before everything is applied anew (4)", () => {
-    const window = new ChannelWindow();
-    window.prepend(page(5, 6, true));
-    window.beginReading();
-    window.beginAnew();
-    window.prepend(page(2, 4, true));
-    window.endReading();
-    expect(texts(window)).toEqual([]);
-    expect(window.hasOlder).toBe(false);
   });
 
   it("begins anew with what is applied anew, under other ids (4)", () => {

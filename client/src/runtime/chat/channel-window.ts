@@ -11,12 +11,10 @@
  *  4. Where everything is applied anew (`beginAnew`) messages have other ids and keys than before.
  *  5. Own messages on their way stand at the end of the channel, in the order they were written.
  *  6. What is applied while a page is read is in the window afterwards if it belongs there.
- *  7. What is removed while a page is read does not come back with that page. One of which nothing is left is
- *     read again: an empty window has no end from which to read on.
  */
 import type { OrderKey } from "@skein/shared/chat/order-key.ts";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
-import { compareStamps, keyOfId, type OpId } from "@skein/shared/crdt/crdt.ts";
+import { compareStamps, keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 
@@ -37,9 +35,6 @@ interface Page {
 /** No more is kept of what arrives or is applied anew; the rest is read when somebody comes to it. */
 const rowsMax = 2_000;
 
-export const entryKey = ({ replica, seq }: Pick<OpId, "replica" | "seq">): string =>
-  `${replica}:${seq}`;
-
 export class ChannelWindow {
   #rows: WindowRow[] = [];
   readonly #pending = new Map<string, WindowRow>();
@@ -52,11 +47,6 @@ export class ChannelWindow {
   /** Applied before the first page was read, or while another is. */
   #early: StoredMessage[] = [];
   #isReading = false;
-  /** Entries that were removed while a page is read: it may be from before. */
-  readonly #removed = new Set<string>();
-  #isToBeReadAgain = false;
-  /** What is being read is void. */
-  #isVoid = false;
   /** Everything is applied anew, and comes in the order it was: the newest is last. */
   #isAnew = false;
 
@@ -112,7 +102,6 @@ export class ChannelWindow {
 
   /** The messages before the oldest one here. */
   prepend({ messages, hasMore }: Page): void {
-    if (!this.#takes(messages)) return;
     this.#loaded = true;
     this.#hasOlder = hasMore;
     this.#addPage(messages);
@@ -123,26 +112,19 @@ export class ChannelWindow {
     this.#isReading = true;
   }
 
-  /** Also if there was nothing, or it could not be had. Answers whether the same is to be read again. */
-  endReading(): boolean {
-    const again = this.#isToBeReadAgain;
-    this.#isToBeReadAgain = false;
-    this.#isVoid = false;
-    this.#removed.clear();
+  /** Also if there was nothing, or it could not be had. */
+  endReading(): void {
     if (this.#loaded) this.#addEarly();
-    return again;
   }
 
   /** The messages after the newest one here. */
   append({ messages, hasMore }: Page): void {
-    if (!this.#takes(messages)) return;
     this.#hasNewer = hasMore;
     this.#addPage(messages);
   }
 
   /** Another part of the channel in the place of this one. */
   show(messages: readonly StoredMessage[], hasOlder: boolean, hasNewer: boolean): void {
-    if (!this.#takes(messages)) return;
     this.#rows = [];
     this.#byKey.clear();
     this.#hasOlder = hasOlder;
@@ -199,7 +181,6 @@ export class ChannelWindow {
     this.#hasOlder = false;
     this.#hasNewer = false;
     this.#loaded = true;
-    this.#isVoid = this.#isReading;
     this.#isAnew = true;
   }
 
@@ -207,7 +188,6 @@ export class ChannelWindow {
   remove(replica: ReplicaId, seq: number): boolean {
     const isOf = ({ id }: StoredMessage) => id.replica === replica && id.seq === seq;
     const before = this.#rows.length;
-    if (this.#isReading) this.#removed.add(entryKey({ replica, seq }));
     this.#early = this.#early.filter((message) => !isOf(message));
     this.#rows = this.#rows.filter(({ key, stored }) => {
       if (stored === undefined || !isOf(stored)) return true;
@@ -242,17 +222,8 @@ export class ChannelWindow {
     return !this.#hasNewer || last === undefined || compareStamps(message, last) < 0;
   }
 
-  #takes(page: readonly StoredMessage[]): boolean {
-    if (this.#isVoid) return false;
-    const isRemoved = ({ id }: StoredMessage) => this.#removed.has(entryKey(id));
-    this.#isToBeReadAgain = page.length > 0 && page.every(isRemoved);
-    return !this.#isToBeReadAgain;
-  }
-
   #addPage(messages: readonly StoredMessage[]): void {
-    for (const message of messages) {
-      if (!this.#removed.has(entryKey(message.id))) this.#insert(message);
-    }
+    for (const message of messages) this.#insert(message);
     this.#addEarly();
   }
 

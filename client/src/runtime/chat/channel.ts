@@ -24,7 +24,8 @@ import type { Draft, Message, MessageInfo, OpenChannel, PostResult, Receipt } fr
 import { ChannelAmendments } from "./channel-amendments.ts";
 import { ChannelPages, firstPage } from "./channel-pages.ts";
 import { ChannelReceipts } from "../receipts/channel-receipts.ts";
-import { ChannelWindow, entryKey, type WindowRow } from "./channel-window.ts";
+import type { Read } from "./channel-reads.ts";
+import { ChannelWindow, type WindowRow } from "./channel-window.ts";
 import { isEditOf, KeptDraft } from "./draft.ts";
 import { FirstUnread, type Reading } from "../unread/first-unread.ts";
 import { Cell, derived, type Observable } from "../observable.ts";
@@ -166,7 +167,8 @@ export class LiveChannel implements OpenChannel {
         this.#changed();
       }),
       core.onMissed.on(() => {
-        this.#readNewest().then(
+        const reading = this.#amendments.reads.run((read) => this.#readNewest(read));
+        reading.then(
           () => troubles.storage(`channel ${channel}`, undefined),
           (error: unknown) => troubles.storage(`channel ${channel}`, error),
         );
@@ -502,29 +504,24 @@ export class LiveChannel implements OpenChannel {
   }
 
   /** A leader that died told nobody of its last application, or a snapshot has brought any number. */
-  async #readNewest(): Promise<void> {
-    const removed = new Set<string>();
-    const stop = this.#options.core.onHollow.on((entry) => void removed.add(entryKey(entry)));
-    await this.#addNewest(removed).finally(stop);
-  }
-
-  /** @param removed grows meanwhile: the page may be from before. */
-  async #addNewest(removed: ReadonlySet<string>): Promise<void> {
+  async #readNewest(read: Read): Promise<void> {
     const { core, channel } = this.#options;
     const shown = this.#window.rows.flatMap(({ stored }) => stored ?? []);
     for (const { id } of await this.#amendments.vanished(shown)) await this.#gone(id);
     const page = await core.device.models.messagesBefore(core.tag, channel, undefined, applyMax);
     const holeTo =
       page.pending && (await core.device.models.pendingTo(core.tag, channel, page.pending));
+    // It would be taken for a gap. What is applied anew may have gone untold as well.
+    if (read.isVoid) return this.#amendments.reads.run((next) => this.#readNewest(next));
     if (this.#window.endBefore(page, holeTo)) {
       if (this.#window.length === 0) return this.#showAnew();
       // Who reads there keeps their place.
       this.#changed();
       return this.#readAmendments();
     }
-    await this.#amendments.read(page.messages);
+    await this.#amendments.read(page.messages.filter(read.stands));
     const news = page.messages.filter(
-      (message) => !removed.has(entryKey(message.id)) && this.#window.add(message),
+      (message) => read.stands(message) && this.#window.add(message),
     );
     if (news.length > 0) this.#changed();
     this.#readAmendments();

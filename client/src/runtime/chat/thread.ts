@@ -17,6 +17,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Message, OpenThread } from "../api/chat.ts";
 import { messagesOf } from "./channel.ts";
 import { ChannelAmendments } from "./channel-amendments.ts";
+import type { Read } from "./channel-reads.ts";
 import type { WindowRow } from "./channel-window.ts";
 import { MessageViews, nameOfStamp, stampOfName } from "./message-views.ts";
 import { Cell, derived, type Observable, Soon } from "../observable.ts";
@@ -93,6 +94,7 @@ export class LiveThread implements OpenThread {
       core.onHollow.on((entry) => this.#gone(entry)),
       // Their names stay, and so they come again.
       core.onAnew.on(() => {
+        this.#early &&= [];
         this.#rows.set([]);
         this.#amendments.beginAnew();
       }),
@@ -117,6 +119,7 @@ export class LiveThread implements OpenThread {
     const isGone = ({ stored }: WindowRow) =>
       stored?.id.replica === replica && stored.id.seq === seq;
     this.#rows.set(this.#rows.get().filter((row) => !isGone(row)));
+    this.#early = this.#early?.filter((entry) => entry.replica !== replica || entry.seq !== seq);
     this.#amendments.remove(replica, seq);
   }
 
@@ -128,10 +131,15 @@ export class LiveThread implements OpenThread {
     for (const message of [...known, opened]) if (await this.#begin(message)) return;
   }
 
-  async #begin(message: string): Promise<boolean> {
+  /** False if nothing of it is here, or about to come again. */
+  #begin(message: string): Promise<boolean> {
+    return this.#amendments.reads.run((read) => this.#read(message, read));
+  }
+
+  async #read(message: string, read: Read): Promise<boolean> {
     const first = await this.#firstOf(message);
     if (first === undefined) return false;
-    await this.#take(first);
+    await this.#take(first, read);
     const { models } = this.#core.device;
     // What it answers has disappeared, or is still to come, and others answer that too.
     const above = this.#above(first);
@@ -144,7 +152,7 @@ export class LiveThread implements OpenThread {
         if (op.kind !== "answer" || !this.#names.has(nameOfStamp(op.message))) continue;
         const key = orderKey({ id: { ...id, index: id.index - 1 }, lamport });
         const answer = await models.message(this.#core.tag, this.#channel, key);
-        if (answer !== undefined) await this.#take(answer);
+        if (answer !== undefined) await this.#take(answer, read);
       }
       looked += page.length;
       after = page.at(-1) ?? after;
@@ -155,7 +163,7 @@ export class LiveThread implements OpenThread {
     const early = this.#early ?? [];
     this.#early = undefined;
     this.#applied(early);
-    return true;
+    return read.isVoid || this.#rows.get().length > 0;
   }
 
   /** What it answers. Somebody may claim to answer what came later: that is not followed. */
@@ -178,9 +186,11 @@ export class LiveThread implements OpenThread {
     return undefined;
   }
 
-  async #take(message: StoredMessage): Promise<void> {
+  async #take(message: StoredMessage, read: Read): Promise<void> {
     await this.#amendments.read([message]);
-    this.#add(message);
+    if (read.stands(message)) this.#add(message);
+    // What answers it belongs here all the same.
+    else this.#names.add(nameOfStamp(this.#amendments.stampOf(message)));
   }
 
   #add(stored: StoredMessage): void {

@@ -1,0 +1,144 @@
+/** What is taken back after the database has answered, and before that answer is shown, does not come back with it. */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import type { Message } from "@skein/client/runtime/api/chat.ts";
+import { firstPage } from "@skein/client/runtime/chat/channel-pages.ts";
+import type { ReadModels } from "@skein/shared/device/read-models.ts";
+import {
+  eventually,
+  openGeneral,
+  postTogether,
+  talking,
+  type Talker,
+  textsIn,
+  untilAlone,
+  untilKept,
+} from "../support/app-people.ts";
+import { AppWorld } from "../support/app-world.ts";
+
+let world: AppWorld;
+let ana: Talker;
+/** The name of the one message that has left her device. */
+let question: string;
+
+beforeEach(async () => {
+  world = new AppWorld();
+  world.relay();
+  [ana] = await talking(world, "Ana");
+  await ana.space.core.untilSent(await written(ana.channel.post("question")));
+  question = ana.channel.nameOf(keyOf("question")) ?? "";
+  await ana.tab.app.setOffline(true);
+  await untilAlone(ana);
+});
+afterEach(() => world.end());
+
+const keyOf = (words: string): string =>
+  ana.channel.messages.get().find(({ text }) => text === words)?.key ?? "";
+
+/** The seq of its entry, once that is applied. */
+async function written(writing: Promise<unknown>): Promise<number> {
+  await writing;
+  await untilKept(ana.space, ana.space);
+  return ana.space.core.head.get();
+}
+
+async function takeBack(seq: number): Promise<void> {
+  const { kind } = await ana.space.takeBack(`${ana.space.core.log}:${seq}`);
+  expect(kind).toBe("taken back");
+}
+
+/** Answers of the database to that kind of question are held up until `meanwhile` is done. */
+async function overtaken<T>(
+  asked: keyof ReadModels,
+  reading: () => Promise<T>,
+  meanwhile: () => Promise<unknown>,
+): Promise<T> {
+  const { models } = ana.space.core.device;
+  const ask = models[asked].bind(models) as (...given: unknown[]) => Promise<never>;
+  const [answered, done] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const spy = vi.spyOn(models, asked).mockImplementation(async (...given: unknown[]) => {
+    const answer = await ask(...given);
+    answered.resolve();
+    await done.promise;
+    return answer;
+  });
+  const read = reading();
+  await answered.promise;
+  spy.mockRestore();
+  await meanwhile();
+  done.resolve();
+  return read;
+}
+
+const open = () => openGeneral(ana.space);
+const openThread = async (): Promise<readonly Message[] | undefined> =>
+  (await ana.space.openThread(ana.channel.id, question))?.messages.get();
+const aPage = Array.from({ length: firstPage }, (_, at) => `plum ${at}`);
+
+it.each([
+  ["a message", "messagesBefore", () => ana.channel.post("regretted")],
+  ["an answer", "amendments", () => ana.channel.post("regretted", question)],
+  ["an edit", "amendments", () => ana.channel.edit(question, "regretted")],
+  ["a reaction", "amendments", () => ana.channel.react(keyOf("question"), "👍", true)],
+  ["a pin", "pins", () => ana.channel.pin(keyOf("question"), true)],
+] as const)("%s stays out of a channel that is being opened", async (_, asked, write) => {
+  const before = (await open()).messages.get();
+  const seq = await written(write());
+  const channel = await overtaken(asked, open, () => takeBack(seq));
+  expect(channel.messages.get()).toEqual(before);
+});
+
+it("a message is not quoted", async () => {
+  const seq = await written(ana.channel.post("regretted"));
+  await postTogether(ana, aPage);
+  await written(ana.channel.post("about that", keyOf("regretted")));
+  const channel = await overtaken("message", open, () => takeBack(seq));
+  expect(channel.messages.get().at(-1)?.answers).toMatchObject({ state: "not here", text: "" });
+});
+
+it("nor is one that stands in the same page as its answer", async () => {
+  const seq = await written(ana.channel.post("regretted"));
+  await written(ana.channel.post("about that", keyOf("regretted")));
+  const channel = await overtaken("messagesBefore", open, () => takeBack(seq));
+  expect(channel.messages.get().at(-1)?.answers).toMatchObject({ state: "not here", text: "" });
+});
+
+it("a page of which nothing is left is read again", async () => {
+  const seq = await written(postTogether(ana, aPage));
+  const channel = await overtaken("messagesBefore", open, () => takeBack(seq));
+  expect(textsIn(channel)).toEqual(["question"]);
+});
+
+it("a message stays out of what is read after a leader has died", async () => {
+  const seq = await written(ana.channel.post("regretted"));
+  const { core } = ana.space;
+  // They are read last.
+  const pins = vi.spyOn(core.device.models, "pins");
+  const readAgain = () => {
+    core.onMissed.emit();
+    return vi.waitFor(() => expect(pins).toHaveBeenCalled(), eventually);
+  };
+  await overtaken("messagesBefore", readAgain, () => takeBack(seq));
+  expect(textsIn(ana.channel)).toEqual(["question"]);
+});
+
+it("a thread does not begin with a message that is gone", async () => {
+  const seq = await written(ana.channel.post("regretted"));
+  const name = ana.channel.nameOf(keyOf("regretted")) ?? "";
+  const opening = () => ana.space.openThread(ana.channel.id, name);
+  expect(await overtaken("message", opening, () => takeBack(seq))).toBeUndefined();
+});
+
+it("an answer that comes and goes while a thread is read stays out of it", async () => {
+  const messages = await overtaken("amendmentsAfter", openThread, async () =>
+    takeBack(await written(ana.channel.post("regretted", question))),
+  );
+  expect(messages).toMatchObject([{ text: "question", answered: 0 }]);
+});
+
+it("nothing counts that was read before all is applied anew", async () => {
+  await written(ana.channel.pin(keyOf("question"), true));
+  const anew = async () => ana.space.core.onAnew.emit();
+  expect((await overtaken("pins", open, anew)).pinned.get()).toEqual([]);
+  const channel = await overtaken("messagesBefore", open, anew);
+  expect([textsIn(channel), channel.hasOlder.get()]).toEqual([[], false]);
+});
