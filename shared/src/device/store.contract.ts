@@ -11,6 +11,7 @@ import { labelled, type VerifyingSuite } from "../log/suite.ts";
 import { KvDeviceStore } from "./device-store.ts";
 import { type Durability, type Key, type Kv, KvFailure, type Reading, type Writing } from "./kv.ts";
 import type { KvUnderTest } from "./kv.contract.ts";
+import { type Segment, segmentLimits } from "./log-segments.ts";
 import { ReadModels } from "./read-models.ts";
 import {
   advanced,
@@ -177,6 +178,31 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
           /does not fit/,
         );
         expect(await dump(kv)).toEqual(before);
+      });
+
+      test("lie in the same segments as those of others, also behind a full or damaged tail", async () => {
+        const [own, others] = [await freshStore(), await freshStore()];
+        const log = new TestLog(ana);
+        const append = async (count: number) => {
+          const run = log.run(count);
+          const base = await own.store.writerBase(space, ana);
+          await own.store.appendOwn(space, base, [run], run.first, new Map());
+          await others.store.append(space, [run]);
+        };
+        for (const count of [1, 1, segmentLimits.entriesMax - 2, 1, 1]) await append(count);
+        const tail = segmentLimits.entriesMax + 1;
+        for (const { kv } of [own, others]) {
+          await kv.write([stores.segments], "relaxed", async (tx) => {
+            const segment = (await tx.get(stores.segments, [space, ana, tail])) as Segment;
+            tx.put(stores.segments, [space, ana, tail], { ...segment, check: filled(32, 0) });
+          });
+        }
+        await append(1);
+        const segments = (await dump(own.kv))[stores.segments];
+        expect(segments).toMatchObject(
+          [1, tail, tail + 2].map((seq) => ({ key: [space, ana, seq] })),
+        );
+        expect(segments).toEqual((await dump(others.kv))[stores.segments]);
       });
 
       test("may be several of one commit, and open writer sessions that are known", async () => {
