@@ -36,6 +36,12 @@ let worlds = 0;
  */
 const stallsMsMax = Number(process.env["SKEIN_TEST_STALLS"] ?? 0);
 
+/**
+ * Backoff has full jitter: after five short waits, which fit into two seconds about once in a hundred outages, the
+ * sixth is up to 16 s, longer than tests wait. Up to this long devices come back by themselves.
+ */
+const backoffMsMax = 5_000;
+
 async function stall(): Promise<void> {
   if (Math.random() < 0.3) await sleep(Math.random() * stallsMsMax);
 }
@@ -62,6 +68,7 @@ export class AppWorld {
   readonly bugs: unknown[] = [];
   readonly #number = worlds++;
   readonly #relays = new Map<string, RelayHost>();
+  readonly #browsers: Browser[] = [];
   readonly #closing: (() => void)[] = [];
 
   relay(origin = "http://relay.test"): RelayHost {
@@ -80,8 +87,18 @@ export class AppWorld {
   /** A browser profile at one origin: one device, any number of tabs. */
   browser(name: string, origin = "http://relay.test"): Browser {
     const browser = new Browser(this, `${this.#number}-${name}`, origin);
+    this.#browsers.push(browser);
     this.#closing.push(() => browser.closeAll());
     return browser;
+  }
+
+  /** A relay is back. Whoever reads that their next try is far off presses *Now*. */
+  endLongWaits(): void {
+    for (const app of this.#browsers.flatMap(({ apps }) => apps)) {
+      const network = app.network.get();
+      const waitMs = network.kind === "waiting" ? network.retryAtMs - this.env.clock.now() : 0;
+      if (waitMs > backoffMsMax) app.connectNow();
+    }
   }
 
   relayAt(address: string): RelayHost | undefined {
@@ -230,6 +247,10 @@ export class Browser {
     };
   }
 
+  get apps(): readonly LiveApp[] {
+    return [...this.#tabs];
+  }
+
   closeAll(): void {
     for (const app of this.#tabs) app.close();
     this.#tabs.clear();
@@ -295,6 +316,7 @@ export class RelayHost {
   readonly #sockets = new Set<ObjectSocket>();
   #relay: Relay | undefined;
   #timer: ReturnType<typeof setInterval> | undefined;
+  #hurry: ReturnType<typeof setTimeout> | undefined;
   readonly #connections = new Set<Connection>();
 
   constructor(world: AppWorld, origin: string, beside?: RelayHost) {
@@ -329,6 +351,8 @@ export class RelayHost {
     this.#timer = setInterval(() => {
       for (const connection of this.#connections) connection.tick();
     }, 50);
+    // By then a try that was under way has failed, and tabs have heard of it.
+    this.#hurry = setTimeout(() => this.#world.endLongWaits(), 500);
   }
 
   /** As `kill -9` does it: sockets break, what is stored stays. */
@@ -336,6 +360,7 @@ export class RelayHost {
     const relay = this.#relay;
     this.#relay = undefined;
     clearInterval(this.#timer);
+    clearTimeout(this.#hurry);
     for (const socket of [...this.#sockets]) socket.breakOff();
     relay?.close();
   }
