@@ -23,9 +23,11 @@ function filesOf(seq: number, count: number): PlacedFile[] {
 }
 
 it("files are forgotten with the messages that are not shown any more", () => {
-  const amendments = new ChannelAmendments({} as SpaceCore, "00000000000000c1" as DocumentId);
+  const core = { signerOf: (log: ReplicaId) => log } as SpaceCore;
+  const amendments = new ChannelAmendments(core, "00000000000000c1" as DocumentId);
   amendments.addFiles([...filesOf(1, 1), ...filesOf(9, 1)]);
-  amendments.keep(5, 10);
+  const shown = [5, 10].map((seq) => ({ id: idOf(seq), lamport: seq, timeMs: 0, text: "" }));
+  amendments.keep(shown, []);
   const counts = [1, 9].map((seq) => amendments.filesOf({ id: idOf(seq), lamport: seq }).length);
   expect(counts).toEqual([0, 1]);
 });

@@ -181,8 +181,10 @@ export class ChannelAmendments {
   async read(messages: readonly Message[]): Promise<void> {
     const [first, last] = [messages[0], messages.at(-1)];
     if (first === undefined || last === undefined) return;
-    await this.#readTimes(first.lamport, last.lamport);
-    await this.readNamed(messages.flatMap((message) => this.of(message).answers ?? []));
+    await this.reads.run(async ({ stands }) => {
+      await this.#readTimes(first.lamport, last.lamport);
+      await this.readNamed(this.#quotedBy(messages), messages.filter(stands));
+    });
   }
 
   /** As `read`, also of those that were read by name: more may have become of them than was told. */
@@ -210,8 +212,14 @@ export class ChannelAmendments {
     return passing.filter((_, at) => found[at] === undefined);
   }
 
-  /** Forgets what became of messages outside these times, but for those that are quoted or pinned. */
-  keep(first: number, last: number): void {
+  /**
+   * Forgets other messages and what became of them, but for those that are quoted by these, pinned, or `needed`.
+   * @param shown stand side by side in the channel.
+   */
+  keep(shown: readonly Message[], needed: readonly Stamp[]): void {
+    const kept = new Set([...this.#quotedBy(shown), ...this.#pinned, ...needed].map(nameOfStamp));
+    for (const name of this.#named.keys()) if (!kept.has(name)) this.#named.delete(name);
+    const [first = 0, last = Infinity] = [shown[0]?.lamport, shown.at(-1)?.lamport];
     const named = new Set([...this.#named.values()].map((message) => message?.lamport));
     const isOutside = (time: number) => (time < first || time > last) && !named.has(time);
     for (const time of this.#byTime.keys()) if (isOutside(time)) this.#byTime.delete(time);
@@ -231,10 +239,19 @@ export class ChannelAmendments {
     return this.readNamed(this.#pinned.filter((stamp) => !this.#named.has(nameOfStamp(stamp))));
   }
 
-  /** Reads messages that may stand anywhere. Those that were not found are looked for again. */
-  async readNamed(stamps: readonly Stamp[]): Promise<void> {
+  /**
+   * Reads messages that may stand anywhere, at three transactions each. Those that were not found are looked for again.
+   * @param atHand messages of which it is known what became of them: those among these are `named` on return.
+   */
+  async readNamed(stamps: readonly Stamp[], atHand: readonly Message[] = []): Promise<void> {
     const missing = stamps.filter((stamp) => this.named(stamp) === undefined);
-    await Promise.all(missing.map((stamp) => this.#readByName(stamp)));
+    const sought = new Map(missing.map((stamp) => [nameOfStamp(stamp), stamp]));
+    // People mostly answer what was said last.
+    for (const message of atHand.toReversed()) {
+      if (sought.size === 0) break;
+      if (sought.delete(nameOfStamp(this.stampOf(message)))) this.know(message);
+    }
+    await Promise.all([...sought.values()].map((stamp) => this.#readByName(stamp)));
     if (missing.some((stamp) => this.named(stamp) !== undefined)) this.#changed();
   }
 
@@ -277,6 +294,10 @@ export class ChannelAmendments {
       if (message !== undefined) return message;
     }
     return undefined;
+  }
+
+  #quotedBy(messages: readonly Message[]): Stamp[] {
+    return messages.flatMap((message) => this.of(message).answers ?? []);
   }
 
   #readByName(stamp: Stamp): Promise<void> {

@@ -54,6 +54,11 @@ export class ChannelWindow {
     return this.#hasNewer ? [...this.#rows] : [...this.#rows, ...this.#pending.values()];
   }
 
+  /** Those that are committed. */
+  get messages(): readonly StoredMessage[] {
+    return this.#rows.flatMap(({ stored }) => stored ?? []);
+  }
+
   /** Of messages that are committed. */
   get length(): number {
     return this.#rows.length;
@@ -148,7 +153,7 @@ export class ChannelWindow {
    */
   endBefore({ messages: [first], hasMore }: Page, holeTo: OrderKey | undefined): boolean {
     if (!hasMore || this.#hasNewer || (first !== undefined && this.isOlder(first))) return false;
-    const keys = this.#rows.flatMap(({ stored }) => (stored ? [orderKey(stored)] : []));
+    const keys = this.messages.map(orderKey);
     const from = first && orderKey(first);
     const behind = keys.filter((key) => from !== undefined && key >= from);
     const last = keys.at(-behind.length - 1);

@@ -467,7 +467,7 @@ export class LiveChannel implements OpenChannel {
   async #readDraft(): Promise<void> {
     await this.#draft.read();
     const { edit, answers } = this.draft.get();
-    const stamps = [edit?.message, answers].flatMap((name) => stampOfName(name ?? "") ?? []);
+    const stamps = stampsOf([edit?.message, answers]);
     const edited = stampOfName(edit?.message ?? "");
     // Asked first: one that is not found afterwards, and cannot come any more, is gone.
     const mayCome =
@@ -489,9 +489,7 @@ export class LiveChannel implements OpenChannel {
   async #readAbout(draft: Draft): Promise<void> {
     const stamp = aboutOf(draft);
     if (stamp === undefined || this.#amendments.named(stamp) !== undefined) return;
-    const here = this.#window.message(this.#keyHere(nameOfStamp(stamp)) ?? "");
-    if (here !== undefined) this.#amendments.know(here);
-    else await this.#amendments.readNamed([stamp]);
+    await this.#amendments.readNamed([stamp], this.#window.messages);
   }
 
   /** What is shown at first is read at once; what is older, when somebody looks for it. */
@@ -506,7 +504,7 @@ export class LiveChannel implements OpenChannel {
   /** A leader that died told nobody of its last application, or a snapshot has brought any number. */
   async #readNewest(read: Read): Promise<void> {
     const { core, channel } = this.#options;
-    const shown = this.#window.rows.flatMap(({ stored }) => stored ?? []);
+    const shown = this.#window.messages;
     for (const { id } of await this.#amendments.vanished(shown)) await this.#gone(id);
     const page = await core.device.models.messagesBefore(core.tag, channel, undefined, applyMax);
     const holeTo =
@@ -535,7 +533,7 @@ export class LiveChannel implements OpenChannel {
   /** Of all that is shown: more of it may have come than was told of. */
   #readAmendments(): void {
     const { troubles } = this.#options.core.device;
-    const shown = this.#window.rows.flatMap(({ stored }) => stored ?? []);
+    const shown = this.#window.messages;
     Promise.all([this.#amendments.readAgain(shown), this.#amendments.readPins()]).catch(
       (error: unknown) => troubles.storage(`channel ${this.id}`, error),
     );
@@ -558,8 +556,9 @@ export class LiveChannel implements OpenChannel {
       }
     }
     const { troubles } = this.#options.core.device;
+    const quoted = named.filter((stamp) => stamp !== undefined);
     Promise.all([
-      this.#amendments.readNamed(named.filter((stamp) => stamp !== undefined)),
+      quoted.length > 0 && this.#amendments.readNamed(quoted, this.#window.messages),
       this.#amendments.readNewPins(),
     ]).catch((error: unknown) => troubles.storage(`channel ${this.id}`, error));
     if (news) this.#changed();
@@ -571,8 +570,10 @@ export class LiveChannel implements OpenChannel {
     const here = new Set(rows.map(({ key }) => key));
     this.#views.keep(here);
     this.#receipts.keep(here);
-    const times = rows.flatMap(({ stored }) => stored?.lamport ?? []);
-    this.#amendments.keep(times[0] ?? 0, times.at(-1) ?? Number.POSITIVE_INFINITY);
+    const { edit, answers } = this.draft.get();
+    const names = [edit?.message, answers, ...this.#options.removals.hidden.get()];
+    const needed = [...stampsOf(names), ...this.#views.answering.values()];
+    this.#amendments.keep(this.#window.messages, needed);
   }
 
   #changed(): void {
@@ -622,6 +623,9 @@ export class LiveChannel implements OpenChannel {
       .find((stored) => stored && keyOfId(stored.id) === message);
   }
 }
+
+const stampsOf = (names: readonly (string | undefined)[]): Stamp[] =>
+  names.flatMap((name) => stampOfName(name ?? "") ?? []);
 
 const aboutOf = ({ edit, answers }: Draft): Stamp | undefined =>
   stampOfName(edit?.message ?? answers ?? "");
