@@ -40,6 +40,15 @@ export interface LaunchOptions {
   readonly args: string[];
 }
 
+/** As `findChromium`, but throws: Playwright would advise its own download, which is another browser to measure. */
+export function requireChromium(): string {
+  const found = findChromium();
+  if (found !== undefined) return found;
+  throw new Error(
+    "There is no Chromium on this machine. Install it (Debian: apt-get install chromium), or give its path in SKEIN_CHROMIUM.",
+  );
+}
+
 /** What Playwright's `launch` and vitest's browser provider take, for a browser as people have it. */
 export const chromiumLaunchOptions = (): LaunchOptions => launchOptions(findChromium());
 

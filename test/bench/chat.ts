@@ -3,8 +3,8 @@
  * what memory it takes. Beside it the same in a channel of two thousand, in the same space and in turns.
  */
 import type { Page } from "@playwright/test";
-import { everyMs, Stage } from "./chat/history.ts";
-import { dayMs, firstUnreadMs } from "./chat/leading.ts";
+import { everyMs, Stage, threadAnswers } from "./chat/history.ts";
+import { dayMs, firstUnreadMs, threadMs } from "./chat/leading.ts";
 import {
   bareKeyMs,
   openingMs,
@@ -54,11 +54,13 @@ export const chatBench: Bench = {
       const thread = await Thread.of(page);
       say("opening it again");
       const warm = newTimes();
+      const warmLively: number[] = [];
       const warmText: number[] = [];
       for (let round = 0; round < counts.warm; round++) {
         for (const kind of kinds) {
           warm[kind].push(await openingMs(page, stage.address(stage.history[kind])));
         }
+        warmLively.push(await openingMs(page, stage.address(stage.history.lively)));
         warmText.push(await textMs(page, stage.origin));
       }
 
@@ -104,6 +106,11 @@ export const chatBench: Bench = {
         waited[kind] = waitedMs / reading[kind].length;
       }
       const far = await thread.heap();
+      await openingMs(page, stage.address(stage.history.lively));
+      await isConnected(page);
+      const threads: number[] = [];
+      while (threads.length < counts.days) threads.push(await threadMs(page, threadAnswers + 1));
+      const { drawnMs: livelyMs } = await thread.pagesBack(counts.pages);
 
       say("going to days, and to the first unread message");
       const days = newTimes();
@@ -124,6 +131,12 @@ export const chatBench: Bench = {
         figure(name, at(times.long, share), "ms", at(times.short, share), goal);
       return [
         pair("navigation to newest messages painted, warm, p50", warm, 0.5, "<= 150"),
+        figure(
+          "the same with answers, reactions and pins",
+          at(warmLively, 0.5),
+          "ms",
+          at(warm.short, 0.5),
+        ),
         figure("what a page of a few words takes there, p50", at(warmText, 0.5), "ms", null),
         pair("the same in a browser that was just started, p50", cold, 0.5, "<= 300"),
         figure("what a page of a few words takes there, p50", at(coldText, 0.5), "ms", null),
@@ -139,12 +152,14 @@ export const chatBench: Bench = {
           "drawing as many as the list is high, processor time",
           ...([scroll.long, "ms", scroll.short, "<= 8"] as const),
         ),
+        figure("the same with answers, reactions and pins", livelyMs, "ms", scroll.short),
         figure("what as many plain paragraphs take there", bareScroll, "ms", null),
         pair("key to own message painted, p50", own, 0.5, "<= 16"),
         figure("key to a plain paragraph painted there, p50", at(bareKey, 0.5), "ms", null),
         pair("key to message painted on another device, p95", others, 0.95, "<= 50"),
         pair("key to the messages of a day, p50", days, 0.5, "<= 1000"),
         pair(`navigation to the first of ${unreadMessages} unread, p50`, unread, 0.5, "<= 1000"),
+        figure(`key to a thread of ${threadAnswers} answers and theirs, p50`, at(threads, 0.5), "ms", null),
         figure("heap after opening", heap.long, "MB", heap.short),
         figure(`heap ${counts.pages} pages further back, beside that`, far, "MB", heap.long),
       ];

@@ -13,22 +13,27 @@ import { type LiveApp, openApp } from "@skein/client/runtime/app.ts";
 import type { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
 import { pathOf } from "@skein/client/spaces/place.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
+import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
+import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
+import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { chromiumLaunchOptions } from "../../../scripts/chromium.ts";
+import { chromiumLaunchOptions, requireChromium } from "../../../scripts/chromium.ts";
 import { DeviceTab, keepToRelays } from "../../browser/harness/device.ts";
 import { freePort } from "../../support/free-port.ts";
 import { RelayProcess } from "../../support/relay.ts";
 
 /** Raised when what is prepared here changes. */
-const version = 1;
+const version = 2;
 
 const people = ["Ana", "Ben", "Cora", "Deniz"];
 /** As many as an entry may hold beside the time of the clock; the newest stand in entries of their own, as people write them. */
 const entryMessages = 255;
 const newestEach = 500;
+const threadEvery = 10;
+export const threadAnswers = (people.length * newestEach) / threadEvery;
 /** One a minute, up to now. */
 export const everyMs = 60_000;
 
@@ -41,6 +46,8 @@ export interface History {
   /** Paths within the app, behind `#`. */
   readonly long: string;
   readonly short: string;
+  /** As long as the short one, with all that `amendmentsAfter` says. The newest message is in a long thread. */
+  readonly lively: string;
   readonly shortMessages: number;
 }
 
@@ -61,6 +68,8 @@ export class Stage {
 
   /** @param messages in the long channel. */
   static async open(messages: number, say: (words: string) => void): Promise<Stage> {
+    // Now, and not when all messages are written.
+    requireChromium();
     const folder = join(tmpdir(), `skein-bench-chat-${messages}`);
     const file = join(folder, "history.json");
     const key = JSON.stringify({ version, messages });
@@ -69,7 +78,10 @@ export class Stage {
       if (kept.key === key) {
         const relay = await startRelay(folder, kept.history.port);
         const stage = new Stage(folder, kept.history, relay);
-        await stage.#renewApp();
+        await stage.#renewApp().catch(async (error: unknown) => {
+          await stage.close();
+          throw error;
+        });
         return stage;
       }
     }
@@ -94,7 +106,7 @@ export class Stage {
 
   /** The service worker would go on with the build that it has until somebody lets it take the new one. */
   async #renewApp(): Promise<void> {
-    const context = await this.browser();
+    await using context = await this.browser();
     const page = await context.newPage();
     const session = await context.newCDPSession(page);
     await session.send("Storage.clearDataForOrigin", {
@@ -103,7 +115,6 @@ export class Stage {
     });
     await page.goto(this.origin);
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
-    await context.close();
   }
 
   address(path: string, device: keyof typeof deviceQuery = "here"): string {
@@ -152,6 +163,9 @@ async function prepare(
   const garden = spaceOf(founder, tag);
   const long = await garden.createChannel("years");
   const short = await garden.createChannel("weeks");
+  const lively = await garden.createChannel("talk");
+  const beginMs = Date.now() - (total + people.length * newestEach) * everyMs;
+  const question = await append(garden, lively, [message(0, beginMs)]);
   await until(() => garden.sync.get().network.kind === "connected");
   const invite = await garden.createInvite({
     role: "editor",
@@ -162,11 +176,10 @@ async function prepare(
   for (const app of others) {
     const joined = await app.join(invite.url);
     if (typeof joined !== "string") throw new Error(joined.detail);
-    await until(() => spaceOf(app, tag).channels.get().length > 2);
+    await until(() => spaceOf(app, tag).channels.get().length > 3);
   }
   await until(() => garden.members.get().length === people.length);
 
-  const beginMs = Date.now() - (total + people.length * newestEach) * everyMs;
   const write = async (app: LiveApp, author: number): Promise<void> => {
     await app.setOffline(true);
     const { core } = spaceOf(app, tag);
@@ -183,6 +196,14 @@ async function prepare(
     for (let turn = 0; turn < newestEach; turn++) last = post(long, turn, 1, bulk);
     for (let turn = 0; turn < newestEach; turn++) last = post(short, turn, 1, total);
     await last;
+    const said: Stamp[] = [];
+    for (let turn = 0; turn < newestEach; turn++) {
+      const number = total + turn * people.length + author;
+      const words = message(number, beginMs + number * everyMs);
+      said.push(
+        await append(spaceOf(app, tag), lively, [words, ...amendmentsAfter(said, question)]),
+      );
+    }
   };
   await Promise.all(devices.map(write));
 
@@ -207,10 +228,11 @@ async function prepare(
         const database = device === "here" ? "skein" : "skein-there";
         await untilHeld(page, database, long, total);
         await untilHeld(page, database, short, people.length * newestEach);
+        await untilHeld(page, database, lively, people.length * newestEach + 1);
         return page;
       }),
     );
-    for (const page of pages) await readAll(page, ["weeks", "years"]);
+    for (const page of pages) await readAll(page, ["talk", "weeks", "years"]);
   } finally {
     await context.close();
   }
@@ -218,6 +240,7 @@ async function prepare(
     port,
     long: pathOf({ kind: "channel", space: tag, channel: long }),
     short: pathOf({ kind: "channel", space: tag, channel: short }),
+    lively: pathOf({ kind: "channel", space: tag, channel: lively }),
     shortMessages: people.length * newestEach,
   };
 }
@@ -249,6 +272,30 @@ function message(number: number, timeMs: number) {
   const draft = draftPost(`${number} ${lorem.slice(0, length)}`, timeMs);
   if (draft.kind !== "ready") throw new Error(`a text that is ${draft.kind}`);
   return draft.operation;
+}
+
+async function append(
+  { core }: LiveSpace,
+  channel: DocumentId,
+  operations: RawOperation[],
+): Promise<Stamp> {
+  const { head, lamport, index } = await core.append(channel, () => operations);
+  return { id: { replica: head.replica, seq: head.to, index }, lamport };
+}
+
+/**
+ * What goes with somebody's next message: two in five are answers, one has a reaction, and 48 in all are pinned. Since
+ * people write offline it is about the `question` or about their own, 4 or 8 further up.
+ */
+function amendmentsAfter(said: readonly Stamp[], question: Stamp): RawOperation[] {
+  const meant = said.at(-1 - (said.length % 2));
+  if (meant === undefined) return [];
+  const amendments: Amendment[] = [];
+  if ((said.length + 1) % threadEvery === 0) amendments.push({ kind: "answer", message: question });
+  else if (said.length % 3 === 0) amendments.push({ kind: "answer", message: meant });
+  if (said.length % 40 === 0) amendments.push({ kind: "pin", message: meant });
+  if (said.length % 5 === 0) amendments.push({ kind: "react", message: meant, emoji: "👍" });
+  return amendments.map(encodeAmendment);
 }
 
 export async function until(isSo: () => boolean): Promise<void> {

@@ -1,7 +1,7 @@
-/** How long somebody waits who is led far into a channel: to a day, or to the first unread message. */
+/** How long somebody waits who is led far into a channel: to a day, a thread, or the first unread message. */
 import type { Page } from "@playwright/test";
 import { isoDay } from "@skein/client/ui/time-words.ts";
-import { led, ledToUnread, openingMs } from "./watching.ts";
+import { led, ledToUnread, openingMs, threadShown } from "./watching.ts";
 
 /** From the key that says "go there". Answers also with when the message there was written; 0 leads to the first. */
 export async function dayMs(page: Page, address: string, atMs: number) {
@@ -18,6 +18,19 @@ export async function dayMs(page: Page, address: string, atMs: number) {
   const writtenMs = Date.parse(written ?? "");
   if (atMs > 0 && isoDay(writtenMs) !== isoDay(atMs)) throw new Error(`led to ${written}`);
   return { ms, writtenMs };
+}
+
+/** From the key that asks for the thread of the newest message. */
+export async function threadMs(page: Page, messages: number): Promise<number> {
+  await page.locator("[data-message]").last().hover();
+  await page
+    .getByRole("toolbar", { name: "Message actions" })
+    .getByRole("button", { name: /^More/ })
+    .click();
+  const show = page.getByRole("menuitem", { name: "Show the thread" });
+  const [ms] = await Promise.all([threadShown(page, messages), show.press("Enter")]);
+  await page.getByRole("button", { name: "Close thread" }).click();
+  return ms;
 }
 
 /**

@@ -93,6 +93,11 @@ export function watchPaints(): void {
         return { keyAt: performance.timeOrigin + keyAt, at: performance.timeOrigin + at };
       },
       led: async () => (await led()) - keyAt,
+      threadShown: async (messages: number) => {
+        while (document.querySelectorAll(".thread-message").length < messages) await frame();
+        await frame();
+        return performance.now() - keyAt;
+      },
       ledToUnread: async () => {
         const button = () =>
           [...document.querySelectorAll("button")].find(
@@ -140,6 +145,7 @@ interface Bench {
   opened(): Promise<number>;
   said(text: string): Promise<{ readonly keyAt: number; readonly at: number }>;
   led(): Promise<number>;
+  threadShown(messages: number): Promise<number>;
   ledToUnread(): Promise<number>;
   reads(): Promise<readonly number[]>;
   scrollBack(pages: number): Promise<number>;
@@ -233,6 +239,10 @@ export const led = (page: Page) => page.evaluate(() => bench.led());
 
 /** The same from the navigation, by the button *First unread*. */
 export const ledToUnread = (page: Page) => page.evaluate(() => bench.ledToUnread());
+
+/** Ms from the last key until a thread of so many messages, or more, is drawn. */
+export const threadShown = (page: Page, messages: number) =>
+  page.evaluate((count) => bench.threadShown(count), messages);
 
 export const said = (page: Page, text: string) => page.evaluate((words) => bench.said(words), text);
 
