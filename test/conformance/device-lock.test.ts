@@ -1,8 +1,18 @@
 /** A device with a passphrase: nothing of its person can be read without, and tabs lock and open together. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { LockedDoor } from "@skein/client/lock/device-lock.ts";
-import { deviceStores } from "@skein/shared/device/stores.ts";
-import { arrive, eventually, openGeneral, spaceOf, textsIn } from "../support/app-people.ts";
+import type { SealedRow } from "@skein/shared/device/sealed-kv.ts";
+import { deviceStores, stores } from "@skein/shared/device/stores.ts";
+import {
+  arrive,
+  eventually,
+  openGeneral,
+  spaceOf,
+  talking,
+  textsIn,
+  untilAlone,
+  untilKept,
+} from "../support/app-people.ts";
 import { AppWorld, type Browser } from "../support/app-world.ts";
 
 let world: AppWorld;
@@ -13,12 +23,12 @@ beforeEach(() => {
 afterEach(() => world.end());
 
 const cost = { memoryKib: 64, passes: 1, lanes: 1 };
+const everything = { from: Number.NEGATIVE_INFINITY, before: ["\uffff"] } as const;
 
 /** Which of these words a thief finds on the disk. */
 async function found({ disks }: Browser, words: readonly string[]): Promise<readonly string[]> {
   const kv = [...disks.values()][0]?.open();
   if (kv === undefined) throw new Error("no disk");
-  const everything = { from: Number.NEGATIVE_INFINITY, before: ["\uffff"] } as const;
   const bytes: Uint8Array[] = [];
   const gather = (value: unknown): void => {
     if (typeof value === "string") bytes.push(new TextEncoder().encode(value));
@@ -138,4 +148,26 @@ it("a draft that lies beside the database is sealed as well, and is there again"
   await next.app.lock.setPassphrase("four cups of tea", cost);
   expect(beside()).not.toContain(text);
   expect((await openGeneral(spaceOf(next, tag))).draft.get().text).toBe(text);
+});
+
+it("logs that the disk has spoilt are mended as without a passphrase, and people write on", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.tab.app.lock.setPassphrase("four words of mine", cost);
+  await ana.tab.app.setOffline(true);
+  await untilAlone(ana);
+  await ana.channel.post("only here");
+  await untilKept(ana.space, ana.space);
+  for (const disk of ana.browser.disks.values()) {
+    await disk.open().write([stores.segments], "strict", async (tx) => {
+      for (const { key, value } of await tx.range(stores.segments, everything)) {
+        const row = value as SealedRow;
+        tx.put(stores.segments, key, { ...row, bytes: row.bytes.toReversed() });
+      }
+    });
+  }
+  await ana.channel.post("afterwards");
+  await ana.tab.app.setOffline(false);
+  await expect.poll(() => textsIn(ben.channel), eventually).toEqual(["only here", "afterwards"]);
+  await ben.channel.post("got both");
+  await untilKept(ana.space, ben.space);
 });

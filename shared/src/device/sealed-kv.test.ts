@@ -1,8 +1,13 @@
 import { expect, it } from "vitest";
 import type { Random } from "../env.ts";
+import { TestLog } from "../log/test-log.contract.ts";
+import { KvDeviceStore } from "./device-store.ts";
 import { contractStores, kvContract } from "./kv.contract.ts";
 import { MemoryDisk } from "./memory-kv.ts";
-import { RowSeal, sealAll, sealedKv } from "./sealed-kv.ts";
+import { ana, space } from "./ready-entries.contract.ts";
+import { RowSeal, sealAll, sealedKv, type SealedRow } from "./sealed-kv.ts";
+import { testSuite } from "./store.contract.ts";
+import { deviceStores, stores } from "./stores.ts";
 
 const random: Random = {
   bytes: (length) => crypto.getRandomValues(new Uint8Array(length)),
@@ -53,6 +58,36 @@ it("a row that was moved or changed is not read", async () => {
   const kv = sealedKv(raw, new RowSeal(keys, random), none);
   await kv.write(["a"], "strict", async (tx) => tx.put("a", "mine", "ten"));
   await raw.write(["a"], "strict", async (tx) => tx.put("a", "yours", await tx.get("a", "mine")));
-  await expect(kv.read(["a"], (tx) => tx.get("a", "yours"))).rejects.toThrow("invalid tag");
+  await expect(kv.read(["a"], (tx) => tx.get("a", "yours"))).rejects.toThrow(
+    "a sealed row of a is not what was written",
+  );
   expect(await kv.read(["a"], (tx) => tx.get("a", "mine"))).toBe("ten");
+});
+
+it("a spoilt row keeps no other from being sealed anew", async () => {
+  const raw = new MemoryDisk(contractStores).open();
+  const [before, seal] = [new RowSeal(keys.slice(0, 1), random), new RowSeal(keys, random)];
+  await raw.write(["a"], "strict", async (tx) => {
+    tx.put("a", 1, before.seal("a", "elsewhere", "plums"));
+    tx.put("a", 2, before.seal("a", 2, "pears"));
+  });
+  await sealAll(raw, "a", seal, none);
+  expect(seal.isNewest(await raw.read(["a"], (tx) => tx.get("a", 2)))).toBe(true);
+});
+
+it("a spoilt second copy of an entry ends what is read of them; one under an unknown key is not spoilt", async () => {
+  const raw = new MemoryDisk(deviceStores).open();
+  const store = new KvDeviceStore(sealedKv(raw, new RowSeal(keys, random), none), testSuite);
+  const log = new TestLog(ana);
+  const base = await store.writerBase(space, ana);
+  await store.appendOwn(space, base, [log.run(1), log.run(1)], 2, new Map());
+  const change = (to: Partial<SealedRow>) =>
+    raw.write([stores.spares], "strict", async (tx) => {
+      const row = (await tx.get(stores.spares, [space, ana, 2])) as SealedRow;
+      tx.put(stores.spares, [space, ana, 2], { ...row, ...to });
+    });
+  await change({ bytes: random.bytes(10) });
+  expect((await store.readSpares(space, ana, 1, 2))?.entries).toHaveLength(1);
+  await change({ sealed: 3 });
+  await expect(store.readSpares(space, ana, 1, 2)).rejects.toThrow("sealed under key 3");
 });

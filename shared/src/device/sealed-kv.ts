@@ -11,6 +11,9 @@ import { Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import type { Random } from "../env.ts";
 import type { Durability, Key, Kv, Range, Reading, Writing } from "./kv.ts";
+import type { Segment } from "./log-segments.ts";
+import type { SpareRow } from "./spares.ts";
+import { stores as storeNames } from "./stores.ts";
 import { readValue, writeValue } from "./value-bytes.ts";
 
 export const rowKeyBytes = 32;
@@ -24,6 +27,23 @@ export interface SealedRow {
   /** Keys that the browser hands out to nobody. */
   readonly handles?: readonly unknown[];
 }
+
+/** The disk has spoilt it, or somebody has changed or moved it. */
+class SpoiltRow extends Error {
+  override readonly name = "SpoiltRow";
+}
+
+const none = new Uint8Array(0);
+const wrongCheck = Uint8Array.of(0);
+
+/**
+ * What a spoilt row of a log is read as: one that fails its own check, and so is mended as it would be without a
+ * seal (log-repair.ts). To throw would keep everybody from adding to that log, for good.
+ */
+const spoiltRows: ReadonlyMap<string, Segment | SpareRow> = new Map([
+  [storeNames.segments, { last: 0, previous: none, bytes: none, ends: [], check: wrongCheck }],
+  [storeNames.spares, { bytes: none, check: wrongCheck }],
+]);
 
 /** Seals and opens single rows, by the newest of several keys. */
 export class RowSeal {
@@ -47,13 +67,19 @@ export class RowSeal {
     return handles.length === 0 ? row : { ...row, handles };
   }
 
-  /** Rows from before anything was sealed are as they were. Throws for what somebody has changed. */
+  /** Rows from before anything was sealed are as they were. Throws for what has changed since, but for `spoiltRows`. */
   open(store: string, key: Key, value: unknown): unknown {
     if (!isSealed(value)) return value;
     const { sealed, bytes, handles } = value;
-    const nonce = bytes.subarray(0, nonceBytes);
-    const cipher = xchacha20poly1305(this.#keyAt(sealed), nonce, placeOf(store, key));
-    const plain = cipher.decrypt(bytes.subarray(nonceBytes));
+    const [secret, place] = [this.#keyAt(sealed), placeOf(store, key)];
+    let plain: Uint8Array;
+    try {
+      const cipher = xchacha20poly1305(secret, bytes.subarray(0, nonceBytes), place);
+      plain = cipher.decrypt(bytes.subarray(nonceBytes));
+    } catch (cause) {
+      if (spoiltRows.has(store)) return spoiltRows.get(store);
+      throw new SpoiltRow(`a sealed row of ${store} is not what was written`, { cause });
+    }
     return readValue(new Reader(plain), nestingMax, handles);
   }
 
@@ -124,7 +150,12 @@ export async function sealAll(
       const rows = await tx.range(store, { from: begins, before: ["\uffff"], limit: rowsAtOnce });
       for (const { key, value } of rows) {
         if (clear(store, key) || seal.isNewest(value)) continue;
-        tx.put(store, key, seal.seal(store, key, seal.open(store, key, value)));
+        try {
+          tx.put(store, key, seal.seal(store, key, seal.open(store, key, value)));
+        } catch (error) {
+          // Or all behind it would stay under a key that has lain beside them.
+          if (!(error instanceof SpoiltRow)) throw error;
+        }
       }
       const last = rows.at(-1)?.key;
       return rows.length < rowsAtOnce || last === undefined ? undefined : justAfter(last);
