@@ -159,7 +159,12 @@ export const chatBench: Bench = {
         pair("key to message painted on another device, p95", others, 0.95, "<= 50"),
         pair("key to the messages of a day, p50", days, 0.5, "<= 1000"),
         pair(`navigation to the first of ${unreadMessages} unread, p50`, unread, 0.5, "<= 1000"),
-        figure(`key to a thread of ${threadAnswers} answers and theirs, p50`, at(threads, 0.5), "ms", null),
+        figure(
+          `key to a thread of ${threadAnswers} answers and theirs, p50`,
+          at(threads, 0.5),
+          "ms",
+          null,
+        ),
         figure("heap after opening", heap.long, "MB", heap.short),
         figure(`heap ${counts.pages} pages further back, beside that`, far, "MB", heap.long),
       ];

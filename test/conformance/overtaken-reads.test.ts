@@ -1,8 +1,11 @@
 /** What is taken back after the database has answered, and before that answer is shown, does not come back with it. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Message } from "@skein/client/runtime/api/chat.ts";
+import { namesBeside } from "@skein/client/runtime/beside-database.ts";
 import { firstPage } from "@skein/client/runtime/chat/channel-pages.ts";
+import { noteRemoval } from "@skein/client/runtime/chat/left-removals.ts";
 import type { ReadModels } from "@skein/shared/device/read-models.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import {
   eventually,
   openGeneral,
@@ -19,11 +22,17 @@ let world: AppWorld;
 let ana: Talker;
 /** The name of the one message that has left her device. */
 let question: string;
+/** In the channel. */
+let applied: ReadyEntry[];
 
 beforeEach(async () => {
   world = new AppWorld();
   world.relay();
   [ana] = await talking(world, "Ana");
+  applied = [];
+  ana.space.core.onApplied.on((entries) => {
+    applied.push(...entries.filter(({ document }) => document === ana.channel.id));
+  });
   await ana.space.core.untilSent(await written(ana.channel.post("question")));
   question = ana.channel.nameOf(keyOf("question")) ?? "";
   await ana.tab.app.setOffline(true);
@@ -72,6 +81,7 @@ async function overtaken<T>(
 const open = () => openGeneral(ana.space);
 const openThread = async (): Promise<readonly Message[] | undefined> =>
   (await ana.space.openThread(ana.channel.id, question))?.messages.get();
+const anew = async () => ana.space.core.onAnew.emit();
 const aPage = Array.from({ length: firstPage }, (_, at) => `plum ${at}`);
 
 it.each([
@@ -137,8 +147,50 @@ it("an answer that comes and goes while a thread is read stays out of it", async
 
 it("nothing counts that was read before all is applied anew", async () => {
   await written(ana.channel.pin(keyOf("question"), true));
-  const anew = async () => ana.space.core.onAnew.emit();
-  expect((await overtaken("pins", open, anew)).pinned.get()).toEqual([]);
+  const pinless = await overtaken("pins", open, anew);
+  ana.space.core.onApplied.emit(applied.slice(0, 1));
+  expect(pinless.messages.get()).toMatchObject([{ text: "question", isPinned: false }]);
   const channel = await overtaken("messagesBefore", open, anew);
   expect([textsIn(channel), channel.hasOlder.get()]).toEqual([[], false]);
+});
+
+it("no edit is written of a message that went while it was read: it would not disappear with it", async () => {
+  const seq = await written(ana.channel.post("regretted"));
+  const name = ana.channel.nameOf(keyOf("regretted")) ?? "";
+  await written(postTogether(ana, aPage));
+  const channel = await open();
+  const editing = overtaken(
+    "amendments",
+    () => channel.edit(name, "even more"),
+    () => takeBack(seq),
+  );
+  await expect(editing).rejects.toThrow("not here any more");
+});
+
+it("a deletion that another page has left stays noted while all is applied anew", async () => {
+  const { core } = ana.space;
+  const channel = await ana.space.openChannel(ana.channel.id);
+  noteRemoval(core, { channel: channel.id, message: question });
+  await overtaken("message", () => channel.removeLeft(question), anew);
+  expect(namesBeside(core, "deleted ")).toHaveLength(1);
+});
+
+it("an edit that was begun outlasts that, too", async () => {
+  const edit = { message: question, text: "a better question" };
+  ana.channel.changeDraft({ edit });
+  ana.channel.close();
+  expect((await overtaken("message", open, anew)).draft.get().edit).toEqual(edit);
+});
+
+it("a thread that was opened just then finds its beginning", async () => {
+  await written(ana.channel.post("answer", question));
+  const name = ana.channel.nameOf(keyOf("answer")) ?? "";
+  const thread = await overtaken(
+    "amendments",
+    () => ana.space.openThread(ana.channel.id, name),
+    anew,
+  );
+  ana.space.core.onApplied.emit([...applied]);
+  const texts = () => thread?.messages.get().map(({ text }) => text);
+  await expect.poll(texts, eventually).toEqual(["question", "answer"]);
 });

@@ -1,6 +1,7 @@
 /** What quotes cost in a long channel in which everybody answers: questions to the database, and memory. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import { stampOfName } from "@skein/client/runtime/chat/message-views.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
@@ -111,4 +112,34 @@ it("a deletion that waits for its undo still disappears with its message, wherev
   const append = vi.spyOn(ana.space.core, "append");
   ana.space.removals.finish();
   expect(append.mock.calls.map(([, , appending]) => appending)).toEqual([{ disappears: true }]);
+});
+
+it("a quote that is read again says what has become of its message meanwhile", async () => {
+  const [here, there] = [await openGeneral(ana.space), await openGeneral(ana.space)];
+  await here.reachDay(0);
+  await there.loadOlder();
+  await there.edit(keyOf(there, "23/0"), "otherwise");
+  // Not by `remove`, which takes back what never left.
+  const message = stampOfName(there.nameOf(keyOf(there, "23/1")) ?? "")!;
+  await ana.space.core.append(there.id, () => [encodeAmendment({ kind: "delete", message })]);
+  await untilKept(ana.space, ana.space);
+  await here.toNewest();
+  const [edited, , deleted] = here.messages.get().map(({ answers }) => answers);
+  expect([edited, deleted]).toMatchObject([{ text: "otherwise" }, { state: "deleted", text: "" }]);
+});
+
+it("a channel is open before the messages are read that are pinned elsewhere in it", async () => {
+  const before = await openGeneral(ana.space);
+  await before.pin(keyOf(before, "29/9"), true);
+  await before.reachDay(0);
+  await before.pin(keyOf(before, "0/9"), true);
+  await untilKept(ana.space, ana.space);
+  await expect.poll(() => before.pinned.get().length, eventually).toBe(2);
+  const reads = watchSingleReads();
+  const channel = await openGeneral(ana.space);
+  const pinned = () => channel.pinned.get().map(({ text }) => text);
+  expect(pinned()).not.toContain("0/9");
+  expect(channel.messages.get().at(-1)?.isPinned).toBe(true);
+  await expect.poll(pinned, eventually).toEqual(["0/9", "29/9"]);
+  expect(reads.mock.calls.length).toBe(perTurn / 2 + 1);
 });

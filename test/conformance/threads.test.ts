@@ -1,6 +1,7 @@
 /** Answers, and answers to them, as one thread. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
+import { nameOfStamp } from "@skein/client/runtime/chat/message-views.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
@@ -38,6 +39,14 @@ function postOf(text: string): RawOperation {
   return draft.operation;
 }
 
+async function write({ space, channel }: Talker, operations: RawOperation[]): Promise<Stamp> {
+  const { head, lamport, index } = await space.core.append(channel.id, () => operations);
+  return { id: { replica: head.replica, seq: head.to, index }, lamport };
+}
+
+const say = (who: Talker, text: string, answers?: Stamp): Promise<Stamp> =>
+  write(who, [postOf(text), ...(answers ? [answer(answers)] : [])]);
+
 it("is found from any of its messages, grows, and can be answered from far away", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const [mine, theirs] = [ana.channel, ben.channel];
@@ -72,17 +81,12 @@ it("is found from any of its messages, grows, and can be answered from far away"
 it("ends where two messages claim to answer each other, and shows both once", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const { core } = ana.space;
-  const say = async (text: string, answers?: Stamp) => {
-    const operations = [postOf(text), ...(answers ? [answer(answers)] : [])];
-    const { head, lamport, index } = await core.append(ana.channel.id, () => operations);
-    return { id: { replica: head.replica, seq: head.to, index }, lamport };
-  };
-  const { id, lamport } = await say("before");
+  const { id, lamport } = await say(ana, "before");
   await vi.waitFor(() => expect(core.vector.get().get(id.replica)).toBe(id.seq), eventually);
   // No app would know yet how the next message is called.
   const foretold = { id: { ...id, seq: id.seq + 2, index: 0 }, lamport: lamport + 2 };
-  const egg = await say("egg", foretold);
-  expect(await say("hen", egg)).toEqual(foretold);
+  const egg = await say(ana, "egg", foretold);
+  expect(await say(ana, "hen", egg)).toEqual(foretold);
 
   await untilThere(ben.channel, "hen");
   expect(textsIn(ben.channel)).toEqual(["before", "egg", "hen"]);
@@ -130,13 +134,13 @@ async function threadAt({ space, channel }: Talker, text: string) {
   const thread = await space.openThread(channel.id, channel.nameOf(keyOf(channel, text)) ?? "");
   const texts = () => thread?.messages.get().map((message) => message.text);
   const shows = (...all: string[]) => vi.waitFor(() => expect(texts()).toEqual(all), eventually);
-  return { texts, shows };
+  return { texts, shows, isCut: thread?.isCut.get() };
 }
 
 /** The tab that leads applies it, and is gone before it has told the others. */
-async function untold(leader: Talker, author: Talker, write: () => Promise<unknown>) {
+async function untold(leader: Talker, author: Talker, writing: () => Promise<unknown>) {
   leader.browser.muted.add(leader.tab.number);
-  await write();
+  await writing();
   await untilKept(leader.space, author.space);
   leader.tab.die();
 }
@@ -253,4 +257,35 @@ it("shows as deleted what can still be had back, as the channel does", async () 
   expect(thread?.messages.get()).toMatchObject([{ isDeleted: true, text: "" }]);
   undo();
   expect(thread?.messages.get()).toMatchObject([{ isDeleted: false, text: "Plums?" }]);
+});
+
+it("one that is too long has the message by which it was opened, and what answers that", async () => {
+  const [ana] = await talking(world, "Ana");
+  const question = await say(ana, "Who comes?");
+  const hundred = Array.from({ length: 100 }, () => [postOf("I do"), answer(question)]).flat();
+  for (let turn = 0; turn < 10; turn++) await write(ana, hundred);
+  await say(ana, "A pity", await say(ana, "I do not", question));
+  await untilKept(ana.space, ana.space);
+  const { texts, isCut } = await threadAt(ana, "I do not");
+  expect(texts()?.filter((text) => text !== "I do")).toEqual(["Who comes?", "I do not", "A pity"]);
+  expect([texts()?.length, isCut]).toEqual([503, true]);
+});
+
+it("a chain of answers is followed up so far only", async () => {
+  const [ana] = await talking(world, "Ana");
+  ana.channel.close();
+  let last = await say(ana, "0");
+  for (let number = 1; number <= 210; number++) last = await say(ana, `${number}`, last);
+  await untilKept(ana.space, ana.space);
+  const thread = await ana.space.openThread(ana.channel.id, nameOfStamp(last));
+  const texts = thread?.messages.get().map(({ text }) => text);
+  expect([texts?.length, texts?.at(-1), thread?.isCut.get()]).toEqual([200, "210", true]);
+});
+
+it("what answers a message that never was is no part of it", async () => {
+  const [ana] = await talking(world, "Ana");
+  const question = await say(ana, "Plums?");
+  await say(ana, "Pears", await write(ana, [answer(question), answer(question)]));
+  await untilKept(ana.space, ana.space);
+  expect((await threadAt(ana, "Plums?")).texts()).toEqual(["Plums?"]);
 });

@@ -104,7 +104,7 @@ function Messages({
           />
         ))}
       </ol>
-      {isCut && <p className="panel-quiet">There may be more answers further on.</p>}
+      {isCut && <p className="panel-quiet">The channel may have more of this thread.</p>}
       {mayWrite && first?.isDeleted === false && (
         <Button icon={<Reply aria-hidden />} onPress={answer}>
           Answer

@@ -233,14 +233,24 @@ export async function messagesFrom(
 }
 
 /** Undefined also for one that is on its way. */
-export async function messageAt(
+/** Those that are here, in the order of `keys`. Neighbours among them share the reading of their segment. */
+export async function messagesAt(
   tx: Reading,
   space: SpaceTag,
   channel: DocumentId,
-  key: OrderKey,
-): Promise<KeptMessage | undefined> {
-  const segment = await segmentWith(tx, space, channel, key);
-  return segment?.messages.find((message) => orderKey(message) === key);
+  keys: readonly OrderKey[],
+): Promise<KeptMessage[]> {
+  const found: KeptMessage[] = [];
+  let atHand = new Map<OrderKey, KeptMessage>();
+  for (const key of keys) {
+    if (!atHand.has(key)) {
+      const segment = await segmentWith(tx, space, channel, key);
+      atHand = new Map(segment?.messages.map((message) => [orderKey(message), message]));
+    }
+    const message = atHand.get(key);
+    if (message !== undefined) found.push(message);
+  }
+  return found;
 }
 
 /**

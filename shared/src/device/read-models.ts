@@ -16,8 +16,8 @@ import {
   channelCounts,
   type ChannelCounts,
   type KeptMessage,
-  messageAt,
   type MessagePage,
+  messagesAt,
   messagesBefore,
   messagesFrom,
   type Unread,
@@ -144,7 +144,16 @@ export class ReadModels {
     channel: DocumentId,
     key: OrderKey,
   ): Promise<KeptMessage | undefined> {
-    return this.#read([stores.messages], (tx) => messageAt(tx, space, channel, key));
+    return (await this.messagesAt(space, channel, [key]))[0];
+  }
+
+  /** Those of them that are here, in the order of `keys`; ascending keys are the fastest. */
+  async messagesAt(
+    space: SpaceTag,
+    channel: DocumentId,
+    keys: readonly OrderKey[],
+  ): Promise<readonly KeptMessage[]> {
+    return this.#read([stores.messages], (tx) => messagesAt(tx, space, channel, keys));
   }
 
   /** The messages that `mark` does not cover and that are not by `own`, at most `countMax`. */

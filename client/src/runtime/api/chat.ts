@@ -98,7 +98,10 @@ export interface OpenChannel {
   loadNewer(): Promise<void>;
   /** Shows the end of the channel, if it is not there already. */
   toNewest(): Promise<void>;
-  /** Messages that somebody pinned, the newest 500 pins and the newest first; deleted ones are none. */
+  /**
+   * Messages that somebody pinned, the newest 500 pins and the newest first; deleted ones are none. They are read
+   * after the channel has opened.
+   */
   readonly pinned: Observable<readonly Message[]>;
   /**
    * Refused with a reason when it is empty, too long or not text; the composer keeps it then.
@@ -198,9 +201,9 @@ export interface Message {
 
 /** A message with all that answers it, and answers the answers. */
 export interface OpenThread {
-  /** In the order of the channel; it begins with the one that answers nothing. */
+  /** In the order of the channel; unless it is cut, it begins with the one that answers nothing. */
   readonly messages: Observable<readonly Message[]>;
-  /** There may be more answers than these. */
+  /** There may be more of it than these, anywhere; the message by which it was opened is among them. */
   readonly isCut: Observable<boolean>;
   /** What the channel calls one of them, for `reach` and `post`. */
   nameOf(key: string): string | undefined;

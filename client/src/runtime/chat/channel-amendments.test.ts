@@ -61,9 +61,9 @@ it("pins of messages that never were cost so much and no more, and one that come
       op: { kind: "pin", message: stampOf(at + 1) },
     })),
   );
-  await amendments.readNewPins();
+  await amendments.readNamed(amendments.unsoughtPins);
   const version = amendments.version.get();
-  await amendments.readNewPins();
+  await amendments.readNamed(amendments.unsoughtPins);
   expect([reads, amendments.version.get()]).toEqual([pinsShownMax, version]);
   const late = stampOf(5_000) as Message;
   amendments.came(late);

@@ -47,6 +47,9 @@ const nameOfStamp = (stamp: Stamp): string => orderKey(stamp);
 /** Each is read from the database, and anybody can pin any number of messages, also such as never were. */
 export const pinsShownMax = 500;
 
+/** What became of messages so close in Lamport time is read in one, with all between: no more than for a page. */
+const nearTimes = 50;
+
 export class ChannelAmendments {
   /** Counts changes. */
   readonly version = new Cell(0);
@@ -190,9 +193,20 @@ export class ChannelAmendments {
   /** As `read`, also of those that were read by name: more may have become of them than was told. */
   async readAgain(messages: readonly Message[]): Promise<void> {
     const [first = 0, last = -1] = [messages[0]?.lamport, messages.at(-1)?.lamport];
-    const times = new Set([...this.#named.values()].flatMap((message) => message?.lamport ?? []));
-    const outside = [...times].filter((time) => time < first || time > last);
-    await Promise.all([this.read(messages), ...outside.map((time) => this.#readTimes(time, time))]);
+    const named = [...this.#named.values()].flatMap((message) => message ?? []);
+    const outside = named.filter(({ lamport }) => lamport < first || lamport > last);
+    await Promise.all([this.read(messages), this.readScattered(outside)]);
+  }
+
+  /** Reads what became of messages that may stand anywhere, and not what they answer. */
+  async readScattered(messages: readonly Stamp[]): Promise<void> {
+    const spans: { readonly first: number; last: number }[] = [];
+    for (const time of messages.map(({ lamport }) => lamport).sort((a, b) => a - b)) {
+      const span = spans.at(-1);
+      if (span !== undefined && time - span.last <= nearTimes) span.last = time;
+      else spans.push({ first: time, last: time });
+    }
+    await Promise.all(spans.map(({ first, last }) => this.#readTimes(first, last)));
   }
 
   /**
@@ -226,21 +240,22 @@ export class ChannelAmendments {
     for (const [key, { lamport }] of this.#files) if (isOutside(lamport)) this.#files.delete(key);
   }
 
-  async readPins(): Promise<void> {
+  /** Which messages are pinned, and not yet those themselves. */
+  readPins(): Promise<void> {
     const { models } = this.#core.device;
-    await this.reads.run(async ({ stands }) => {
+    return this.reads.run(async ({ stands }) => {
       this.add((await models.pins(this.#core.tag, this.#channel)).filter(stands));
     });
-    await this.readNamed(this.#pinned);
   }
 
   /** The pinned messages that were not looked for yet. */
-  readNewPins(): Promise<void> {
-    return this.readNamed(this.#pinned.filter((stamp) => !this.#named.has(nameOfStamp(stamp))));
+  get unsoughtPins(): readonly Stamp[] {
+    return this.#pinned.filter((stamp) => !this.#named.has(nameOfStamp(stamp)));
   }
 
   /**
    * Reads messages that may stand anywhere, at three transactions each. Those that were not found are looked for again.
+   * One that is not `named` afterwards may be about to come again (`Read.isVoid`).
    * @param atHand messages of which it is known what became of them: those among these are `named` on return.
    */
   async readNamed(stamps: readonly Stamp[], atHand: readonly Message[] = []): Promise<void> {
@@ -249,7 +264,10 @@ export class ChannelAmendments {
     // People mostly answer what was said last.
     for (const message of atHand.toReversed()) {
       if (sought.size === 0) break;
-      if (sought.delete(nameOfStamp(this.stampOf(message)))) this.know(message);
+      const stamp = this.stampOf(message);
+      // Where a log has forked two messages may bear one name: `find` chooses, wherever somebody has scrolled.
+      if (this.#core.logsOf(stamp.id.replica).length > 1) continue;
+      if (sought.delete(nameOfStamp(stamp))) this.know(message);
     }
     await Promise.all([...sought.values()].map((stamp) => this.#readByName(stamp)));
     if (missing.some((stamp) => this.named(stamp) !== undefined)) this.#changed();

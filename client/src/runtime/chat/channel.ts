@@ -97,6 +97,8 @@ export class LiveChannel implements OpenChannel {
     await core.ready;
     await core.know([{ kind: "read", document: channel }]);
     await live.#begin();
+    // Nobody sees them before they press a button, and each may lie in a segment of its own.
+    void core.device.shown.then(() => setTimeout(() => live.#seek([])));
     return live;
   }
 
@@ -149,18 +151,14 @@ export class LiveChannel implements OpenChannel {
       const message = stamp && this.#views.named(stamp, rows);
       return message && standing([message])[0];
     });
-    const readDraft = () => {
-      this.#readDraft().catch((error: unknown) => troubles.storage(`channel ${channel}`, error));
-    };
+    const readDraft = () => this.#meanwhile(this.#readDraft());
     this.#undo.push(
       this.draftAbout.subscribe(() => {
         if (this.draftAbout.get()?.isDeleted === true) this.#draft.endEdit();
       }),
       core.onArriving.on((entry) => this.#applied([entry])),
       core.onApplied.on((entries) => this.#applied(entries)),
-      core.onHollow.on((entry) => {
-        this.#gone(entry).catch((error: unknown) => troubles.storage(`channel ${channel}`, error));
-      }),
+      core.onHollow.on((entry) => this.#meanwhile(this.#gone(entry))),
       core.onAnew.on(() => {
         this.#window.beginAnew();
         this.#amendments.beginAnew();
@@ -271,9 +269,7 @@ export class LiveChannel implements OpenChannel {
     // Right after whoever calls, so that it is drawn in one with what they do when they are told.
     queueMicrotask(() => this.#changed());
     // It stands there; where that cannot be read it is on its way all the same.
-    this.toNewest().catch((error: unknown) =>
-      core.device.troubles.storage(`channel ${channel}`, error),
-    );
+    this.#meanwhile(this.toNewest());
     void appending.then(({ head, lamport, index }) => {
       const id = { replica: head.replica, seq: head.to, index };
       this.#committed(operations, id, lamport);
@@ -292,11 +288,15 @@ export class LiveChannel implements OpenChannel {
 
   async edit(message: string, text: string): Promise<PostResult> {
     const { core } = this.#options;
-    const stored = await this.#stored(message);
-    // Of one that stands elsewhere it is not known yet whether it is deleted, and how long it stays.
-    if (stored !== undefined && this.#keyHere(message) === undefined) {
-      await this.#amendments.readNamed([this.#amendments.stampOf(stored)]);
-    }
+    const stored = await this.#amendments.reads.run(async ({ stands }) => {
+      const found = await this.#stored(message);
+      if (found === undefined) return undefined;
+      // Of one that stands elsewhere it is not known yet whether it is deleted, and how long it stays.
+      if (this.#keyHere(message) === undefined) {
+        await this.#amendments.readNamed([this.#amendments.stampOf(found)]);
+      }
+      return stands(found) ? found : undefined;
+    });
     if (stored === undefined || this.#amendments.of(stored).isDeleted) {
       throw new Error("the message is not here any more");
     }
@@ -331,10 +331,13 @@ export class LiveChannel implements OpenChannel {
     const stamp = stampOfName(message);
     // It may have been written a moment before it was deleted, and a full disk applies nothing.
     await core.untilApplied(core.head.get());
-    if (stamp !== undefined) await this.#amendments.readNamed([stamp]);
-    const stored = stamp && this.#amendments.named(stamp);
-    if (stored === undefined) forgetRemoval(core, { channel: this.id, message });
-    else await this.#removeNow(stored);
+    await this.#amendments.reads.run(async (read) => {
+      if (stamp !== undefined) await this.#amendments.readNamed([stamp]);
+      const stored = stamp && this.#amendments.named(stamp);
+      if (stored !== undefined) await this.#removeNow(stored);
+      // One that is about to come again stays noted, for the next page.
+      else if (!read.isVoid) forgetRemoval(core, { channel: this.id, message });
+    });
   }
 
   /** Resolves when every open channel has heard. The page may go away at any point. */
@@ -402,10 +405,7 @@ export class LiveChannel implements OpenChannel {
   }
 
   changeDraft(change: Partial<Draft>): void {
-    const { troubles } = this.#options.core.device;
-    this.#readAbout({ ...this.draft.get(), ...change }).catch((error: unknown) =>
-      troubles.storage(`channel ${this.id}`, error),
-    );
+    this.#meanwhile(this.#readAbout({ ...this.draft.get(), ...change }));
     this.#draft.change(change);
   }
 
@@ -469,12 +469,14 @@ export class LiveChannel implements OpenChannel {
     const { edit, answers } = this.draft.get();
     const stamps = stampsOf([edit?.message, answers]);
     const edited = stampOfName(edit?.message ?? "");
-    // Asked first: one that is not found afterwards, and cannot come any more, is gone.
-    const mayCome =
-      edited !== undefined && edit?.text !== undefined && (await this.#mayCome(edited));
-    await this.#amendments.readNamed(stamps);
-    if (mayCome && this.#amendments.named(edited) === undefined) return;
-    if (this.draftAbout.get()?.isDeleted !== false) this.#draft.endEdit();
+    await this.#amendments.reads.run(async (read) => {
+      // Asked first: one that is not found afterwards, and cannot come any more, is gone.
+      const mayCome =
+        edited !== undefined && edit?.text !== undefined && (await this.#mayCome(edited));
+      await this.#amendments.readNamed(stamps);
+      if (read.isVoid || (mayCome && this.#amendments.named(edited) === undefined)) return;
+      if (this.draftAbout.get()?.isDeleted !== false) this.#draft.endEdit();
+    });
   }
 
   /** By its entry, or in a part of a snapshot, which counts as applied before it is here. */
@@ -489,16 +491,16 @@ export class LiveChannel implements OpenChannel {
   async #readAbout(draft: Draft): Promise<void> {
     const stamp = aboutOf(draft);
     if (stamp === undefined || this.#amendments.named(stamp) !== undefined) return;
-    await this.#amendments.readNamed([stamp], this.#window.messages);
+    const here = this.#window.message(this.#keyHere(nameOfStamp(stamp)) ?? "");
+    if (here !== undefined) this.#amendments.know(here);
+    else await this.#amendments.readNamed([stamp]);
   }
 
   /** What is shown at first is read at once; what is older, when somebody looks for it. */
   #filled(): void {
     this.#pages.olderComing.set(false);
     this.#readAmendments();
-    if (this.#window.rows.length > 0) return;
-    const { troubles } = this.#options.core.device;
-    this.#showAnew().catch((error: unknown) => troubles.storage(`channel ${this.id}`, error));
+    if (this.#window.rows.length === 0) this.#meanwhile(this.#showAnew());
   }
 
   /** A leader that died told nobody of its last application, or a snapshot has brought any number. */
@@ -526,17 +528,26 @@ export class LiveChannel implements OpenChannel {
   }
 
   async #showAnew(): Promise<void> {
-    await Promise.all([this.#pages.newest(true), this.#amendments.readPins()]);
+    await Promise.all([this.#pages.newest(true), this.#readPinned()]);
     if (this.firstUnread.get() === undefined) await this.#findUnread();
   }
 
   /** Of all that is shown: more of it may have come than was told of. */
   #readAmendments(): void {
-    const { troubles } = this.#options.core.device;
-    const shown = this.#window.messages;
-    Promise.all([this.#amendments.readAgain(shown), this.#amendments.readPins()]).catch(
-      (error: unknown) => troubles.storage(`channel ${this.id}`, error),
-    );
+    this.#meanwhile(this.#amendments.readAgain(this.#window.messages));
+    this.#meanwhile(this.#readPinned());
+  }
+
+  async #readPinned(): Promise<void> {
+    await this.#amendments.readPins();
+    await this.#amendments.readNamed(this.#amendments.pinned);
+  }
+
+  /** These messages, and those that were pinned since it was done last. */
+  #seek(quoted: readonly Stamp[]): void {
+    const sought = [...quoted, ...this.#amendments.unsoughtPins];
+    if (this.#closed || sought.length === 0) return;
+    this.#meanwhile(this.#amendments.readNamed(sought, this.#window.messages));
   }
 
   #applied(entries: readonly ReadyEntry[]): void {
@@ -555,12 +566,7 @@ export class LiveChannel implements OpenChannel {
         news ||= isHere;
       }
     }
-    const { troubles } = this.#options.core.device;
-    const quoted = named.filter((stamp) => stamp !== undefined);
-    Promise.all([
-      quoted.length > 0 && this.#amendments.readNamed(quoted, this.#window.messages),
-      this.#amendments.readNewPins(),
-    ]).catch((error: unknown) => troubles.storage(`channel ${this.id}`, error));
+    this.#seek(named.filter((stamp) => stamp !== undefined));
     if (news) this.#changed();
   }
 
@@ -574,6 +580,12 @@ export class LiveChannel implements OpenChannel {
     const names = [edit?.message, answers, ...this.#options.removals.hidden.get()];
     const needed = [...stampsOf(names), ...this.#views.answering.values()];
     this.#amendments.keep(this.#window.messages, needed);
+  }
+
+  /** Nobody waits for it: where it fails, people are told that their storage does. */
+  #meanwhile(reading: Promise<unknown>): void {
+    const { troubles } = this.#options.core.device;
+    reading.catch((error: unknown) => troubles.storage(`channel ${this.id}`, error));
   }
 
   #changed(): void {

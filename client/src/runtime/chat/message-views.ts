@@ -6,6 +6,7 @@ import { compareStamps, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type FileOperation, wordsSaid } from "@skein/shared/chat/file.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
+import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import { expiresAtMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
 import { plainName } from "../../files/file-words.ts";
@@ -66,9 +67,8 @@ export class MessageViews {
   named(stamp: Stamp, rows: readonly WindowRow[]): Message | undefined {
     const stored = this.#amendments.named(stamp);
     if (stored === undefined) return undefined;
-    const { text, timeMs } = stored;
     const row = rows.find((each) => each.stored && isSame(each.stored, stored));
-    return this.of(row ?? { key: keyOfId(stored.id), stored, text, timeMs });
+    return this.of(row ?? rowOf(stored));
   }
 
   /** What a quote calls the message it is from. */
@@ -191,6 +191,11 @@ export function expiresMs(
   const leftByMs = core.ledger.storedByMs(replica, seq);
   if (leftByMs !== undefined) return ownExpiresAtMs(dueMs, leftByMs);
   return dueMs > core.device.env.clock.now() ? dueMs : undefined;
+}
+
+/** Of a message that stands in no window. */
+export function rowOf(stored: StoredMessage): WindowRow {
+  return { key: keyOfId(stored.id), stored, text: stored.text, timeMs: stored.timeMs };
 }
 
 const noFiles: readonly FileOperation[] = [];
