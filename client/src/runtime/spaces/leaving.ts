@@ -5,6 +5,8 @@ import type { BlobId } from "@skein/shared/id/id.ts";
 import type { Plain } from "@skein/shared/log/plain.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
+import { isListed } from "../devices/own-spaces.ts";
+import { leave } from "../keys/key-change.ts";
 import { derived, nested, type Observable, until } from "../observable.ts";
 import type { PersonalSettings } from "../settings.ts";
 import type { SpaceCore } from "./space-core.ts";
@@ -30,13 +32,13 @@ export interface Around {
 export async function finishLeaving(core: SpaceCore, around: Around): Promise<boolean> {
   const { left, replica } = core.record.get();
   await core.ready;
-  const isListed = left === "putting away" ? await listedCheck(core, around) : () => true;
+  const mayGo = () => left !== "putting away" || canComeBack(core, around);
   // Sending comes last: somebody may write for as long as it is in sight. Keys may change meanwhile, too.
   do {
-    await until(listChanges(core, around), isListed);
+    await until(listChanges(core, around), mayGo);
     // Nobody listens to who was removed.
     if (core.record.get().removed === undefined) await tellOthers(core, around);
-  } while (!around.isClosed() && !isListed());
+  } while (!around.isClosed() && !mayGo());
   if (around.isClosed()) return false;
   let isOver = false;
   await core.changeRecord((record) => {
@@ -48,13 +50,8 @@ export async function finishLeaving(core: SpaceCore, around: Around): Promise<bo
 }
 
 /** What is put away comes back by the keys in the person's list, which the tab that leads writes. */
-async function listedCheck(
-  { tag, record }: SpaceCore,
-  { personal }: Around,
-): Promise<() => boolean> {
-  const { isListed } = await import("../devices/own-spaces.ts");
-  return () => record.get().left !== "putting away" || isListed(personal.get(), tag, record.get());
-}
+const canComeBack = ({ tag, record }: SpaceCore, { personal }: Around): boolean =>
+  record.get().left !== "putting away" || isListed(personal.get(), tag, record.get());
 
 const listChanges = ({ record }: SpaceCore, { personal }: Around): Observable<unknown> =>
   derived([record, nested(personal, (settings) => settings?.changed)], (...both) => both);
@@ -86,10 +83,7 @@ async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
       );
   // Who may only read says so in a register, which the leading tab writes.
   if (isLeaving) await Promise.race([shutOut, until(core.record, () => core.mayWrite)]);
-  if (isLeaving && core.mayWrite) {
-    const { leave } = await import("../keys/key-change.ts");
-    await leave(core);
-  }
+  if (isLeaving && core.mayWrite) await leave(core);
   // Somebody may go on writing meanwhile, in another tab.
   for (let isOver = false; !isOver && !around.isClosed();) {
     const head = core.head.get();
