@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { expect } from "@playwright/test";
-import { pairUp } from "./harness/people.ts";
+import { arrive, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
 test("messages are answered, edited, reacted to, pinned and deleted, and both see the same", async ({
@@ -185,4 +185,30 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await b.openNote("Welcome");
   await b.page.evaluate(() => (location.hash += "/m/1@00:1:0"));
   await expect(b.page.getByLabel("Comment on the whole note")).toBeVisible();
+});
+
+test("a long thread opens at the message that was chosen, whose tools go with the mouse", async ({
+  browser,
+  relay,
+}) => {
+  const { tab } = await arrive(browser, relay, "Ana");
+  const { page, composer } = tab;
+  await tab.createSpace("Garden");
+  await tab.openChannel();
+  await composer.fill(`${"plums\n".repeat(60)}or pears?`);
+  await composer.press("Enter");
+  await tab.message("or pears?").focus();
+  await expect(page.getByRole("toolbar", { name: "Message actions" })).toBeAttached();
+  await page.keyboard.press("ArrowLeft");
+  await page.keyboard.press("r");
+  await composer.fill("Quinces");
+  await composer.press("Enter");
+  const answer = tab.message("Quinces");
+  await answer.hover();
+  await answer.getByRole("button", { name: "More actions" }).click();
+  await page.getByRole("menuitem", { name: "Show the thread" }).click();
+  const thread = page.getByRole("list", { name: "Messages of the thread" });
+  await expect(thread.getByText("Quinces")).toBeInViewport();
+  await composer.click();
+  await expect(answer.getByRole("toolbar")).toHaveCount(0);
 });

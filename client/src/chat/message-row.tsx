@@ -62,6 +62,20 @@ export const MessageRow = memo(function MessageRow({
       element.current?.focus({ preventScroll: true });
     }
   }, [message]);
+  useEffect(() => {
+    if (!isNear || isOpen) return;
+    // To React its menu is a part of it, and neither mouse nor focus ever leaves a menu that closes.
+    const look = () => {
+      const isHeld = element.current?.matches(
+        hasMouse.current ? ":hover, :focus-within" : ":focus-within",
+      );
+      // From the body the focus is about to come back to the menu's button.
+      if (isHeld === false && document.activeElement !== document.body) setNear(false);
+    };
+    look();
+    document.addEventListener("focusin", look);
+    return () => document.removeEventListener("focusin", look);
+  }, [isNear, isOpen]);
   const { setSide, show } = useWays();
   const { namesakes } = useContext(MentionContext);
   const time = clockTime(atMs);

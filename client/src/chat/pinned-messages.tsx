@@ -32,7 +32,8 @@ export function PinnedMessages({ channel, seek }: PinnedMessagesProps) {
                 }}
               >
                 <span className="pinned-head">
-                  <bdi>{message.authorName}</bdi> {momentWords(message.atMs, nowMs)}
+                  <bdi className="pinned-author">{message.authorName}</bdi>{" "}
+                  {momentWords(message.atMs, nowMs)}
                 </span>
                 <bdi className="pinned-words">{excerpt(wordsOrFiles(message))}</bdi>
               </BareButton>

@@ -1,5 +1,5 @@
 /** A message with all that answers it, beside the channel; each line leads to where it stands there. */
-import { useCallback } from "react";
+import { memo, useCallback } from "react";
 import { CornerDownLeft, Reply, X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { MessageFiles } from "../files/message-files.tsx";
@@ -50,7 +50,7 @@ export function ThreadPanel({ channel, message }: ThreadPanelProps) {
           (thread.value === nowhere ? (
             <p className="panel-quiet">That message is not on this device.</p>
           ) : (
-            <Messages channel={channel} thread={thread.value} />
+            <Messages channel={channel} thread={thread.value} chosen={message} />
           ))}
       </div>
     </MentionContext>
@@ -63,13 +63,14 @@ function close(thread: OpenThread | typeof nowhere): void {
   if (thread !== nowhere) thread.close();
 }
 
-function Messages({
-  channel,
-  thread,
-}: {
+interface MessagesProps {
   readonly channel: DocumentId;
   readonly thread: OpenThread;
-}) {
+  /** The name of the message by which it was opened. */
+  readonly chosen: string;
+}
+
+function Messages({ channel, thread, chosen }: MessagesProps) {
   const space = useSpace();
   const { go, setSide } = useWays();
   const isNarrow = useNarrow();
@@ -77,11 +78,19 @@ function Messages({
   const messages = useObservable(thread.messages);
   const isCut = useObservable(thread.isCut);
   const [first] = messages;
-  const lead = () => {
+  const lead = useCallback(() => {
     go({ kind: "channel", space: space.tag, channel });
     // Where there is no room beside the channel the panel lies over it.
     if (isNarrow) setSide(undefined);
-  };
+  }, [go, space, channel, isNarrow, setSide]);
+  const seek = useCallback(
+    (key: string) => {
+      const name = thread.nameOf(key);
+      if (name !== undefined) soughtMessage.set({ channel, message: name });
+      lead();
+    },
+    [thread, channel, lead],
+  );
   const answer = () => {
     const name = first && thread.nameOf(first.key);
     if (name === undefined) return;
@@ -96,11 +105,8 @@ function Messages({
           <ThreadMessage
             key={message.key}
             message={message}
-            onSeek={() => {
-              const name = thread.nameOf(message.key);
-              if (name !== undefined) soughtMessage.set({ channel, message: name });
-              lead();
-            }}
+            isChosen={thread.nameOf(message.key) === chosen}
+            onSeek={seek}
           />
         ))}
       </ol>
@@ -114,21 +120,30 @@ function Messages({
   );
 }
 
-function ThreadMessage({
-  message,
-  onSeek,
-}: {
+interface ThreadMessageProps {
   readonly message: Message;
-  readonly onSeek: () => void;
-}) {
+  readonly isChosen: boolean;
+  readonly onSeek: (key: string) => void;
+}
+
+function bringIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: "start" });
+}
+
+const ThreadMessage = memo(function ThreadMessage({
+  message,
+  isChosen,
+  onSeek,
+}: ThreadMessageProps) {
   const nowMs = useNow(30_000);
   const { author, authorName, atMs, isDeleted, text, files, reactions } = message;
   return (
-    <li className="thread-message">
+    <li className="thread-message" ref={isChosen ? bringIntoView : undefined}>
       <Avatar id={author} name={authorName} size={24} />
       <div className="thread-body">
         <p className="thread-head">
-          <bdi className="thread-author">{authorName}</bdi> {momentWords(atMs, nowMs)}
+          <bdi className="thread-author">{authorName}</bdi>{" "}
+          <span className="thread-moment">{momentWords(atMs, nowMs)}</span>
         </p>
         {isDeleted ? (
           <p className="message-gone">Message deleted</p>
@@ -150,9 +165,9 @@ function ThreadMessage({
           </p>
         )}
       </div>
-      <IconButton label={`Go to this message of ${authorName}`} onPress={onSeek}>
+      <IconButton label={`Go to this message of ${authorName}`} onPress={() => onSeek(message.key)}>
         <CornerDownLeft aria-hidden />
       </IconButton>
     </li>
   );
-}
+});

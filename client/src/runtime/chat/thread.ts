@@ -21,6 +21,8 @@ export class LiveThread implements OpenThread {
   readonly #held = new Cell<readonly StoredMessage[]>([]);
   /** As answers name them. */
   readonly #names = new Set<string>();
+  /** Of all that it has held. */
+  readonly #namesByKey = new Map<string, string>();
   readonly #readSoon: Soon;
   readonly #undo: () => void;
   /** What was applied before all was read. */
@@ -95,8 +97,7 @@ export class LiveThread implements OpenThread {
   }
 
   nameOf(key: string): string | undefined {
-    const stored = this.#held.get().find(({ id }) => keyOfId(id) === key);
-    return stored && nameOfStamp(this.#amendments.stampOf(stored));
+    return this.#namesByKey.get(key);
   }
 
   close(): void {
@@ -154,6 +155,7 @@ export class LiveThread implements OpenThread {
       if (!belongs || keys.has(keyOfId(message.id))) continue;
       keys.add(keyOfId(message.id));
       this.#names.add(nameOfStamp(stamp));
+      this.#namesByKey.set(keyOfId(message.id), nameOfStamp(stamp));
       this.#amendments.know(message);
       taken.push(message);
     }
