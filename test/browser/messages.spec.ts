@@ -211,4 +211,15 @@ test("a long thread opens at the message that was chosen, whose tools go with th
   await expect(thread.getByText("Quinces")).toBeInViewport();
   await composer.click();
   await expect(answer.getByRole("toolbar")).toHaveCount(0);
+
+  // Also where the focus comes back to them, and then goes nowhere.
+  const more = answer.getByRole("button", { name: "More actions" });
+  await answer.hover();
+  await more.click();
+  await page.getByRole("menuitem", { name: "Pin" }).click();
+  await expect(answer).toContainText("Pinned");
+  await expect(page.locator("[data-message]:focus-within")).toContainText("Quinces");
+  await page.mouse.move(0, 0);
+  await page.locator(":focus").blur();
+  await expect(answer.getByRole("toolbar")).toHaveCount(0);
 });

@@ -179,7 +179,10 @@ it("an edit that was begun outlasts that, too", async () => {
   const edit = { message: question, text: "a better question" };
   ana.channel.changeDraft({ edit });
   ana.channel.close();
-  expect((await overtaken("message", open, anew)).draft.get().edit).toEqual(edit);
+  const channel = await overtaken("message", open, anew);
+  expect(channel.draft.get().edit).toEqual(edit);
+  ana.space.core.onApplied.emit([...applied]);
+  await expect.poll(() => channel.draftAbout.get()?.text, eventually).toBe("question");
 });
 
 it("a thread that was opened just then finds its beginning", async () => {

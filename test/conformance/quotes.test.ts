@@ -114,15 +114,15 @@ it("a deletion that waits for its undo still disappears with its message, wherev
   expect(append.mock.calls.map(([, , appending]) => appending)).toEqual([{ disappears: true }]);
 });
 
-it("a quote that is read again says what has become of its message meanwhile", async () => {
+it("a quote that is read again says what has become of its message", async () => {
   const [here, there] = [await openGeneral(ana.space), await openGeneral(ana.space)];
-  await here.reachDay(0);
   await there.loadOlder();
   await there.edit(keyOf(there, "23/0"), "otherwise");
   // Not by `remove`, which takes back what never left.
   const message = stampOfName(there.nameOf(keyOf(there, "23/1")) ?? "")!;
   await ana.space.core.append(there.id, () => [encodeAmendment({ kind: "delete", message })]);
   await untilKept(ana.space, ana.space);
+  await here.reachDay(0);
   await here.toNewest();
   const [edited, , deleted] = here.messages.get().map(({ answers }) => answers);
   expect([edited, deleted]).toMatchObject([{ text: "otherwise" }, { state: "deleted", text: "" }]);

@@ -282,10 +282,13 @@ it("a chain of answers is followed up so far only", async () => {
   expect([texts?.length, texts?.at(-1), thread?.isCut.get()]).toEqual([200, "210", true]);
 });
 
-it("what answers a message that never was is no part of it", async () => {
+it("answers that never were take no room in it, and what answers them is no part of it", async () => {
   const [ana] = await talking(world, "Ana");
   const question = await say(ana, "Plums?");
   await say(ana, "Pears", await write(ana, [answer(question), answer(question)]));
+  const wordless = Array.from({ length: 200 }, () => answer(question));
+  for (let turn = 0; turn < 3; turn++) await write(ana, wordless);
+  await say(ana, "Yes", question);
   await untilKept(ana.space, ana.space);
-  expect((await threadAt(ana, "Plums?")).texts()).toEqual(["Plums?"]);
+  expect((await threadAt(ana, "Plums?")).texts()).toEqual(["Plums?", "Yes"]);
 });

@@ -101,7 +101,8 @@ export const MessageRow = memo(function MessageRow({
       }}
       onBlur={({ currentTarget, relatedTarget }) => {
         hasFocus.current = false;
-        if (!hasMouse.current && !currentTarget.contains(relatedTarget)) setNear(false);
+        const isUnderMouse = hasMouse.current && currentTarget.matches(":hover");
+        if (!isUnderMouse && !currentTarget.contains(relatedTarget)) setNear(false);
       }}
       onPointerEnter={({ pointerType }) => {
         hasMouse.current = pointerType === "mouse";

@@ -232,7 +232,6 @@ export async function messagesFrom(
   return page(hole !== undefined, hole?.first);
 }
 
-/** Undefined also for one that is on its way. */
 /** Those that are here, in the order of `keys`. Neighbours among them share the reading of their segment. */
 export async function messagesAt(
   tx: Reading,

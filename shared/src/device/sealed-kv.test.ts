@@ -64,15 +64,18 @@ it("a row that was moved or changed is not read", async () => {
   expect(await kv.read(["a"], (tx) => tx.get("a", "mine"))).toBe("ten");
 });
 
-it("a spoilt row keeps no other from being sealed anew", async () => {
-  const raw = new MemoryDisk(contractStores).open();
+it("a row that does not open stays as it is, and keeps no other from being sealed anew", async () => {
+  const raw = new MemoryDisk(deviceStores).open();
+  const store = stores.segments;
   const [before, seal] = [new RowSeal(keys.slice(0, 1), random), new RowSeal(keys, random)];
-  await raw.write(["a"], "strict", async (tx) => {
-    tx.put("a", 1, before.seal("a", "elsewhere", "plums"));
-    tx.put("a", 2, before.seal("a", 2, "pears"));
+  const spoilt = before.seal(store, "elsewhere", "plums");
+  await raw.write([store], "strict", async (tx) => {
+    tx.put(store, 1, spoilt);
+    tx.put(store, 2, before.seal(store, 2, "pears"));
   });
-  await sealAll(raw, "a", seal, none);
-  expect(seal.isNewest(await raw.read(["a"], (tx) => tx.get("a", 2)))).toBe(true);
+  await sealAll(raw, store, seal, none);
+  const [first, second] = await raw.read([store], (tx) => tx.range(store, everything));
+  expect([first?.value, seal.isNewest(second?.value)]).toEqual([spoilt, true]);
 });
 
 it("a spoilt second copy of an entry ends what is read of them; one under an unknown key is not spoilt", async () => {

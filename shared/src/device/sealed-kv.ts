@@ -67,7 +67,7 @@ export class RowSeal {
     return handles.length === 0 ? row : { ...row, handles };
   }
 
-  /** Rows from before anything was sealed are as they were. Throws for what has changed since, but for `spoiltRows`. */
+  /** Rows from before anything was sealed are as they were. Throws for what has changed since. */
   open(store: string, key: Key, value: unknown): unknown {
     if (!isSealed(value)) return value;
     const { sealed, bytes, handles } = value;
@@ -77,7 +77,6 @@ export class RowSeal {
       const cipher = xchacha20poly1305(secret, bytes.subarray(0, nonceBytes), place);
       plain = cipher.decrypt(bytes.subarray(nonceBytes));
     } catch (cause) {
-      if (spoiltRows.has(store)) return spoiltRows.get(store);
       throw new SpoiltRow(`a sealed row of ${store} is not what was written`, { cause });
     }
     return readValue(new Reader(plain), nestingMax, handles);
@@ -125,12 +124,21 @@ export const sealedKv = (
   close: () => inner.close(),
 });
 
+function readRow(seal: RowSeal, store: string, key: Key, value: unknown): unknown {
+  try {
+    return seal.open(store, key, value);
+  } catch (error) {
+    if (error instanceof SpoiltRow && spoiltRows.has(store)) return spoiltRows.get(store);
+    throw error;
+  }
+}
+
 const openingTx = (tx: Reading, seal: RowSeal): Reading => ({
-  get: async (store, key) => seal.open(store, key, await tx.get(store, key)),
+  get: async (store, key) => readRow(seal, store, key, await tx.get(store, key)),
   range: async (store, range: Range) =>
     (await tx.range(store, range)).map(({ key, value }) => ({
       key,
-      value: seal.open(store, key, value),
+      value: readRow(seal, store, key, value),
     })),
 });
 

@@ -203,7 +203,7 @@ export interface Message {
 export interface OpenThread {
   /** In the order of the channel; unless it is cut, it begins with the one that answers nothing. */
   readonly messages: Observable<readonly Message[]>;
-  /** There may be more of it than these, anywhere; the message by which it was opened is among them. */
+  /** There may be more of it than these, anywhere; the message by which it was opened is never cut off. */
   readonly isCut: Observable<boolean>;
   /** What the channel calls one of them, for `reach` and `post`. */
   nameOf(key: string): string | undefined;

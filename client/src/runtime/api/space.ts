@@ -149,7 +149,7 @@ export interface Space {
   newComments(note: DocumentId): Observable<number>;
   /** Comments are messages of a channel that no list has: to which note one belongs. */
   noteCommentedIn(channel: DocumentId): NoteRow | undefined;
-  /** Undefined if the message, by its name, is not on this device. */
+  /** Undefined if neither the message, by its name, nor an answer to it is on this device. */
   openThread(channel: DocumentId, message: string): Promise<OpenThread | undefined>;
   /** The same object each time. */
   files(): Promise<SpaceFiles>;

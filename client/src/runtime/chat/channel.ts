@@ -97,7 +97,7 @@ export class LiveChannel implements OpenChannel {
     await core.ready;
     await core.know([{ kind: "read", document: channel }]);
     await live.#begin();
-    // Nobody sees them before they press a button, and each may lie in a segment of its own.
+    // Pinned messages may lie in a segment each: their button comes a moment after the list.
     void core.device.shown.then(() => setTimeout(() => live.#seek([])));
     return live;
   }
@@ -553,12 +553,14 @@ export class LiveChannel implements OpenChannel {
   #applied(entries: readonly ReadyEntry[]): void {
     let news = false;
     const named: (Stamp | undefined)[] = [];
+    const about = aboutOf(this.draft.get());
     for (const entry of entries) {
       if (entry.document !== this.id) continue;
       this.#amendments.addEntry(entry);
       for (const message of messagesOf(entry)) {
         this.#amendments.came(message);
         named.push(this.#amendments.of(message).answers);
+        if (message.lamport === about?.lamport) named.push(about);
         const isHere = this.#window.add(message);
         if (isHere || this.#window.isOlder(message)) {
           this.#unread.came(message, this.#window.isAmongNewest(message, inViewMessages));

@@ -70,37 +70,38 @@ export class ThreadSearch {
 
   /** What answers any of these `names`, and those answers, from where the `way` up has ended. */
   async down(way: readonly Stamp[], names: ReadonlySet<string>): Promise<Found> {
-    const { device, tag } = this.#core;
-    const { keys, isCut } = await this.#answersAfter(way.at(-1) ?? this.#opened, names);
+    const { messages, isCut } = await this.#answersAfter(way.at(-1) ?? this.#opened, names);
     // In a thread of years people look for what answers the message that they have chosen.
     if (isCut && way.length > 1) {
       const own = await this.#answersAfter(this.#opened, new Set([nameOfStamp(this.#opened)]));
-      keys.push(...own.keys);
+      messages.push(...own.messages);
     }
-    const messages = await device.models.messagesAt(tag, this.#channel, keys);
     await this.#amendments.readScattered(messages);
     return { messages, isCut };
   }
 
-  /** Amendments alone tell which messages those are: none is read here. */
+  /** Amendments alone tell which messages those are, so that they are read together. Only those that exist count. */
   async #answersAfter({ lamport: sinceTime }: Stamp, names: ReadonlySet<string>) {
     const { device, tag } = this.#core;
     const answered = new Set(names);
-    const keys: OrderKey[] = [];
+    const messages: Message[] = [];
     let after: number | Delivered<Amendment> = sinceTime + 1;
     for (let looked = 0; looked < lookedThroughMax; looked += readAtOnce) {
       const page = await device.models.amendmentsAfter(tag, this.#channel, after, readAtOnce);
+      const keys: OrderKey[] = [];
       for (const { id, lamport, op } of page) {
         if (op.kind !== "answer" || id.index === 0 || !answered.has(nameOfStamp(op.message)))
           continue;
-        if (keys.length === answersMax) return { keys, isCut: true };
         const answer = { id: { ...id, index: id.index - 1 }, lamport };
         keys.push(orderKey(answer));
         answered.add(nameOfStamp(this.#amendments.stampOf(answer)));
       }
-      if (page.length < readAtOnce) return { keys, isCut: false };
+      if (keys.length > 0)
+        messages.push(...(await device.models.messagesAt(tag, this.#channel, keys)));
+      if (messages.length > answersMax) break;
+      if (page.length < readAtOnce) return { messages, isCut: false };
       after = page.at(-1) ?? after;
     }
-    return { keys, isCut: true };
+    return { messages: messages.slice(0, answersMax), isCut: true };
   }
 }

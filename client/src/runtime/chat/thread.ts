@@ -29,7 +29,7 @@ export class LiveThread implements OpenThread {
   #early: ReadyEntry[] | undefined = [];
 
   /**
-   * Undefined if the message is not here.
+   * Undefined if neither the message nor an answer to it is here.
    * @param message as `reach` takes it.
    * @param hidden names of messages that are about to be deleted.
    */
