@@ -600,7 +600,7 @@ it("tells an open channel what became of pinned and quoted messages of long ago"
   before.close();
   const his = await ben.space.openChannel(general.id);
   const shown = () => [his.pinned.get()[0]?.text, his.messages.get().at(-1)?.answers?.text];
-  expect(shown()).toEqual(["At five", "The code is 1234"]);
+  await expect.poll(shown, eventually).toEqual(["At five", "The code is 1234"]);
   ben.browser.online.set(false);
   await remove({ space, general }, code);
   await general.edit(time, "At seven");
