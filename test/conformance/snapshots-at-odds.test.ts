@@ -229,7 +229,8 @@ describe("a device that asks for a snapshot", () => {
 });
 
 describe("a device", () => {
-  it("gives no own entries away that nobody else has, and says that its log has forked", async () => {
+  /** The only snapshot is its own, and the relay has let go of the entries. */
+  async function restored() {
     const { world, relay, store, device } = await beginWithSnapshots();
     const first = await device({ witnesses: 0 });
     await first.connect(relay);
@@ -238,14 +239,30 @@ describe("a device", () => {
     await world.settle(2_000);
     first.cut();
     await store.begin(world.space.tag, [await first.base()]);
-    // As from a copy of an earlier time, on which somebody has written.
     const again = await device(passive, false, { pair: first.pair, ownStoredTo: 1 });
+    return { world, again, device, relay: world.relay(store) };
+  }
+
+  it("from a copy of an earlier time leaves the snapshot on offer that it has published since", async () => {
+    const { world, relay, again, device } = await restored();
+    await again.connect(relay);
+    await seconds(world, 5);
+    expect(again.tab.desk?.notice.published?.entries).toBe(40);
+    const newcomer = await device(passive);
+    await newcomer.connect(relay);
+    await world.until(async () => (await newcomer.texts()).length === 40);
+    expect(await again.texts()).toEqual(numbered(1, 40));
+  });
+
+  it("gives no own entries away that nobody else has, and says that its log has forked", async () => {
+    const { world, relay, again } = await restored();
     await again.post("from before", "and since");
-    await again.connect(world.relay(store));
+    await again.connect(relay);
     await seconds(world, 20);
     expect(again.tab.arrivals).toEqual([]);
     expect(await again.texts()).toEqual(["from before", "and since"]);
     expect(again.tab.forks).toContain(again.tab.replicaId);
+    expect(again.tab.desk?.notice.published?.entries).toBe(40);
   });
 
   it("whose snapshot has lost pieces takes a newer one where entries have gone meanwhile", async () => {

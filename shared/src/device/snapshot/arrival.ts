@@ -221,7 +221,7 @@ export class Arrival {
       if (this.#isPartial) this.#rest();
       return;
     }
-    const { env, policy, board, self, host } = this.#options;
+    const { env, policy, board, host } = this.#options;
     const now = env.clock.now();
     if (this.#deadlineMs === Number.POSITIVE_INFINITY) {
       this.#deadlineMs = now + policy.decideWithinMs;
@@ -232,10 +232,11 @@ export class Arrival {
       this.#options.host.wantSnapshot(false);
       return this.#rest();
     }
+    // Also our own, from a time that this device has forgotten: to ask for a snapshot first would write over it.
     const expected = lists.flatMap((each) => [...each.notices]);
     const isHeard =
       lists.every(({ noticesComplete }) => noticesComplete) &&
-      expected.every(([replica, number]) => replica === self || board.hasNotice(replica, number));
+      expected.every(([replica, number]) => board.hasNotice(replica, number));
     if (!isHeard && now < this.#deadlineMs) return;
     // Whom this device does not know yet, the snapshot's own record may know.
     const offer = this.#best(
