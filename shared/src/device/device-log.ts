@@ -48,7 +48,6 @@ import {
   headOf,
   type HeadRow,
   headRow,
-  newestSegment,
   segmentRow,
   segmentsFrom,
   signerOfRow,
@@ -236,7 +235,7 @@ export const readSessionNonce = async (
   (await tx.get(stores.sessions, [space, replica, seq])) as Uint8Array | undefined;
 
 /** Appends inside a transaction over `appendingStores`, by the rules of `LogStore.append`. */
-async function appendRuns(
+export async function appendRuns(
   tx: Writing,
   suite: VerifyingSuite,
   space: SpaceTag,
@@ -284,7 +283,7 @@ function baseAndBranch(
 }
 
 /** One log within one transaction. Its tail and head are written when they are full or at the end. */
-export class GrowingLog {
+class GrowingLog {
   readonly #tx: Writing;
   readonly #suite: VerifyingSuite;
   readonly #space: SpaceTag;
@@ -306,8 +305,7 @@ export class GrowingLog {
     this.#space = space;
     this.#replica = replica;
     this.#head = head;
-    // What joined a damaged tail, or one that was repaired in part, could not be read either.
-    this.#tail = tail && tail.last === head?.to && isWhole(suite, tail) ? tail : undefined;
+    this.#tail = tail;
   }
 
   static async load(
@@ -320,29 +318,9 @@ export class GrowingLog {
     // A full one takes nothing more: reading and checking it again would cost as much as writing it did.
     const isOpen = head && !isFull(head.tail, head.to);
     const tail = isOpen ? await segmentRow(tx, space, replica, head.tail) : undefined;
-    return new GrowingLog(tx, suite, space, replica, head, tail);
-  }
-
-  /**
-   * For who writes entry by entry while somebody waits: the tail is asked for beside the head, and in vain where
-   * it is full. In a page each answer of the database waits for whatever is being drawn.
-   */
-  static async loadAtOnce(
-    tx: Writing,
-    suite: VerifyingSuite,
-    space: SpaceTag,
-    replica: ReplicaId,
-  ): Promise<GrowingLog> {
-    const [head, newest] = await Promise.all([
-      headRow(tx, space, replica),
-      newestSegment(tx, space, replica),
-    ]);
-    const isOpen = head && newest?.begin === head.tail && !isFull(head.tail, head.to);
-    return new GrowingLog(tx, suite, space, replica, head, isOpen ? newest.segment : undefined);
-  }
-
-  get head(): LogHead | undefined {
-    return this.#head && headOf(this.#replica, this.#head);
+    // What joined a damaged tail, or one that was repaired in part, could not be read either.
+    const whole = tail && tail.last === head?.to && isWhole(suite, tail) ? tail : undefined;
+    return new GrowingLog(tx, suite, space, replica, head, whole);
   }
 
   async append(run: VerifiedRun): Promise<Appended> {

@@ -14,7 +14,7 @@ import { isSameHead, type Split, type StoredRegister, type VerifiedRun } from ".
 import { signerOf } from "../log/branch.ts";
 import type { Run } from "../log/entry.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
-import { appendingStores, DeviceLog, GrowingLog, putRegister, readHead } from "./device-log.ts";
+import { appendingStores, appendRuns, DeviceLog, putRegister, readHead } from "./device-log.ts";
 import { comingAnew } from "./delivery.ts";
 import { modelOf, type ModelOf } from "./entry-effects.ts";
 import { beginningWith } from "./key.ts";
@@ -96,15 +96,13 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
     const { replica } = first;
     const scope = [...appendingStores, stores.spares, stores.writers];
     return this.#kv.write(scope, "strict", async (tx) => {
-      const [writer, log] = await Promise.all([
+      const [writer, head] = await Promise.all([
         writerRow(tx, space, replica),
-        GrowingLog.loadAtOnce(tx, this.#suite, space, replica),
+        readHead(tx, space, replica),
       ]);
       if (writer?.next !== undefined) return { kind: "branched", into: writer.next };
-      if (!isSameHead(log.head, base.head)) return { kind: "moved" };
-      const outcomes = [];
-      for (const run of runs) outcomes.push(await log.append(run));
-      log.flush();
+      if (!isSameHead(head, base.head)) return { kind: "moved" };
+      const outcomes = await appendRuns(tx, this.#suite, space, runs);
       const last = outcomes.at(-1);
       const fit = outcomes.every((outcome) => outcome.kind === "held" && outcome.news);
       if (last?.kind !== "held" || !fit) {

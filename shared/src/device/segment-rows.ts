@@ -156,15 +156,6 @@ async function segmentWith(
 ): Promise<PlacedSegment | undefined> {
   const exact = await segmentRow(tx, space, replica, seq);
   if (exact !== undefined) return { begin: seq, segment: exact };
-  return segmentBefore(tx, space, replica, seq);
-}
-
-async function segmentBefore(
-  tx: Reading,
-  space: SpaceTag,
-  replica: ReplicaId,
-  seq: number,
-): Promise<PlacedSegment | undefined> {
   const [row] = await tx.range(stores.segments, {
     from: [space, replica],
     before: [space, replica, seq],
@@ -173,10 +164,6 @@ async function segmentBefore(
   });
   return row && { begin: partOf<number>(row.key, 2), segment: row.value as Segment };
 }
-
-/** The one that begins last, found without the head. */
-export const newestSegment = (tx: Reading, space: SpaceTag, replica: ReplicaId) =>
-  segmentBefore(tx, space, replica, Number.POSITIVE_INFINITY);
 
 export const segmentRow = async (
   tx: Reading,
