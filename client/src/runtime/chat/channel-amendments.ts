@@ -47,7 +47,7 @@ const nameOfStamp = (stamp: Stamp): string => orderKey(stamp);
 /** Each is read from the database, and anybody can pin any number of messages, also such as never were. */
 export const pinsShownMax = 500;
 
-/** What became of messages so close in Lamport time is read in one, with all between: no more than for a page. */
+/** What became of messages so close in Lamport time is read in one range, with all that lies between. */
 const nearTimes = 50;
 
 export class ChannelAmendments {
@@ -256,7 +256,7 @@ export class ChannelAmendments {
   /**
    * Reads messages that may stand anywhere, at three transactions each. Those that were not found are looked for again.
    * One that is not `named` afterwards may be about to come again (`Read.isVoid`).
-   * @param atHand messages of which it is known what became of them: those among these are `named` on return.
+   * @param atHand messages of which it is known what became of them: these are not read again, unless their log has forked.
    */
   async readNamed(stamps: readonly Stamp[], atHand: readonly Message[] = []): Promise<void> {
     const missing = stamps.filter((stamp) => this.named(stamp) === undefined);
