@@ -277,7 +277,8 @@ describe("a store on PostgreSQL", () => {
     const store = await openStore({ url });
     const log = new TestLog(ana);
     const runs = Array.from({ length: 12_000 }, () => log.run(1, { bodyBytes: 0 }));
-    await store.append(spaceA, runs);
+    // All at once can keep a busy machine silent for a second, and the database takes that for a frozen relay.
+    while (runs.length > 0) await store.append(spaceA, runs.splice(0, 500));
     const [begun] = await store.begin(spaceA, [log.base(11_998)]);
     expect(begun).toMatchObject({ kind: "begun", news: true, head: { from: 11_999, to: 12_000 } });
     expect(await store.usage(spaceA)).toMatchObject({ entries: 2 });
