@@ -409,6 +409,9 @@ it("leaves no gap in a channel that is open when its space begins anew", async (
   // He stays where he was, and is not taken to have read the rest.
   await expect.poll(() => his.hasNewer.get(), eventually).toBe(true);
   expect(texts()).toEqual(["first"]);
+  // The snapshot may be from before her last entries, which come after it.
+  await untilKept(ben.space, space);
+  expect(texts()).toEqual(["first"]);
   await his.toNewest();
   expect(texts()).toEqual(said.slice(-texts().length));
   expect(his.hasOlder.get()).toBe(true);

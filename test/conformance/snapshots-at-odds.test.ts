@@ -265,6 +265,30 @@ describe("a device", () => {
     expect(again.tab.desk?.notice.published?.entries).toBe(40);
   });
 
+  it("that comes back by a snapshot gets what was said after it, and is said from then on, without waiting", async () => {
+    const { world, relay, store, device } = await beginWithSnapshots();
+    const [author, away] = [await device({ witnesses: 0 }), await device(passive)];
+    for (const each of [author, away]) await each.connect(relay);
+    await author.post("before");
+    await world.until(async () => (await away.texts()).length === 1);
+    away.cut();
+    await author.post(...numbered(2, 40));
+    await world.until(() => author.tab.desk?.notice.published?.entries === 40);
+    await world.settle(2_000);
+    await store.begin(world.space.tag, [await author.base()]);
+    await author.post("after");
+    await world.settle(100);
+    author.cut();
+    const truncated = world.relay(store);
+    for (const each of [author, away]) await each.connect(truncated);
+    await world.until(() => away.tab.arrivals.length === 1);
+    // The clock stands still: neither a silence nor a new round makes anybody compare.
+    const last = () => expect.poll(async () => (await away.texts()).at(-1), { timeout: 10_000 });
+    await last().toBe("after");
+    await author.post("now");
+    await last().toBe("now");
+  });
+
   it("whose snapshot has lost pieces takes a newer one where entries have gone meanwhile", async () => {
     const { world, relay, store, device } = await beginWithSnapshots();
     const author = await device({ witnesses: 0 });

@@ -145,6 +145,13 @@ export class Comparison {
     this.#sendHeads();
   }
 
+  /** Logs have leapt here, by a snapshot: by our last list they would send nothing until the next round. */
+  listAnew(): void {
+    if (!this.#sentHeads && !this.#options.session.isFollowing) return;
+    this.#sentHeads = false;
+    this.#sendHeads();
+  }
+
   #sendHeads(): void {
     if (this.#sentHeads) return;
     const { session, owner, branches } = this.#options;

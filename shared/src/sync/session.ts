@@ -377,6 +377,11 @@ export class Session implements RunSource, Suspect {
     if (!this.isClosed) this.#comparison.tellHeads();
   }
 
+  /** What was said to be held here is less than a snapshot has brought since. */
+  listAnew(): void {
+    if (!this.isClosed) this.#comparison.listAnew();
+  }
+
   // What the owner tells
 
   /**

@@ -340,6 +340,7 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     });
     if (outcome !== "applied") return "unusable";
     await replica.replaced(unplaced(manifest, before));
+    for (const session of this.sessions) session.listAnew();
     this.#filling.begin();
     host.onArrived(author, witnesses.length);
     return "applied";
