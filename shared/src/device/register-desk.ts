@@ -9,6 +9,7 @@
  *  1. A number is used once per register.
  *  2. A published vector contains every vector published before it, ours read back included. Of a person
  *     who does not tell what they have read, read marks are empty.
+ *  3. A snapshot that ours read back offers stays on offer, until it is withdrawn here or there is a newer one.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed, type Malformed } from "../bytes/malformed.ts";
@@ -37,7 +38,13 @@ import {
   type Sharing,
 } from "./register-values.ts";
 import { decodeHandovers, encodeHandovers, type Handover } from "../space/handover.ts";
-import { decodeNotice, encodeNotice, noNotice, type SnapshotNotice } from "./snapshot/notice.ts";
+import {
+  decodeNotice,
+  encodeNotice,
+  noNotice,
+  type SnapshotNotice,
+  withForgotten,
+} from "./snapshot/notice.ts";
 
 /** Of each register at most one version in so many ms. */
 const everyMs = 1_000;
@@ -67,6 +74,8 @@ const nothingHandedOn: HandedOn = { index: undefined };
 interface Desk {
   readonly topic: RegisterTopic;
   value: Value;
+  /** What was sealed or read back under `number`. */
+  numbered: Value;
   number: number;
   dirty: boolean;
   sealedAtMs: number;
@@ -116,9 +125,14 @@ export class RegisterDesk {
     const value = decodeValue(topic, plain);
     if (isMalformed(value)) return;
     if (!isVector(value) || !isVector(desk.value)) {
+      if (register.number < desk.number) return;
       if (newer && !desk.dirty) desk.value = value;
-      // Our number was used for another value, at a time this device forgot: ours goes above it.
-      else desk.dirty ||= register.number === desk.number && !isSame(value, desk.value);
+      else if (!isSame(value, desk.numbered)) {
+        // Of a time that this device forgot: ours goes above it.
+        desk.value = overForgotten(desk, value);
+        desk.dirty = true;
+      }
+      desk.numbered = value;
       return;
     }
     const vector = value;
@@ -329,6 +343,7 @@ export class RegisterDesk {
     desk.dirty = false;
     desk.sealedAtMs = now;
     desk.number++;
+    desk.numbered = value;
     const plain = encodeValue(value);
     const name = await this.#sealer.keyring.registerName(topicName(desk.topic));
     const nonce = this.#env.random.bytes(12);
@@ -365,6 +380,7 @@ export class RegisterDesk {
       desk = {
         topic,
         value: firstValue(topic),
+        numbered: firstValue(topic),
         number: 0,
         dirty: false,
         sealedAtMs: Number.NEGATIVE_INFINITY,
@@ -377,6 +393,11 @@ export class RegisterDesk {
     return desk;
   }
 }
+
+const overForgotten = ({ value, numbered }: Desk, forgotten: Value): Value =>
+  isNotice(value) && isNotice(numbered) && isNotice(forgotten)
+    ? withForgotten(value, numbered, forgotten)
+    : value;
 
 function firstValue({ kind }: RegisterTopic): Value {
   switch (kind) {

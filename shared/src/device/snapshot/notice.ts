@@ -92,6 +92,22 @@ export function withVerdict(notice: SnapshotNotice, verdict: Verdict): SnapshotN
   return { ...notice, verdicts: [...others, verdict].slice(-verdictsMax) };
 }
 
+/**
+ * What a device is to say that hears of a notice of its own from a time that it has forgotten: the newer snapshot
+ * stays on offer, since a relay may have let go of the entries for it. One author's only grow.
+ * @param known what it said last, or had read back: a snapshot that is missing from `now` was withdrawn.
+ */
+export function withForgotten(
+  now: SnapshotNotice,
+  known: SnapshotNotice,
+  { published, verdicts }: SnapshotNotice,
+): SnapshotNotice {
+  const entriesMin = Math.max(now.published?.entries ?? 0, known.published?.entries ?? 0);
+  const isNewer = published !== undefined && published.entries > entriesMin;
+  const forgotten = { ...now, verdicts, published: isNewer ? published : now.published };
+  return now.verdicts.reduce((notice, verdict) => withVerdict(notice, verdict), forgotten);
+}
+
 /** A snapshot that somebody has published, and what the other members found: each has one voice. */
 export interface Offer extends Published {
   readonly author: ReplicaId;

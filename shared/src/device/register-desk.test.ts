@@ -1,0 +1,85 @@
+import { beforeEach, describe, expect, it } from "vitest";
+import { Keyring } from "../crypto/keyring.ts";
+import { nobleSuite } from "../crypto/noble-suite.ts";
+import type { EntrySealer } from "../crypto/seal.ts";
+import { blobId, spaceTag } from "../id/id.ts";
+import { replicaIdOf } from "../log/replica-key.ts";
+import type { StoredRegister } from "../log/store.ts";
+import { RegisterDesk } from "./register-desk.ts";
+import { noNotice, type Published, type Verdict } from "./snapshot/notice.ts";
+
+let nowMs = 0;
+const random = {
+  bytes: (length: number) => crypto.getRandomValues(new Uint8Array(length)),
+  fraction: () => 0,
+};
+const env = { clock: { now: () => nowMs }, random };
+const topic = { kind: "snapshot" } as const;
+
+const bytes = (fill: number) => new Uint8Array(32).fill(fill);
+const snapshotOf = (entries: number): Published => ({
+  digest: bytes(entries),
+  root: { key: bytes(1), size: 9, chunks: [blobId(bytes(2))] },
+  entries,
+});
+const verdictOn = (fill: number): Verdict => ({ digest: bytes(fill), agrees: true });
+
+async function sealed(desk: RegisterDesk): Promise<StoredRegister> {
+  nowMs += 1_000;
+  const [register] = await desk.takeDue();
+  if (register === undefined) throw new Error("nothing is due");
+  return register;
+}
+
+describe("a device that was put back in time, and hears late of a notice of its own (invariant 3)", () => {
+  let sealer: EntrySealer;
+  /** As it was in the copy; and what it went on to say. */
+  let copied: StoredRegister;
+  let forgotten: StoredRegister;
+  let desk: RegisterDesk;
+
+  beforeEach(async () => {
+    const suite = nobleSuite(random);
+    const pair = await suite.newSigningPair();
+    const space = spaceTag(new Uint8Array(16).fill(1));
+    const keyring = new Keyring(suite, space, random.bytes(32));
+    sealer = { keyring, space, replica: replicaIdOf(suite, pair.publicKey), ...pair };
+    const before = new RegisterDesk(env, sealer);
+    before.setNotice({ ...noNotice, published: snapshotOf(10) });
+    copied = await sealed(before);
+    before.setNotice({ ...noNotice, published: snapshotOf(40), verdicts: [verdictOn(1)] });
+    forgotten = await sealed(before);
+    desk = new RegisterDesk(env, sealer);
+    await desk.readBack(topic, copied);
+  });
+
+  it.each(["before", "after"])("keeps its offer, %s it has sealed another", async (when) => {
+    desk.setNotice({ ...desk.notice, wants: true, verdicts: [verdictOn(2)] });
+    if (when === "after") await sealed(desk);
+    await desk.readBack(topic, forgotten);
+    const next = await sealed(desk);
+    const other = new RegisterDesk(env, sealer);
+    await other.readBack(topic, next);
+    const verdicts = [verdictOn(1), verdictOn(2)];
+    expect(other.notice).toEqual({ published: snapshotOf(40), verdicts, wants: true });
+    expect(next.number).toBe(forgotten.number + 1);
+    // Nothing more is to be said, whichever it hears of again.
+    for (const register of [copied, forgotten, next]) await desk.readBack(topic, register);
+    expect(desk.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
+  });
+
+  it("keeps a newer one that it has made since", async () => {
+    desk.setNotice({ ...desk.notice, published: snapshotOf(50) });
+    await desk.readBack(topic, forgotten);
+    expect(desk.notice.published).toEqual(snapshotOf(50));
+  });
+
+  it("does not offer again what it has withdrawn", async () => {
+    const elsewhere = new RegisterDesk(env, sealer);
+    await elsewhere.readBack(topic, copied);
+    elsewhere.setNotice({ ...elsewhere.notice, verdicts: [verdictOn(1)] });
+    desk.setNotice({ ...desk.notice, published: undefined });
+    for (const register of [copied, await sealed(elsewhere)]) await desk.readBack(topic, register);
+    expect(desk.notice).toEqual({ ...noNotice, verdicts: [verdictOn(1)] });
+  });
+});
