@@ -86,9 +86,9 @@ const aPage = Array.from({ length: firstPage }, (_, at) => `plum ${at}`);
 
 it.each([
   ["a message", "messagesBefore", () => ana.channel.post("regretted")],
-  ["an answer", "amendments", () => ana.channel.post("regretted", question)],
-  ["an edit", "amendments", () => ana.channel.edit(question, "regretted")],
-  ["a reaction", "amendments", () => ana.channel.react(keyOf("question"), "👍", true)],
+  ["an answer", "besideMessages", () => ana.channel.post("regretted", question)],
+  ["an edit", "besideMessages", () => ana.channel.edit(question, "regretted")],
+  ["a reaction", "besideMessages", () => ana.channel.react(keyOf("question"), "👍", true)],
   ["a pin", "pins", () => ana.channel.pin(keyOf("question"), true)],
 ] as const)("%s stays out of a channel that is being opened", async (_, asked, write) => {
   const before = (await open()).messages.get();
@@ -139,7 +139,7 @@ it("a thread does not begin with a message that is gone", async () => {
 });
 
 it("an answer that comes and goes while a thread is read stays out of it", async () => {
-  const messages = await overtaken("amendmentsAfter", openThread, async () =>
+  const messages = await overtaken("answersAfter", openThread, async () =>
     takeBack(await written(ana.channel.post("regretted", question))),
   );
   expect(messages).toMatchObject([{ text: "question", answered: 0 }]);
@@ -160,7 +160,7 @@ it("no edit is written of a message that went while it was read: it would not di
   await written(postTogether(ana, aPage));
   const channel = await open();
   const editing = overtaken(
-    "amendments",
+    "besideMessages",
     () => channel.edit(name, "even more"),
     () => takeBack(seq),
   );
@@ -189,7 +189,7 @@ it("a thread that was opened just then finds its beginning", async () => {
   await written(ana.channel.post("answer", question));
   const name = ana.channel.nameOf(keyOf("answer")) ?? "";
   const thread = await overtaken(
-    "amendments",
+    "besideMessages",
     () => ana.space.openThread(ana.channel.id, name),
     anew,
   );

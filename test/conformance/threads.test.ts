@@ -6,14 +6,17 @@ import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import { stores } from "@skein/shared/device/stores.ts";
 import { readUnhanded } from "@skein/shared/device/hollowing.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import {
   another,
   eventually,
+  postTogether,
   talking,
   type Talker,
   textsIn,
+  untilAlone,
   untilKept,
 } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
@@ -292,3 +295,83 @@ it("answers that never were take no room in it, and what answers them is no part
   await untilKept(ana.space, ana.space);
   expect((await threadAt(ana, "Plums?")).texts()).toEqual(["Plums?", "Yes"]);
 });
+
+/** A question, two answers, and so much between and after them that no two stand in one page. */
+async function farApart(ana: Talker): Promise<Stamp> {
+  const question = await say(ana, "Plums?");
+  for (const text of ["Yes", "No"]) {
+    await postTogether(ana, Array<string>(200).fill("plum"));
+    await say(ana, text, question);
+  }
+  await postTogether(ana, Array<string>(200).fill("plum"));
+  return question;
+}
+
+async function answersCounted({ channel }: Talker, message: Stamp) {
+  const key = await channel.reach(nameOfStamp(message));
+  return () => channel.messages.get().find((each) => each.key === key)?.answered;
+}
+
+it("a message counts all its answers, however far away they stand", async () => {
+  const [ana] = await talking(world, "Ana");
+  const question = await farApart(ana);
+  await ana.tab.app.setOffline(true);
+  await untilAlone(ana);
+  const other = await another(ana);
+  const count = await answersCounted(other, question);
+  expect([count(), textsIn(other.channel).includes("Yes")]).toEqual([2, false]);
+  const { id } = await say(ana, "Maybe", question);
+  await expect.poll(count, eventually).toBe(3);
+  await ana.space.takeBack(`${id.replica}:${id.seq}`);
+  await expect.poll(count, eventually).toBe(2);
+  expect((await answersCounted(await another(ana), question))()).toBe(2);
+});
+
+it("answers that an earlier version has applied count too, as soon as a tab leads", async () => {
+  const [ana] = await talking(world, "Ana");
+  const question = await farApart(ana);
+  const { kv } = ana.space.core.device;
+  await kv.write([stores.answers], "strict", async (tx) =>
+    tx.deleteRange(stores.answers, "", ["\uffff"]),
+  );
+  const other = await another(ana);
+  const count = await answersCounted(other, question);
+  const thread = await threadAt(other, "Plums?");
+  expect([count(), thread.texts()]).toEqual([0, ["Plums?"]]);
+  ana.tab.die();
+  await expect.poll(count, eventually).toBe(2);
+  await thread.shows("Plums?", "Yes", "No");
+});
+
+it("one of long ago is whole, however much else was answered since", async () => {
+  const [ana] = await talking(world, "Ana");
+  ana.channel.close();
+  const question = await say(ana, "Plums?");
+  const other = await say(ana, "Pears?");
+  const many = Array<RawOperation>(250).fill(answer(other));
+  await Promise.all(Array.from({ length: 125 }, () => write(ana, many)));
+  await say(ana, "At last", await say(ana, "Yes", question));
+  await untilKept(ana.space, ana.space);
+  const thread = await ana.space.openThread(ana.channel.id, nameOfStamp(question));
+  const texts = thread?.messages.get().map(({ text }) => text);
+  expect([texts, thread?.isCut.get()]).toEqual([["Plums?", "Yes", "At last"], false]);
+});
+
+it.each([
+  ["here", 0],
+  ["not here", 1],
+])(
+  "a new answer to a message far away says nothing of it until it is known to be %s",
+  async (state, index) => {
+    const [ana] = await talking(world, "Ana");
+    const { id, lamport } = await farApart(ana);
+    const { channel } = await another(ana);
+    const states = new Set<string | undefined>();
+    channel.messages.subscribe(() => {
+      const last = channel.messages.get().at(-1);
+      if (last?.text === "Late") states.add(last.answers?.state);
+    });
+    await say(ana, "Late", { id: { ...id, index: id.index + index }, lamport });
+    await expect.poll(() => [...states], eventually).toEqual(["awaited", state]);
+  },
+);

@@ -27,6 +27,7 @@ import {
   type Reading,
   type Writing,
 } from "@skein/shared/device/kv.ts";
+import { partOf } from "@skein/shared/device/key.ts";
 import { joined, newSegment, type Segment } from "@skein/shared/device/log-segments.ts";
 import { project, projectedStores } from "@skein/shared/device/projection.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -629,6 +630,19 @@ export const mutants: readonly Mutant[] = [
       replacedGetter(AmendedMessage.prototype, "answers", (answers, { versions }) =>
         versions.length > 1 ? undefined : answers,
       ),
+  },
+  {
+    name: "one answer for each question",
+    breaks: "every answer is found from what it answers",
+    mix: { amendments: 1 },
+    kv: (kv) =>
+      keepingAmendments(kv, (tx, key, { op }, keep) => {
+        if (op.kind === "answer") {
+          const place = (time: number) => [partOf(key, 0), partOf(key, 1), time];
+          tx.deleteRange(stores.answers, place(op.message.lamport), place(op.message.lamport + 1));
+        }
+        keep();
+      }),
   },
   {
     name: "anybody edits",

@@ -90,7 +90,8 @@ export class SimChat {
     channel: DocumentId,
     messages: readonly Message[],
   ): Promise<{ readonly shown: string; readonly broken: readonly string[] }> {
-    const amendments = await models.amendments(space, channel, 0, lamportMax);
+    const beside = await models.besideMessages(space, channel, 0, lamportMax);
+    const { amendments } = beside;
     const pinned = pinnedIn(await models.pins(space, channel)).map(({ id }) => keyOfId(id));
     const broken: string[] = [];
     const placeOf = ({ id }: Stamp) =>
@@ -103,6 +104,11 @@ export class SimChat {
       );
       const isEarly = answers && messages.indexOf(message) < placeOf(answers);
       if (isEarly) broken.push("an answer above its question");
+      const rows = beside.answers.filter(({ id }) => keyOfId(id) === keyOfId(message.id));
+      const answered = rows.map((row) => keyOfId(row.answered.id)).join();
+      if (answered !== (answers === undefined ? "" : keyOfId(answers.id))) {
+        broken.push("an answer that is not found from its question");
+      }
       const isPinned = pinned.includes(keyOfId(message.id));
       const view = { isDeleted, versions, reactions, answers, isPinned };
       for (const what of this.#broken(message, view)) broken.push(what);

@@ -44,6 +44,8 @@ function quotedWords({ state, text }: Quote, channel: DocumentId): ReactNode {
       return excerpt(text);
     case "deleted":
       return "Message deleted";
+    case "awaited":
+      return "…";
     case "not here":
       return <NotHere channel={channel} />;
   }

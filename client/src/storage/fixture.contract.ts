@@ -8,7 +8,8 @@
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import { keepAmendment } from "@skein/shared/device/amendment-rows.ts";
+import { amendmentStores, keepAmendment } from "@skein/shared/device/amendment-rows.ts";
+import { indexAnswers } from "@skein/shared/device/answer-rows.ts";
 import { KvDeviceStore } from "@skein/shared/device/device-store.ts";
 import { dueEntries, keepExpiry, keepLeft, leftEntries } from "@skein/shared/device/expiry-rows.ts";
 import { keepFile } from "@skein/shared/device/file-rows.ts";
@@ -92,11 +93,15 @@ export async function fillDevice(kv: Kv): Promise<void> {
   const { entries } = story();
   const after = advanced(nothingApplied, entries);
   await store.apply(space, epoch, nothingApplied, entries, after);
-  await kv.write([stores.amendments, stores.pins], "relaxed", async (tx) => {
+  await kv.write(amendmentStores, "relaxed", async (tx) => {
     for (const kind of ["delete", "pin"] as const) {
       keepAmendment(tx, space, documents.channel, { ...amended, op: { kind, message: amended } });
     }
+    const answering = { id: { replica: ben, seq: 3, index: 1 }, lamport: 7 };
+    const op = { kind: "answer", message: amended } as const;
+    keepAmendment(tx, space, documents.channel, { ...answering, op });
   });
+  await indexAnswers(kv, space);
   await kv.write([stores.files], "relaxed", async (tx) => {
     keepFile(tx, space, documents.channel, { ...amended, file: attached });
   });
@@ -236,6 +241,7 @@ export async function readDevice(kv: Kv, version: number): Promise<unknown> {
       messages: await models.amendments(space, documents.channel, 5, 5),
       pins: await models.pins(space, documents.channel),
     },
+    answers: version >= 13 && (await models.answersAfter(space, documents.channel, 5, 9)),
     files: version >= 6 && {
       messages: await models.files(space, documents.channel, 5, 5),
       outgoing: await new FileShelf(kv, space).outgoing(),

@@ -27,6 +27,7 @@ import version9 from "./fixtures/version-9.json";
 import version10 from "./fixtures/version-10.json";
 import version11 from "./fixtures/version-11.json";
 import version12 from "./fixtures/version-12.json";
+import version13 from "./fixtures/version-13.json";
 import { openIdbKv } from "./idb-kv.ts";
 import { type Migration, migrations } from "./schema.ts";
 
@@ -44,6 +45,7 @@ const fixtures: readonly unknown[] = [
   version10,
   version11,
   version12,
+  version13,
 ];
 
 const name = "schema-test";

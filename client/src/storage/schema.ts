@@ -107,6 +107,13 @@ export const migrations: readonly Migration[] = [
     version: 12,
     migrate: forgetWords,
   },
+  {
+    // Answers are found from what they answer. The tab that leads makes the rows of earlier ones (`indexAnswers`).
+    version: 13,
+    migrate(database) {
+      database.createObjectStore("answers");
+    },
+  },
 ];
 
 /** Should it fail, the upgrade does. */

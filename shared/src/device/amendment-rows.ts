@@ -7,9 +7,13 @@ import { orderKey } from "../chat/order-key.ts";
 import type { Delivered } from "../crdt/crdt.ts";
 import { type Amendment, amendedAt } from "../crdt/op/amendment.ts";
 import type { DocumentId, SpaceTag } from "../id/id.ts";
+import { answerIn, keyOfAnswer } from "./answer-rows.ts";
 import { beginningWith } from "./key.ts";
 import type { Reading, Writing } from "./kv.ts";
 import { stores } from "./stores.ts";
+
+/** The stores that `keepAmendment` and `removeAmendment` change. */
+export const amendmentStores = [stores.amendments, stores.answers, stores.pins] as const;
 
 export function keepAmendment(
   tx: Writing,
@@ -21,6 +25,21 @@ export function keepAmendment(
   const { kind } = amendment.op;
   if (kind === "pin" || kind === "unpin") tx.put(stores.pins, [space, channel, key], amendment);
   else tx.put(stores.amendments, [space, channel, amendedAt(amendment), key], amendment);
+  const answer = answerIn(amendment);
+  if (answer !== undefined) tx.put(stores.answers, keyOfAnswer(space, channel, answer), answer);
+}
+
+export function removeAmendment(
+  tx: Writing,
+  space: SpaceTag,
+  channel: DocumentId,
+  amendment: Delivered<Amendment>,
+): void {
+  const key = orderKey(amendment);
+  tx.delete(stores.pins, [space, channel, key]);
+  tx.delete(stores.amendments, [space, channel, amendedAt(amendment), key]);
+  const answer = answerIn(amendment);
+  if (answer !== undefined) tx.delete(stores.answers, keyOfAnswer(space, channel, answer));
 }
 
 /** Of messages with Lamport times from `first` to `last`. */

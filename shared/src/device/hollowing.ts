@@ -18,14 +18,15 @@ import { amendmentOf, isAmendment, understandAmendment } from "../chat/amendment
 import { fileKind } from "../chat/file.ts";
 import { orderKey } from "../chat/order-key.ts";
 import { postKind } from "../chat/post.ts";
-import type { Delivered, Stamp } from "../crdt/crdt.ts";
-import { amendedAt, type Amendment, rewordedAt } from "../crdt/op/amendment.ts";
+import type { Stamp } from "../crdt/crdt.ts";
+import { rewordedAt } from "../crdt/op/amendment.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import { signerOf } from "../log/branch.ts";
 import { labels } from "../log/chain.ts";
 import type { Entry } from "../log/entry.ts";
 import { clockKind, type Plain } from "../log/plain.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
+import { amendmentStores, removeAmendment } from "./amendment-rows.ts";
 import { packMessages, unpackMessages, type MessageColumns } from "./columns.ts";
 import type { OpenedEntry } from "./delivery.ts";
 import { beginningWith } from "./key.ts";
@@ -48,8 +49,7 @@ export const hollowedStores = [stores.heads, stores.segments, stores.spares] as 
 export const undoneStores = [
   stores.channels,
   stores.messages,
-  stores.amendments,
-  stores.pins,
+  ...amendmentStores,
   stores.files,
   stores.words,
 ] as const;
@@ -283,17 +283,4 @@ async function discount(
     authors: left,
   };
   tx.put(stores.channels, [space, channel], row);
-}
-
-/** Its row lies under the message that is meant, or among the pins. */
-function removeAmendment(
-  tx: Writing,
-  space: SpaceTag,
-  channel: DocumentId,
-  amendment: Delivered<Amendment>,
-): void {
-  const key = orderKey(amendment);
-  const at = amendedAt(amendment);
-  tx.delete(stores.pins, [space, channel, key]);
-  tx.delete(stores.amendments, [space, channel, at, key]);
 }

@@ -16,7 +16,7 @@ import {
   placedIn,
   type PlacedOperation,
 } from "./entry-effects.ts";
-import { keepAmendment } from "./amendment-rows.ts";
+import { amendmentStores, keepAmendment } from "./amendment-rows.ts";
 import { keepExpiry } from "./expiry-rows.ts";
 import { keepFile } from "./file-rows.ts";
 import { beginningWith, partOf } from "./key.ts";
@@ -33,8 +33,7 @@ export const projectedStores = [
   stores.clocks,
   stores.channels,
   stores.messages,
-  stores.amendments,
-  stores.pins,
+  ...amendmentStores,
   stores.files,
   stores.words,
   stores.expiries,

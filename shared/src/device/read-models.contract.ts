@@ -32,6 +32,8 @@ import {
 } from "./ready-entries.contract.ts";
 import type { AppliedState, Operation, ReadyEntry } from "./store.ts";
 import { testSuite } from "./store.contract.ts";
+import { indexAnswers, keyOfAnswer } from "./answer-rows.ts";
+import type { Stamp } from "../crdt/crdt.ts";
 import type { Amendment } from "../crdt/op/amendment.ts";
 import { encodeAmendment } from "../chat/amendment.ts";
 import { stores } from "./stores.ts";
@@ -646,6 +648,37 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       ]);
       expect(await models.parked(space)).toEqual([]);
       expect(await models.channel(space, channel)).toMatchObject({ count: 4 });
+    });
+
+    test("an answer is found from what it answers, also one that was applied before there were such rows", async () => {
+      const device = await leader();
+      const { kv, models } = device;
+      const { channel } = documents;
+      const told = new TestSpace();
+      const { seq, lamport } = told.write(ana, channel, [post("?")]);
+      const answered = { id: { replica: ana, seq, index: 0 }, lamport };
+      const answer = (message: Stamp) => encodeAmendment({ kind: "answer", message });
+      // More than are gone through in one step lie before it.
+      const reaction = encodeAmendment({ kind: "react", message: answered, emoji: "👍" });
+      for (let entry = 0; entry < 4; entry++) told.write(ana, channel, Array(251).fill(reaction));
+      const yes = told.write(ana, channel, [post("Yes"), answer(answered)]);
+      // Neither is an answer: of no message, and to one that is not earlier.
+      told.write(ana, channel, [answer(answered), post("!"), answer({ ...answered, lamport: 99 })]);
+      await device.apply(...told.entries);
+      const row = { id: { replica: ana, seq: yes.seq, index: 0 }, lamport: yes.lamport, answered };
+      const all = () => models.answersAfter(space, channel, 0, 9);
+      expect(await all()).toEqual([row]);
+      expect(await models.answersAfter(space, channel, row, 9)).toEqual([]);
+      const beside = (time: number) => models.besideMessages(space, channel, time, time);
+      expect((await beside(lamport)).answers).toEqual([row]);
+      expect((await beside(yes.lamport)).answers).toEqual([]);
+
+      await kv.write([stores.answers], "relaxed", async (tx) =>
+        tx.delete(stores.answers, keyOfAnswer(space, channel, row)),
+      );
+      expect(await indexAnswers(kv, space)).toEqual(new Set([channel]));
+      expect(await all()).toEqual([row]);
+      expect(await indexAnswers(kv, space)).toEqual(new Set());
     });
 
     describe("operations of unknown kinds", () => {

@@ -9,6 +9,7 @@ import type { Delivered } from "../crdt/crdt.ts";
 import type { Amendment } from "../crdt/op/amendment.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import { amendmentsAfter, amendmentsOf, pinsOf } from "./amendment-rows.ts";
+import { type AnswerRow, answersAfter, answersBetween } from "./answer-rows.ts";
 import { filesBefore, filesBetween } from "./file-rows.ts";
 import type { Kv, Reading, Writing } from "./kv.ts";
 import {
@@ -48,6 +49,14 @@ export interface CatalogModel {
   readonly upTo: number;
   /** Its form is the writer's own. */
   readonly model: unknown;
+}
+
+/** All that belongs to some messages and is not in their segments, pins aside. */
+export interface BesideMessages {
+  readonly amendments: readonly Delivered<Amendment>[];
+  /** To them, from anywhere later in the channel. */
+  readonly answers: readonly AnswerRow[];
+  readonly files: readonly PlacedFile[];
 }
 
 const channelStores = [stores.messages, stores.pending] as const;
@@ -112,6 +121,33 @@ export class ReadModels {
     return this.#read([stores.amendments], (tx) =>
       amendmentsAfter(tx, space, channel, after, limit),
     );
+  }
+
+  /** Of the messages with Lamport times from `first` to `last`, for whoever shows them. */
+  async besideMessages(
+    space: SpaceTag,
+    channel: DocumentId,
+    first: number,
+    last: number,
+  ): Promise<BesideMessages> {
+    return this.#read([stores.amendments, stores.answers, stores.files], async (tx) => {
+      const [amendments, answers, files] = await Promise.all([
+        amendmentsOf(tx, space, channel, first, last),
+        answersBetween(tx, space, channel, first, last),
+        filesBetween(tx, space, channel, first, last),
+      ]);
+      return { amendments, answers, files };
+    });
+  }
+
+  /** The next `limit` by the time of what they answer, for whoever follows a thread. */
+  async answersAfter(
+    space: SpaceTag,
+    channel: DocumentId,
+    after: number | AnswerRow,
+    limit: number,
+  ): Promise<readonly AnswerRow[]> {
+    return this.#read([stores.answers], (tx) => answersAfter(tx, space, channel, after, limit));
   }
 
   /** All that was ever pinned and unpinned in a channel, for `pinnedIn`. */

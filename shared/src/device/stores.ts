@@ -50,6 +50,11 @@ export const stores = {
   messages: "messages",
   /** [space, channel, Lamport time of a message, order key] → what became of it (amendment-rows.ts). Derived. */
   amendments: "amendments",
+  /**
+   * [space, channel, Lamport time of a message, order key] → an answer to it; space → all answers have their rows
+   * (answer-rows.ts). Derived.
+   */
+  answers: "answers",
   /** [space, channel, order key] → a pin, or its end (amendment-rows.ts). Derived. */
   pins: "pins",
   /** [space, channel, order key] → a file of a message (file-rows.ts). Derived. */

@@ -43,10 +43,13 @@ export function watchPaints(): void {
   IDBDatabase.prototype.transaction = function (stores: string | string[], ...rest: unknown[]) {
     const asked = ask.call(this, stores, ...rest);
     if (stores.includes("messages")) askedAt = performance.now();
-    const isLast = stores.length === 1 && stores[0] === "files";
+    if (asked.mode !== "readonly" || !stores.includes("files")) return asked;
     // Not `complete`: nobody waits for that, and it comes after the list was drawn and another frame.
-    const answered = () => readMs.push(performance.now() - askedAt);
-    if (isLast) asked.addEventListener("success", answered, { capture: true, once: true });
+    let storesLeft = stores.length;
+    const answered = () => {
+      if (--storesLeft === 0) readMs.push(performance.now() - askedAt);
+    };
+    asked.addEventListener("success", answered, { capture: true });
     return asked;
   };
   let keyAt = 0;

@@ -191,7 +191,7 @@ export interface Message {
   readonly earlier: readonly Version[];
   readonly reactions: readonly Reaction[];
   readonly answers: Quote | undefined;
-  /** Answers to it that are known here: at least so many. */
+  /** How many of the messages on this device answer it, wherever they stand. */
   readonly answered: number;
   readonly isPinned: boolean;
   readonly files: readonly AttachedFile[];
@@ -220,7 +220,8 @@ export interface Reaction {
 export interface Quote {
   /** For `reach`. */
   readonly message: string;
-  readonly state: "here" | "deleted" | "not here";
+  /** `awaited` for the moment in which the database is asked. */
+  readonly state: "here" | "deleted" | "not here" | "awaited";
   readonly authorName: string;
   readonly text: string;
 }

@@ -23,6 +23,7 @@ import {
   signedId,
 } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
+import { answerIn, type AnswerRow } from "@skein/shared/device/answer-rows.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ChannelReads } from "./channel-reads.ts";
@@ -61,14 +62,16 @@ export class ChannelAmendments {
   readonly #byTime = new Map<number, Map<string, Delivered<Amendment>>>();
   /** By the message that has them; with its Lamport time. */
   readonly #files = new Map<string, MessageFiles>();
-  /** By the name of the message that they answer: the answers that were read. */
-  readonly #answers = new Map<string, Set<string>>();
+  /** By the name of the message that is answered; with its Lamport time. */
+  readonly #answers = new Map<string, MessageAnswers>();
   readonly #pins = new Map<string, Delivered<Amendment>>();
   readonly #authors: Authors;
   #pinned: readonly Stamp[] = [];
   #pinnedNames: ReadonlySet<string> = new Set();
   /** Messages that were looked for by name; undefined for those that are not here. */
   readonly #named = new Map<string, Message | undefined>();
+  /** Names that are being looked for the first time. */
+  readonly #awaited = new Set<string>();
 
   constructor(core: SpaceCore, channel: DocumentId) {
     this.#core = core;
@@ -96,9 +99,9 @@ export class ChannelAmendments {
     return new AmendedMessage(message, [...amendments], this.#authors);
   }
 
-  /** How many answers to a message are known here: there may be more where nobody has looked. */
+  /** Of a message that was read: how many answer it, wherever they stand. */
   answersTo(message: Stamp): number {
-    return this.#answers.get(nameOfStamp(this.stampOf(message)))?.size ?? 0;
+    return this.#answers.get(nameOfStamp(this.stampOf(message)))?.keys.size ?? 0;
   }
 
   /** In the order of the message; the same list each time. */
@@ -121,6 +124,11 @@ export class ChannelAmendments {
   /** A message that was read by `readNamed`. */
   named(stamp: Stamp): Message | undefined {
     return this.#named.get(nameOfStamp(stamp));
+  }
+
+  /** It is not known yet whether that message is on this device, and will be in a moment. */
+  isAwaited(stamp: Stamp): boolean {
+    return this.#awaited.has(nameOfStamp(stamp));
   }
 
   /** One that is in the window need not be read to be quoted. */
@@ -150,12 +158,9 @@ export class ChannelAmendments {
       const name = keyOfId(amendment.id);
       if (held.has(name)) continue;
       held.set(name, amendment);
-      if (kind === "answer") {
-        const answered = nameOfStamp(amendment.op.message);
-        this.#answers.set(answered, (this.#answers.get(answered) ?? new Set()).add(name));
-      }
       news = true;
     }
+    this.#addAnswers(amendments.flatMap((amendment) => answerIn(amendment) ?? []));
     if (!news) return false;
     if (this.#pins.size !== pins) this.#foldPins();
     this.#changed();
@@ -237,7 +242,9 @@ export class ChannelAmendments {
     const named = new Set([...this.#named.values()].map((message) => message?.lamport));
     const isOutside = (time: number) => (time < first || time > last) && !named.has(time);
     for (const time of this.#byTime.keys()) if (isOutside(time)) this.#byTime.delete(time);
-    for (const [key, { lamport }] of this.#files) if (isOutside(lamport)) this.#files.delete(key);
+    for (const held of [this.#files, this.#answers]) {
+      for (const [key, { lamport }] of held) if (isOutside(lamport)) held.delete(key);
+    }
   }
 
   /** Which messages are pinned, and not yet those themselves. */
@@ -254,7 +261,7 @@ export class ChannelAmendments {
   }
 
   /**
-   * Reads messages that may stand anywhere, at three transactions each. Those that were not found are looked for again.
+   * Reads messages that may stand anywhere, at two transactions each. Those that were not found are looked for again.
    * One that is not `named` afterwards may be about to come again (`Read.isVoid`).
    * @param atHand messages of which it is known what became of them: these are not read again, unless their log has forked.
    */
@@ -269,8 +276,15 @@ export class ChannelAmendments {
       if (this.#core.logsOf(stamp.id.replica).length > 1) continue;
       if (sought.delete(nameOfStamp(stamp))) this.know(message);
     }
-    await Promise.all([...sought.values()].map((stamp) => this.#readByName(stamp)));
-    if (missing.some((stamp) => this.named(stamp) !== undefined)) this.#changed();
+    const awaited = [...sought.keys()].filter((name) => !this.#named.has(name));
+    for (const name of awaited) this.#awaited.add(name);
+    try {
+      await Promise.all([...sought.values()].map((stamp) => this.#readByName(stamp)));
+    } finally {
+      for (const name of awaited) this.#awaited.delete(name);
+      const isFound = missing.some((stamp) => this.named(stamp) !== undefined);
+      if (isFound || awaited.length > 0) this.#changed();
+    }
   }
 
   /** What an entry said was taken back, or has disappeared. */
@@ -279,8 +293,8 @@ export class ChannelAmendments {
     const isNameOf = (name: string) => name.startsWith(`${replica}:${seq}:`);
     this.reads.remove({ replica, seq });
     for (const name of this.#files.keys()) if (isNameOf(name)) this.#files.delete(name);
-    for (const answers of this.#answers.values()) {
-      for (const name of answers) if (isNameOf(name)) answers.delete(name);
+    for (const { keys } of this.#answers.values()) {
+      for (const name of keys) if (isNameOf(name)) keys.delete(name);
     }
     for (const held of [this.#pins, ...this.#byTime.values()]) {
       for (const [name, amendment] of held) if (isOf(amendment)) held.delete(name);
@@ -331,13 +345,23 @@ export class ChannelAmendments {
   #readTimes(first: number, last: number): Promise<void> {
     const { device, tag } = this.#core;
     return this.reads.run(async ({ stands }) => {
-      const [amendments, files] = await Promise.all([
-        device.models.amendments(tag, this.#channel, first, last),
-        device.models.files(tag, this.#channel, first, last),
-      ]);
-      this.add(amendments.filter(stands));
-      this.addFiles(files.filter(stands));
+      const beside = await device.models.besideMessages(tag, this.#channel, first, last);
+      this.add(beside.amendments.filter(stands));
+      this.#addAnswers(beside.answers.filter(stands));
+      this.addFiles(beside.files.filter(stands));
     });
+  }
+
+  #addAnswers(answers: readonly AnswerRow[]): void {
+    let news = false;
+    for (const { id, answered } of answers) {
+      const name = nameOfStamp(answered);
+      const held = this.#answers.get(name) ?? { lamport: answered.lamport, keys: new Set() };
+      news ||= !held.keys.has(keyOfId(id));
+      held.keys.add(keyOfId(id));
+      this.#answers.set(name, held);
+    }
+    if (news) this.#changed();
   }
 
   #foldPins(): void {
@@ -354,6 +378,11 @@ export class ChannelAmendments {
 interface MessageFiles {
   readonly lamport: number;
   readonly files: readonly FileOperation[];
+}
+
+interface MessageAnswers {
+  readonly lamport: number;
+  readonly keys: Set<string>;
 }
 
 const noFiles: readonly FileOperation[] = [];

@@ -80,7 +80,10 @@ export class MessageViews {
     const core = this.#core;
     const message = this.nameOf(stamp);
     const stored = this.#amendments.named(stamp);
-    if (stored === undefined) return { message, state: "not here", authorName: "", text: "" };
+    if (stored === undefined) {
+      const state = this.#amendments.isAwaited(stamp) ? "awaited" : "not here";
+      return { message, state, authorName: "", text: "" };
+    }
     const amended = this.#amendments.of(stored);
     if ((expiresMs(core, amended) ?? Infinity) <= core.device.env.clock.now()) {
       return { message, state: "not here", authorName: "", text: "" };

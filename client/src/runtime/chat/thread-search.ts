@@ -1,21 +1,21 @@
 /**
  * Finds a thread in the database: up from one of its messages, then down. An answer always comes later than what it
- * answers, so going through the channel once finds them. Anybody can write any number of answers: both ways are bounded.
+ * answers, so going through the answers once, by the time of what they answer, finds them. Anybody can write any number of answers: both ways are bounded.
  */
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
-import type { Delivered, Stamp } from "@skein/shared/crdt/crdt.ts";
-import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";
+import { compareStamps, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
+import type { AnswerRow } from "@skein/shared/device/answer-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelAmendments } from "./channel-amendments.ts";
-import { nameOfStamp } from "./message-views.ts";
+import { nameOfStamp, stampOfName } from "./message-views.ts";
 import type { SpaceCore } from "../spaces/space-core.ts";
 
 /** Each waits for two answers of the database. */
 const aboveMax = 200;
-const readAtOnce = 1_000;
-/** Reactions and the like that are gone through for answers: a fifth of a second. */
-const lookedThroughMax = 30_000;
+/** Those to other messages among them are read in vain; but a chain of answers takes no question for each. */
+const readAtOnce = 250;
+const readsMax = 120;
 const answersMax = 500;
 
 export interface Found {
@@ -68,40 +68,57 @@ export class ThreadSearch {
     return { way, messages, isCut: next !== undefined };
   }
 
-  /** What answers any of these `names`, and those answers, from where the `way` up has ended. */
+  /** What answers any of these `names`, and those answers. */
   async down(way: readonly Stamp[], names: ReadonlySet<string>): Promise<Found> {
-    const { messages, isCut } = await this.#answersAfter(way.at(-1) ?? this.#opened, names);
+    const { messages, isCut } = await this.#answersTo(names);
     // In a thread of years people look for what answers the message that they have chosen.
     if (isCut && way.length > 1) {
-      const own = await this.#answersAfter(this.#opened, new Set([nameOfStamp(this.#opened)]));
+      const own = await this.#answersTo([nameOfStamp(this.#opened)]);
       messages.push(...own.messages);
     }
     await this.#amendments.readScattered(messages);
     return { messages, isCut };
   }
 
-  /** Amendments alone tell which messages those are, so that they are read together. Only those that exist count. */
-  async #answersAfter({ lamport: sinceTime }: Stamp, names: ReadonlySet<string>) {
+  /** Rows of answers alone tell which messages those are, so that they are read together. Only those that exist count. */
+  async #answersTo(names: Iterable<string>) {
     const { device, tag } = this.#core;
-    const answered = new Set(names);
+    const timesByName = new Map([...names].map((name) => [name, stampOfName(name)?.lamport ?? 0]));
     const messages: Message[] = [];
-    let after: number | Delivered<Amendment> = sinceTime + 1;
-    for (let looked = 0; looked < lookedThroughMax; looked += readAtOnce) {
-      const page = await device.models.amendmentsAfter(tag, this.#channel, after, readAtOnce);
-      const keys: OrderKey[] = [];
-      for (const { id, lamport, op } of page) {
-        if (op.kind !== "answer" || id.index === 0 || !answered.has(nameOfStamp(op.message)))
-          continue;
-        const answer = { id: { ...id, index: id.index - 1 }, lamport };
+    let keys: OrderKey[] = [];
+    let next: number | AnswerRow | undefined = earliest(timesByName.values(), 0);
+    for (let reads = 1; next !== undefined && messages.length <= answersMax; reads++) {
+      const page = await device.models.answersAfter(tag, this.#channel, next, readAtOnce);
+      for (const answer of page) {
+        if (!timesByName.has(nameOfStamp(answer.answered))) continue;
         keys.push(orderKey(answer));
-        answered.add(nameOfStamp(this.#amendments.stampOf(answer)));
+        timesByName.set(nameOfStamp(this.#amendments.stampOf(answer)), answer.lamport);
       }
-      if (keys.length > 0)
-        messages.push(...(await device.models.messagesAt(tag, this.#channel, keys)));
-      if (messages.length > answersMax) break;
-      if (page.length < readAtOnce) return { messages, isCut: false };
-      after = page.at(-1) ?? after;
+      next = placeAfter(page, timesByName.values());
+      const isLast = next === undefined || reads === readsMax;
+      if (keys.length > 0 && (isLast || messages.length + keys.length > answersMax)) {
+        messages.push(...(await device.models.messagesAt(tag, this.#channel, keys.sort())));
+        keys = [];
+      }
+      if (isLast) break;
     }
-    return { messages: messages.slice(0, answersMax), isCut: true };
+    const isCut = next !== undefined || messages.length > answersMax;
+    return { messages: messages.sort(compareStamps).slice(0, answersMax), isCut };
   }
+}
+
+/** Where the next answer to a message of these `times` may be; undefined if there is none. */
+function placeAfter(
+  page: readonly AnswerRow[],
+  times: Iterable<number>,
+): number | AnswerRow | undefined {
+  const last = page[readAtOnce - 1];
+  const time = last && earliest(times, last.answered.lamport);
+  return time === last?.answered.lamport ? last : time;
+}
+
+function earliest(times: Iterable<number>, from: number): number | undefined {
+  let found: number | undefined;
+  for (const time of times) if (time >= from && time < (found ?? Infinity)) found = time;
+  return found;
 }

@@ -62,6 +62,7 @@ import { LeaderSnapshots, noticeNameOf } from "./leader-snapshots.ts";
 import { until } from "../observable.ts";
 import { changeKind, updateKind } from "./operation-kinds.ts";
 import { deviceTopics, type SpaceCore } from "./space-core.ts";
+import { upgradeModels } from "./upgrade-models.ts";
 import { type StateComparison, stateComparisonOf } from "../peers/state-comparison.ts";
 import type { PeerFacts, SpaceStatus } from "../tabs/status.ts";
 import type { Wish } from "../tabs/tabs.ts";
@@ -111,21 +112,6 @@ const nothing = new Uint8Array(0);
 const othersAnswer = 0.25;
 const noLogs: ReadonlyMap<ReplicaId, EpochId> = new Map();
 
-/** What a newer version of the app understands is brought in; a full disk must not stop the rest. */
-async function replayParked(
-  { device, tag }: SpaceCore,
-  leaderEpoch: number,
-  host: LeaderSpaceHost,
-): Promise<void> {
-  try {
-    const outcome = await device.store.replayParked(tag, leaderEpoch);
-    if (outcome === "fenced") host.onDeposed();
-    device.troubles.storage(`parked ${tag}`, undefined);
-  } catch (error) {
-    device.troubles.storage(`parked ${tag}`, error);
-  }
-}
-
 export class LeaderSpace implements ReplicaHost, Sleeper {
   readonly core: SpaceCore;
   readonly replica: Replica;
@@ -167,7 +153,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   ): Promise<LeaderSpace> {
     const { device, tag, sealer } = core;
     await core.ready;
-    await replayParked(core, leaderEpoch, host);
+    if ((await upgradeModels(core, leaderEpoch)) === "fenced") host.onDeposed();
     const base = await readReplicaBase(device.store, tag, core.replica);
     core.goesOnIn(base.ownLog);
     const desk = new RegisterDesk(device.env, sealer, device.platform.registers);
@@ -559,6 +545,11 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   /** Somebody waits for a document of which a part is still to come. */
   want(document: DocumentId): void {
     this.#snapshots.keeper.want(document);
+  }
+
+  /** Reading is what sets mending going (shared/sync/mending.ts), and is expected to fail. */
+  mend(replica: ReplicaId, seq: number): void {
+    this.replica.exchange.read(replica, seq, 1).catch(() => {});
   }
 
   moveFiles(wish: Extract<Wish, { kind: "send files" | "fetch file" | "leave file" }>): void {

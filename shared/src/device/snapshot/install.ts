@@ -12,6 +12,7 @@ import type { BlobId, DocumentId, ReplicaId, SpaceTag } from "../../id/id.ts";
 import { leftSince } from "../../log/branch.ts";
 import type { LogHead, Split } from "../../log/store.ts";
 import type { VerifyingSuite } from "../../log/suite.ts";
+import { amendmentStores } from "../amendment-rows.ts";
 import { comingAnew } from "../delivery.ts";
 import { keepProof, readHead } from "../device-log.ts";
 import { beginningWith, partOf } from "../key.ts";
@@ -192,8 +193,7 @@ export const installedStores = [
   stores.clocks,
   stores.channels,
   stores.messages,
-  stores.amendments,
-  stores.pins,
+  ...amendmentStores,
   stores.files,
   stores.words,
   stores.expiries,
@@ -340,8 +340,7 @@ const replacedStores = [
   stores.clocks,
   stores.channels,
   stores.messages,
-  stores.amendments,
-  stores.pins,
+  ...amendmentStores,
   stores.files,
   stores.words,
   stores.expiries,
