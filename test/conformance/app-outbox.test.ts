@@ -421,7 +421,7 @@ it("what is in a backup counts as gone, and is in it also while its space is bei
   for (const each of [ana, other]) await waitsFor(each, ["one"]);
   expect([ana, other].map((each) => itemOf(each, "one").canTakeBack)).toEqual([true, true]);
   await ana.tab.app.putAway(ana.space.tag);
-  const file = await ana.tab.app.backUp(cheap);
+  const { file } = await ana.tab.app.backUp(cheap);
   const found = await world.browser("a new one").tab();
   await found.app.restore(file, cheap);
   const space = spaceOf(found, ana.space.tag);

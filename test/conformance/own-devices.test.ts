@@ -220,7 +220,7 @@ it("a backup brings everything back on a new device, with no relay and while the
   await ana.channel.post("Nobody else has this");
   await vi.waitFor(() => expect(receiptOfLast(ana.channel).level).toBe("waiting"), eventually);
   const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
-  const file = await ana.tab.app.backUp(cheap);
+  const { file } = await ana.tab.app.backUp(cheap);
   const sealed = new TextDecoder("latin1").decode(await file.arrayBuffer());
   expect(sealed).not.toContain("Nobody else");
 

@@ -20,6 +20,7 @@ import { identityRecords, type OwnIdentity, restoreIdentity } from "../runtime/d
 import { keysOf, openedBy } from "../runtime/devices/own-spaces.ts";
 import { newReplica, type SpaceRecord, spaceRecords } from "../runtime/spaces/space-records.ts";
 import { migrations } from "../storage/schema.ts";
+import { type Hole, isWholeOrMended } from "./holes.ts";
 import { CannotOpen, type Cost, openSealedFile, SealingFile } from "./sealed-file.ts";
 import { readValue, writeValue } from "@skein/shared/device/value-bytes.ts";
 
@@ -62,11 +63,19 @@ export interface BackupOptions {
   readonly onSpace?: (name: string) => void;
 }
 
+export interface Backup {
+  readonly file: Blob;
+  /** Spaces and conversations of whose logs a part is damaged here, and so in the file: nobody gave it back in time. */
+  readonly damaged: readonly Pick<SpaceHead, "kind" | "name">[];
+}
+
+/** @param mend has the tab that leads bring those entries again. */
 export async function makeBackup(
   device: Device,
   { name, seed }: OwnIdentity,
   { passphrase, cost, onSpace = () => {} }: BackupOptions,
-): Promise<Blob> {
+  mend: (space: SpaceTag, hole: Hole) => void,
+): Promise<Backup> {
   if (seed === undefined) throw new Error("a backup of somebody without a seed");
   const { kv, suite, env } = device;
   const records = await spaceRecords(kv).all();
@@ -81,8 +90,11 @@ export async function makeBackup(
     }),
   };
   await file.add(bytesOf([head]));
+  const damaged: Backup["damaged"][number][] = [];
   for (const { key: tag, value } of kept) {
     if (value.kind !== "personal") onSpace(value.name);
+    const isWhole = await isWholeOrMended(device.store, tag, (hole) => mend(tag, hole));
+    if (!isWhole) damaged.push({ kind: value.kind, name: value.name });
     const pieces = await rowsOf(kv, tag);
     // The device that is made of it sends what waits here. But who makes one because the disk is full is to get it.
     await countAsHanded(kv, tag).catch(() => {});
@@ -98,7 +110,7 @@ export async function makeBackup(
       }
     }
   }
-  return file.finish();
+  return { file: await file.finish(), damaged };
 }
 
 /** As they are at one moment: what one row says of another holds. */

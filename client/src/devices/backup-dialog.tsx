@@ -7,6 +7,7 @@ import { Dialog } from "../ui/dialog.tsx";
 import { TextField } from "../ui/field.tsx";
 import { useObservable } from "../ui/observable.ts";
 import { isoDay } from "../ui/time-words.ts";
+import { damageWords } from "./backup-words.ts";
 
 /** Four short words have as many. */
 const lettersMin = 12;
@@ -14,7 +15,7 @@ const lettersMin = 12;
 type State =
   | { readonly kind: "asking"; readonly problem?: string }
   | { readonly kind: "writing"; readonly what: string }
-  | { readonly kind: "done" };
+  | { readonly kind: "done"; readonly damage: string | undefined };
 
 export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
   const app = useApp();
@@ -30,8 +31,9 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
       return setState({ kind: "asking", problem });
     }
     const onSpace = (what: string) => setState({ kind: "writing", what });
-    saveBlob(await app.backUp({ passphrase, onSpace }), `skein-${isoDay(Date.now())}.backup`);
-    setState({ kind: "done" });
+    const backup = await app.backUp({ passphrase, onSpace });
+    saveBlob(backup.file, `skein-${isoDay(Date.now())}.backup`);
+    setState({ kind: "done", damage: damageWords(backup) });
   };
   return (
     <Dialog title="Back up this device" onClose={onClose}>
@@ -41,6 +43,11 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
             Your browser saves it now. Keep it where this device is not, and the passphrase
             elsewhere: nobody can open the file without it.
           </output>
+          {state.damage !== undefined && (
+            <p className="field-problem" role="alert">
+              {state.damage}
+            </p>
+          )}
           <div className="dialog-actions">
             <Button look="primary" startsFocused onPress={onClose}>
               Done

@@ -1,5 +1,13 @@
-/** Why a backup could not be opened. */
+/** Why a backup could not be opened, or is not whole. */
+import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
+import type { Backup } from "../backup/backup.ts";
 import type { SealedFault } from "../backup/sealed-file.ts";
+import { namesInWords } from "../ui/list-words.ts";
+
+const unnamedWords: Readonly<Partial<Record<SpaceKind, string>>> = {
+  personal: "your settings",
+  direct: "a direct conversation",
+};
 
 const faultWords: Readonly<Record<SealedFault, string>> = {
   "no backup": "This file is no backup of Skein.",
@@ -12,4 +20,11 @@ const faultWords: Readonly<Record<SealedFault, string>> = {
 export function faultOf(error: unknown): string | undefined {
   if (!(error instanceof Error) || !("fault" in error)) return undefined;
   return faultWords[error.fault as SealedFault];
+}
+
+/** Undefined for a backup that is whole. */
+export function damageWords({ damaged }: Pick<Backup, "damaged">): string | undefined {
+  if (damaged.length === 0) return undefined;
+  const names = new Set(damaged.map(({ kind, name }) => unnamedWords[kind] ?? `“${name}”`));
+  return `This backup is not whole. A part of the history of ${namesInWords([...names])} is damaged on this device, and no relay or other device has given it back. Keep your earlier backups, and make another one when you are online with a device that has it.`;
 }

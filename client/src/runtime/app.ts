@@ -44,7 +44,7 @@ import type { LeaderStatus } from "./tabs/status.ts";
 import { StorageWatch } from "./storage-state.ts";
 import { TabRole } from "./tabs/tab-role.ts";
 import { TabChannel } from "./tabs/tabs.ts";
-import type { BackupOptions } from "../backup/backup.ts";
+import type { Backup, BackupOptions } from "../backup/backup.ts";
 import { DeviceLock, type LockedDoor } from "../lock/device-lock.ts";
 import type { Arrival } from "./devices/arrival.ts";
 import type { OwnDevice } from "./devices/own-devices.ts";
@@ -282,12 +282,14 @@ export class LiveApp implements App {
     return seed && (await import("@skein/shared/space/linking-secret.ts")).wordsOf(seed);
   }
 
-  async backUp(options: BackupOptions): Promise<Blob> {
+  async backUp(options: BackupOptions): Promise<Backup> {
     const { makeBackup } = await import("../backup/backup.ts");
-    const file = await makeBackup(this.#device, this.#me, options);
+    const backup = await makeBackup(this.#device, this.#me, options, (space, { replica, first }) =>
+      this.#link.wish({ kind: "mend", space, replica, seq: first }),
+    );
     this.#device.tabs.post({ kind: "backed up" });
     this.#backedUp();
-    return file;
+    return backup;
   }
 
   #backedUp(): void {

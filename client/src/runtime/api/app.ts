@@ -4,7 +4,7 @@
  * runs and is tested without React. Words shown to people belong to the views: here are facts only.
  */
 import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { BackupOptions } from "../../backup/backup.ts";
+import type { Backup, BackupOptions } from "../../backup/backup.ts";
 import type { Arrival } from "../devices/arrival.ts";
 import type { Linking, LinkingRefusal } from "../devices/linking.ts";
 import type { Observable } from "../observable.ts";
@@ -47,7 +47,7 @@ export interface App {
    */
   recoveryWords(): Promise<string | undefined>;
   /** Everything that this device has, sealed under a passphrase. Only for who has recovery words. */
-  backUp(options: BackupOptions): Promise<Blob>;
+  backUp(options: BackupOptions): Promise<Backup>;
   /** On a device that nobody uses yet. Rejects with `CannotOpen` where the file or the passphrase is wrong. */
   restore(file: Blob, options: BackupOptions): Promise<void>;
   /** What a further device knows of its person's spaces, before the first of them is open. */

@@ -203,6 +203,8 @@ export class Leader {
         return this.#spaces.get(wish.space)?.compareStates(wish.isNew);
       case "want":
         return this.#spaces.get(wish.space)?.want(wish.document);
+      case "mend":
+        return this.#spaces.get(wish.space)?.mend(wish.replica, wish.seq);
       case "send files":
       case "fetch file":
       case "leave file":

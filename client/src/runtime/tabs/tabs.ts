@@ -17,7 +17,7 @@ import type { HollowEntry } from "../spaces/space-core.ts";
 import type { LeaderStatus } from "./status.ts";
 
 /** Raised with every change of a message's form. */
-export const tabsVersion = 13;
+export const tabsVersion = 14;
 
 export type TabMessage =
   /** Is the leader alive? */
@@ -119,6 +119,13 @@ export type Wish =
     }
   /** Somebody waits for a document that is still to come. */
   | { readonly kind: "want"; readonly space: SpaceTag; readonly document: DocumentId }
+  /** The tab has found that this entry cannot be read. */
+  | {
+      readonly kind: "mend";
+      readonly space: SpaceTag;
+      readonly replica: ReplicaId;
+      readonly seq: number;
+    }
   /** Files of a message, by name, lie on the disk to go out. */
   | {
       readonly kind: "send files";
