@@ -29,7 +29,7 @@ const browserTests = [
 /** What takes longest begins first, so that all workers end together; others follow by the size of their files. */
 const long = [
   ...["fleet", "balancing"],
-  ...["headless-peer", "app-peers", "removal", "forks-in-snapshots", "snapshots-at-odds"],
+  ...["fuzz", "headless-peer", "app-peers", "removal", "forks-in-snapshots", "snapshots-at-odds"],
   ...["membership", "mutants"],
 ].map((name) => `/${name}.test.ts`);
 

@@ -95,14 +95,14 @@ const suites: readonly Suite[] = [
     name: "conformance",
     files: ["test/{conformance,fuzz}/**/*.test.ts"],
     limitMs: 480_000,
-    run: vitest(["conformance"], 5),
+    run: vitest(["conformance"], 6),
   },
   {
     name: "cluster",
     files: ["test/cluster/**/*.test.ts"],
     needs: ["postgres", "redis", "haproxy"],
     limitMs: 480_000,
-    beside: "conformance",
+    // Beside nothing: its crowd writes for as long as a trial takes, so that whatever slows it makes more work.
     run: vitest(["cluster"]),
   },
   {
