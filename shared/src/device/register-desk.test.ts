@@ -74,12 +74,29 @@ describe("a device that was put back in time, and hears late of a notice of its 
     expect(desk.notice.published).toEqual(snapshotOf(50));
   });
 
-  it("does not offer again what it has withdrawn", async () => {
+  it("keeps it also where the forgotten one has a higher number", async () => {
+    desk.setNotice({ ...desk.notice, published: snapshotOf(50) });
+    await sealed(desk);
     const elsewhere = new RegisterDesk(env, sealer);
-    await elsewhere.readBack(topic, copied);
-    elsewhere.setNotice({ ...elsewhere.notice, verdicts: [verdictOn(1)] });
-    desk.setNotice({ ...desk.notice, published: undefined });
-    for (const register of [copied, await sealed(elsewhere)]) await desk.readBack(topic, register);
-    expect(desk.notice).toEqual({ ...noNotice, verdicts: [verdictOn(1)] });
+    await elsewhere.readBack(topic, forgotten);
+    elsewhere.setNotice({ ...elsewhere.notice, wants: true });
+    await desk.readBack(topic, await sealed(elsewhere));
+    await elsewhere.readBack(topic, await sealed(desk));
+    expect(elsewhere.notice.published).toEqual(snapshotOf(50));
+    expect(elsewhere.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
   });
+
+  it.each([false, true])(
+    "does not offer again what it has withdrawn (sealed: %s)",
+    async (isSealed) => {
+      const elsewhere = new RegisterDesk(env, sealer);
+      await elsewhere.readBack(topic, copied);
+      elsewhere.setNotice({ ...elsewhere.notice, verdicts: [verdictOn(1)] });
+      desk.setNotice({ ...desk.notice, published: undefined });
+      if (isSealed) await sealed(desk);
+      for (const register of [copied, await sealed(elsewhere)])
+        await desk.readBack(topic, register);
+      expect(desk.notice).toEqual({ ...noNotice, verdicts: [verdictOn(1)] });
+    },
+  );
 });

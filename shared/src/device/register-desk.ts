@@ -9,7 +9,8 @@
  *  1. A number is used once per register.
  *  2. A published vector contains every vector published before it, ours read back included. Of a person
  *     who does not tell what they have read, read marks are empty.
- *  3. A snapshot that ours read back offers stays on offer, until it is withdrawn here or there is a newer one.
+ *  3. What goes above a notice of ours that was read back offers its snapshot, unless that was withdrawn here or
+ *     there is a newer one. One that has lost to what was sealed here before it came is never read back.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed, type Malformed } from "../bytes/malformed.ts";
@@ -107,6 +108,8 @@ export class RegisterDesk {
   #tellsReads = true;
   #holdsReads = false;
   #revision = 0;
+  /** Entries of the newest snapshot that is known to have been on offer from here. */
+  #offeredMost = 0;
 
   constructor(env: Env, sealer: EntrySealer, pace = registerPace) {
     this.#env = env;
@@ -125,14 +128,7 @@ export class RegisterDesk {
     const value = decodeValue(topic, plain);
     if (isMalformed(value)) return;
     if (!isVector(value) || !isVector(desk.value)) {
-      if (register.number < desk.number) return;
-      if (newer && !desk.dirty) desk.value = value;
-      else if (!isSame(value, desk.numbered)) {
-        // Of a time that this device forgot: ours goes above it.
-        desk.value = overForgotten(desk, value);
-        desk.dirty = true;
-      }
-      desk.numbered = value;
+      if (register.number === desk.number) this.#replace(desk, value, newer);
       return;
     }
     const vector = value;
@@ -144,7 +140,22 @@ export class RegisterDesk {
     desk.value = merged;
   }
 
-  /** The same for one that is known by its opaque name. */
+  /** @param value read back under the desk's number, which has gone up for it if it `isNewer`. */
+  #replace(desk: Desk, value: Value, isNewer: boolean): void {
+    const isOlderOffer = offeredIn(value) > 0 && offeredIn(value) < offeredIn(desk.value);
+    if (isNewer && !desk.dirty && !isOlderOffer) desk.value = value;
+    else if (!isSame(value, desk.numbered)) {
+      // Of a time that this device forgot: ours goes above it.
+      if (isNotice(desk.value) && isNotice(value)) {
+        desk.value = withForgotten(desk.value, this.#offeredMost, value);
+      }
+      desk.dirty = true;
+    }
+    desk.numbered = value;
+    this.#offeredMost = Math.max(this.#offeredMost, offeredIn(value));
+  }
+
+  /** As `readBack`, for one that is known by its opaque name. */
   async takeBack(register: StoredRegister): Promise<void> {
     for (const { topic } of [...this.#desks.values()]) {
       const name = await this.#sealer.keyring.registerName(topicName(topic));
@@ -205,6 +216,7 @@ export class RegisterDesk {
     const desk = this.#desk({ kind: "snapshot" });
     if (isSame(desk.value, notice)) return;
     desk.value = notice;
+    this.#offeredMost = Math.max(this.#offeredMost, offeredIn(notice));
     desk.dirty = true;
   }
 
@@ -394,10 +406,7 @@ export class RegisterDesk {
   }
 }
 
-const overForgotten = ({ value, numbered }: Desk, forgotten: Value): Value =>
-  isNotice(value) && isNotice(numbered) && isNotice(forgotten)
-    ? withForgotten(value, numbered, forgotten)
-    : value;
+const offeredIn = (value: Value): number => (isNotice(value) ? (value.published?.entries ?? 0) : 0);
 
 function firstValue({ kind }: RegisterTopic): Value {
   switch (kind) {

@@ -95,15 +95,14 @@ export function withVerdict(notice: SnapshotNotice, verdict: Verdict): SnapshotN
 /**
  * What a device is to say that hears of a notice of its own from a time that it has forgotten: the newer snapshot
  * stays on offer, since a relay may have let go of the entries for it. One author's only grow.
- * @param known what it said last, or had read back: a snapshot that is missing from `now` was withdrawn.
+ * @param offeredMost entries of the newest one that it knows to have offered: if that is not in `now`, it was withdrawn.
  */
 export function withForgotten(
   now: SnapshotNotice,
-  known: SnapshotNotice,
+  offeredMost: number,
   { published, verdicts }: SnapshotNotice,
 ): SnapshotNotice {
-  const entriesMin = Math.max(now.published?.entries ?? 0, known.published?.entries ?? 0);
-  const isNewer = published !== undefined && published.entries > entriesMin;
+  const isNewer = published !== undefined && published.entries > offeredMost;
   const forgotten = { ...now, verdicts, published: isNewer ? published : now.published };
   return now.verdicts.reduce((notice, verdict) => withVerdict(notice, verdict), forgotten);
 }
