@@ -20,7 +20,7 @@ import { identityRecords, type OwnIdentity, restoreIdentity } from "../runtime/d
 import { keysOf, openedBy } from "../runtime/devices/own-spaces.ts";
 import { newReplica, type SpaceRecord, spaceRecords } from "../runtime/spaces/space-records.ts";
 import { migrations } from "../storage/schema.ts";
-import { type Hole, isWholeOrMended } from "./holes.ts";
+import { isWholeOrMended, type Mender } from "./holes.ts";
 import { CannotOpen, type Cost, openSealedFile, SealingFile } from "./sealed-file.ts";
 import { readValue, writeValue } from "@skein/shared/device/value-bytes.ts";
 
@@ -69,12 +69,11 @@ export interface Backup {
   readonly damaged: readonly Pick<SpaceHead, "kind" | "name">[];
 }
 
-/** @param mend has the tab that leads bring those entries again. */
 export async function makeBackup(
   device: Device,
   { name, seed }: OwnIdentity,
   { passphrase, cost, onSpace = () => {} }: BackupOptions,
-  mend: (space: SpaceTag, hole: Hole) => void,
+  mender: Mender,
 ): Promise<Backup> {
   if (seed === undefined) throw new Error("a backup of somebody without a seed");
   const { kv, suite, env } = device;
@@ -93,7 +92,7 @@ export async function makeBackup(
   const damaged: Backup["damaged"][number][] = [];
   for (const { key: tag, value } of kept) {
     if (value.kind !== "personal") onSpace(value.name);
-    const isWhole = await isWholeOrMended(device.store, tag, (hole) => mend(tag, hole));
+    const isWhole = await isWholeOrMended(device.store, tag, mender);
     if (!isWhole) damaged.push({ kind: value.kind, name: value.name });
     const pieces = await rowsOf(kv, tag);
     // The device that is made of it sends what waits here. But who makes one because the disk is full is to get it.

@@ -8,62 +8,71 @@ import { lastSeq } from "@skein/shared/log/entry.ts";
 import type { LogStore } from "@skein/shared/log/store.ts";
 
 type Logs = Pick<LogStore, "heads" | "read">;
+type Stretch = Pick<DamagedEntries, "replica" | "first" | "last">;
+
+/** The tab that leads, whichever that is. */
+export interface Mender {
+  /** Has it bring again what cannot be read there. */
+  mend(space: SpaceTag, log: ReplicaId, seq: number): void;
+  isAlone(space: SpaceTag): boolean;
+}
 
 const readBytes = 1_048_576;
 const lookEveryMs = 250;
-/** A second copy is in its place at once, and a relay answers within seconds. */
-const looksInVainMax = 12;
+/** Without progress. Who does not answer is waited for ten seconds, then another is asked (sync/questions.ts). */
+const waitMsMax = 15_000;
+/** Nothing can come then but the second copies of own entries. */
+const waitAloneMsMax = 2_000;
 
-/** Entries of a log that cannot be read. */
-export type Hole = Pick<DamagedEntries, "replica" | "first" | "last">;
-
-/**
- * Whether all logs of the space can be read, after waiting for as long as they are being mended.
- * @param mend is told of what is left, again and again: the tab that does it may change.
- */
+/** Whether all logs of the space can be read, after waiting for as long as they are being mended. */
 export async function isWholeOrMended(
   logs: Logs,
   space: SpaceTag,
-  mend: (hole: Hole) => void,
+  mender: Mender,
 ): Promise<boolean> {
-  const whole = (await logs.heads(space)).map(({ replica, from, to }) => ({
-    ...{ replica, first: from, last: to },
-  }));
-  let holes = await holesIn(logs, space, whole);
-  for (let inVain = 0; holes.length > 0 && inVain < looksInVainMax;) {
-    holes.forEach((hole) => mend(hole));
+  const heads = await logs.heads(space);
+  const all = heads.map(({ replica, from, to }) => ({ replica, first: from, last: to }));
+  let holes = await firstHolesIn(logs, space, all);
+  for (let waitedMs = 0; holes.length > 0;) {
+    if (waitedMs >= (mender.isAlone(space) ? waitAloneMsMax : waitMsMax)) return false;
+    for (const { replica, first } of holes) mender.mend(space, replica, first);
     await new Promise((done) => setTimeout(done, lookEveryMs));
-    const left = await holesIn(logs, space, holes);
-    inVain = entriesIn(left) < entriesIn(holes) ? 0 : inVain + 1;
+    const left = await firstHolesIn(logs, space, holes);
+    waitedMs = entriesIn(left) < entriesIn(holes) ? 0 : waitedMs + lookEveryMs;
     holes = left;
   }
-  return holes.length === 0;
+  return true;
 }
 
-async function holesIn(logs: Logs, space: SpaceTag, ranges: readonly Hole[]): Promise<Hole[]> {
-  const holes: Hole[] = [];
-  for (const { replica, first, last } of ranges) {
-    for (let seq = first; seq <= last;) {
-      const read = await readOn(logs, space, replica, seq);
-      // A snapshot has taken their place meanwhile.
-      if (read === undefined) break;
-      if (typeof read !== "number") holes.push(read);
-      seq = Math.max(seq, typeof read === "number" ? read : read.last) + 1;
-    }
+/** Of each stretch, what is left from its first hole on: a log is mended from the front. */
+async function firstHolesIn(logs: Logs, space: SpaceTag, stretches: readonly Stretch[]) {
+  const left: Stretch[] = [];
+  for (const stretch of stretches) {
+    const first = await firstUnreadable(logs, space, stretch);
+    if (first !== undefined) left.push({ ...stretch, first });
   }
-  return holes;
+  return left;
 }
 
-/** The last seq that could be read from there on, or the hole that it is in. */
-async function readOn(logs: Logs, space: SpaceTag, replica: ReplicaId, seq: number) {
+async function firstUnreadable(logs: Logs, space: SpaceTag, { replica, first, last }: Stretch) {
+  let seq = first;
   try {
-    const run = await logs.read(space, replica, seq, readBytes);
-    return run && lastSeq(run);
+    while (seq <= last) {
+      const run = await logs.read(space, replica, seq, readBytes);
+      if (run !== undefined) seq = lastSeq(run) + 1;
+      else {
+        // A snapshot has taken the place of its beginning meanwhile, or it was taken apart.
+        const head = (await logs.heads(space)).find((each) => each.replica === replica);
+        if (head === undefined || head.from <= seq) break;
+        seq = head.from;
+      }
+    }
+    return undefined;
   } catch (error) {
-    if (error instanceof DamagedEntries) return error;
+    if (error instanceof DamagedEntries) return seq;
     throw error;
   }
 }
 
-const entriesIn = (holes: readonly Hole[]): number =>
-  holes.reduce((sum, { first, last }) => sum + last - first + 1, 0);
+const entriesIn = (stretches: readonly Stretch[]): number =>
+  stretches.reduce((sum, { first, last }) => sum + last - first + 1, 0);

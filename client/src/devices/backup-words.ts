@@ -26,5 +26,5 @@ export function faultOf(error: unknown): string | undefined {
 export function damageWords({ damaged }: Pick<Backup, "damaged">): string | undefined {
   if (damaged.length === 0) return undefined;
   const names = new Set(damaged.map(({ kind, name }) => unnamedWords[kind] ?? `“${name}”`));
-  return `This backup is not whole. A part of the history of ${namesInWords([...names])} is damaged on this device, and no relay or other device has given it back. Keep your earlier backups, and make another one when you are online with a device that has it.`;
+  return `This backup is not whole. A part of the history of ${namesInWords([...names])} is damaged on this device, and no relay or other device has given it back. Keep your earlier backups, and make another one when a device that has it is in reach.`;
 }

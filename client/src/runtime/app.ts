@@ -284,9 +284,10 @@ export class LiveApp implements App {
 
   async backUp(options: BackupOptions): Promise<Backup> {
     const { makeBackup } = await import("../backup/backup.ts");
-    const backup = await makeBackup(this.#device, this.#me, options, (space, { replica, first }) =>
-      this.#link.wish({ kind: "mend", space, replica, seq: first }),
-    );
+    const backup = await makeBackup(this.#device, this.#me, options, {
+      mend: (space, replica, seq) => this.#link.wish({ kind: "mend", space, replica, seq }),
+      isAlone: (space) => this.#held.core(space)?.isAlone() ?? true,
+    });
     this.#device.tabs.post({ kind: "backed up" });
     this.#backedUp();
     return backup;
