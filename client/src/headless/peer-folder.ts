@@ -29,7 +29,7 @@ const applicationId = 0x53_6b_65_70;
  * The form of the rows: that of the app's own database (storage/schema.ts), whose steps up to here have only
  * added stores, and emptied that of search, which a peer does not use. A later one that changes rows has to be done here, too.
  */
-export const rowsVersion = 12;
+export const rowsVersion = 13;
 
 const databaseIn = (folder: string): string => join(folder, "peer.db");
 

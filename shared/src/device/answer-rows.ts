@@ -8,7 +8,7 @@ import type { Delivered, Stamp } from "../crdt/crdt.ts";
 import type { Amendment } from "../crdt/op/amendment.ts";
 import type { DocumentId, SpaceTag } from "../id/id.ts";
 import { beginningWith, partOf } from "./key.ts";
-import type { Key, Kv, Reading, Writing } from "./kv.ts";
+import type { Key, Kv, Reading } from "./kv.ts";
 import { stores } from "./stores.ts";
 
 /** The stamp of a message that answers. A modified app can make one of what is no message. */
@@ -63,17 +63,30 @@ export async function answersAfter(
 /** In one transaction, for which whoever reads a channel waits. */
 const indexedAtOnce = 1_000;
 
+/** The row under a space's tag alone: true once all is indexed, until then the key from which it goes on. */
+type Indexed = true | Key;
+
+export interface IndexStep {
+  readonly isDone: boolean;
+  /** In which this step has found answers. */
+  readonly channels: ReadonlySet<DocumentId>;
+}
+
 /**
- * Makes the rows of what was applied before version 13 of the schema, on this device or on the one whose backup it
- * has. Once for a space: the row under its tag alone says that it was done. Each step writes what it has just read,
- * so it may be cut short, or meet an application or another tab's step. Resolves with the channels that have answers.
+ * Makes the next rows of what was applied before version 13 of the schema, on this device or on the one whose backup it
+ * has. A step writes what it has just read, and how far it has come: so it may meet an application or another tab's step.
  */
-export async function indexAnswers(kv: Kv, space: SpaceTag): Promise<ReadonlySet<DocumentId>> {
+export async function indexAnswers(kv: Kv, space: SpaceTag): Promise<IndexStep> {
   const channels = new Set<DocumentId>();
-  if (await kv.read([stores.answers], (tx) => tx.get(stores.answers, space))) return channels;
-  const step = async (tx: Writing, from: Key): Promise<Key | undefined> => {
-    const { before } = beginningWith(space);
-    const rows = await tx.range(stores.amendments, { from, before, limit: indexedAtOnce });
+  const all = beginningWith(space);
+  const indexedIn = async (tx: Reading) =>
+    ((await tx.get(stores.answers, space)) as Indexed | undefined) ?? all.from;
+  // Nearly always: then nothing is written, and nobody waits.
+  if ((await kv.read([stores.answers], indexedIn)) === true) return { isDone: true, channels };
+  return kv.write([stores.amendments, stores.answers], "relaxed", async (tx) => {
+    const from = await indexedIn(tx);
+    if (from === true) return { isDone: true, channels };
+    const rows = await tx.range(stores.amendments, { ...all, from, limit: indexedAtOnce });
     for (const { key, value } of rows) {
       const answer = answerIn(value as Delivered<Amendment>);
       if (answer === undefined) continue;
@@ -81,14 +94,9 @@ export async function indexAnswers(kv: Kv, space: SpaceTag): Promise<ReadonlySet
       tx.put(stores.answers, keyOfAnswer(space, channel, answer), answer);
       channels.add(channel);
     }
-    // The last one again, which changes nothing.
-    if (rows.length === indexedAtOnce) return rows.at(-1)?.key;
-    tx.put(stores.answers, space, true);
-    return undefined;
-  };
-  for (let next: Key | undefined = beginningWith(space).from; next !== undefined;) {
-    const from: Key = next;
-    next = await kv.write([stores.amendments, stores.answers], "relaxed", (tx) => step(tx, from));
-  }
-  return channels;
+    // The next step has the last one again, which changes nothing.
+    const next: Indexed = rows[indexedAtOnce - 1]?.key ?? true;
+    tx.put(stores.answers, space, next);
+    return { isDone: next === true, channels };
+  });
 }

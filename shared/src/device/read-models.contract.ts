@@ -676,9 +676,11 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       await kv.write([stores.answers], "relaxed", async (tx) =>
         tx.delete(stores.answers, keyOfAnswer(space, channel, row)),
       );
-      expect(await indexAnswers(kv, space)).toEqual(new Set([channel]));
+      const step = () => indexAnswers(kv, space);
+      expect(await step()).toEqual({ isDone: false, channels: new Set() });
+      expect(await step()).toEqual({ isDone: true, channels: new Set([channel]) });
       expect(await all()).toEqual([row]);
-      expect(await indexAnswers(kv, space)).toEqual(new Set());
+      expect(await step()).toEqual({ isDone: true, channels: new Set() });
     });
 
     describe("operations of unknown kinds", () => {

@@ -51,7 +51,7 @@ export const stores = {
   /** [space, channel, Lamport time of a message, order key] → what became of it (amendment-rows.ts). Derived. */
   amendments: "amendments",
   /**
-   * [space, channel, Lamport time of a message, order key] → an answer to it; space → all answers have their rows
+   * [space, channel, Lamport time of a message, order key] → an answer to it; space → how far earlier answers have their rows
    * (answer-rows.ts). Derived.
    */
   answers: "answers",

@@ -191,7 +191,7 @@ export interface Message {
   readonly earlier: readonly Version[];
   readonly reactions: readonly Reaction[];
   readonly answers: Quote | undefined;
-  /** How many of the messages on this device answer it, wherever they stand. */
+  /** How many answers to it are on this device, wherever they stand. A modified app can add some that no thread shows. */
   readonly answered: number;
   readonly isPinned: boolean;
   readonly files: readonly AttachedFile[];

@@ -101,10 +101,7 @@ export class LeaderSnapshots {
           afterInstalling = undefined;
           onChanged();
         },
-        onFilled: (document) => {
-          device.tabs.post({ kind: "filled", space: core.tag, document });
-          core.filled(document);
-        },
+        onFilled: (document) => core.tellFilled(document),
         onComing: (count) => this.#coming.set(count),
         onKept: (job) => this.#pasts.kept(job),
         onTrouble: (trouble) => {

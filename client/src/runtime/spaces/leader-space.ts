@@ -62,7 +62,7 @@ import { LeaderSnapshots, noticeNameOf } from "./leader-snapshots.ts";
 import { until } from "../observable.ts";
 import { changeKind, updateKind } from "./operation-kinds.ts";
 import { deviceTopics, type SpaceCore } from "./space-core.ts";
-import { upgradeModels } from "./upgrade-models.ts";
+import { indexEarlierAnswers } from "../chat/earlier-answers.ts";
 import { type StateComparison, stateComparisonOf } from "../peers/state-comparison.ts";
 import type { PeerFacts, SpaceStatus } from "../tabs/status.ts";
 import type { Wish } from "../tabs/tabs.ts";
@@ -112,6 +112,21 @@ const nothing = new Uint8Array(0);
 const othersAnswer = 0.25;
 const noLogs: ReadonlyMap<ReplicaId, EpochId> = new Map();
 
+/** What a newer version of the app understands is brought in; a full disk must not stop the rest. */
+async function replayParked(
+  { device, tag }: SpaceCore,
+  leaderEpoch: number,
+  host: LeaderSpaceHost,
+): Promise<void> {
+  try {
+    const outcome = await device.store.replayParked(tag, leaderEpoch);
+    if (outcome === "fenced") host.onDeposed();
+    device.troubles.storage(`parked ${tag}`, undefined);
+  } catch (error) {
+    device.troubles.storage(`parked ${tag}`, error);
+  }
+}
+
 export class LeaderSpace implements ReplicaHost, Sleeper {
   readonly core: SpaceCore;
   readonly replica: Replica;
@@ -153,7 +168,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   ): Promise<LeaderSpace> {
     const { device, tag, sealer } = core;
     await core.ready;
-    if ((await upgradeModels(core, leaderEpoch)) === "fenced") host.onDeposed();
+    await replayParked(core, leaderEpoch, host);
     const base = await readReplicaBase(device.store, tag, core.replica);
     core.goesOnIn(base.ownLog);
     const desk = new RegisterDesk(device.env, sealer, device.platform.registers);
@@ -349,6 +364,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#firstDevices.look();
     this.#keptReceipts = new KeptReceipts(core, leaderEpoch);
     this.#undo.push(
+      indexEarlierAnswers(core),
       core.onWritten.on(({ head, run }) => this.replica.ownAppended(head, run)),
       core.device.platform.page.onHide(() => this.replica.beforeLeaving()),
       core.membership.subscribe(() => this.#firstDevices.look()),

@@ -607,6 +607,12 @@ export class SpaceCore {
     this.onFilled.emit(document);
   }
 
+  /** The same for all tabs, by the one that leads. */
+  tellFilled(document: DocumentId): void {
+    this.device.tabs.post({ kind: "filled", space: this.tag, document });
+    this.filled(document);
+  }
+
   async registered(register: StoredRegister): Promise<void> {
     if (!(await this.board.take(register))) return;
     const topic = this.#topics.get(register.name);

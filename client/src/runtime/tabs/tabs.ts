@@ -55,7 +55,7 @@ export type TabMessage =
     }
   /** What an own entry said was taken back: it does nothing any more. */
   | { readonly kind: "hollow"; readonly space: SpaceTag; readonly entry: HollowEntry }
-  /** A part of a snapshot has come: what shows the document reads it again. */
+  /** A part of a snapshot has come, or earlier answers have got their rows: what shows the document reads it again. */
   | { readonly kind: "filled"; readonly space: SpaceTag; readonly document: DocumentId }
   /** More is known of what a note said earlier. */
   | { readonly kind: "past"; readonly space: SpaceTag; readonly note: DocumentId }
