@@ -110,6 +110,17 @@ describe("a channel's window", () => {
     expect(window.hasOlder).toBe(false);
   });
 
+  it("takes nothing for one of the newest that stands above many own messages on their way (5)", () => {
+    const window = new ChannelWindow();
+    window.prepend(page(1, 5, false));
+    const amongThree = () => [3, 4, 5].filter((time) => window.isAmongNewest(message(time), 3));
+    expect(amongThree()).toEqual([3, 4, 5]);
+    for (const key of ["x", "y"]) window.write(key, "on its way", 6);
+    expect(amongThree()).toEqual([5]);
+    window.write("z", "on its way", 6);
+    expect(amongThree()).toEqual([]);
+  });
+
   it("keeps the newest of a long channel that is applied anew", () => {
     const window = new ChannelWindow();
     window.beginAnew();

@@ -99,9 +99,10 @@ export class ChannelWindow {
     return this.#hasOlder && first !== undefined && compareStamps(message, first) < 0;
   }
 
-  /** Whether fewer than `count` of those here come after it. */
+  /** Whether fewer than `count` of those here come after it, own ones that are on their way included. */
   isAmongNewest(message: StoredMessage, count: number): boolean {
-    const bound = this.#rows.at(-count)?.stored;
+    if (this.#pending.size >= count) return false;
+    const bound = this.#rows.at(this.#pending.size - count)?.stored;
     return bound === undefined || compareStamps(message, bound) >= 0;
   }
 
