@@ -86,17 +86,21 @@ describe("a device that was put back in time, and hears late of a notice of its 
     expect(elsewhere.wakeAtMs()).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it.each([false, true])(
-    "does not offer again what it has withdrawn (sealed: %s)",
-    async (isSealed) => {
-      const elsewhere = new RegisterDesk(env, sealer);
-      await elsewhere.readBack(topic, copied);
-      elsewhere.setNotice({ ...elsewhere.notice, verdicts: [verdictOn(1)] });
-      desk.setNotice({ ...desk.notice, published: undefined });
-      if (isSealed) await sealed(desk);
-      for (const register of [copied, await sealed(elsewhere)])
-        await desk.readBack(topic, register);
-      expect(desk.notice).toEqual({ ...noNotice, verdicts: [verdictOn(1)] });
-    },
-  );
+  it.each([
+    ["not sealed yet", false, 1],
+    ["sealed under the same number", true, 1],
+    ["sealed under a lower one", true, 2],
+  ])("does not offer again what it has withdrawn, %s", async (_, isSealed, versions) => {
+    const elsewhere = new RegisterDesk(env, sealer);
+    await elsewhere.readBack(topic, copied);
+    let newest = copied;
+    for (let version = 1; version <= versions; version++) {
+      elsewhere.setNotice({ ...elsewhere.notice, verdicts: [verdictOn(version)] });
+      newest = await sealed(elsewhere);
+    }
+    desk.setNotice({ ...desk.notice, published: undefined });
+    if (isSealed) await sealed(desk);
+    for (const register of [copied, newest]) await desk.readBack(topic, register);
+    expect(desk.notice).toEqual({ ...noNotice, verdicts: [verdictOn(versions)] });
+  });
 });

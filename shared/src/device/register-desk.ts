@@ -10,7 +10,8 @@
  *  2. A published vector contains every vector published before it, ours read back included. Of a person
  *     who does not tell what they have read, read marks are empty.
  *  3. What goes above a notice of ours that was read back offers its snapshot, unless that was withdrawn here or
- *     there is a newer one. One that has lost to what was sealed here before it came is never read back.
+ *     there is a newer one. One that has lost to what was sealed here before it came is never read back; a
+ *     newer one that offers nothing counts as a withdrawal. What was withdrawn is known as long as the desk lives.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed, type Malformed } from "../bytes/malformed.ts";
@@ -142,7 +143,9 @@ export class RegisterDesk {
 
   /** @param value read back under the desk's number, which has gone up for it if it `isNewer`. */
   #replace(desk: Desk, value: Value, isNewer: boolean): void {
-    const isOlderOffer = offeredIn(value) > 0 && offeredIn(value) < offeredIn(desk.value);
+    const offered = offeredIn(value);
+    const isOlderOffer =
+      offered > 0 && offered <= this.#offeredMost && offered !== offeredIn(desk.value);
     if (isNewer && !desk.dirty && !isOlderOffer) desk.value = value;
     else if (!isSame(value, desk.numbered)) {
       // Of a time that this device forgot: ours goes above it.
