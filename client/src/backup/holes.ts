@@ -32,46 +32,46 @@ export async function isWholeOrMended(
 ): Promise<boolean> {
   const heads = await logs.heads(space);
   const all = heads.map(({ replica, from, to }) => ({ replica, first: from, last: to }));
-  let holes = await firstHolesIn(logs, space, all);
+  let holes = await holesIn(logs, space, all);
   for (let waitedMs = 0; holes.length > 0;) {
     if (waitedMs >= (mender.isAlone(space) ? waitAloneMsMax : waitMsMax)) return false;
     for (const { replica, first } of holes) mender.mend(space, replica, first);
     await new Promise((done) => setTimeout(done, lookEveryMs));
-    const left = await firstHolesIn(logs, space, holes);
+    const left = await holesIn(logs, space, holes);
     waitedMs = entriesIn(left) < entriesIn(holes) ? 0 : waitedMs + lookEveryMs;
     holes = left;
   }
   return true;
 }
 
-/** Of each stretch, what is left from its first hole on: a log is mended from the front. */
-async function firstHolesIn(logs: Logs, space: SpaceTag, stretches: readonly Stretch[]) {
-  const left: Stretch[] = [];
-  for (const stretch of stretches) {
-    const first = await firstUnreadable(logs, space, stretch);
-    if (first !== undefined) left.push({ ...stretch, first });
-  }
-  return left;
-}
-
-async function firstUnreadable(logs: Logs, space: SpaceTag, { replica, first, last }: Stretch) {
-  let seq = first;
-  try {
-    while (seq <= last) {
-      const run = await logs.read(space, replica, seq, readBytes);
-      if (run !== undefined) seq = lastSeq(run) + 1;
-      else {
-        // A snapshot has taken the place of its beginning meanwhile, or it was taken apart.
-        const head = (await logs.heads(space)).find((each) => each.replica === replica);
-        if (head === undefined || head.from <= seq) break;
-        seq = head.from;
+/** Those that touch are one: a log is mended from the front, and each is asked for again and again. */
+async function holesIn(logs: Logs, space: SpaceTag, stretches: readonly Stretch[]) {
+  const holes: Stretch[] = [];
+  for (const { replica, first, last } of stretches) {
+    for (let seq = first; seq <= last;) {
+      try {
+        seq = await readOn(logs, space, replica, seq);
+      } catch (error) {
+        if (!(error instanceof DamagedEntries)) throw error;
+        const before = holes.at(-1);
+        const isJoined = before?.replica === replica && before.last === seq - 1;
+        if (isJoined) holes.pop();
+        const end = Math.max(seq, error.last);
+        holes.push({ replica, first: isJoined ? before.first : seq, last: end });
+        seq = end + 1;
       }
     }
-    return undefined;
-  } catch (error) {
-    if (error instanceof DamagedEntries) return seq;
-    throw error;
   }
+  return holes;
+}
+
+/** Resolves with the next seq to read; infinite where the log has no more. */
+async function readOn(logs: Logs, space: SpaceTag, replica: ReplicaId, seq: number) {
+  const run = await logs.read(space, replica, seq, readBytes);
+  if (run !== undefined) return lastSeq(run) + 1;
+  // A snapshot has taken the place of its beginning meanwhile, or it was taken apart.
+  const head = (await logs.heads(space)).find((each) => each.replica === replica);
+  return head !== undefined && head.from > seq ? head.from : Number.POSITIVE_INFINITY;
 }
 
 const entriesIn = (stretches: readonly Stretch[]): number =>
