@@ -1,5 +1,5 @@
 /**
- * `npm test`: runs every suite there is, one after the other but for those that mostly wait, and closes with
+ * `npm test`: runs every suite there is, one after the other but for those that say `beside`, and closes with
  * `N passed, N failed`, summed from the suites' own reports. A check without tests of its own (types, lint, format, knip)
  * counts as one. The exit code is 0 only if something ran and nothing failed.
  *

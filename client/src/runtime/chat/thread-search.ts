@@ -1,6 +1,7 @@
 /**
  * Finds a thread in the database: up from one of its messages, then down. An answer always comes later than what it
- * answers, so going through the answers once, by the time of what they answer, finds them. Anybody can write any number of answers: both ways are bounded.
+ * answers, so going through the answers once, by the time of what they answer, finds them. Anybody can write
+ * any number of answers: both ways are bounded.
  */
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { compareStamps, type Stamp } from "@skein/shared/crdt/crdt.ts";
@@ -15,6 +16,7 @@ import type { SpaceCore } from "../spaces/space-core.ts";
 const aboveMax = 200;
 /** Those to other messages among them are read in vain; but a chain of answers takes no question for each. */
 const readAtOnce = 250;
+/** However many answers somebody has made up, 30,000 rows are looked at. */
 const readsMax = 120;
 const answersMax = 500;
 
