@@ -90,7 +90,7 @@ export default defineConfig({
             // What notes are made of, with the editor's engine that it needs.
             {
               name: "note-kit",
-              test: /notes[\\/]editor[\\/](?:attributes|links|note-kit|quiet-binding|use-editor-state|choose-files)\.ts$/,
+              test: /(?:model[\\/]note|notes[\\/]editor)[\\/](?:attributes|links|note-kit|quiet-binding|use-editor-state|choose-files)\.ts$/,
             },
             // Comes with the first menu, dialog or tooltip, and for all of them.
             {
@@ -99,7 +99,7 @@ export default defineConfig({
             },
             // What else a first session asks for within seconds: a file for each errand, where a hundred small ones
             // kept the network and the processor busy for longer than their code does.
-            { name: "first-minute", test: /spaces[\\/]first-minute\.tsx$/ },
+            { name: "first-minute", test: /app[\\/]first-minute\.tsx$/ },
             { name: "news", test: /unread[\\/](?:channel-news|far-messages)\.ts$/ },
             {
               name: "catalog",
@@ -112,9 +112,9 @@ export default defineConfig({
             },
             {
               name: "panels",
-              test: /spaces[\\/]side-content\.tsx$|tree[\\/]arrange-notes\.ts$|notes[\\/]note-tags\.tsx$/,
+              test: /app[\\/]side-content\.tsx$|tree[\\/]arrange-notes\.ts$|notes[\\/]note-tags\.tsx$/,
             },
-            { name: "dialogs", test: /spaces[\\/]dialogs\.tsx$/ },
+            { name: "dialogs", test: /app[\\/]dialogs\.tsx$/ },
           ],
         },
       },
@@ -131,7 +131,7 @@ export default defineConfig({
       strategies: "injectManifest",
       srcDir: "src/worker",
       filename: "service-worker.ts",
-      // By the app itself (src/updates.ts), through its Trusted Types policy.
+      // By the app itself (src/features/common/updates.ts), through its Trusted Types policy.
       injectRegister: false,
       manifest: {
         id: "/",

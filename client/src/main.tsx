@@ -3,21 +3,21 @@ import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import "./ui/theme.css";
 import "./ui/base.css";
-import { AppView } from "./app-view.tsx";
-import { openAhead } from "./chat/opened-ahead.ts";
-import { CannotOpen, Gate, obstacleIn } from "./gate.tsx";
-import { watchInstall } from "./install.ts";
-import type { LockedDoor } from "./lock/device-lock.ts";
+import { AppView } from "./app/app-view.tsx";
+import { openAhead } from "./features/chat/opened-ahead.ts";
+import { CannotOpen, Gate, obstacleIn } from "./app/gate.tsx";
+import { watchInstall } from "./features/common/install.ts";
+import type { LockedDoor } from "./runtime/lock/device-lock.ts";
 import type { App } from "./runtime/api/app.ts";
-import { openApp } from "./runtime/app.ts";
-import { browserPlatform } from "./runtime/platform.ts";
-import { placeOf, takeInvite } from "./spaces/place.ts";
+import { openApp } from "./runtime/compose/app.ts";
+import { browserPlatform } from "./runtime/compose/platform.ts";
+import { placeOf, takeInvite } from "./model/places/place.ts";
 import { watchAttention } from "./ui/attention.ts";
 import { afterFrames } from "./ui/frames.ts";
 import { watchPointer } from "./ui/pointer.ts";
 import { watchRareSheets } from "./ui/rare-sheets.ts";
-import { guardUnsaved } from "./unsaved.ts";
-import { watchUpdates } from "./updates.ts";
+import { guardUnsaved } from "./features/common/unsaved.ts";
+import { watchUpdates } from "./features/common/updates.ts";
 
 // Before anything else may see it: the secret of an invite stands in the address.
 const invite = takeInvite({ location, history });
@@ -66,7 +66,7 @@ async function start(): Promise<void> {
 
 /** Somebody who looks at the lock is shown nothing else, and the way there stays in the address. */
 async function askForPassphrase(door: LockedDoor): Promise<void> {
-  const { LockScreen } = await import("./lock/lock-screen.tsx");
+  const { LockScreen } = await import("./features/lock/lock-screen.tsx");
   return new Promise((onOpen) => {
     root.render(<LockScreen door={door} onOpen={onOpen} />);
   });

@@ -6,18 +6,18 @@
  */
 import { setFlagsFromString } from "node:v8";
 import type { Metric } from "prom-client";
-import { readAppFiles } from "./app-files.ts";
+import { readAppFiles } from "./http/app-files.ts";
 import type { Bus } from "./bus/bus.ts";
 import { MemoryBusHub } from "./bus/memory.ts";
-import { type Config, help, readConfig } from "./config.ts";
-import { relayLimits } from "./limits.ts";
-import { type Log, openLog } from "./log.ts";
-import { memoryRate, type NewRate } from "./rate.ts";
+import { type Config, help, readConfig } from "./base/config.ts";
+import { relayLimits } from "./limits/limits.ts";
+import { type Log, openLog } from "./base/log.ts";
+import { memoryRate, type NewRate } from "./limits/rate.ts";
 import { type RunningRelay, serve } from "./serve.ts";
 import type { PostgresStore } from "./store/postgres.ts";
 import { SqliteStore } from "./store/sqlite.ts";
 import { StoreRefused } from "./store/store.ts";
-import { systemEnv } from "./system-env.ts";
+import { systemEnv } from "./base/system-env.ts";
 
 /** For whoever starts it, in words; standard output belongs to the address. */
 const complain = (words: string): void => void process.stderr.write(`${words}\n`);
@@ -122,7 +122,7 @@ async function openBus(
   }
   const [{ RedisBus }, { fleetRates }] = await Promise.all([
     import("./bus/redis.ts"),
-    import("./fleet-rates.ts"),
+    import("./limits/fleet-rates.ts"),
   ]);
   const bus = new RedisBus({ url, limits: relayLimits, log });
   const newRate = fleetRates(bus.scripts, () => systemEnv.clock.now());

@@ -6,7 +6,7 @@
 import { createHash } from "node:crypto";
 import { nodePlatform } from "@skein/client/headless/node-platform.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
-import { type LiveApp, openApp } from "@skein/client/runtime/app.ts";
+import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";

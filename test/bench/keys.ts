@@ -5,7 +5,7 @@
  */
 import { webcrypto } from "node:crypto";
 import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
-import type { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
+import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import {
   introductionPayload,

@@ -6,7 +6,7 @@ import { Client } from "pg";
 import { bigints, byteas } from "@skein/server/store/postgres-values.ts";
 import { PostgresStore } from "@skein/server/store/postgres.ts";
 import { noBounds, StoreRefused, StoreUnavailable } from "@skein/server/store/store.ts";
-import { systemEnv } from "@skein/server/system-env.ts";
+import { systemEnv } from "@skein/server/base/system-env.ts";
 import { epochId, type ReplicaId, replicaId, spaceTag } from "@skein/shared/id/id.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
 import type { VerifiedRun } from "@skein/shared/log/store.ts";

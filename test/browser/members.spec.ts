@@ -7,7 +7,7 @@ import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { decodeFrame, encodeFrame } from "@skein/shared/protocol/codec.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Frame } from "@skein/shared/protocol/messages.ts";
-import { relaySuite } from "@skein/server/suite.ts";
+import { relaySuite } from "@skein/server/base/suite.ts";
 import { openTab } from "./harness/device.ts";
 import { arrive } from "./harness/people.ts";
 import { test } from "./harness/test.ts";

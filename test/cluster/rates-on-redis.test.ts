@@ -2,9 +2,9 @@
 import { BlockList } from "node:net";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { RedisBus } from "../../server/src/bus/redis.ts";
-import { fleetRates } from "../../server/src/fleet-rates.ts";
-import { relayLimits } from "../../server/src/limits.ts";
-import { openLog } from "../../server/src/log.ts";
+import { fleetRates } from "../../server/src/limits/fleet-rates.ts";
+import { relayLimits } from "../../server/src/limits/limits.ts";
+import { openLog } from "../../server/src/base/log.ts";
 import { RedisServer } from "../support/redis.ts";
 import { startRelay } from "../support/relay.ts";
 import { RelayClient, UpgradeRefused } from "../support/relay-client.ts";

@@ -1,8 +1,8 @@
 /** Relays that share a store and a real Redis: people at each of them hear of each other, whatever Redis does. */
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { RedisBus } from "../../server/src/bus/redis.ts";
-import { relayLimits } from "../../server/src/limits.ts";
-import { openLog } from "../../server/src/log.ts";
+import { relayLimits } from "../../server/src/limits/limits.ts";
+import { openLog } from "../../server/src/base/log.ts";
 import { MemoryRelayStore } from "../../server/src/store/memory.ts";
 import type { Env } from "@skein/shared/env.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";

@@ -1,9 +1,9 @@
 /** Comments on notes: said, answered, settled and read by whole apps. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import { exportSpace } from "@skein/client/export/export-space.ts";
-import { draftName } from "@skein/client/comments/comment-drafts.ts";
-import type { NoteComments } from "@skein/client/comments/note-comments.ts";
+import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
+import { draftName } from "@skein/client/runtime/comments/comment-drafts.ts";
+import type { NoteComments } from "@skein/client/runtime/comments/note-comments.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import {
   arrive,

@@ -1,7 +1,7 @@
 /** Messages that disappear, in whole apps: on every device, from every list, and out of the logs. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { exportSpace } from "@skein/client/export/export-space.ts";
-import { textQuery } from "@skein/client/search/text-query.ts";
+import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
+import { textQuery } from "@skein/client/model/search/text-query.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { nextExpiryMs } from "@skein/shared/device/expiry-rows.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
@@ -12,7 +12,7 @@ import { newestSeqsMax } from "@skein/shared/device/message-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
 import type { LogStore } from "@skein/shared/log/store.ts";
-import type { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
+import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import {
   another,
   arrive,

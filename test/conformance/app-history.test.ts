@@ -5,18 +5,18 @@ import { stores } from "@skein/shared/device/stores.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { takeOverLine } from "@skein/shared/note/lines.ts";
 import { noteSchemaVersion } from "@skein/shared/note/note-schema.ts";
-import { plainText } from "@skein/client/bridge/content.ts";
-import { LiveContent } from "@skein/client/bridge/live-content.ts";
-import { nodesOf, type SavedNode } from "@skein/client/export/space-file.ts";
+import { plainText } from "@skein/client/model/content/content.ts";
+import { LiveContent } from "@skein/client/model/content/live-content.ts";
+import { nodesOf, type SavedNode } from "@skein/client/model/export/space-file.ts";
 import {
   type NoteHistory,
   type NoteVersion,
   restoringOrigin,
-} from "@skein/client/history/note-history.ts";
-import { keepPast } from "@skein/client/history/past.ts";
+} from "@skein/client/runtime/history/note-history.ts";
+import { keepPast } from "@skein/client/runtime/notes/past.ts";
 import { noteSnapshot } from "@skein/client/runtime/notes/note-snapshot.ts";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
-import type { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
+import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import {
   arrive,
   eventually,

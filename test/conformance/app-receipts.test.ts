@@ -6,7 +6,7 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { replicaId } from "@skein/shared/id/id.ts";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
-import { readReceiptRow } from "@skein/client/runtime/receipts/receipt-rows.ts";
+import { readReceiptRow } from "@skein/client/runtime/core/receipt-rows.ts";
 import {
   another,
   arrive,

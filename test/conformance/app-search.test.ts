@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import * as Y from "yjs";
 import type { Space } from "@skein/client/runtime/api/space.ts";
-import type { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
+import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { SpaceSearch } from "@skein/client/runtime/search/space-search.ts";
 import {
   another,

@@ -2,9 +2,9 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
-import { PersonalSettings } from "@skein/client/runtime/settings.ts";
-import { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
-import { SpaceRecords } from "@skein/client/runtime/spaces/space-records.ts";
+import { PersonalSettings } from "@skein/client/runtime/core/settings.ts";
+import { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
 import {
   another,
   arrive,

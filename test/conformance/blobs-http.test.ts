@@ -8,7 +8,7 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, test } from "vitest";
-import type { NewRate } from "@skein/server/rate.ts";
+import type { NewRate } from "@skein/server/limits/rate.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { noBounds } from "@skein/server/store/store.ts";
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";

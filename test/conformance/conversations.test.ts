@@ -11,9 +11,9 @@ import { limits } from "@skein/shared/protocol/limits.ts";
 import { type HandedOver, openHandover } from "@skein/shared/space/handover.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import { levelKey, levelValue } from "@skein/client/runtime/unread/notify-settings.ts";
-import { SpaceCore } from "@skein/client/runtime/spaces/space-core.ts";
-import { SpaceRecords } from "@skein/client/runtime/spaces/space-records.ts";
-import { textQuery } from "@skein/client/search/text-query.ts";
+import { SpaceCore } from "@skein/client/runtime/core/space-core.ts";
+import { SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
+import { textQuery } from "@skein/client/model/search/text-query.ts";
 import { eventually, type Person, spaceOf, textsIn, together } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 

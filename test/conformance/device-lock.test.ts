@@ -1,6 +1,6 @@
 /** A device with a passphrase: nothing of its person can be read without, and tabs lock and open together. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { LockedDoor } from "@skein/client/lock/device-lock.ts";
+import type { LockedDoor } from "@skein/client/runtime/lock/device-lock.ts";
 import type { SealedRow } from "@skein/shared/device/sealed-kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import {

@@ -7,7 +7,7 @@ import {
   readSpaceFile,
   type SavedMessage,
   type SpaceFile,
-} from "@skein/client/export/space-file.ts";
+} from "@skein/client/model/export/space-file.ts";
 import { importSpace } from "@skein/client/headless/import-space.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import {

@@ -1,7 +1,7 @@
 /** Chat in a tab that does not lead, and when another one begins to. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { ChosenFiles } from "@skein/client/files/chosen-files.ts";
-import { saveFile } from "@skein/client/files/save-file.ts";
+import { ChosenFiles } from "@skein/client/features/files/chosen-files.ts";
+import { saveFile } from "@skein/client/features/files/save-file.ts";
 import {
   another,
   eventually,

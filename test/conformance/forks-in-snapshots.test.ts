@@ -1,6 +1,6 @@
 /** Snapshots of a space in which a log has forked: made, confirmed, taken in, and let go of entries by. */
 import { describe, expect, it } from "vitest";
-import type { Relay } from "../../server/src/relay.ts";
+import type { Relay } from "../../server/src/sync/relay.ts";
 import { MemoryRelayStore } from "../../server/src/store/memory.ts";
 import { copyOf, retentionMs, type TestDevice } from "../support/device-world.ts";
 import { beginWithSnapshots, never, numbered, passive } from "../support/snapshot-world.ts";

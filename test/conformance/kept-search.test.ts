@@ -1,7 +1,7 @@
 /** What search keeps on the disk, in whole apps: it saves the next search its work, and is never stale. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import { stampOfName } from "@skein/client/runtime/chat/message-views.ts";
+import { stampOfName } from "@skein/client/runtime/messages/message-views.ts";
 import { SpaceSearch } from "@skein/client/runtime/search/space-search.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";

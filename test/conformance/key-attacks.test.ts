@@ -1,6 +1,6 @@
 /** Ways around a change of keys, and ways to keep owners from making one. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { newReplica, SpaceRecords } from "@skein/client/runtime/spaces/space-records.ts";
+import { newReplica, SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { encodeAccessCertificate, parseAccessCertificate } from "@skein/shared/protocol/access.ts";
 import { encodeEpoch } from "@skein/shared/space/epoch-operation.ts";

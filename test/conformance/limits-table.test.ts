@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { RelayLimits } from "@skein/server/limits.ts";
+import type { RelayLimits } from "@skein/server/limits/limits.ts";
 
 type OwnPace =
   | `${"bus" | "check" | "drain" | "fleet" | "look" | "sweep"}${string}`
@@ -21,7 +21,7 @@ type OwnPace =
   | "tickMs";
 
 const sockets = "test/conformance/relay-limits.test.ts";
-const http = "server/src/http.test.ts";
+const http = "server/src/http/http.test.ts";
 const yjs = "test/conformance/yjs-limits.test.ts";
 const yjsRooms = "server/src/yjs/rooms.test.ts";
 const compactor = "server/src/yjs/compactor.test.ts";
@@ -71,7 +71,7 @@ const hitIn: Record<Exclude<keyof RelayLimits, OwnPace>, readonly [file: string,
   invitesPerMinute: [http, "asked for too often answer 429 and when to come back"],
   newSpacesPerMinute: ["test/conformance/relay-new-spaces.test.ts", "tries are counted by address"],
   readyWithinMs: [http, "say so when the store does not answer, or not in time"],
-  storeSilentMs: ["server/src/readiness.test.ts", "a store that restarts takes no relay out"],
+  storeSilentMs: ["server/src/http/readiness.test.ts", "a store that restarts takes no relay out"],
 
   blobRequestsPerMinute: [blobs, "at a time or in a minute is turned away with when to come back"],
   blobRequestsPerAddressMax: [blobs, "at a time waits outside, and the others go on"],

@@ -10,7 +10,7 @@ import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
 import type { Connection, Ending } from "@skein/shared/sync/connection.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import { MemoryBusHub } from "../../server/src/bus/memory.ts";
-import { Relay } from "../../server/src/relay.ts";
+import { Relay } from "../../server/src/sync/relay.ts";
 import { MemoryRelayStore } from "../../server/src/store/memory.ts";
 import { Tab } from "@skein/shared/simulated/party.ts";
 import { toySuite } from "@skein/shared/simulated/toy-suite.ts";

@@ -1,7 +1,7 @@
 /** What is taken back after the database has answered, and before that answer is shown, does not come back with it. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Message } from "@skein/client/runtime/api/chat.ts";
-import { namesBeside } from "@skein/client/runtime/beside-database.ts";
+import { namesBeside } from "@skein/client/runtime/core/beside-database.ts";
 import { firstPage } from "@skein/client/runtime/chat/channel-pages.ts";
 import { noteRemoval } from "@skein/client/runtime/chat/left-removals.ts";
 import type { ReadModels } from "@skein/shared/device/read-models.ts";

@@ -1,11 +1,11 @@
 /** A note that is carried to a room on a relay, with unmodified y-websocket clients in the room. */
 import type { RunningRelay } from "@skein/server/serve.ts";
-import { systemEnv } from "@skein/server/system-env.ts";
+import { systemEnv } from "@skein/server/base/system-env.ts";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
-import { Carrier, type CarriedNote } from "@skein/client/bridge/carrier.ts";
-import { emptyRoom } from "@skein/client/bridge/empty-room.ts";
+import { Carrier, type CarriedNote } from "@skein/client/runtime/bridge/carrier.ts";
+import { emptyRoom } from "@skein/client/runtime/bridge/empty-room.ts";
 import type { RoomAddress } from "@skein/client/runtime/api/notes.ts";
-import { Cell } from "@skein/client/runtime/observable.ts";
+import { Cell } from "@skein/client/platform/observable.ts";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import * as Y from "yjs";
 import { spaceOf, together } from "../support/app-people.ts";

@@ -1,7 +1,7 @@
 /** Members who may only read: how they come in, what they see, and what comes of what they forge. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import { unsendable } from "@skein/client/spaces/unsendable.ts";
+import { unsendable } from "@skein/client/features/spaces/unsendable.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { sealRegister } from "@skein/shared/crypto/sealed-register.ts";
 import { encodeNotice, noNotice } from "@skein/shared/device/snapshot/notice.ts";

@@ -5,7 +5,7 @@ import type { Space } from "@skein/client/runtime/api/space.ts";
 import { farMessages } from "@skein/client/runtime/unread/far-messages.ts";
 import { levelKey, levelValue } from "@skein/client/runtime/unread/notify-settings.ts";
 import { newsIn } from "@skein/client/runtime/unread/new-messages.ts";
-import { Marking } from "@skein/client/unread/marking.ts";
+import { Marking } from "@skein/client/features/unread/marking.ts";
 import {
   eventually,
   openGeneral,

@@ -21,7 +21,7 @@ import { capabilities, type Frame, type Hello } from "@skein/shared/protocol/mes
 import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
 import type { Connection } from "@skein/shared/sync/connection.ts";
 import { MemoryBusHub } from "../../server/src/bus/memory.ts";
-import { Relay } from "../../server/src/relay.ts";
+import { Relay } from "../../server/src/sync/relay.ts";
 import { MemoryRelayStore } from "../../server/src/store/memory.ts";
 import { toySuite } from "@skein/shared/simulated/toy-suite.ts";
 

@@ -6,7 +6,7 @@ import { describe, expect, it, vi } from "vitest";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Bus, BusHealth } from "../../server/src/bus/bus.ts";
 import { MemoryBusHub } from "../../server/src/bus/memory.ts";
-import { relayLimits } from "../../server/src/limits.ts";
+import { relayLimits } from "../../server/src/limits/limits.ts";
 import { MemoryRelayStore } from "../../server/src/store/memory.ts";
 import { MovableClock, startRelay } from "../support/relay.ts";
 import { RelayClient, TestSpace } from "../support/relay-client.ts";

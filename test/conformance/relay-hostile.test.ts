@@ -5,7 +5,7 @@
  */
 import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { openLog } from "@skein/server/log.ts";
+import { openLog } from "@skein/server/base/log.ts";
 import type { RunningRelay } from "@skein/server/serve.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { encodeFrame, frameOfRun } from "@skein/shared/protocol/codec.ts";

@@ -4,7 +4,7 @@
 import { once } from "node:events";
 import { BlockList, connect as connectTcp } from "node:net";
 import { afterEach, describe, expect, test } from "vitest";
-import { relayLimits } from "@skein/server/limits.ts";
+import { relayLimits } from "@skein/server/limits/limits.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { noBounds, type SpaceBounds } from "@skein/server/store/store.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";

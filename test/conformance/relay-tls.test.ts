@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { WebSocket } from "ws";
-import { readConfig } from "@skein/server/config.ts";
+import { readConfig } from "@skein/server/base/config.ts";
 import { decodeFrame } from "@skein/shared/protocol/codec.ts";
 import { startRelay } from "../support/relay.ts";
 import { selfSigned } from "../support/self-signed.ts";

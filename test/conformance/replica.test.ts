@@ -11,7 +11,7 @@ import type { Connection } from "@skein/shared/sync/connection.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { MemoryBusHub } from "../../server/src/bus/memory.ts";
-import { Relay } from "../../server/src/relay.ts";
+import { Relay } from "../../server/src/sync/relay.ts";
 import { MemoryRelayStore } from "../../server/src/store/memory.ts";
 import { Tab } from "@skein/shared/simulated/party.ts";
 import { toySuite } from "@skein/shared/simulated/toy-suite.ts";

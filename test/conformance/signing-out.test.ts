@@ -1,6 +1,6 @@
 /** A person signs out one of their devices from another one: it forgets everything, and they lose nothing. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { LockedDoor } from "@skein/client/lock/device-lock.ts";
+import type { LockedDoor } from "@skein/client/runtime/lock/device-lock.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import { outKey } from "@skein/client/runtime/devices/signed-out.ts";

@@ -33,7 +33,7 @@ it("is nobody's: nothing of it is shown but that there is one whom nobody knows"
   await (await openGeneral(mallorys)).post("It is me, Ana");
 
   for (const { space, channel } of [ana, ben]) {
-    // How the sync panel says it: client/src/sync/devices.test.tsx.
+    // How the sync panel says it: client/src/features/sync/devices.test.tsx.
     await vi.waitFor(() => expect(space.sync.get().unknownDevices).toBe(1), eventually);
     expect(textsIn(channel)).toEqual([]);
     const devices = space.members.get().map(({ name, devices: { length } }) => [name, length]);

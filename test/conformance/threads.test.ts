@@ -1,7 +1,7 @@
 /** Answers, and answers to them, as one thread. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
-import { nameOfStamp } from "@skein/client/runtime/chat/message-views.ts";
+import { nameOfStamp } from "@skein/client/runtime/messages/message-views.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";

@@ -22,7 +22,7 @@ import { limits } from "@skein/shared/protocol/limits.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { newSpace } from "@skein/shared/space/new-space.ts";
 import { decodePublication } from "../../server/src/bus/publication.ts";
-import { Relay } from "../../server/src/relay.ts";
+import { Relay } from "../../server/src/sync/relay.ts";
 import { MemoryRelayStore } from "../../server/src/store/memory.ts";
 import { SqliteStore } from "../../server/src/store/sqlite.ts";
 import { noBounds, type RelayStore } from "../../server/src/store/store.ts";

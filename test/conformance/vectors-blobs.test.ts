@@ -3,7 +3,7 @@
  * assembled elsewhere are read to what stands beside them and written again as they were, and hold for
  * what they say and for nothing else.
  */
-import { relaySuite } from "@skein/server/suite.ts";
+import { relaySuite } from "@skein/server/base/suite.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed, type Malformed } from "@skein/shared/bytes/malformed.ts";
 import { spaceTag } from "@skein/shared/id/id.ts";

@@ -1,7 +1,7 @@
 /** Several devices of one person, against the golden vectors: seeds, the digits of a linking, keys of own spaces. */
 import { expect, it } from "vitest";
 import { webcrypto } from "node:crypto";
-import { realEnv } from "@skein/client/runtime/platform.ts";
+import { realEnv } from "@skein/client/runtime/compose/platform.ts";
 import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";

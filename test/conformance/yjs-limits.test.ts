@@ -3,7 +3,7 @@
  * come back, and the line in its metrics.
  */
 import { afterEach, describe, expect, test } from "vitest";
-import type { YjsRefusal } from "@skein/server/meter.ts";
+import type { YjsRefusal } from "@skein/server/base/meter.ts";
 import { StoreUnavailable } from "@skein/server/store/store.ts";
 import { MemoryYjsStore } from "@skein/server/yjs/memory-store.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";

@@ -4,7 +4,7 @@
  */
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import { relayLimits } from "@skein/server/limits.ts";
+import { relayLimits } from "@skein/server/limits/limits.ts";
 import { CacheBudget } from "@skein/server/yjs/cache-budget.ts";
 import { compact } from "@skein/server/yjs/compaction.ts";
 import { runFrom } from "@skein/server/yjs/edited-runs.ts";

@@ -24,8 +24,8 @@ beforeAll(() => {
 }, 120_000);
 
 const page = "index.html";
-const editor = "src/notes/editor/editor-view.tsx";
-const dialogs = "src/spaces/dialogs.tsx";
+const editor = "src/features/notes/editor/editor-view.tsx";
+const dialogs = "src/app/dialogs.tsx";
 
 const gzipBytes = (files: Iterable<string>): number =>
   [...files].reduce(

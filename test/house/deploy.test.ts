@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { help } from "@skein/server/config.ts";
+import { help } from "@skein/server/base/config.ts";
 import { findProgram } from "../support/local-server.ts";
 
 const root = join(import.meta.dirname, "../..");

@@ -86,7 +86,7 @@ describe("an import is allowed", () => {
     ["server → Node", "server/src/main.ts", 'import { createServer } from "node:http";'],
     ["server → shared", "server/src/main.ts", 'import { x } from "@skein/shared/log/entry.ts";'],
     ["headless peer → Node", "client/src/headless/a.ts", 'import { join } from "node:path";'],
-    ["lab → relay", "client/src/lab/a.ts", 'import "../../../server/src/relay.ts";'],
+    ["lab → relay", "client/src/lab/a.ts", 'import "../../../server/src/sync/relay.ts";'],
     ["lab → toy ciphers", "client/src/lab/a.ts", 'import "@skein/shared/simulated/toy-suite.ts";'],
     ["client → shared", "client/src/a.ts", 'import { x } from "@skein/shared/replica.ts";'],
     ["test → vitest and upwards", "shared/src/id/a.test.ts", 'import "../log/log.ts";'],

@@ -52,7 +52,7 @@ const headless = "client/src/headless/";
 const simulated = "shared/src/simulated/";
 const lab = "client/src/lab/";
 /** A relay without sockets and disk, which runs in a page. */
-const pureRelay = /^server\/src\/(relay|store\/memory|bus\/(?:bus|memory))\.ts$/;
+const pureRelay = /^server\/src\/(sync\/relay|store\/memory|bus\/(?:bus|memory))\.ts$/;
 
 /** Suites and contracts may use vitest and reach across: they are not shipped. */
 const testFile = /\.(test|contract|laws)\.tsx?$/;

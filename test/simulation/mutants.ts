@@ -35,7 +35,7 @@ import { Writer } from "@skein/shared/device/writer.ts";
 import type { Appended, VerifiedRun } from "@skein/shared/log/store.ts";
 import type { Retry } from "@skein/shared/sync/retry.ts";
 import type { Bus } from "../../server/src/bus/bus.ts";
-import { CatchingUp } from "../../server/src/catching-up.ts";
+import { CatchingUp } from "../../server/src/bus/catching-up.ts";
 import type { RelayStore } from "../../server/src/store/store.ts";
 import type { Tab } from "@skein/shared/simulated/party.ts";
 import { toySuite } from "@skein/shared/simulated/toy-suite.ts";

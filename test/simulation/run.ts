@@ -12,7 +12,7 @@ import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import type { Hole } from "@skein/shared/sync/mending.ts";
-import { relayLimits } from "../../server/src/limits.ts";
+import { relayLimits } from "../../server/src/limits/limits.ts";
 import { catalog, channel, note } from "./books.ts";
 import { heal, strike } from "./faults.ts";
 import { updatesIn } from "./sim-snapshots.ts";

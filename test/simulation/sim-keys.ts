@@ -4,13 +4,13 @@
  * changes of keys and hands them out by the rules of the real one.
  */
 import { changeMember, leave, type MemberChange } from "@skein/client/runtime/keys/key-change.ts";
-import { HandedKeys } from "@skein/client/runtime/keys/handed-keys.ts";
-import { shownKeys, withKeysToRead } from "@skein/client/runtime/keys/key-record.ts";
+import { HandedKeys } from "@skein/client/runtime/core/handed-keys.ts";
+import { shownKeys, withKeysToRead } from "@skein/client/runtime/core/key-record.ts";
 import { LeaderKeys } from "@skein/client/runtime/keys/leader-keys.ts";
-import { Cell, Events } from "@skein/client/runtime/observable.ts";
-import type { SpaceCore } from "@skein/client/runtime/spaces/space-core.ts";
-import type { SpaceRecord } from "@skein/client/runtime/spaces/space-records.ts";
-import { readEarlier, takeRotation } from "@skein/server/rotations.ts";
+import { Cell, Events } from "@skein/client/platform/observable.ts";
+import type { SpaceCore } from "@skein/client/runtime/core/space-core.ts";
+import type { SpaceRecord } from "@skein/client/runtime/core/space-records.ts";
+import { readEarlier, takeRotation } from "@skein/server/sync/rotations.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";

@@ -1,5 +1,5 @@
 /**
- * The lock under which tabs append, with the manners of client/src/runtime/tabs/log-lock.ts over a Web
+ * The lock under which tabs append, with the manners of client/src/runtime/core/log-lock.ts over a Web
  * Lock: first come, first served; a dead holder lets go; who has waited too long takes it, and whoever
  * held it goes on, unknowing.
  */

@@ -6,7 +6,7 @@ import { signerOf } from "@skein/shared/log/branch.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Connection, Ending, Wire } from "@skein/shared/sync/connection.ts";
-import { Relay } from "../../server/src/relay.ts";
+import { Relay } from "../../server/src/sync/relay.ts";
 import { type RelayStore, StoreUnavailable } from "../../server/src/store/store.ts";
 import { Actor } from "@skein/shared/simulated/actor.ts";
 import type { Books } from "./books.ts";

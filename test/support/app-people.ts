@@ -7,8 +7,8 @@ import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import type { Role } from "@skein/client/runtime/api/members.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import type { Comparison } from "@skein/client/runtime/api/sync.ts";
-import type { LiveSpace } from "@skein/client/runtime/spaces/space.ts";
-import { textQuery } from "@skein/client/search/text-query.ts";
+import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { textQuery } from "@skein/client/model/search/text-query.ts";
 import type { AppWorld, Browser, Tab } from "./app-world.ts";
 
 export const eventually = { timeout: 10_000, interval: 10 };

@@ -25,7 +25,7 @@ import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import type { Bus } from "../../server/src/bus/bus.ts";
 import { MemoryBusHub } from "../../server/src/bus/memory.ts";
-import { Relay } from "../../server/src/relay.ts";
+import { Relay } from "../../server/src/sync/relay.ts";
 import type { RelayStore } from "../../server/src/store/store.ts";
 import { type SnapshotOptions, Tab } from "@skein/shared/simulated/party.ts";
 import { toySuite } from "@skein/shared/simulated/toy-suite.ts";

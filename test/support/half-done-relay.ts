@@ -3,7 +3,7 @@
  * freezes it. Takes the database's address and the log's space and replica.
  */
 import { Database, statement } from "@skein/server/store/postgres-database.ts";
-import { systemEnv } from "@skein/server/system-env.ts";
+import { systemEnv } from "@skein/server/base/system-env.ts";
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
 
 const [url = "", space = "", replica = ""] = process.argv.slice(2);

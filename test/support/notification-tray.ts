@@ -3,7 +3,7 @@ import type {
   NotificationPort,
   NotifyPermission,
   SystemNotification,
-} from "@skein/client/runtime/platform.ts";
+} from "@skein/client/runtime/compose/platform.ts";
 
 export class NotificationTray implements NotificationPort {
   answer: NotifyPermission = "granted";

@@ -2,7 +2,7 @@
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import { nodePlatform } from "@skein/client/headless/node-platform.ts";
-import { type LiveApp, openApp } from "@skein/client/runtime/app.ts";
+import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
 
 /** The only device of this process: its tabs' locks and channels are the process's own. */

@@ -3,7 +3,7 @@
  * what its store was made to keep, whatever space it is of.
  */
 import { deepEqual, equal } from "node:assert/strict";
-import { openLog } from "@skein/server/log.ts";
+import { openLog } from "@skein/server/base/log.ts";
 import type { RunningRelay } from "@skein/server/serve.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import type { RelayStore } from "@skein/server/store/store.ts";

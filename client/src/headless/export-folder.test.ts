@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import type { ExportTarget } from "../export/export-space.ts";
+import type { ExportTarget } from "../runtime/export/export-space.ts";
 import { readExports, writeExport } from "./export-folder.ts";
 
 let target: string;

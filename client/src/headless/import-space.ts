@@ -11,20 +11,20 @@ import { type AttachedFile, fileNameOf, nameOfObject } from "@skein/shared/chat/
 import { type ObjectRef, pieceBytes } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { tagOf } from "@skein/shared/space/catalog-view.ts";
-import { LiveContent } from "../bridge/live-content.ts";
-import type { LiveApp } from "../runtime/app.ts";
+import { LiveContent } from "../model/content/live-content.ts";
+import type { LiveApp } from "../runtime/compose/app.ts";
 import type { NotePlan } from "../runtime/catalog/catalog.ts";
 import type { SpaceFiles } from "../runtime/files/files.ts";
-import type { LiveSpace } from "../runtime/spaces/space.ts";
+import type { LiveSpace } from "../runtime/compose/space.ts";
 import {
   contentOf,
   type SavedFile,
   type SavedFolder,
   type SavedNode,
   type SavedNote,
-} from "../export/space-file.ts";
-import { placeSaid, sayComments } from "../import/saved-comments.ts";
-import { sayMessages, timeOf } from "../import/saved-messages.ts";
+} from "../model/export/space-file.ts";
+import { placeSaid, sayComments } from "../runtime/import/saved-comments.ts";
+import { sayMessages, timeOf } from "../runtime/import/saved-messages.ts";
 import type { FoundExport } from "./export-folder.ts";
 
 export interface ImportOptions {

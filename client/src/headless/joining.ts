@@ -6,8 +6,8 @@ import { createHash } from "node:crypto";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import type { InviteRefusal } from "../runtime/api/invites.ts";
-import type { LiveApp } from "../runtime/app.ts";
-import { refusalWords } from "../invites/refusal-words.ts";
+import type { LiveApp } from "../runtime/compose/app.ts";
+import { refusalWords } from "../runtime/api/refusal-words.ts";
 
 const tryAgainMsMin = 1_000;
 const tryAgainMsMax = 60_000;

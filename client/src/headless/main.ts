@@ -1,20 +1,20 @@
 /**
- * The headless peer: a device like any other (runtime/app.ts), in Node, with a folder for its database and
+ * The headless peer: a device like any other (runtime/compose/app.ts), in Node, with a folder for its database and
  * without anybody at it. Composes, tells what happens in a line each, and ends in order when it is told to.
  */
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { nameFault } from "@skein/shared/space/name.ts";
 import { parseInviteLink } from "@skein/shared/space/invite-link.ts";
-import { type LiveApp, openApp } from "../runtime/app.ts";
-import { DeviceSettingsRecord } from "../runtime/device-settings.ts";
+import { type LiveApp, openApp } from "../runtime/compose/app.ts";
+import { DeviceSettingsRecord } from "../runtime/core/device-settings.ts";
 import { untilFilesAreSent } from "../runtime/spaces/forget-space.ts";
-import type { LiveSpace } from "../runtime/spaces/space.ts";
-import { SpaceRecords } from "../runtime/spaces/space-records.ts";
+import type { LiveSpace } from "../runtime/compose/space.ts";
+import { SpaceRecords } from "../runtime/core/space-records.ts";
 import { type RelayOrigin, relayOrigin } from "../transport/address.ts";
-import { counted } from "../ui/list-words.ts";
-import { bringer } from "../export/bring-file.ts";
-import { ExportRefused, exportSpace } from "../export/export-space.ts";
-import { fileNames } from "../export/file-names.ts";
+import { counted } from "../model/text/list-words.ts";
+import { bringer } from "../runtime/export/bring-file.ts";
+import { ExportRefused, exportSpace } from "../runtime/export/export-space.ts";
+import { fileNames } from "../model/export/file-names.ts";
 import { readExports, writeExport } from "./export-folder.ts";
 import { importSpace } from "./import-space.ts";
 import { join, UsedLinks } from "./joining.ts";

@@ -1,10 +1,10 @@
-/** What the runtime needs of a browser (runtime/platform.ts), as Node has it: one tab that nobody looks at. */
+/** What the runtime needs of a browser (runtime/compose/platform.ts), as Node has it: one tab that nobody looks at. */
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { initializeWasm } from "@automerge/automerge/slim";
 import type { Kv } from "@skein/shared/device/kv.ts";
-import { Cell } from "../runtime/observable.ts";
-import { type Platform, realEnv } from "../runtime/platform.ts";
+import { Cell } from "../platform/observable.ts";
+import { type Platform, realEnv } from "../runtime/compose/platform.ts";
 import type { NewPeerSocket } from "../transport/peer-socket.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import { storableCrypto } from "./value-bytes.ts";

@@ -4,11 +4,11 @@
  */
 import type { Trouble } from "../runtime/api/app.ts";
 import type { Network } from "../runtime/api/sync.ts";
-import type { Observable } from "../runtime/observable.ts";
-import type { LiveApp } from "../runtime/app.ts";
-import type { LiveSpace } from "../runtime/spaces/space.ts";
-import { troubleWords } from "../spaces/trouble-words.ts";
-import { counted } from "../ui/list-words.ts";
+import type { Observable } from "../platform/observable.ts";
+import type { LiveApp } from "../runtime/compose/app.ts";
+import type { LiveSpace } from "../runtime/compose/space.ts";
+import { troubleWords } from "../runtime/api/trouble-words.ts";
+import { counted } from "../model/text/list-words.ts";
 
 /** Networks break for a moment all the time. */
 const toldAfterMs = 2_000;

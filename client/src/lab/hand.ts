@@ -10,7 +10,7 @@ import type { OpenChannel } from "../runtime/api/chat.ts";
 import type { OpenNote } from "../runtime/api/notes.ts";
 import type { Space } from "../runtime/api/space.ts";
 import { databaseName } from "../storage/idb-kv.ts";
-import { pathOf } from "../spaces/place.ts";
+import { pathOf } from "../model/places/place.ts";
 import { addParagraph, paragraphsOf, textOf } from "./paragraphs.ts";
 import { labDevice, type TabDeed, type TabTalk, talkName } from "./tab-talk.ts";
 

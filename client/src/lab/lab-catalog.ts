@@ -8,7 +8,7 @@ import { documentId, memberId } from "@skein/shared/id/id.ts";
 import { Catalog, type CatalogEdit } from "@skein/shared/space/catalog.ts";
 import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
 import { NoteTree } from "@skein/shared/space/note-tree.ts";
-import { changeKind } from "../runtime/spaces/operation-kinds.ts";
+import { changeKind } from "../runtime/core/operation-kinds.ts";
 import { aWord, between } from "./idea.ts";
 import type { DocumentPorts, LabDocument, TextLine } from "./lab-document.ts";
 import { Tail } from "./tail.ts";

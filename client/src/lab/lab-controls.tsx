@@ -13,11 +13,11 @@ import {
   Snowflake,
   StepForward,
 } from "lucide-react";
-import { saveBlob } from "../files/save-file.ts";
+import { saveBlob } from "../features/files/save-file.ts";
 import { Button, IconButton } from "../ui/button.tsx";
 import { copyText } from "../ui/clipboard.ts";
 import { Choice, Switch } from "../ui/field.tsx";
-import { namesInWords } from "../ui/list-words.ts";
+import { namesInWords } from "../model/text/list-words.ts";
 import { tell } from "../ui/notices.tsx";
 import { useObservable } from "../ui/observable.ts";
 import type { LabRun } from "./lab-run.ts";

@@ -11,7 +11,7 @@ import {
   NoteSession,
 } from "@skein/shared/note/note-session.ts";
 import { type NotePeer, NotePeers } from "../runtime/notes/note-peers.ts";
-import { updateKind } from "../runtime/spaces/operation-kinds.ts";
+import { updateKind } from "../runtime/core/operation-kinds.ts";
 import { addParagraph, boldnessOf, paragraphsOf, textOf } from "./paragraphs.ts";
 import { hands, recordedBefore } from "./recording.ts";
 import { aWord, between, someWords } from "./idea.ts";

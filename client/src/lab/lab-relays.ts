@@ -9,7 +9,7 @@ import { codes } from "@skein/shared/protocol/codes.ts";
 import { Actor } from "@skein/shared/simulated/actor.ts";
 import type { Connection, Wire as ConnectionWire } from "@skein/shared/sync/connection.ts";
 import type { Bus, Subscription } from "../../../server/src/bus/bus.ts";
-import { Relay } from "../../../server/src/relay.ts";
+import { Relay } from "../../../server/src/sync/relay.ts";
 import { MemoryRelayStore } from "../../../server/src/store/memory.ts";
 import type { Ground, Line, Wire } from "./line.ts";
 

@@ -1,5 +1,5 @@
 /** Lets a world go on in step with the screen: pause, one frame at a time, faster, slower. */
-import { Cell, derived } from "../runtime/observable.ts";
+import { Cell, derived } from "../platform/observable.ts";
 import { type LabState, LabView } from "./lab-state.ts";
 import { type LabPlatform, LabWorld } from "./lab-world.ts";
 import type { Action, Scenario } from "./scenario.ts";

@@ -1,6 +1,6 @@
 /** What each device of the lab shows, side by side, and how far each has every log. */
 import { Fragment, memo, useState } from "react";
-import { counted } from "../ui/list-words.ts";
+import { counted } from "../model/text/list-words.ts";
 import { TextField } from "../ui/field.tsx";
 import { LabAvatar } from "./lab-picture.tsx";
 import type { LabRun } from "./lab-run.ts";

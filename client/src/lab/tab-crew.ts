@@ -3,7 +3,7 @@
  * What each shows they tell themselves (hand.ts); here it is seen who agrees.
  */
 import type { Random } from "@skein/shared/env.ts";
-import { Cell } from "../runtime/observable.ts";
+import { Cell } from "../platform/observable.ts";
 import { aWord, between } from "./idea.ts";
 import { labDevice, type TabDeed, type TabTalk, type TabWord, talkName } from "./tab-talk.ts";
 

@@ -3,7 +3,7 @@
  * region for the whole app, empty again after a moment, so that nobody finds the words twice.
  */
 import { useEffect } from "react";
-import { Cell } from "../runtime/observable.ts";
+import { Cell } from "../platform/observable.ts";
 import { useObservable } from "./observable.ts";
 
 const heardAfterMs = 2_000;

@@ -3,7 +3,7 @@
  * lies on top. Only then may anything count as read: a window that was left open reads for nobody.
  */
 import { useEffect } from "react";
-import { Cell, type Observable } from "../runtime/observable.ts";
+import { Cell, type Observable } from "../platform/observable.ts";
 
 let overlays = 0;
 let isActive = false;

@@ -7,7 +7,7 @@ import {
   Suspense,
   use,
 } from "react";
-import { Cell } from "../runtime/observable.ts";
+import { Cell } from "../platform/observable.ts";
 import { useObservable } from "./observable.ts";
 
 const arrivals = new Cell(0);

@@ -1,6 +1,6 @@
 /** The few facts of the screen that change what is built, not merely how it looks. */
 import { useSyncExternalStore } from "react";
-import type { Observable } from "../runtime/observable.ts";
+import type { Observable } from "../platform/observable.ts";
 
 /** One pane and bottom tabs. 640 px with letters of the usual size; larger ones need more. */
 const phone = "(width < 40em)";

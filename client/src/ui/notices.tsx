@@ -6,7 +6,7 @@ import { useEffect } from "react";
 import { X } from "lucide-react";
 import { Button, IconButton } from "./button.tsx";
 import { Fleeting } from "./fleeting.tsx";
-import { Cell } from "../runtime/observable.ts";
+import { Cell } from "../platform/observable.ts";
 import { useObservable } from "./observable.ts";
 import "./notices.css";
 

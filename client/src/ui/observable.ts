@@ -1,7 +1,7 @@
 /** Where plain observables meet React. */
 import { useCallback, useEffect, useRef, useState, useSyncExternalStore } from "react";
-import { clock } from "../runtime/clock.ts";
-import { type Observable, sameValue } from "../runtime/observable.ts";
+import { clock } from "../platform/clock.ts";
+import { type Observable, sameValue } from "../platform/observable.ts";
 
 export function useObservable<T>(observable: Observable<T>): T {
   const subscribe = useCallback(

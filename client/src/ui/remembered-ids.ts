@@ -1,5 +1,5 @@
 /** A set of ids that this browser remembers. Without `localStorage` it lasts as long as the page. */
-import { Cell, type Observable } from "../runtime/observable.ts";
+import { Cell, type Observable } from "../platform/observable.ts";
 
 export class RememberedIds {
   readonly #key: string;

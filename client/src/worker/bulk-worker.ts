@@ -13,7 +13,7 @@ import {
   type ToBulk,
   unpackCheck,
   unpackOpen,
-} from "./bulk-messages.ts";
+} from "../platform/bulk-messages.ts";
 
 declare const self: DedicatedWorkerGlobalScope;
 

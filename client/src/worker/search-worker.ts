@@ -1,6 +1,6 @@
 /** Holds the indexes of spaces' words beside the page, so that neither filling nor asking them holds anybody up. */
-import { carryOut, type FromIndex, type ToIndex } from "../search/index-messages.ts";
-import { TextIndex } from "../search/text-index.ts";
+import { carryOut, type FromIndex, type ToIndex } from "../model/search/index-messages.ts";
+import { TextIndex } from "../model/search/text-index.ts";
 
 declare const self: DedicatedWorkerGlobalScope;
 

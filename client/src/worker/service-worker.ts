@@ -6,7 +6,7 @@
  */
 import { createHandlerBoundToURL, precacheAndRoute } from "workbox-precaching";
 import { NavigationRoute, registerRoute } from "workbox-routing";
-import type { FromWorker, NotificationData, ToWorker } from "./messages.ts";
+import type { FromWorker, NotificationData, ToWorker } from "../platform/messages.ts";
 
 interface Kept {
   readonly url: string;

@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, test } from "vitest";
 import type { Env } from "@skein/shared/env.ts";
 import { blobId } from "@skein/shared/id/id.ts";
-import { systemEnv } from "../system-env.ts";
+import { systemEnv } from "../base/system-env.ts";
 import { type BlobBytes, type CopyName, newCopyName } from "./blob-bytes.ts";
 
 export interface BytesUnderTest {

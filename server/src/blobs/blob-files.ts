@@ -8,7 +8,7 @@ import { mkdirSync, rmSync } from "node:fs";
 import { mkdir, open, readdir, readFile, rename, unlink } from "node:fs/promises";
 import { join } from "node:path";
 import { StoreUnavailable } from "../store/store.ts";
-import { Turns } from "../turns.ts";
+import { Turns } from "../limits/turns.ts";
 import { type BlobBytes, type CopyName, copyName } from "./blob-bytes.ts";
 
 /**

@@ -9,7 +9,7 @@ import type { BlobId, SpaceTag } from "@skein/shared/id/id.ts";
 import { blobIdOf } from "@skein/shared/log/blob.ts";
 import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
 import { type PutBlob, QuotaExceeded, StoreUnavailable } from "../store/store.ts";
-import type { Job } from "../sweeper.ts";
+import type { Job } from "../base/sweeper.ts";
 import { type BlobBytes, type CopyName, newCopyName, writtenAtMs } from "./blob-bytes.ts";
 
 /** What the tables are asked; leases, counters and quotas are theirs, each verb one transaction. */

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { blobId } from "@skein/shared/id/id.ts";
-import { systemEnv } from "../system-env.ts";
+import { systemEnv } from "../base/system-env.ts";
 import { type CopyName, newCopyName } from "./blob-bytes.ts";
 import { BlobFiles } from "./blob-files.ts";
 import { MovingBytes } from "./moving-bytes.ts";

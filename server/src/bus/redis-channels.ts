@@ -12,9 +12,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { Histogram } from "prom-client";
 import { createClient } from "redis";
-import type { ScriptRunner } from "../fleet-rates.ts";
-import type { RelayLimits } from "../limits.ts";
-import type { Log } from "../log.ts";
+import type { ScriptRunner } from "../limits/fleet-rates.ts";
+import type { RelayLimits } from "../limits/limits.ts";
+import type { Log } from "../base/log.ts";
 import type { BusHealth, Subscription } from "./bus.ts";
 
 export interface ChannelsOptions {

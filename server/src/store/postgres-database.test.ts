@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { afterEach, expect, test } from "vitest";
-import { systemEnv } from "../system-env.ts";
+import { systemEnv } from "../base/system-env.ts";
 import { Database } from "./postgres-database.ts";
 
 const sockets = new Set<Socket>();

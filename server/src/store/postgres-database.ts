@@ -6,7 +6,7 @@
 import { DatabaseError, Pool, type PoolClient } from "pg";
 import { Gauge, type Metric } from "prom-client";
 import type { Clock } from "@skein/shared/env.ts";
-import { CircuitBreaker, CircuitOpen } from "../circuit-breaker.ts";
+import { CircuitBreaker, CircuitOpen } from "../limits/circuit-breaker.ts";
 import { BytesClient } from "./postgres-client.ts";
 import { StoreUnavailable } from "./store.ts";
 

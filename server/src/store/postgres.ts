@@ -22,11 +22,11 @@ import type {
   VerifiedRun,
 } from "@skein/shared/log/store.ts";
 import { LeasedBlobs } from "../blobs/leased-blobs.ts";
-import { relaySuite } from "../suite.ts";
-import type { Job } from "../sweeper.ts";
-import { systemEnv } from "../system-env.ts";
-import { PostgresYjsStore } from "../yjs/postgres-store.ts";
-import type { YjsStore } from "../yjs/store.ts";
+import { relaySuite } from "../base/suite.ts";
+import type { Job } from "../base/sweeper.ts";
+import { systemEnv } from "../base/system-env.ts";
+import { PostgresYjsStore } from "./postgres-yjs-store.ts";
+import type { YjsStore } from "./yjs-store.ts";
 import { GroupCommit } from "./group-commit.ts";
 import { InOrder } from "./in-order.ts";
 import { postgresBlobBytes } from "./postgres-blob-bytes.ts";

@@ -11,7 +11,7 @@ import { hashBytes, runEntriesMax } from "@skein/shared/log/entry.ts";
 import { newerRegister } from "@skein/shared/log/register.ts";
 import type { CopyName } from "../blobs/blob-bytes.ts";
 import type { Copy, Naming, SweptBlobs } from "../blobs/leased-blobs.ts";
-import type { StoredRoom, StoredSnapshot, YjsBatch } from "../yjs/store.ts";
+import type { StoredRoom, StoredSnapshot, YjsBatch } from "./yjs-store.ts";
 import { afterSeq, hashAtEnd, hashIn, judgeBase, judgeRun, withoutBodies } from "./held-log.ts";
 import {
   type BranchRow,

@@ -1,5 +1,5 @@
 /** Yjs rooms as rows, in clear: what `../yjs/store.ts` asks of a store. */
-import { roomBytes, type StoredRoom, type StoredSnapshot, type YjsBatch } from "../yjs/store.ts";
+import { roomBytes, type StoredRoom, type StoredSnapshot, type YjsBatch } from "./yjs-store.ts";
 import { blob, integer, type Rows } from "./sqlite-rows.ts";
 
 const noRoom: StoredRoom = { snapshot: undefined, updates: [], last: 0, bytes: 0 };

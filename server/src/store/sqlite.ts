@@ -26,10 +26,10 @@ import type {
   VerifiedRun,
 } from "@skein/shared/log/store.ts";
 import type { LeasedBlobs } from "../blobs/leased-blobs.ts";
-import type { Job } from "../sweeper.ts";
-import { systemEnv } from "../system-env.ts";
-import { SqliteYjsStore } from "../yjs/sqlite-store.ts";
-import type { YjsStore } from "../yjs/store.ts";
+import type { Job } from "../base/sweeper.ts";
+import { systemEnv } from "../base/system-env.ts";
+import { SqliteYjsStore } from "./sqlite-yjs-store.ts";
+import type { YjsStore } from "./yjs-store.ts";
 import { branchOf, branchRowOf, headOf, packRun, unpackEntries, unpackHashes } from "./packing.ts";
 import { openBlobs, type SqliteBlobs } from "./sqlite-leased-blobs.ts";
 import { type AppendedRow, type BaseRow, overQuota, type RegisterRow } from "./sqlite-tables.ts";

@@ -13,7 +13,7 @@ import {
 import { blobBytesMax, blobIdOf } from "@skein/shared/log/blob.ts";
 import { logStoreContract } from "@skein/shared/log/store.contract.ts";
 import { register, TestLog } from "@skein/shared/log/test-log.contract.ts";
-import { relaySuite } from "../suite.ts";
+import { relaySuite } from "../base/suite.ts";
 import {
   blobCost,
   type DueOrder,

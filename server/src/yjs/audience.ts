@@ -1,6 +1,6 @@
 /** Who is in a Yjs room at this relay: told things together, and sent away one by one or all at once. */
-import type { Meter, YjsRefusal } from "../meter.ts";
-import { paces } from "../outgoing.ts";
+import type { Meter, YjsRefusal } from "../base/meter.ts";
+import { paces } from "../net/outgoing.ts";
 import type { YjsClient } from "./client.ts";
 import { closeCodes, type CloseCode } from "./protocol.ts";
 

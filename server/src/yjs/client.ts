@@ -3,9 +3,9 @@
  * wrong costs it its connection, with a code that says whether to come back.
  */
 import type { Env } from "@skein/shared/env.ts";
-import type { Line, Speaker } from "../line.ts";
-import type { RelayLimits } from "../limits.ts";
-import { type Pace, paces } from "../outgoing.ts";
+import type { Line, Speaker } from "../net/line.ts";
+import type { RelayLimits } from "../limits/limits.ts";
+import { type Pace, paces } from "../net/outgoing.ts";
 import type { AwarenessSource } from "./awareness.ts";
 import { closeCodes, type CloseCode, encodeDenied, silence } from "./protocol.ts";
 

@@ -6,10 +6,10 @@
  */
 import { Worker } from "node:worker_threads";
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
-import { Turns } from "../turns.ts";
+import { Turns } from "../limits/turns.ts";
 import type { Compacted, CompactionInput } from "./compaction.ts";
 import type { CompactionMessage } from "./compaction-worker.ts";
-import type { StoredSnapshot, YjsStore } from "./store.ts";
+import type { StoredSnapshot, YjsStore } from "../store/yjs-store.ts";
 
 export interface CompactorOptions {
   readonly store: YjsStore;

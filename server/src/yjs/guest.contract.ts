@@ -4,7 +4,7 @@ import * as encoding from "lib0/encoding";
 import * as awarenessProtocol from "y-protocols/awareness";
 import * as syncProtocol from "y-protocols/sync";
 import * as Y from "yjs";
-import type { Speaker } from "../line.ts";
+import type { Speaker } from "../net/line.ts";
 import type { YjsLine } from "./client.ts";
 import type { YjsRooms } from "./rooms.ts";
 

@@ -3,7 +3,7 @@
  * the other, in turns with other rooms, and once more if that was asked for meanwhile.
  */
 import type { Clock } from "@skein/shared/env.ts";
-import type { Turns } from "../turns.ts";
+import type { Turns } from "../limits/turns.ts";
 
 export interface LooksOptions {
   readonly turns: Turns;

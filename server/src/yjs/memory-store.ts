@@ -5,7 +5,7 @@ import {
   type StoredSnapshot,
   type YjsBatch,
   type YjsStore,
-} from "./store.ts";
+} from "../store/yjs-store.ts";
 
 interface Room {
   snapshot: StoredSnapshot | undefined;

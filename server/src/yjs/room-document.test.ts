@@ -12,7 +12,7 @@ import {
   randomUpdates,
 } from "./random-documents.contract.ts";
 import { RoomDocument } from "./room-document.ts";
-import type { StoredSnapshot } from "./store.ts";
+import type { StoredSnapshot } from "../store/yjs-store.ts";
 import { readUpdate, type Update } from "./update.ts";
 
 function read(bytes: Uint8Array): Update {

@@ -10,7 +10,7 @@ import { runFrom } from "./edited-runs.ts";
 import { encodeAsOne, MergedUpdates, runSince } from "./merged-updates.ts";
 import { encodeStep1, encodeStep2, type StateVector } from "./protocol.ts";
 import { decodeSnapshot, type Snapshot } from "./snapshot.ts";
-import type { StoredSnapshot } from "./store.ts";
+import type { StoredSnapshot } from "../store/yjs-store.ts";
 import type { StructRun, Update } from "./update.ts";
 
 /** An answer to step 1: the message after which a client calls itself synced. */

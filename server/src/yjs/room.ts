@@ -12,11 +12,11 @@ import { isMalformed, type Malformed } from "@skein/shared/bytes/malformed.ts";
 import type { Env } from "@skein/shared/env.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Bus, Subscription } from "../bus/bus.ts";
-import { lookAgainMs } from "../catching-up.ts";
-import type { RelayLimits } from "../limits.ts";
-import type { Meter } from "../meter.ts";
-import { TokenBucket } from "../token-bucket.ts";
-import type { Turns } from "../turns.ts";
+import { lookAgainMs } from "../bus/catching-up.ts";
+import type { RelayLimits } from "../limits/limits.ts";
+import type { Meter } from "../base/meter.ts";
+import { TokenBucket } from "../limits/token-bucket.ts";
+import type { Turns } from "../limits/turns.ts";
 import { Arrivals } from "./arrivals.ts";
 import { Audience } from "./audience.ts";
 import { Awareness } from "./awareness.ts";
@@ -38,7 +38,7 @@ import {
 import { decodeYjsPublication, encodeYjsPublication, type YjsPublication } from "./publication.ts";
 import { RoomDocument } from "./room-document.ts";
 import type { Saver, SavesUpdates } from "./saver.ts";
-import { roomBytes, type StoredRoom, type YjsBatch, type YjsStore } from "./store.ts";
+import { roomBytes, type StoredRoom, type YjsBatch, type YjsStore } from "../store/yjs-store.ts";
 import type { StoredTotal } from "./stored-total.ts";
 import { type PartLimits, readUpdate, type Update } from "./update.ts";
 

@@ -3,15 +3,15 @@ import { Writer } from "@skein/shared/bytes/writer.ts";
 import * as Y from "yjs";
 import type { Bus } from "../bus/bus.ts";
 import { MemoryBusHub } from "../bus/memory.ts";
-import { type RelayLimits, relayLimits } from "../limits.ts";
-import { openLog } from "../log.ts";
-import { Meter } from "../meter.ts";
+import { type RelayLimits, relayLimits } from "../limits/limits.ts";
+import { openLog } from "../base/log.ts";
+import { Meter } from "../base/meter.ts";
 import { StoreUnavailable } from "../store/store.ts";
-import { systemEnv } from "../system-env.ts";
+import { systemEnv } from "../base/system-env.ts";
 import { Guest } from "./guest.contract.ts";
 import { MemoryYjsStore } from "./memory-store.ts";
 import { YjsRooms } from "./rooms.ts";
-import type { YjsStore } from "./store.ts";
+import type { YjsStore } from "../store/yjs-store.ts";
 
 interface Stage {
   readonly store?: YjsStore;

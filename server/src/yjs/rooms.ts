@@ -4,14 +4,14 @@
  */
 import type { Env } from "@skein/shared/env.ts";
 import type { Bus } from "../bus/bus.ts";
-import type { Speaker } from "../line.ts";
-import type { RelayLimits } from "../limits.ts";
-import type { Log } from "../log.ts";
-import type { Meter } from "../meter.ts";
+import type { Speaker } from "../net/line.ts";
+import type { RelayLimits } from "../limits/limits.ts";
+import type { Log } from "../base/log.ts";
+import type { Meter } from "../base/meter.ts";
 import { StoreUnavailable } from "../store/store.ts";
-import { isSameToken } from "../token.ts";
-import { Turns } from "../turns.ts";
-import { addressOfRoom } from "./address.ts";
+import { isSameToken } from "../base/token.ts";
+import { Turns } from "../limits/turns.ts";
+import { addressOfRoom } from "../store/yjs-address.ts";
 import { CacheBudget } from "./cache-budget.ts";
 import { DeniedClient, YjsClient, type YjsLine } from "./client.ts";
 import { Compactor } from "./compactor.ts";
@@ -19,7 +19,7 @@ import { HeldMemory } from "./held-memory.ts";
 import { closeCodes } from "./protocol.ts";
 import { YjsRoom } from "./room.ts";
 import { Saver } from "./saver.ts";
-import type { YjsStore } from "./store.ts";
+import type { YjsStore } from "../store/yjs-store.ts";
 import { StoredTotal } from "./stored-total.ts";
 
 /** Who may use the rooms: nobody, whoever shows the token, or everybody. */

@@ -5,7 +5,7 @@
  * waits, those that have most of it.
  */
 import { StoreUnavailable } from "../store/store.ts";
-import type { YjsBatch, YjsStore } from "./store.ts";
+import type { YjsBatch, YjsStore } from "../store/yjs-store.ts";
 
 export interface SavesUpdates {
   /** What it has gathered since it was asked last. */

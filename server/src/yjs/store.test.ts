@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { StoreRefused } from "../store/store.ts";
 import { StoreThread } from "../store/sqlite-thread.ts";
 import { MemoryYjsStore } from "./memory-store.ts";
-import { SqliteYjsStore } from "./sqlite-store.ts";
-import { yjsStoreContract } from "./store.contract.ts";
+import { SqliteYjsStore } from "../store/sqlite-yjs-store.ts";
+import { yjsStoreContract } from "../store/yjs-store.contract.ts";
 
 yjsStoreContract("memory", async () => ({
   store: new MemoryYjsStore(),

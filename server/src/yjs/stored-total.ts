@@ -3,7 +3,7 @@
  * between what it has written itself. What other relays of a fleet write shows at the next count.
  */
 import type { Clock } from "@skein/shared/env.ts";
-import type { YjsStore } from "./store.ts";
+import type { YjsStore } from "../store/yjs-store.ts";
 
 export interface StoredTotalOptions {
   readonly store: Pick<YjsStore, "total">;

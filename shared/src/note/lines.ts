@@ -399,7 +399,7 @@ function usedShells({ changed, beforeState }: Y.Transaction, lines: Lines): Read
 
 /**
  * Yjs puts letters behind those that were taken away before them, as if somebody had written there unheard. Who had not
- * heard of it can only be told by that (client/src/notes/aids/left-words.ts).
+ * heard of it can only be told by that (client/src/features/notes/aids/left-words.ts).
  */
 function putBehindSeen(item: Y.Item, { local, origin }: Y.Transaction): void {
   const { parent, content, left } = item;

@@ -21,7 +21,7 @@ const marksBroughtBy4: ReadonlySet<string> = new Set(["underline", "highlight", 
 
 const copiesRoot = "copies";
 
-/** Which letters stand for others that a new line was made of (client/src/notes/aids/cut-lines.ts). */
+/** Which letters stand for others that a new line was made of (client/src/features/notes/aids/cut-lines.ts). */
 export const noteCopies = (doc: Y.Doc): Y.Map<unknown> => doc.getMap(copiesRoot);
 
 /** The form that `item` belongs to. */

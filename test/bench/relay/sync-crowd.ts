@@ -4,7 +4,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
-import { relaySuite } from "@skein/server/suite.ts";
+import { relaySuite } from "@skein/server/base/suite.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import type { EntrySealer } from "@skein/shared/crypto/seal.ts";

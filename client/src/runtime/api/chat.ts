@@ -4,7 +4,7 @@ import type { Version } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { ChannelStays } from "@skein/shared/space/catalog-view.ts";
 import type { NotifyLevel } from "../unread/notify-settings.ts";
-import type { Observable } from "../observable.ts";
+import type { Observable } from "../../platform/observable.ts";
 import type { Trouble } from "./app.ts";
 
 export interface NewConversation {

@@ -3,7 +3,7 @@ import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Awareness } from "y-protocols/awareness";
 import type * as Y from "yjs";
 import type { NoteFiles } from "../files/note-files.ts";
-import type { Observable } from "../observable.ts";
+import type { Observable } from "../../platform/observable.ts";
 import type { Trouble } from "./app.ts";
 
 /** Which notes speak of one, see `NoteMentions`. */

@@ -2,18 +2,18 @@
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Place, TagChange } from "@skein/shared/space/catalog.ts";
 import type { NoteTree } from "@skein/shared/space/note-tree.ts";
-import type { NoteComments } from "../../comments/note-comments.ts";
-import type { Exported, ExportOptions, ExportTarget } from "../../export/export-space.ts";
-import type { LiveAuthors } from "../../history/live-authors.ts";
-import type { NoteHistory } from "../../history/note-history.ts";
-import type { ImportOptions, ImportReport } from "../../import/import-vault.ts";
-import type { Vault } from "../../import/vault-file.ts";
-import type { NoteMentions } from "../../mentions/note-mentions.ts";
-import type { TextQuery } from "../../search/text-query.ts";
-import type { NoteSort } from "../../notes/tree/note-sort.ts";
+import type { NoteComments } from "../comments/note-comments.ts";
+import type { Exported, ExportOptions, ExportTarget } from "../export/export-space.ts";
+import type { LiveAuthors } from "../history/live-authors.ts";
+import type { NoteHistory } from "../history/note-history.ts";
+import type { ImportOptions, ImportReport } from "../import/import-vault.ts";
+import type { Vault } from "../../model/import/vault-file.ts";
+import type { NoteMentions } from "../mentions/note-mentions.ts";
+import type { TextQuery } from "../../model/search/text-query.ts";
+import type { NoteSort } from "../../model/note/note-sort.ts";
 import type { SpaceFiles } from "../files/files.ts";
 import type { NoteActivity } from "../catalog/note-activity.ts";
-import type { Observable } from "../observable.ts";
+import type { Observable } from "../../platform/observable.ts";
 import type { ChannelNews, ChannelRow, ConversationRow, OpenChannel, OpenThread } from "./chat.ts";
 import type { AskerRow, InviteLink, InviteOptions, InviteRow } from "./invites.ts";
 import type {

@@ -13,9 +13,9 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { NoteGesture } from "@skein/shared/space/catalog-history.ts";
 import type { CatalogView } from "@skein/shared/space/catalog-view.ts";
 import { Catalog, type CatalogEdit } from "@skein/shared/space/catalog.ts";
-import { changeKind } from "../spaces/operation-kinds.ts";
+import { changeKind } from "../core/operation-kinds.ts";
 import { viewInRow } from "./catalog-row.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 interface CatalogActor extends WritingActor {
   readonly counter: number;

@@ -16,13 +16,13 @@ import { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { type DocumentId, documentId, idBytes } from "@skein/shared/id/id.ts";
 import { type RelayOrigin, roomServer } from "../../transport/address.ts";
 import type { NoteRow, PublishedNote } from "../api/notes.ts";
-import { numberedNames } from "./channel-names.ts";
+import { numberedNames } from "../../model/chat/channel-names.ts";
 import { type CatalogRow, viewInRow } from "./catalog-row.ts";
 import type { CatalogEngine, Gesture } from "./catalog-engine.ts";
-import { Cell, derived, type Observable, sameValue, Soon } from "../observable.ts";
+import { Cell, derived, type Observable, sameValue, Soon } from "../../platform/observable.ts";
 import type { NoteActivity } from "./note-activity.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import { shownMs } from "../shown-ms.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { shownMs } from "../core/shown-ms.ts";
 
 /** What arrives together is shown and written together. */
 const refreshEveryMs = 100;

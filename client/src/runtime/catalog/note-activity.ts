@@ -4,7 +4,7 @@ import { beginningWith, partOf } from "@skein/shared/device/key.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { NoteGesture } from "@skein/shared/space/catalog-history.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export interface NoteActivity extends NoteGesture {
   /** Undefined where this device does not know the session that it was written in. */

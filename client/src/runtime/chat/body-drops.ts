@@ -1,7 +1,7 @@
 /** With which key this device orders relays to let go of what has disappeared. */
 import type { BodyDropsOptions } from "@skein/shared/device/body-drops.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 const isOwn = (core: SpaceCore, log: ReplicaId): boolean => core.signerOf(log) === core.replica;
 

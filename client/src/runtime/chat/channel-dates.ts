@@ -6,8 +6,8 @@
 import { type OrderKey, orderKey, stampOfKey, timeKey } from "@skein/shared/chat/order-key.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { shownMs } from "../shown-ms.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { shownMs } from "../core/shown-ms.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Messages at one place. */
 const asked = 9;

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { ChannelPages, type ChannelPagesOptions } from "./channel-pages.ts";
-import { ChannelReads } from "./channel-reads.ts";
+import { ChannelReads } from "../messages/channel-reads.ts";
 import { ChannelWindow } from "./channel-window.ts";
 
 const message = (lamport: number): Message => ({

@@ -6,11 +6,11 @@ import type { OrderKey } from "@skein/shared/chat/order-key.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { MessagePage } from "@skein/shared/device/message-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { ChannelAmendments } from "./channel-amendments.ts";
-import type { Read } from "./channel-reads.ts";
+import type { ChannelAmendments } from "../messages/channel-amendments.ts";
+import type { Read } from "../messages/channel-reads.ts";
 import type { ChannelWindow } from "./channel-window.ts";
-import { Cell } from "../observable.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { Cell } from "../../platform/observable.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Read at first, and at a time when somebody scrolls. */
 export const firstPage = 60;

@@ -21,19 +21,19 @@ import { keyOfId, type OpId, type RawOperation, type Stamp } from "@skein/shared
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { applyMax } from "@skein/shared/device/projection.ts";
 import type { Draft, Message, MessageInfo, OpenChannel, PostResult, Receipt } from "../api/chat.ts";
-import { ChannelAmendments } from "./channel-amendments.ts";
+import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { ChannelPages, firstPage } from "./channel-pages.ts";
 import { ChannelReceipts } from "../receipts/channel-receipts.ts";
-import type { Read } from "./channel-reads.ts";
+import type { Read } from "../messages/channel-reads.ts";
 import { ChannelWindow, type WindowRow } from "./channel-window.ts";
 import { isEditOf, KeptDraft } from "./draft.ts";
 import { FirstUnread, type Reading } from "../unread/first-unread.ts";
-import { Cell, derived, type Observable } from "../observable.ts";
+import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import { forgetRemoval, noteRemoval } from "./left-removals.ts";
-import { expiresMs, MessageViews, nameOfStamp, stampOfName } from "./message-views.ts";
+import { expiresMs, MessageViews, nameOfStamp, stampOfName } from "../messages/message-views.ts";
 import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Shown above where the person left off. */
 const unreadContext = 20;

@@ -5,11 +5,11 @@
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Draft } from "../api/chat.ts";
-import { besideDatabase, forgetBeside } from "../beside-database.ts";
+import { besideDatabase, forgetBeside } from "../core/beside-database.ts";
 import { decodeDraft, encodeDraft } from "./draft-form.ts";
-import { stampOfName } from "./message-views.ts";
-import { Cell, derived } from "../observable.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { stampOfName } from "../messages/message-views.ts";
+import { Cell, derived } from "../../platform/observable.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Before these disappear: an edit that is not done has all the words of its message. */
 export async function forgetEdits(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<void> {

@@ -1,6 +1,6 @@
 /** In the leading tab, beside all else: answers that an earlier version has applied get their rows (answer-rows.ts). */
 import { indexAnswers } from "@skein/shared/device/answer-rows.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Where the disk has refused. */
 const againAfterMs = 30_000;

@@ -14,7 +14,7 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
 import { dropKeyIn, mayOrderDrops } from "./body-drops.ts";
 import { forgetEdits } from "./draft.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** What could not be read or told is tried again then: the disk, or the relay, may be back. */
 const againAfterMs = 3_600_000;

@@ -3,9 +3,9 @@
  * until it is done, and another tab or the next page does what is left there.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { besideDatabase, forgetBeside, namesBeside } from "../beside-database.ts";
+import { besideDatabase, forgetBeside, namesBeside } from "../core/beside-database.ts";
 import type { Removals } from "./removals.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 const mark = "deleted ";
 /** A page that lives on is done by then. Where it is not, a second deletion goes out, also of what was taken back. */

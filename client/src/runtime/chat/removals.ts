@@ -3,7 +3,7 @@
  * taking it back any more. Until then nobody else has heard of it, for what others have heard of stays
  * with them.
  */
-import { Cell } from "../observable.ts";
+import { Cell } from "../../platform/observable.ts";
 
 /** As long as the notice with *Undo* stands, and a little more. */
 const undoForMs = 8_500;

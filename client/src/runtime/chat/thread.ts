@@ -5,11 +5,11 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Message, OpenThread } from "../api/chat.ts";
 import { messagesOf } from "./channel.ts";
-import { ChannelAmendments } from "./channel-amendments.ts";
-import type { Read } from "./channel-reads.ts";
-import { MessageViews, nameOfStamp, rowOf, stampOfName } from "./message-views.ts";
-import { Cell, derived, type Observable, Soon } from "../observable.ts";
-import { partsEveryMs, type SpaceCore } from "../spaces/space-core.ts";
+import { ChannelAmendments } from "../messages/channel-amendments.ts";
+import type { Read } from "../messages/channel-reads.ts";
+import { MessageViews, nameOfStamp, rowOf, stampOfName } from "../messages/message-views.ts";
+import { Cell, derived, type Observable, Soon } from "../../platform/observable.ts";
+import { partsEveryMs, type SpaceCore } from "../core/space-core.ts";
 import { ThreadSearch } from "./thread-search.ts";
 
 export class LiveThread implements OpenThread {

@@ -12,7 +12,7 @@ import type { HandCode } from "@skein/shared/sync/hand-code.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
 import { openCode, sealCode } from "../peers/hand-codes.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** The other device may get the keys of a new conversation a moment later; each time it takes twice as long. */
 const callAfterMs = 500;

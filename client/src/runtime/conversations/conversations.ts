@@ -7,11 +7,11 @@ import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { ChannelNews, ChannelRow, ConversationRow } from "../api/chat.ts";
 import type { FoundTexts } from "../api/space.ts";
 import type { OutboxItem, SyncState } from "../api/sync.ts";
-import { numberedNames } from "../catalog/channel-names.ts";
-import { Cell, derived, each, type Observable, sameValue } from "../observable.ts";
+import { numberedNames } from "../../model/chat/channel-names.ts";
+import { Cell, derived, each, type Observable, sameValue } from "../../platform/observable.ts";
 import { isVerified, namesakesIn, toldApart } from "../members/safety.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import type { LiveSpace } from "../spaces/space.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { LiveSpace } from "../compose/space.ts";
 
 export class Conversations {
   readonly rows: Observable<readonly ConversationRow[]>;

@@ -1,6 +1,6 @@
 /** Who is not in a space any more has no part in its conversations, but for those with one other person. */
 import type { MemberId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Who leaves a space leaves its conversations by themselves, once their files have gone out there. */
 const leavesWithinMs = 10 * 60_000;

@@ -15,12 +15,12 @@ import {
 } from "@skein/shared/space/handover.ts";
 import { countOfKeys } from "@skein/shared/space/invite-bundle.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
-import type { Device } from "../device.ts";
+import type { Device } from "../core/device.ts";
 import { copySeeds, fits } from "../invites/invites.ts";
-import { keysToHand } from "../keys/key-record.ts";
-import { type Observable, Soon } from "../observable.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import type { SpaceRecord } from "../spaces/space-records.ts";
+import { keysToHand } from "../core/key-record.ts";
+import { type Observable, Soon } from "../../platform/observable.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceRecord } from "../core/space-records.ts";
 
 export interface HandingOverHost {
   readonly device: Device;

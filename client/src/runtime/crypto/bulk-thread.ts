@@ -15,7 +15,7 @@ import { checkRun } from "@skein/shared/log/chain.ts";
 import { bodyBytes, type Entry } from "@skein/shared/log/entry.ts";
 import type { CheckedRun, PlacedRun } from "@skein/shared/log/suite.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import { scriptUrl } from "../../trusted-types.ts";
+import { scriptUrl } from "../../platform/trusted-types.ts";
 import {
   type FromBulk,
   packCheck,
@@ -23,7 +23,7 @@ import {
   type ToBulk,
   unpackChecked,
   unpackOpened,
-} from "../../worker/bulk-messages.ts";
+} from "../../platform/bulk-messages.ts";
 // oxlint-disable-next-line import/default -- Vite makes it of the query.
 import workerAddress from "../../worker/bulk-worker.ts?worker&url";
 

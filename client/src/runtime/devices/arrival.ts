@@ -1,10 +1,10 @@
 /** What has come to a device since it was linked, while none of its person's spaces is open yet. */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decodeOwnSpace, tagOfOwnSpace } from "@skein/shared/space/own-space.ts";
-import { derived, type Observable, sameValue } from "../observable.ts";
-import type { PersonalSettings } from "../settings.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import type { LeaderStatus } from "../tabs/status.ts";
+import { derived, type Observable, sameValue } from "../../platform/observable.ts";
+import type { PersonalSettings } from "../core/settings.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderStatus } from "../core/status.ts";
 
 export type Arrival =
   /** `isConnected`: whoever has the list of spaces is asked for it just now. */

@@ -25,21 +25,21 @@ import {
 import { type NewSpace, spaceOfSecret } from "@skein/shared/space/new-space.ts";
 import { type RelayOrigin, relayName, relayOrigin } from "../../transport/address.ts";
 import { Meeting } from "../../transport/meeting.ts";
-import { newPerson } from "../beginnings.ts";
-import type { Device } from "../device.ts";
-import { DeviceSettingsRecord } from "../device-settings.ts";
+import { newPerson } from "./beginnings.ts";
+import type { Device } from "../core/device.ts";
+import { DeviceSettingsRecord } from "../core/device-settings.ts";
 import {
   identityRecords,
   type OwnIdentity,
   restoreIdentity,
   type StoredIdentity,
   storeKeys,
-} from "./identity.ts";
+} from "../core/identity.ts";
 import { fits } from "../invites/invites.ts";
-import { Cell, type Observable } from "../observable.ts";
+import { Cell, type Observable } from "../../platform/observable.ts";
 import { keysOf, openedBy } from "./own-spaces.ts";
-import { newReplica, type SpaceRecord, spaceRecords } from "../spaces/space-records.ts";
-import { showToken } from "../spaces/space-tokens.ts";
+import { newReplica, type SpaceRecord, spaceRecords } from "../core/space-records.ts";
+import { showToken } from "../core/space-tokens.ts";
 
 export interface Linking {
   readonly kind: "linking";

@@ -1,11 +1,11 @@
 /** The devices of this person, as each says of itself in the personal space, and who of them is here now. */
 import type { DeviceId } from "@skein/shared/id/id.ts";
-import type { Device } from "../device.ts";
-import { derived, type Observable, sameValue } from "../observable.ts";
-import type { PersonalSettings } from "../settings.ts";
+import type { Device } from "../core/device.ts";
+import { derived, type Observable, sameValue } from "../../platform/observable.ts";
+import type { PersonalSettings } from "../core/settings.ts";
 import { goneKey, outKey } from "./signed-out.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import type { LeaderStatus } from "../tabs/status.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderStatus } from "../core/status.ts";
 
 export interface OwnDevice {
   readonly device: DeviceId;

@@ -19,18 +19,18 @@ import {
 } from "@skein/shared/space/own-space.ts";
 import { nextStep } from "@skein/shared/space/parting.ts";
 import { relayOrigin } from "../../transport/address.ts";
-import type { Device } from "../device.ts";
-import type { OwnIdentity } from "./identity.ts";
+import type { Device } from "../core/device.ts";
+import type { OwnIdentity } from "../core/identity.ts";
 import { copySeeds } from "../invites/invites.ts";
-import { addressesToHand, keysToHand, shownKeys, withKeysOfRelay } from "../keys/key-record.ts";
-import { type Observable, Soon } from "../observable.ts";
+import { addressesToHand, keysToHand, shownKeys, withKeysOfRelay } from "../core/key-record.ts";
+import { type Observable, Soon } from "../../platform/observable.ts";
 import { tellOfDevice } from "./own-devices.ts";
-import type { PersonalSettings } from "../settings.ts";
+import type { PersonalSettings } from "../core/settings.ts";
 import { isSignedOut } from "./signed-out.ts";
 import { signOut } from "./signing-out.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import { type SpaceRecord, SpaceRecords } from "../spaces/space-records.ts";
-import type { LeaderStatus } from "../tabs/status.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
+import type { LeaderStatus } from "../core/status.ts";
 
 /** How the person is called, on all their devices. */
 const nameKey = "name";

@@ -5,12 +5,12 @@
  */
 import { outgoingFiles } from "@skein/shared/device/file-shelf.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
-import type { Observable } from "../observable.ts";
-import type { Device } from "../device.ts";
-import type { PersonalSettings } from "../settings.ts";
+import type { Observable } from "../../platform/observable.ts";
+import type { Device } from "../core/device.ts";
+import type { PersonalSettings } from "../core/settings.ts";
 import { goneKey, isSignedOut, outKey } from "./signed-out.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import type { LeaderStatus } from "../tabs/status.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderStatus } from "../core/status.ts";
 
 export interface SigningOut {
   readonly device: Device;

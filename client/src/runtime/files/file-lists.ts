@@ -7,11 +7,11 @@ import { type FileShelf, isWhole } from "@skein/shared/device/file-shelf.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
-import { amendedMessages } from "../chat/amended-messages.ts";
-import { authorsIn } from "../chat/channel-amendments.ts";
-import { nameOfStamp } from "../chat/message-views.ts";
-import { shownMs } from "../shown-ms.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { amendedMessages } from "../messages/amended-messages.ts";
+import { authorsIn } from "../messages/channel-amendments.ts";
+import { nameOfStamp } from "../messages/message-views.ts";
+import { shownMs } from "../core/shown-ms.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export interface ListedFile {
   /** Or the note that it stands in. */

@@ -28,9 +28,16 @@ import {
   hasAny,
   type ListedFile,
 } from "./file-lists.ts";
-import type { LeaderLink } from "../tabs/leader-link.ts";
-import { Cell, derived, Events, type Observable, sameValue, Soon } from "../observable.ts";
-import { partsEveryMs, type SpaceCore } from "../spaces/space-core.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import {
+  Cell,
+  derived,
+  Events,
+  type Observable,
+  sameValue,
+  Soon,
+} from "../../platform/observable.ts";
+import { partsEveryMs, type SpaceCore } from "../core/space-core.ts";
 
 /** Of a file that somebody looks at. */
 export type FilePlace =

@@ -26,8 +26,8 @@ import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { blobListMax } from "@skein/shared/log/blob.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
-import { authorsIn } from "../chat/channel-amendments.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { authorsIn } from "../messages/channel-amendments.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 const dayMs = 24 * 3_600_000;
 /** Relays keep what nobody speaks of for thirty days: a visit that renews nothing takes this much from them. */

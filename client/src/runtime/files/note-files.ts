@@ -8,7 +8,7 @@ import { orderKey } from "@skein/shared/chat/order-key.ts";
 import { filesAfter, filesBefore } from "@skein/shared/device/file-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 const readAtOnce = 256;
 

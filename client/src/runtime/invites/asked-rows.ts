@@ -2,9 +2,9 @@
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { type Asked, codeHashOfAsked, decodeAsked } from "@skein/shared/space/asked.ts";
 import type { AskedRow } from "../api/invites.ts";
-import { derived, nested, type Observable, sameValue } from "../observable.ts";
-import type { PersonalSettings } from "../settings.ts";
-import { shownMs } from "../shown-ms.ts";
+import { derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
+import type { PersonalSettings } from "../core/settings.ts";
+import { shownMs } from "../core/shown-ms.ts";
 
 export const askedRows = (
   personal: Observable<PersonalSettings | undefined>,

@@ -21,12 +21,12 @@ import { type RelayOrigin, relayOrigin } from "../../transport/address.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
 import type { InviteRefusal } from "../api/invites.ts";
 import { allAsked } from "./asked-rows.ts";
-import type { Device } from "../device.ts";
+import type { Device } from "../core/device.ts";
 import { requestLifeMs } from "./front-desk.ts";
-import type { OwnIdentity } from "../devices/identity.ts";
+import type { OwnIdentity } from "../core/identity.ts";
 import { entranceOf, type Entrance, type FoundInvite, findInvite, refusal } from "./invites.ts";
-import { type Observable, Soon } from "../observable.ts";
-import type { PersonalSettings } from "../settings.ts";
+import { type Observable, Soon } from "../../platform/observable.ts";
+import type { PersonalSettings } from "../core/settings.ts";
 
 /** Writes down that this person asks; the tab that leads does the rest. */
 export async function ask(

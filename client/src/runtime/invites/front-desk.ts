@@ -25,11 +25,11 @@ import type { Invite } from "@skein/shared/space/membership.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import { Anteroom } from "../../transport/anteroom.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
-import type { Device } from "../device.ts";
-import { addressesToHand, keysToHand } from "../keys/key-record.ts";
+import type { Device } from "../core/device.ts";
+import { addressesToHand, keysToHand } from "../core/key-record.ts";
 import { codeOfGiven } from "./invite-rows.ts";
-import { type Observable, Soon } from "../observable.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { type Observable, Soon } from "../../platform/observable.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** A request that nobody has answered is over then, for both sides. */
 export const requestLifeMs = 30 * 86_400_000;

@@ -2,10 +2,10 @@
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { Invite } from "@skein/shared/space/membership.ts";
 import type { AskerRow, InviteRow } from "../api/invites.ts";
-import { derived, type Observable, sameValue } from "../observable.ts";
-import { shownMs } from "../shown-ms.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import type { LeaderStatus } from "../tabs/status.ts";
+import { derived, type Observable, sameValue } from "../../platform/observable.ts";
+import { shownMs } from "../core/shown-ms.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderStatus } from "../core/status.ts";
 
 /** Stands for the code of an invite that is at no relay: it was given to one person, who had asked. */
 export const codeOfGiven = new Uint8Array(16);

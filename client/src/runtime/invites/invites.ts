@@ -49,14 +49,14 @@ import {
 import type { InviteLink, InviteOptions, InvitePreview, InviteRefusal } from "../api/invites.ts";
 import type { Role } from "../api/members.ts";
 import type { HandAnswer } from "../api/sync.ts";
-import type { Device } from "../device.ts";
-import { addressesToHand, keysToHand } from "../keys/key-record.ts";
-import { DeviceSettingsRecord } from "../device-settings.ts";
-import type { LeaderLink } from "../tabs/leader-link.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import type { SpaceRecord } from "../spaces/space-records.ts";
-import { showToken } from "../spaces/space-tokens.ts";
-import { shownMs } from "../shown-ms.ts";
+import type { Device } from "../core/device.ts";
+import { addressesToHand, keysToHand } from "../core/key-record.ts";
+import { DeviceSettingsRecord } from "../core/device-settings.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceRecord } from "../core/space-records.ts";
+import { showToken } from "../core/space-tokens.ts";
+import { shownMs } from "../core/shown-ms.ts";
 
 /** What relays take, less what two clocks may differ. */
 const relayLifeMsMax = limits.inviteLifeMsMax - 86_400_000;

@@ -9,9 +9,9 @@ import { parseInviteLink } from "@skein/shared/space/invite-link.ts";
 import { type Invite, mayInvite } from "@skein/shared/space/membership.ts";
 import { relayOrigin } from "../../transport/address.ts";
 import { bringAnteroom, expiryAtRelay, sealInvite, tellOfDesk } from "./invites.ts";
-import type { KeysAside } from "../keys/keys-aside.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import type { OwnLink } from "../spaces/space-records.ts";
+import type { KeysAside } from "../core/keys-aside.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { OwnLink } from "../core/space-records.ts";
 
 type Ask = (request: RelayRequest) => Promise<Answer>;
 

@@ -22,8 +22,8 @@ import {
   sealRotation,
 } from "@skein/shared/space/rotation.ts";
 import { asksForSight } from "@skein/shared/space/writing-key.ts";
-import { hashOf, withKeysAhead } from "./key-record.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { hashOf, withKeysAhead } from "../core/key-record.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** What an owner says of another member. */
 export type MemberChange = Extract<MembershipOperation, { kind: "remove" | "role" }>;

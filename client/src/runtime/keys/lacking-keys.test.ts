@@ -21,10 +21,10 @@ import {
 } from "@skein/shared/space/membership-operation.ts";
 import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
 import { newKeys, openGrants, sealGrants } from "@skein/shared/space/rotation.ts";
-import { HandedKeys } from "./handed-keys.ts";
+import { HandedKeys } from "../core/handed-keys.ts";
 import { LackingKeys } from "./lacking-keys.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import type { SpaceRecord } from "../spaces/space-records.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceRecord } from "../core/space-records.ts";
 
 const dice = new Prng(1);
 const suite = toySuite(dice);

@@ -15,9 +15,9 @@ import { bytesOfId, type EpochId, type MemberId, type ReplicaId } from "@skein/s
 import type { Epoch, Epochs } from "@skein/shared/space/epochs.ts";
 import { contentKeyOf, openGrants } from "@skein/shared/space/rotation.ts";
 import { isVouchedFor, joinedKeys } from "@skein/shared/space/writing-key.ts";
-import { hashOf, withKeysToRead } from "./key-record.ts";
-import { keysAside } from "./keys-aside.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { hashOf, withKeysToRead } from "../core/key-record.ts";
+import { keysAside } from "../core/keys-aside.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export interface LackingKeysOptions {
   readonly core: SpaceCore;

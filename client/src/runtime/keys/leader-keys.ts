@@ -47,16 +47,16 @@ import {
   withKeysAhead,
   withKeysOfRelay,
   withKeysToRead,
-} from "./key-record.ts";
-import { keysAside } from "./keys-aside.ts";
+} from "../core/key-record.ts";
+import { keysAside } from "../core/keys-aside.ts";
 import { LackingKeys, type LackingKeysOptions } from "./lacking-keys.ts";
-import { Soon } from "../observable.ts";
+import { Soon } from "../../platform/observable.ts";
 import { answerPlea, sealPlea, unheardWords } from "./pleas.ts";
 import { renewInvites, withdrawInvites, withdrawOwnInvites } from "../invites/renewed-invites.ts";
 import { SignedEpochs } from "./signed-epochs.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { GoneOutside } from "../conversations/gone-outside.ts";
-import type { SpaceRecord } from "../spaces/space-records.ts";
+import type { SpaceRecord } from "../core/space-records.ts";
 
 export interface LeaderKeysOptions extends LackingKeysOptions {
   /** Of a conversation: the space that it belongs to. */

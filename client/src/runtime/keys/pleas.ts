@@ -33,8 +33,8 @@ import {
 import { decodeUnheardWord, encodeUnheardWord } from "@skein/shared/space/unheard-word.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { changeMember } from "./key-change.ts";
-import { firstAndNewest, knownCertificate } from "./key-record.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { firstAndNewest, knownCertificate } from "../core/key-record.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Who has used a link in time may have come no further, and their clock may be wrong. */
 const lateMs = 24 * 60 * 60_000;

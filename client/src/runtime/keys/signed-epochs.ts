@@ -6,8 +6,8 @@ import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { checkCertificates } from "@skein/shared/protocol/access.ts";
 import type { Epoch, Epochs } from "@skein/shared/space/epochs.ts";
-import { hashOf, knownCertificate } from "./key-record.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { hashOf, knownCertificate } from "../core/key-record.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export class SignedEpochs {
   readonly #core: SpaceCore;

@@ -11,7 +11,7 @@ import { encodeMembershipOperation } from "@skein/shared/space/membership-operat
 import type { Effects } from "@skein/shared/sync/effects.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
 import { hasLeftBy } from "../spaces/leaving.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Of a space that takes longer to come, a newcomer does not know everything when they come in. */
 const comesInAfterMs = 10_000;

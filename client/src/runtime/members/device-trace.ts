@@ -12,8 +12,8 @@ import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { DeviceTrace, PlaceTrace } from "../api/members.ts";
-import { shownMs } from "../shown-ms.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { shownMs } from "../core/shown-ms.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Opened in a moment, also on a telephone. */
 const entriesMax = 2_000;

@@ -5,8 +5,8 @@
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
 import type { FurtherDevice } from "../api/members.ts";
-import { derived, type Observable, sameValue } from "../observable.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { derived, type Observable, sameValue } from "../../platform/observable.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export const furtherDevices = (core: SpaceCore): Observable<readonly FurtherDevice[]> =>
   derived(

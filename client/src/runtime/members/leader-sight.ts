@@ -4,7 +4,7 @@
  * removal at once, and one word is enough: so each waits for a while, in which another may say it.
  */
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 const waitMsMin = 500;
 const waitMsForEachDevice = 50;

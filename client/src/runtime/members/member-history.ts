@@ -3,8 +3,8 @@ import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import type { MemberEvent, MemberHistory, MemberTrace } from "../api/members.ts";
 import { countingTo } from "./device-trace.ts";
 import { isGiven } from "../invites/invite-rows.ts";
-import { shownMs } from "../shown-ms.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { shownMs } from "../core/shown-ms.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export async function memberHistory(core: SpaceCore): Promise<MemberHistory> {
   const { device, tag, documents } = core;

@@ -5,12 +5,12 @@ import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { namesFounder } from "@skein/shared/space/founder.ts";
 import { removersForGood } from "@skein/shared/space/shutting-out.ts";
 import type { Behind, DeviceRow, LastSeen, MemberRow, RemovedMember } from "../api/members.ts";
-import { foundingOf } from "../keys/key-record.ts";
-import { derived, type Observable, sameValue } from "../observable.ts";
+import { foundingOf } from "../core/key-record.ts";
+import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import { isVerified, namesakesIn } from "./safety.ts";
 import { goneKey } from "../devices/signed-out.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import type { LeaderStatus, PresenceFact } from "../tabs/status.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderStatus, PresenceFact } from "../core/status.ts";
 
 export const removedMembers = (core: SpaceCore): Observable<readonly RemovedMember[]> =>
   derived(

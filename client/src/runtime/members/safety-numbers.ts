@@ -1,7 +1,7 @@
 /** The numbers that members compare, from what this device knows of their keys. */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { memberListNumber, safetyNumber } from "@skein/shared/space/safety-number.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** @param member undefined: all who are in the space. Undefined is also said of whose keys nobody knows yet. */
 export function safetyNumberOf(core: SpaceCore, member: MemberId | undefined): string | undefined {

@@ -5,8 +5,8 @@
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
 import type { MemberRow } from "../api/members.ts";
-import { derived, type Observable } from "../observable.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { derived, type Observable } from "../../platform/observable.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export const verifiedValue = "1";
 

@@ -4,7 +4,7 @@ import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import type { ChannelNews } from "../api/chat.ts";
 import type { NoteRow } from "../api/notes.ts";
-import type { Observable } from "../observable.ts";
+import type { Observable } from "../../platform/observable.ts";
 
 export class CommentedNotes {
   readonly #suite: VerifyingSuite;

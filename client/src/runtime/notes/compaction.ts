@@ -6,7 +6,7 @@
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 const firstAfterMs = 10_000;
 const againAfterMs = 60_000;
@@ -55,7 +55,7 @@ export async function compactLongTails(
     if (isOver()) break;
     // What the updates tell of the past goes with them.
     if (document !== documents.catalog) {
-      const { keepPast } = await import("../../history/past.ts");
+      const { keepPast } = await import("./past.ts");
       await keepPast(core, document, readMark(document));
     }
     if (isOver()) break;

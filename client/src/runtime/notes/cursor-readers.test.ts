@@ -1,7 +1,7 @@
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { describe, expect, it } from "vitest";
 import { cursorAddresses, cursorReaders } from "./cursor-readers.ts";
-import type { PresenceFact } from "../tabs/status.ts";
+import type { PresenceFact } from "../core/status.ts";
 
 const [note, other] = ["a".repeat(16) as DocumentId, "b".repeat(16) as DocumentId];
 const fact = (number: number, more: Partial<PresenceFact> = {}): PresenceFact => ({

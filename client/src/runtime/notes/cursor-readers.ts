@@ -4,7 +4,7 @@
  * who are in that note.
  */
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
-import type { PresenceFact } from "../tabs/status.ts";
+import type { PresenceFact } from "../core/status.ts";
 
 const smallCrowd = 20;
 /** For more than these one whisper to everybody is cheaper than sealing it for each. */

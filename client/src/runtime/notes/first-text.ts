@@ -6,12 +6,12 @@ import { encodeFile, type AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { type NoteOperation, NoteSession } from "@skein/shared/note/note-session.ts";
-import type { Content } from "../../bridge/content.ts";
-import { LiveContent } from "../../bridge/live-content.ts";
-import { placeSaid, type SaidComment } from "../../import/saved-comments.ts";
+import type { Content } from "../../model/content/content.ts";
+import { LiveContent } from "../../model/content/live-content.ts";
+import { placeSaid, type SaidComment } from "../import/saved-comments.ts";
 import { noteEntries } from "./note-entries.ts";
 import type { NotePeer, NotePeers } from "./note-peers.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export interface FirstText {
   readonly content: Content;

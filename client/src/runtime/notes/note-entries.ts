@@ -5,7 +5,7 @@ import { plainBytesMax } from "@skein/shared/log/plain.ts";
 import { encodeNoteUpdate } from "@skein/shared/note/note-operation.ts";
 import type { NoteOperation } from "@skein/shared/note/note-session.ts";
 import type { NotePeer } from "./note-peers.ts";
-import { updateKind } from "../spaces/operation-kinds.ts";
+import { updateKind } from "../core/operation-kinds.ts";
 
 type Build = (position: WriterPosition) => readonly RawOperation[];
 

@@ -2,7 +2,7 @@
 import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export async function noteSnapshot(
   core: SpaceCore,

@@ -1,7 +1,7 @@
 /** When each note was written in last, read while somebody has them sorted by it. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { Cell, type Observable, sameValue, Soon } from "../observable.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { Cell, type Observable, sameValue, Soon } from "../../platform/observable.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** The list is not to jump with every word that somebody types. */
 const readEveryMs = 2_000;

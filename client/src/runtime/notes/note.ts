@@ -19,12 +19,12 @@ import {
 import type { Trouble } from "../api/app.ts";
 import type { NoteLevel, OpenNote } from "../api/notes.ts";
 import { Cursors } from "./cursors.ts";
-import { Cell, derived, type Observable, sameValue } from "../observable.ts";
+import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import { noteEntries } from "./note-entries.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import type { NotePeer, NotePeers } from "./note-peers.ts";
 import { isCutOff } from "../receipts/cut-off.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Entries of this very device are applied within moments while any tab leads. */
 const ownWithinMs = 1_500;

@@ -4,14 +4,14 @@
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
-import type { CarriedNote } from "../../bridge/carrier.ts";
+import type { CarriedNote } from "../bridge/carrier.ts";
 import type { OpenNote } from "../api/notes.ts";
 import { cursorReaders } from "./cursor-readers.ts";
-import type { LeaderLink } from "../tabs/leader-link.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
 import type { LiveNote } from "./note.ts";
 import type { NotePeers } from "./note-peers.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import type { PresenceFact } from "../tabs/status.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { PresenceFact } from "../core/status.ts";
 
 export interface OpenNotesOptions {
   readonly core: SpaceCore;

@@ -4,7 +4,7 @@
  * tells the others how it goes. What carries them is loaded when there is one.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Carrier } from "../../bridge/carrier.ts";
+import type { Carrier } from "../bridge/carrier.ts";
 import { roomOfferAddress } from "../../transport/address.ts";
 import type {
   CarrierState,
@@ -15,10 +15,10 @@ import type {
   RoomOffer,
 } from "../api/notes.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { LeaderLink } from "../tabs/leader-link.ts";
-import { Cell, sameValue } from "../observable.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import { Cell, sameValue } from "../../platform/observable.ts";
 import type { OpenNotes } from "./open-notes.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Who lost a note to another carrier, though it is still this device's, tries again after so long. */
 const carryAgainMs = 30_000;
@@ -97,7 +97,7 @@ export class PublishedNotes implements Publishing {
 
   async empty(address: RoomAddress): Promise<boolean> {
     const { platform } = this.#options.core.device;
-    const { emptyRoom } = await import("../../bridge/empty-room.ts");
+    const { emptyRoom } = await import("../bridge/empty-room.ts");
     return emptyRoom(address, (to) => platform.newSocket(to));
   }
 
@@ -171,7 +171,7 @@ export class PublishedNotes implements Publishing {
     const begin = async (): Promise<void> => {
       const [note, { Carrier: Begun }] = await Promise.all([
         notes.carry(id),
-        import("../../bridge/carrier.ts"),
+        import("../bridge/carrier.ts"),
       ]);
       end.push(() => void note.close());
       if (isOver) return carried.close();

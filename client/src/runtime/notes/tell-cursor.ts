@@ -2,9 +2,9 @@
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { cursorAddresses, cursorReaders } from "./cursor-readers.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import type { LeaderLink } from "../tabs/leader-link.ts";
-import type { PresenceFact } from "../tabs/status.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import type { PresenceFact } from "../core/status.ts";
 
 /** A name and two positions are a few hundred bytes. */
 const cursorBytesMax = 8_192;

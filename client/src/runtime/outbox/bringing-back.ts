@@ -8,7 +8,7 @@ import { project, projectedStores } from "@skein/shared/device/projection.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { openOwn } from "./own-entries.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Answers with what views are to be told. What did its work already does nothing. */
 export async function bringBack(

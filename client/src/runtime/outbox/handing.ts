@@ -14,7 +14,7 @@
  */
 import { beginHanding, type Doubt, endHanding, readDoubt } from "@skein/shared/device/hollowing.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export const handingLock = ({ device, tag }: SpaceCore): string => `${device.name}/handing/${tag}`;
 

@@ -5,7 +5,7 @@ import { orderKey } from "@skein/shared/chat/order-key.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
 import { isRewording } from "@skein/shared/crdt/op/amendment.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import type { HollowEntry, SpaceCore } from "../spaces/space-core.ts";
+import type { HollowEntry, SpaceCore } from "../core/space-core.ts";
 
 /** @param entries as they were before. */
 export function tellHollow(core: SpaceCore, entries: readonly OpenedEntry[]): void {

@@ -14,13 +14,13 @@ import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
-import { plainWords } from "../../chat/markdown.ts";
-import { plainName } from "../../files/file-words.ts";
+import { plainWords } from "../../model/chat/markdown.ts";
+import { plainName } from "../../model/files/file-words.ts";
 import type { OutboxItem } from "../api/sync.ts";
-import { updateKind } from "../spaces/operation-kinds.ts";
-import { type Cell, Soon } from "../observable.ts";
+import { updateKind } from "../core/operation-kinds.ts";
+import { type Cell, Soon } from "../../platform/observable.ts";
 import { openOwn } from "./own-entries.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** The newest are looked at, at every start: hours of writing in notes. The count beside it is always whole. */
 const itemsMax = 2_000;

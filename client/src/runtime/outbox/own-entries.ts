@@ -2,7 +2,7 @@
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { openHeld } from "@skein/shared/device/opening.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** From `seq` on, as many as one run has; none if they are not there. Throws `DamagedEntries`. */
 export const openOwn = (

@@ -1,8 +1,8 @@
 /** Why own entries of a space will not reach anybody unless somebody does something about it. */
 import type { SendingFault } from "../api/chat.ts";
-import { derived, type Observable, sameValue } from "../observable.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import type { LeaderStatus } from "../tabs/status.ts";
+import { derived, type Observable, sameValue } from "../../platform/observable.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderStatus } from "../core/status.ts";
 
 export interface SendingFaults {
   /** The relay takes none. */

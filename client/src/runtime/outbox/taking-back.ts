@@ -9,12 +9,12 @@ import { makeHollow } from "@skein/shared/device/hollowing.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import type { TakenBack } from "../api/sync.ts";
-import { ChannelAmendments } from "../chat/channel-amendments.ts";
+import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { whileAway } from "./handing.ts";
 import { tellHollow } from "./hollow-entries.ts";
-import { nameOfStamp, stampOfName } from "../chat/message-views.ts";
+import { nameOfStamp, stampOfName } from "../messages/message-views.ts";
 import { openOwn } from "./own-entries.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** While a tab leads, entries of this device are applied within moments. */
 const appliedWithinMs = 1_500;

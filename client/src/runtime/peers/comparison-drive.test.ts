@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Comparison } from "../api/sync.ts";
 import { driveComparison } from "./comparison-drive.ts";
-import { Cell } from "../observable.ts";
+import { Cell } from "../../platform/observable.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -3,7 +3,7 @@
  * which asks nobody by itself).
  */
 import type { Comparison } from "../api/sync.ts";
-import type { Observable } from "../observable.ts";
+import type { Observable } from "../../platform/observable.ts";
 
 const askEveryMs = 1_000;
 

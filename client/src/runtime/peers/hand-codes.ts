@@ -23,7 +23,7 @@ import {
 import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { PeerMesh } from "../../transport/peer-mesh.ts";
 import type { HandAnswer, HandRefusal } from "../api/sync.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** @param mesh undefined while direct connections are switched off. */
 export async function makeCode(core: SpaceCore, mesh: PeerMesh | undefined): Promise<HandAnswer> {

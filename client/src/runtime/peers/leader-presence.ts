@@ -34,10 +34,10 @@ import { Effects } from "@skein/shared/sync/effects.ts";
 import type { PassingOn } from "@skein/shared/sync/passing-on.ts";
 import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import { forgottenAfterMs } from "./attention-desk.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import type { IgnoredBecause, PresenceFact } from "../tabs/status.ts";
-import type { Attention } from "../tabs/tabs.ts";
+import { forgottenAfterMs } from "../core/attention-desk.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { IgnoredBecause, PresenceFact } from "../core/status.ts";
+import type { Attention } from "../core/tabs.ts";
 
 const strangersMax = 64;
 /** Nothing has come back on a direct connection for so long. */

@@ -16,7 +16,7 @@ import type { ShownContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
 import { enginesOf } from "../spaces/leader-snapshots.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { ComparedDevice, Comparison, DifferentDocument } from "../api/sync.ts";
 
 /** More devices than that nobody waits for: the others are asked the next time. */

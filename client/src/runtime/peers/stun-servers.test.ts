@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Network } from "../api/sync.ts";
-import type { Platform } from "../platform.ts";
+import type { Platform } from "../compose/platform.ts";
 import { StunServers } from "./stun-servers.ts";
 
 const relay = "https://relay.test";

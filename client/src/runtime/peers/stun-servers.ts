@@ -4,7 +4,7 @@
  */
 import { stunAddress } from "../../transport/address.ts";
 import type { Network } from "../api/sync.ts";
-import type { Device } from "../device.ts";
+import type { Device } from "../core/device.ts";
 
 /** Each is asked for every connection. */
 const serversMax = 4;

@@ -1,9 +1,9 @@
 /** What the sync pill tells of a space, put together from the leader's status and the own log. */
 import type { Network, SyncState } from "../api/sync.ts";
-import { derived, type Observable, sameValue } from "../observable.ts";
+import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { Waiting } from "../outbox/outbox.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
-import type { LeaderStatus } from "../tabs/status.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderStatus } from "../core/status.ts";
 
 export function syncStateOf(
   core: SpaceCore,

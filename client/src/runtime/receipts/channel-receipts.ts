@@ -6,9 +6,9 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { deriveReceipt, type DeviceInfo, type Inquiry } from "@skein/shared/receipt/receipt.ts";
 import { membersAt } from "@skein/shared/space/member.ts";
 import type { MessageInfo, Receipt } from "../api/chat.ts";
-import { derived, type Observable, sameValue } from "../observable.ts";
+import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { isCutOff } from "./cut-off.ts";
 
 export interface ChannelReceiptsOptions {

@@ -1,6 +1,6 @@
 /** What somebody wrote who had been made a reader and did not know it yet (docs/protocol.md, What counts of a log). */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /**
  * Whether an own entry lies beyond the cut, so that others keep it and do not apply it. Follows from the space's

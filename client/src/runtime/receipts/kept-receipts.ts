@@ -1,7 +1,7 @@
 /** Keeps a space's row of receipts (receipt-rows.ts) up with what the leading tab learns. */
-import { Soon } from "../observable.ts";
-import { putReceiptRow } from "./receipt-rows.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { Soon } from "../../platform/observable.ts";
+import { putReceiptRow } from "../core/receipt-rows.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** It is written at most so often. */
 const keepEveryMs = 250;

@@ -14,7 +14,7 @@ import type { RegisterTopic } from "@skein/shared/device/register-board.ts";
 import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
 import type { Sharing } from "@skein/shared/device/register-values.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export interface LeaderMarksOptions {
   readonly core: SpaceCore;

@@ -8,7 +8,7 @@ import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Whoever is here has told by then that they have an entry, and each time it takes twice as long. */
 const missedAfterMs = 5_000;

@@ -12,12 +12,12 @@ import { nameOfPending, pendingRow } from "@skein/shared/device/snapshot/pending
 import { stores } from "@skein/shared/device/stores.ts";
 import { KeptWords, type Span } from "@skein/shared/device/word-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { RemoteIndex } from "../../search/index-thread.ts";
-import { type MessageWords, type SaidMessage, wordsForm } from "../../search/message-scan.ts";
-import { amendedMessages, textOf } from "../chat/amended-messages.ts";
-import { authorsIn } from "../chat/channel-amendments.ts";
-import { shownMs } from "../shown-ms.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { RemoteIndex } from "./index-thread.ts";
+import { type MessageWords, type SaidMessage, wordsForm } from "../../model/search/message-scan.ts";
+import { amendedMessages, textOf } from "../messages/amended-messages.ts";
+import { authorsIn } from "../messages/channel-amendments.ts";
+import { shownMs } from "../core/shown-ms.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Of a stretch that is made. An edit costs the next search one. */
 export const stretchMessages = 500;

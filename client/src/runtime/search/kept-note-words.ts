@@ -2,7 +2,7 @@
 import { type KeptNoteWords, KeptWords } from "@skein/shared/device/word-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteWords } from "./note-words.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** Raised when `noteWords` makes something else of a note. */
 const form = 2;

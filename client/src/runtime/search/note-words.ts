@@ -4,8 +4,8 @@ import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
-import { linklessBlocks, linklessMarks } from "../../mentions/linkless.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { linklessBlocks, linklessMarks } from "../../model/mentions/linkless.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export interface NoteWords {
   /** Blocks stand on lines of their own. */

@@ -1,9 +1,9 @@
 /** The indexes of the tab that leads: made when somebody searches, and given up when nobody has for a while. */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { TextQuery } from "../../search/text-query.ts";
+import type { TextQuery } from "../../model/search/text-query.ts";
 import type { FoundMentions } from "../api/notes.ts";
 import type { FoundTexts } from "../api/space.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceSearch } from "./space-search.ts";
 
 /** An index of a million messages takes about 100 MB. */

@@ -5,7 +5,7 @@ import {
   truncationLabel,
   truncationStatement,
 } from "@skein/shared/log/truncation.ts";
-import type { SpaceCore } from "./space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 /** What its relay has of it goes when its retention is over: nobody reads it any more. */
 export async function letGoAtRelay(

@@ -8,9 +8,9 @@ import { Writer } from "@skein/shared/bytes/writer.ts";
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import { encodeSetting, understandSetting } from "@skein/shared/space/setting.ts";
 import type { SpaceEnding } from "../api/space.ts";
-import { Cell, Soon } from "../observable.ts";
-import { shownMs } from "../shown-ms.ts";
-import type { SpaceCore } from "./space-core.ts";
+import { Cell, Soon } from "../../platform/observable.ts";
+import { shownMs } from "../core/shown-ms.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 const key = "ending";
 const format = 1;

@@ -4,9 +4,9 @@ import { beginningWith } from "@skein/shared/device/key.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import type { BlobId, SpaceTag } from "@skein/shared/id/id.ts";
-import { forgetBeside, namesBeside } from "../beside-database.ts";
-import type { Device } from "../device.ts";
-import { placeKeysOf } from "../place-keys.ts";
+import { forgetBeside, namesBeside } from "../core/beside-database.ts";
+import type { Device } from "../core/device.ts";
+import { placeKeysOf } from "../../platform/place-keys.ts";
 
 const kept: readonly string[] = [stores.meta, stores.spaces, stores.leadership];
 

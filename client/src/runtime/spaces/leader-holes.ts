@@ -5,7 +5,7 @@
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Hole } from "@skein/shared/sync/mending.ts";
-import type { HoleFact } from "../tabs/status.ts";
+import type { HoleFact } from "../core/status.ts";
 
 /** How long others have to bring damaged entries again before a person hears of it. */
 const toldAfterMs = 3_000;

@@ -19,11 +19,11 @@ import {
   type TruncationRow,
   truncationStatement,
 } from "@skein/shared/log/truncation.ts";
-import { lacksOldKeys } from "../keys/key-record.ts";
-import { LeaderPasts } from "../notes/leader-pasts.ts";
-import { Cell } from "../observable.ts";
-import type { SpaceCore } from "./space-core.ts";
-import type { SnapshotFacts } from "../tabs/status.ts";
+import { lacksOldKeys } from "../core/key-record.ts";
+import { LeaderPasts } from "../history/leader-pasts.ts";
+import { Cell } from "../../platform/observable.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { SnapshotFacts } from "../core/status.ts";
 
 export interface LeaderSnapshotsOptions {
   readonly core: SpaceCore;
@@ -137,7 +137,7 @@ export class LeaderSnapshots {
   async #keepPasts(): Promise<void> {
     const { core } = this.#options;
     try {
-      const { keepPasts } = await import("../../history/past.ts");
+      const { keepPasts } = await import("../notes/past.ts");
       await keepPasts(core);
     } catch (error) {
       // What the notes say now matters more.

@@ -7,12 +7,12 @@ import { codes } from "@skein/shared/protocol/codes.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import { isListed } from "../devices/own-spaces.ts";
 import { leave } from "../keys/key-change.ts";
-import { derived, nested, type Observable, until } from "../observable.ts";
-import type { PersonalSettings } from "../settings.ts";
-import type { SpaceCore } from "./space-core.ts";
-import { recordAfter } from "./space-records.ts";
-import type { LeaderStatus } from "../tabs/status.ts";
-import { untilWritten } from "./until-written.ts";
+import { derived, nested, type Observable, until } from "../../platform/observable.ts";
+import type { PersonalSettings } from "../core/settings.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { recordAfter } from "../core/space-records.ts";
+import type { LeaderStatus } from "../core/status.ts";
+import { untilWritten } from "../core/until-written.ts";
 
 const registerGoesOutMs = 3_000;
 /** Why a file may stand still and go out all the same, with nothing done about it. */

@@ -2,8 +2,8 @@
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Network } from "../api/sync.ts";
-import type { SpaceCore } from "./space-core.ts";
-import type { HoleFact, SpaceStatus } from "../tabs/status.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { HoleFact, SpaceStatus } from "../core/status.ts";
 
 /** @param isSeen false for what others handed over, and is no conversation that anybody sees. */
 export function tellTroubles(core: SpaceCore, status: SpaceStatus, isSeen: boolean): void {

@@ -2,8 +2,12 @@
  * Notifications by the browser's service worker, which stays to answer a click when every tab is closed
  * (worker/service-worker.ts). `Notification` alone would do without, but not on phones.
  */
-import type { NotificationData } from "../../worker/messages.ts";
-import type { NotificationPort, NotifyPermission, SystemNotification } from "../platform.ts";
+import type { NotificationData } from "../../platform/messages.ts";
+import type {
+  NotificationPort,
+  NotifyPermission,
+  SystemNotification,
+} from "../compose/platform.ts";
 
 /** After a first visit the worker is still being installed. */
 const installedWithinMs = 10_000;

@@ -1,13 +1,13 @@
 /** What is new to this person in a channel, as views tell it: how much, by whom, and who names them. */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
-import { everybody } from "../../chat/inlines.ts";
-import { plainWords } from "../../chat/markdown.ts";
-import { excerptAt } from "../../search/words.ts";
+import { everybody } from "../../model/chat/inlines.ts";
+import { plainWords } from "../../model/chat/markdown.ts";
+import { excerptAt } from "../../model/text/words.ts";
 import type { ChannelNews } from "../api/chat.ts";
 import { newsIn } from "./new-messages.ts";
-import { shownMs } from "../shown-ms.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { shownMs } from "../core/shown-ms.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import type { Looking } from "./unread-messages.ts";
 
 export interface Told {

@@ -7,8 +7,8 @@ import { covers, seqOf, type VersionVector } from "@skein/shared/clock/version-v
 import { compareStamps, keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
-import { Cell } from "../observable.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { Cell } from "../../platform/observable.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { type UnreadHere, unreadMessages } from "./unread-messages.ts";
 
 /** Who has more than this before them sees the newest first: where they left off is a way to go. */

@@ -8,13 +8,13 @@ import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
-import { calls } from "../../chat/inlines.ts";
-import { mentionsIn } from "../../chat/markdown.ts";
-import { amendedMessages, textOf } from "../chat/amended-messages.ts";
-import { authorsIn } from "../chat/channel-amendments.ts";
-import { nameOfStamp } from "../chat/message-views.ts";
+import { calls } from "../../model/chat/inlines.ts";
+import { mentionsIn } from "../../model/chat/markdown.ts";
+import { amendedMessages, textOf } from "../messages/amended-messages.ts";
+import { authorsIn } from "../messages/channel-amendments.ts";
+import { nameOfStamp } from "../messages/message-views.ts";
 import { farMessages } from "./far-messages.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { type Looking, unreadMessages } from "./unread-messages.ts";
 
 export interface NewMessage {

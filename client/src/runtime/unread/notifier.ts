@@ -18,10 +18,10 @@ import { postOf } from "@skein/shared/chat/post.ts";
 import { covers, mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import { notificationWords } from "../../chat/notification-words.ts";
-import { pathOf } from "../../spaces/place.ts";
+import { notificationWords } from "../../model/chat/notification-words.ts";
+import { pathOf } from "../../model/places/place.ts";
 import type { SpaceSummary } from "../api/app.ts";
-import type { Device } from "../device.ts";
+import type { Device } from "../core/device.ts";
 import { newsIn } from "./new-messages.ts";
 import {
   type DeviceNotifies,
@@ -29,11 +29,11 @@ import {
   isQuietAt,
   quietHoursOf,
 } from "./notify-settings.ts";
-import { type Observable, sameValue } from "../observable.ts";
-import type { Onlookers } from "../tabs/onlookers.ts";
-import type { NotificationPort, SystemNotification } from "../platform.ts";
-import type { LiveSpace } from "../spaces/space.ts";
-import type { LeaderStatus } from "../tabs/status.ts";
+import { type Observable, sameValue } from "../../platform/observable.ts";
+import type { Onlookers } from "../core/onlookers.ts";
+import type { NotificationPort, SystemNotification } from "../compose/platform.ts";
+import type { LiveSpace } from "../compose/space.ts";
+import type { LeaderStatus } from "../core/status.ts";
 import { putTold, readTold, type Told } from "./told-rows.ts";
 
 /** What comes together is told together. */

@@ -10,8 +10,8 @@ import { dominates, mergeVectors, type VersionVector } from "@skein/shared/clock
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelNews } from "../api/chat.ts";
-import { Cell, sameValue, Soon } from "../observable.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import { Cell, sameValue, Soon } from "../../platform/observable.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 import { type Settings, UnreadFlags } from "./unread-flags.ts";
 
 /** Counted at most; views say "more than". */

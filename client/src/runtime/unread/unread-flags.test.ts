@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import type { OrderKey } from "@skein/shared/chat/order-key.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import { Cell } from "../observable.ts";
+import { Cell } from "../../platform/observable.ts";
 import { type Settings, UnreadFlags } from "./unread-flags.ts";
 
 const space = "0123456789abcdef0123456789abcdef" as SpaceTag;

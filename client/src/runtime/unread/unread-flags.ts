@@ -6,7 +6,7 @@
 import type { OrderKey } from "@skein/shared/chat/order-key.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "../api/app.ts";
-import type { Observable } from "../observable.ts";
+import type { Observable } from "../../platform/observable.ts";
 
 export type Settings = Pick<App, "setting" | "setSetting">;
 

@@ -3,7 +3,7 @@ import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { Unread } from "@skein/shared/device/message-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceCore } from "../spaces/space-core.ts";
+import type { SpaceCore } from "../core/space-core.ts";
 
 export interface Looking {
   /** As many of the newest are looked at. */

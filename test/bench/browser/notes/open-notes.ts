@@ -3,16 +3,16 @@
  * `open-notes.ts` beside the bench opens the page and asks.
  */
 import { Awareness } from "y-protocols/awareness";
-import { noteEditor } from "@skein/client/notes/editor/note-editor.ts";
+import { noteEditor } from "@skein/client/features/notes/editor/note-editor.ts";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
-import { Cell } from "@skein/client/runtime/observable.ts";
+import { Cell } from "@skein/client/platform/observable.ts";
 import { openIdbKv } from "@skein/client/storage/idb-kv.ts";
 import { ReadModels } from "@skein/shared/device/read-models.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { type DocumentId, documentId, spaceTag } from "@skein/shared/id/id.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
-import "../../../../client/src/notes/editor/editor.css";
+import "../../../../client/src/features/notes/editor/editor.css";
 
 export interface Notes {
   readonly keep: (note: number, base64: string) => Promise<void>;

@@ -1,0 +1,188 @@
+/** What may lie over the app, as one part of it that the first paint does without. */
+import { BackupDialog } from "../features/devices/backup-dialog.tsx";
+import { RecoveryWords } from "../features/devices/recovery-words.tsx";
+import { SignOutDialog } from "../features/devices/sign-out-dialog.tsx";
+import { PublishDialog } from "../features/notes/publish-dialog.tsx";
+import { RemoveMemberDialog } from "../features/presence/managing.tsx";
+import { HandDialog } from "../features/sync/hand-dialog.tsx";
+import { useWays, type Overlay } from "../features/common/app-context.ts";
+import { later, Meanwhile } from "../ui/later.tsx";
+import { DescribeChannelDialog, NewChannelDialog } from "../features/channels/channel-dialogs.tsx";
+import { DayDialog } from "../features/channels/day-dialog.tsx";
+import { ConverseDialog, LeaveDialog } from "../features/channels/conversation-dialogs.tsx";
+import { FindDialog } from "../features/find/find-dialog.tsx";
+import { InviteDialog } from "../features/invites/invite-dialog.tsx";
+import { SettingsDialog } from "../features/settings/settings-dialog.tsx";
+import {
+  MoveNoteDialog,
+  NewFolderDialog,
+  NoteIconDialog,
+} from "../features/notes/tree/note-dialogs.tsx";
+import { StaysDialog } from "../features/channels/stays-dialog.tsx";
+import { TokenDialog } from "../features/spaces/token-dialog.tsx";
+import {
+  JoinDialog,
+  LinkDeviceDialog,
+  NewSpaceDialog,
+  ShortcutsDialog,
+} from "../features/spaces/small-dialogs.tsx";
+
+const StorageDialog = later(
+  async () => (await import("../features/files/storage-dialog.tsx")).StorageDialog,
+);
+
+const loadCompare = () => import("../features/safety/compare-dialog.tsx");
+const CompareDialog = later(async () => (await loadCompare()).CompareDialog);
+const ComparedDialog = later(async () => (await loadCompare()).ComparedDialog);
+
+const ImportDialog = later(
+  async () => (await import("../features/import/import-dialog.tsx")).ImportDialog,
+);
+const SaveNoteDialog = later(
+  async () => (await import("../features/export/save-note-dialog.tsx")).SaveNoteDialog,
+);
+const ActivityDialog = later(
+  async () => (await import("../features/notes/tree/activity-dialog.tsx")).ActivityDialog,
+);
+const ExportDialog = later(
+  async () => (await import("../features/export/export-dialog.tsx")).ExportDialog,
+);
+
+const PassphraseDialog = later(
+  async () => (await import("../features/lock/passphrase-dialog.tsx")).PassphraseDialog,
+);
+
+const NewKeysDialog = later(
+  async () => (await import("../features/devices/new-keys-dialog.tsx")).NewKeysDialog,
+);
+
+const LeaveSpaceDialog = later(
+  async () => (await import("../features/spaces/leave-space.tsx")).LeaveSpaceDialog,
+);
+
+const MemberHistoryDialog = later(
+  async () => (await import("../features/presence/member-history.tsx")).MemberHistoryDialog,
+);
+
+export interface DialogsProps {
+  readonly overlay: Overlay;
+  readonly onClose: () => void;
+}
+
+export function Dialogs({ overlay, onClose }: DialogsProps) {
+  const { show } = useWays();
+  switch (overlay.kind) {
+    case "invite":
+      return <InviteDialog onClose={onClose} />;
+    case "member history":
+      return (
+        <Meanwhile>
+          <MemberHistoryDialog onClose={onClose} />
+        </Meanwhile>
+      );
+    case "settings":
+      return <SettingsDialog onClose={onClose} onShortcuts={() => show({ kind: "shortcuts" })} />;
+    case "storage":
+      return (
+        <Meanwhile>
+          <StorageDialog onClose={onClose} />
+        </Meanwhile>
+      );
+    case "export":
+      return (
+        <Meanwhile>
+          <ExportDialog onClose={onClose} />
+        </Meanwhile>
+      );
+    case "part":
+      return (
+        <Meanwhile>
+          <LeaveSpaceDialog onClose={onClose} />
+        </Meanwhile>
+      );
+    case "import":
+      return (
+        <Meanwhile>
+          <ImportDialog onClose={onClose} />
+        </Meanwhile>
+      );
+    case "activity":
+      return (
+        <Meanwhile>
+          <ActivityDialog onClose={onClose} />
+        </Meanwhile>
+      );
+    case "save note":
+      return (
+        <Meanwhile>
+          <SaveNoteDialog note={overlay.note} isShown={overlay.isShown} onClose={onClose} />
+        </Meanwhile>
+      );
+    case "find":
+      return <FindDialog typed={overlay.typed} onClose={onClose} />;
+    case "shortcuts":
+      return <ShortcutsDialog onClose={onClose} />;
+    case "new space":
+      return <NewSpaceDialog onClose={onClose} />;
+    case "join":
+      return <JoinDialog link={overlay.link} onClose={onClose} />;
+    case "link device":
+      return <LinkDeviceDialog link={overlay.link} onClose={onClose} />;
+    case "sign out":
+      return <SignOutDialog device={overlay.device} name={overlay.name} onClose={onClose} />;
+    case "new keys":
+      return (
+        <Meanwhile>
+          <NewKeysDialog onClose={onClose} />
+        </Meanwhile>
+      );
+    case "backup":
+      return <BackupDialog onClose={onClose} />;
+    case "passphrase":
+      return (
+        <Meanwhile>
+          <PassphraseDialog onClose={onClose} />
+        </Meanwhile>
+      );
+    case "recovery words":
+      return <RecoveryWords onClose={onClose} />;
+    case "new channel":
+      return <NewChannelDialog onClose={onClose} />;
+    case "new folder":
+      return <NewFolderDialog parent={overlay.parent} onClose={onClose} />;
+    case "move note":
+      return <MoveNoteDialog note={overlay.note} onClose={onClose} />;
+    case "note icon":
+      return <NoteIconDialog note={overlay.note} onClose={onClose} />;
+    case "channel":
+      return <DescribeChannelDialog channel={overlay.channel} onClose={onClose} />;
+    case "stays":
+      return <StaysDialog channel={overlay.channel} onClose={onClose} />;
+    case "converse":
+      return <ConverseDialog conversation={overlay.conversation} onClose={onClose} />;
+    case "leave":
+      return <LeaveDialog conversation={overlay.conversation} onClose={onClose} />;
+    case "remove member":
+      return <RemoveMemberDialog member={overlay.member} onClose={onClose} />;
+    case "day":
+      return <DayDialog channel={overlay.channel} atMs={overlay.atMs} onClose={onClose} />;
+    case "token":
+      return <TokenDialog {...overlay} onClose={onClose} />;
+    case "by hand":
+      return <HandDialog tag={overlay.space} given={overlay.code} onClose={onClose} />;
+    case "compare":
+      return (
+        <Meanwhile>
+          <CompareDialog member={overlay.member} onClose={onClose} />
+        </Meanwhile>
+      );
+    case "compared":
+      return (
+        <Meanwhile>
+          <ComparedDialog link={overlay.link} onClose={onClose} />
+        </Meanwhile>
+      );
+    case "publish":
+      return <PublishDialog note={overlay.note} onClose={onClose} />;
+  }
+}

@@ -1,0 +1,201 @@
+/** The first minute: a name, then a space of one's own or somebody else's. No account, nothing else asked. */
+import { useState } from "react";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { useApp, useWays } from "../features/common/app-context.ts";
+import { attempt } from "../ui/attempt.ts";
+import { Avatar } from "../ui/avatar.tsx";
+import { Button } from "../ui/button.tsx";
+import { TextField } from "../ui/field.tsx";
+import { Mark } from "../ui/mark.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
+import { useObservable } from "../ui/observable.ts";
+import { Asked } from "../features/invites/asked.tsx";
+import { JoinForm } from "../features/invites/join-form.tsx";
+import { linksDevice } from "../model/places/place.ts";
+import { SpaceForm } from "../features/spaces/space-form.tsx";
+import { Troubles } from "../features/spaces/troubles-bar.tsx";
+import "./first-minute.css";
+
+const LinkDevice = later(
+  async () => (await import("../features/devices/link-device.tsx")).LinkDevice,
+);
+const Arriving = later(async () => (await import("../features/devices/arriving.tsx")).Arriving);
+
+export interface FirstMinuteProps {
+  /** An invite that was opened, which decides what the second step begins with; or the link of another device. */
+  readonly link: string | undefined;
+  readonly onLinkDone: () => void;
+}
+
+export function FirstMinute({ link, onLinkDone }: FirstMinuteProps) {
+  const me = useObservable(useApp().me);
+  const [links, setLinks] = useState(false);
+  const [skips, setSkips] = useState(false);
+  const [wasNew] = useState(me === undefined);
+  const isLinked = wasNew && me?.isFurther === true;
+  const device = link !== undefined && linksDevice(link) ? link : undefined;
+  const invite = device === undefined ? link : undefined;
+  const step = () => {
+    if (!isLinked && (device !== undefined || (links && me === undefined))) {
+      return (
+        <>
+          <h1 className="first-title">Link your devices</h1>
+          <LinkDevice
+            link={device}
+            onClose={() => {
+              onLinkDone();
+              setLinks(false);
+            }}
+          />
+        </>
+      );
+    }
+    if (me === undefined) {
+      return <NameStep invited={invite !== undefined} onLink={() => setLinks(true)} />;
+    }
+    // Who comes by an invite on a new device of theirs wants to go there.
+    return me.isFurther && !skips && invite === undefined ? (
+      <Arriving onSkip={() => setSkips(true)} />
+    ) : (
+      <SpaceStep name={me.name} link={invite} onLinkDone={onLinkDone} />
+    );
+  };
+  return (
+    <main className="first" data-region="content">
+      <Troubles hasDetails={false} />
+      <div className="first-inner">
+        <Mark size={44} />
+        <Meanwhile>{step()}</Meanwhile>
+      </div>
+    </main>
+  );
+}
+
+interface NameStepProps {
+  readonly invited: boolean;
+  readonly onLink: () => void;
+}
+
+function NameStep({ invited, onLink }: NameStepProps) {
+  const app = useApp();
+  const [name, setName] = useState("");
+  const [busy, setBusy] = useState(false);
+  const [failed, setFailed] = useState(false);
+  const trimmed = name.trim();
+  return (
+    <>
+      <h1 className="first-title">{invited ? "You’re invited" : "Welcome to Skein"}</h1>
+      <p className="first-lead">
+        {invited
+          ? "First a name, so that the others know who joins."
+          : "Notes and chat that live on your devices, work offline, and that no server can read."}
+      </p>
+      <form
+        className="first-form"
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (trimmed === "" || busy) return;
+          setBusy(true);
+          app.introduce(trimmed).catch(() => {
+            setBusy(false);
+            setFailed(true);
+          });
+        }}
+      >
+        <TextField
+          label="Your name"
+          value={name}
+          onChange={setName}
+          startsFocused
+          autoComplete="nickname"
+          maxLength={60}
+          hint="As others will see it. You can change it at any time."
+          problem={failed ? "The browser could not save it. Please try again." : undefined}
+          after={
+            <span className="first-avatar" aria-hidden="true">
+              <Avatar id={trimmed === "" ? undefined : "000006"} name={trimmed} size={36} />
+            </span>
+          }
+        />
+        <Button submits look="primary" wide isDisabled={trimmed === ""} isBusy={busy}>
+          Continue
+        </Button>
+      </form>
+      <p className="first-fine">No account, no e-mail address, no password.</p>
+      <Button look="quiet" wide onPress={onLink}>
+        I use Skein on another device
+      </Button>
+    </>
+  );
+}
+
+interface SpaceStepProps extends FirstMinuteProps {
+  readonly name: string;
+}
+
+function SpaceStep({ name, link, onLinkDone }: SpaceStepProps) {
+  const { app, go } = useWays();
+  const away = useObservable(app.away);
+  const [joins, setJoins] = useState(link !== undefined);
+  const open = (space: SpaceTag) => {
+    onLinkDone();
+    go({ kind: "space", space, list: undefined }, { replace: true });
+  };
+  return joins ? (
+    <>
+      <h1 className="first-title">Join a space</h1>
+      <JoinForm
+        link={link}
+        onJoined={open}
+        startsFocused={link === undefined}
+        onCancel={() => {
+          onLinkDone();
+          setJoins(false);
+        }}
+      />
+    </>
+  ) : (
+    <>
+      <h1 className="first-title">
+        Hello, <bdi>{name}</bdi>
+      </h1>
+      <p className="first-lead">
+        A space holds the notes and channels of a group, or just your own.
+      </p>
+      <SpaceForm
+        onFounded={({ space, welcome }) => {
+          onLinkDone();
+          go(
+            welcome === undefined
+              ? { kind: "space", space, list: undefined }
+              : { kind: "note", space, note: welcome },
+            { replace: true },
+          );
+        }}
+      />
+      <div className="first-or">
+        <span>or</span>
+      </div>
+      <Button wide onPress={() => setJoins(true)}>
+        Join with a link
+      </Button>
+      <Asked />
+      {away.map((put) => (
+        <Button
+          key={put.tag}
+          wide
+          onPress={() =>
+            attempt(
+              app.bringBack(put.tag).then((isThere) => {
+                if (isThere) open(put.tag);
+              }),
+              "It could not be opened. Please try again.",
+            )
+          }
+        >
+          Open {put.name} on this device
+        </Button>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,73 @@
+/** The left side: which space, what is in it, who is in it, and how far everything has come. */
+import type { ReactNode } from "react";
+import { Search, Settings } from "lucide-react";
+import { MembersList } from "../features/presence/members-list.tsx";
+import { SyncPill } from "../features/sync/sync-pill.tsx";
+import { useWays } from "../features/common/app-context.ts";
+import { Avatar } from "../ui/avatar.tsx";
+import { BareButton } from "../ui/bare-button.tsx";
+import { IconButton } from "../ui/button.tsx";
+import { mod } from "../ui/keys.ts";
+import { useObservable } from "../ui/observable.ts";
+import { ChannelsList } from "../features/channels/channels-list.tsx";
+import { DirectList } from "../features/channels/direct-list.tsx";
+import { InviteButton } from "../features/invites/invite-button.tsx";
+import { NotesList } from "../features/notes/tree/notes-list.tsx";
+import type { Place } from "../model/places/place.ts";
+import { SpaceSwitcher } from "../features/spaces/space-switcher.tsx";
+import { UnreadLink } from "../features/unread/unread-link.tsx";
+import "./sidebar.css";
+
+export function Sidebar({ children }: { readonly children: ReactNode }) {
+  return (
+    <nav className="sidebar" data-region="sidebar" aria-label="Space">
+      {children}
+    </nav>
+  );
+}
+
+export function SidebarContent({ place }: { readonly place: Place }) {
+  return (
+    <>
+      <div className="sidebar-head">
+        <SpaceSwitcher />
+        <FindButton />
+      </div>
+      <div className="sidebar-lists">
+        <UnreadLink place={place} />
+        <NotesList place={place} />
+        <ChannelsList place={place} />
+        <DirectList place={place} />
+        <MembersList />
+        <InviteButton />
+      </div>
+      <div className="sidebar-foot">
+        <MeButton />
+        <SyncPill />
+      </div>
+    </>
+  );
+}
+
+export function FindButton() {
+  const { show } = useWays();
+  return (
+    <IconButton label="Find" keys={mod("K")} onPress={() => show({ kind: "find" })}>
+      <Search aria-hidden />
+    </IconButton>
+  );
+}
+
+function MeButton() {
+  const { app, show } = useWays();
+  const me = useObservable(app.me);
+  if (me === undefined) return null;
+  return (
+    <BareButton className="me" onPress={() => show({ kind: "settings" })}>
+      <Avatar id={me.member} name={me.name} size={24} />
+      <bdi className="me-name">{me.name}</bdi>
+      <Settings aria-hidden />
+      <span className="visually-hidden">, settings</span>
+    </BareButton>
+  );
+}

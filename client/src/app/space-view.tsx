@@ -1,0 +1,253 @@
+/** One space on the screen: the sidebar, what is open, and the right side; on phones one pane and tabs. */
+import { useEffect, type ReactNode } from "react";
+import { FileText, MessageSquare, Settings, Users } from "lucide-react";
+import type { Space } from "../runtime/api/space.ts";
+import { ChannelView } from "../features/chat/channel-view.tsx";
+import { NoteView } from "../features/notes/note-view.tsx";
+import { MembersList } from "../features/presence/members-list.tsx";
+import { SyncPill } from "../features/sync/sync-pill.tsx";
+import { SpaceContext, useSpace, useWays, type Side } from "../features/common/app-context.ts";
+import { inFront } from "../ui/attention.ts";
+import { Avatar } from "../ui/avatar.tsx";
+import { BareButton } from "../ui/bare-button.tsx";
+import { Failure } from "../ui/failure.tsx";
+import { later, Meanwhile } from "../ui/later.tsx";
+import { useNarrow, usePhone } from "../ui/media.ts";
+import { useObservable } from "../ui/observable.ts";
+import { loadPopovers } from "../ui/menu.tsx";
+import { ChannelsList } from "../features/channels/channels-list.tsx";
+import { DirectList } from "../features/channels/direct-list.tsx";
+import { Home } from "../features/spaces/home.tsx";
+import { InviteButton } from "../features/invites/invite-button.tsx";
+import { NotesList } from "../features/notes/tree/notes-list.tsx";
+import { documentOf, pathOf, type List, type Place } from "../model/places/place.ts";
+import { FindButton, Sidebar, SidebarContent } from "./sidebar.tsx";
+import { SideBeside } from "./side-beside.tsx";
+import { SpaceSwitcher } from "../features/spaces/space-switcher.tsx";
+import { TroublesBar } from "../features/spaces/troubles-bar.tsx";
+import { UnreadLink } from "../features/unread/unread-link.tsx";
+import { Unread } from "../features/unread/unread.tsx";
+import "./space-view.css";
+
+const loadSide = () => import("./side-content.tsx");
+const SideContent = later(async () => (await loadSide()).SideContent);
+const SideSheet = later(async () => (await loadSide()).SideSheet);
+const ArchiveView = later(
+  async () => (await import("../features/spaces/archive-view.tsx")).ArchiveView,
+);
+const TrashView = later(
+  async () => (await import("../features/notes/tree/trash-view.tsx")).TrashView,
+);
+const UnreadView = later(
+  async () => (await import("../features/unread/unread-view.tsx")).UnreadView,
+);
+
+export interface SpaceViewProps {
+  readonly space: Space;
+  /** The space itself, or a conversation in it, which is a space of its own. */
+  readonly open: Space;
+  readonly place: Exclude<Place, { kind: "start" }>;
+  /** What is open is drawn first, and the sidebar in the next frame, where it has its room already. */
+  readonly isAlone: boolean;
+}
+
+export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
+  const phone = usePhone();
+  const narrow = useNarrow();
+  const { app, side, setSide } = useWays();
+  useFocusOf(open, place);
+  useEffect(() => {
+    // Before somebody wants it: the network may be gone by then. Who opens it is told if it fails.
+    void app.shown.then(() => Promise.allSettled([loadSide(), loadPopovers()]));
+  }, [app]);
+  return (
+    <SpaceContext value={space}>
+      {/* One tree for both, so that what is open stays as it is when a phone is turned. */}
+      <div className={phone ? "phone" : "frame"}>
+        {phone ? (
+          <PhoneBar slim={documentOf(place) !== undefined} />
+        ) : (
+          <Sidebar>{!isAlone && <SidebarContent place={place} />}</Sidebar>
+        )}
+        <main className={phone ? "phone-main" : "main"} data-region="content">
+          <TroublesBar isTalking={place.kind === "channel"} />
+          {phone && place.kind === "space" && !isPage(place.list) ? (
+            <PhoneList place={place} />
+          ) : (
+            <Content open={open} place={place} />
+          )}
+        </main>
+        {phone && <PhoneTabs place={place} />}
+        {!narrow && side !== undefined && (
+          <SideBeside side={side}>
+            <SidePart side={side} open={open}>
+              <SideContent side={side} />
+            </SidePart>
+          </SideBeside>
+        )}
+      </div>
+      {narrow && side !== undefined && (
+        <SidePart side={side} open={open} onClose={() => setSide(undefined)}>
+          <SideSheet side={side} />
+        </SidePart>
+      )}
+    </SpaceContext>
+  );
+}
+
+/** Tells the space where this person is, while it is in front. */
+function useFocusOf(space: Space, place: Place): void {
+  const document = documentOf(place);
+  const isInFront = useObservable(inFront);
+  useEffect(() => {
+    space.setFocus(isInFront ? document : undefined);
+  }, [space, document, isInFront]);
+  useEffect(() => () => space.setFocus(undefined), [space]);
+}
+
+function Content({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
+  switch (place.kind) {
+    case "note":
+      return (
+        <Failure key={place.note} what="This note">
+          <NoteView id={place.note} />
+        </Failure>
+      );
+    case "channel":
+      return (
+        <Failure key={place.channel} what="This channel">
+          <SpaceContext value={open}>
+            <ChannelView id={place.channel} />
+          </SpaceContext>
+        </Failure>
+      );
+    case "space":
+      if (!isPage(place.list)) return <Home />;
+      return (
+        <Failure key={place.list} what="This page">
+          <Meanwhile>
+            {place.list === "trash" && <TrashView />}
+            {place.list === "archive" && <ArchiveView />}
+            {place.list === "unread" && <UnreadView />}
+          </Meanwhile>
+        </Failure>
+      );
+  }
+}
+
+/** What is a page of its own, on phones too. */
+const isPage = (list: List | undefined): boolean =>
+  list === "trash" || list === "archive" || list === "unread";
+
+function SidePart({
+  side,
+  open,
+  children,
+  onClose,
+}: {
+  readonly side: Side;
+  readonly open: Space;
+  readonly children: ReactNode;
+  readonly onClose?: () => void;
+}) {
+  const { app } = useWays();
+  const space = useSpace();
+  const conversations = useObservable(space.conversations);
+  const spaceOfSide = (): Space => {
+    // How far everything has come is told of the whole space, and notes are the space's.
+    if (side.kind === "sync" || "note" in side) return space;
+    if (!("channel" in side)) return open;
+    // It stays while somebody looks at a note.
+    const row = conversations.find(({ channel }) => channel === side.channel);
+    return (row && app.space(row.space)) ?? space;
+  };
+  return (
+    <Failure key={side.kind} what="This panel" {...(onClose && { onClose })}>
+      <SpaceContext value={spaceOfSide()}>
+        <Meanwhile>{children}</Meanwhile>
+      </SpaceContext>
+    </Failure>
+  );
+}
+
+// Phones
+
+const tabs: readonly {
+  readonly list: List;
+  readonly label: string;
+  readonly icon: ReactNode;
+}[] = [
+  { list: "notes", label: "Notes", icon: <FileText aria-hidden /> },
+  { list: "channels", label: "Channels", icon: <MessageSquare aria-hidden /> },
+  { list: "members", label: "Members", icon: <Users aria-hidden /> },
+];
+
+function PhoneList({ place }: { readonly place: Extract<Place, { kind: "space" }> }) {
+  const list = place.list ?? "notes";
+  return (
+    <div className="phone-list">
+      {list === "notes" && <NotesList place={place} heading />}
+      {list === "channels" && <UnreadLink place={place} />}
+      {list === "channels" && <ChannelsList place={place} heading />}
+      {list === "channels" && <DirectList place={place} />}
+      {list === "members" && <MembersList heading />}
+      <InviteButton />
+    </div>
+  );
+}
+
+/** Slim above what is open, which has a bar of its own. */
+function PhoneBar({ slim }: { readonly slim: boolean }) {
+  const { app, show } = useWays();
+  const me = useObservable(app.me);
+  return (
+    <header className="phone-bar" data-region="bar">
+      {!slim && (
+        <div className="phone-bar-line">
+          <SpaceSwitcher />
+          <FindButton />
+          <BareButton className="icon-button" onPress={() => show({ kind: "settings" })}>
+            {me === undefined ? (
+              <Settings aria-hidden />
+            ) : (
+              <Avatar id={me.member} name={me.name} size={24} />
+            )}
+            <span className="visually-hidden">Settings</span>
+          </BareButton>
+        </div>
+      )}
+      <SyncPill />
+    </header>
+  );
+}
+
+function PhoneTabs({ place }: Pick<SpaceViewProps, "place">) {
+  const space = useSpace();
+  const summary = useObservable(useWays().app.spaces).find(({ tag }) => tag === space.tag);
+  const current: List =
+    place.kind === "note"
+      ? "notes"
+      : place.kind === "channel"
+        ? "channels"
+        : place.list === "archive" || place.list === "unread"
+          ? "channels"
+          : place.list === undefined || place.list === "trash"
+            ? "notes"
+            : place.list;
+  return (
+    <nav className="phone-tabs" data-region="tabs" aria-label="Parts of the space">
+      {tabs.map(({ list, label, icon }) => (
+        <a
+          key={list}
+          className="phone-tab"
+          href={`#${pathOf({ kind: "space", space: place.space, list })}`}
+          {...(current === list && { "aria-current": "page" as const })}
+        >
+          {icon}
+          {label}
+          {list === "channels" && <Unread count={summary?.unread ?? 0} />}
+        </a>
+      ))}
+    </nav>
+  );
+}

@@ -1,0 +1,21 @@
+/** Who parts with a conversation hands its keys to nobody any more. */
+import type { ConversationRow } from "../../runtime/api/chat.ts";
+import type { MemberRow } from "../../runtime/api/members.ts";
+import { namesInWords } from "../../model/text/list-words.ts";
+
+/** A warning for whoever is about to; undefined if all have come in who are still `members` of the space. */
+export function awaitedWords(
+  conversations: readonly Pick<ConversationRow, "others" | "awaited">[],
+  members: readonly Pick<MemberRow, "id">[],
+): string | undefined {
+  const awaited = new Map(
+    conversations.flatMap(({ others, awaited: ids }) =>
+      others
+        .filter(({ id }) => ids.includes(id) && members.some((each) => each.id === id))
+        .map(({ id, name }) => [id, name] as const),
+    ),
+  );
+  if (awaited.size === 0) return undefined;
+  const who = namesInWords([...awaited.values()]);
+  return `What was said in private has not reached ${who} yet, and may never if you go now.`;
+}

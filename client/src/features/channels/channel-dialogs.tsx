@@ -1,0 +1,169 @@
+/** A new channel, and the name and topic of one that is there. */
+import { useState, type ReactNode } from "react";
+import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import { foldedName } from "../../model/chat/channel-names.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { Button } from "../../ui/button.tsx";
+import { Switch, TextField } from "../../ui/field.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { isAway } from "../common/away.ts";
+import { MemberPicker } from "./member-picker.tsx";
+
+interface Closes {
+  readonly onClose: () => void;
+}
+
+const notSaved = "The channel could not be saved. Please try again.";
+
+export function NewChannelDialog({ onClose }: Closes) {
+  const space = useSpace();
+  const { app, go } = useWays();
+  const [isPrivate, setPrivate] = useState(false);
+  const [chosen, setChosen] = useState<ReadonlySet<MemberId>>(new Set());
+  const create = async (name: string, topic: string): Promise<[SpaceTag, DocumentId]> => {
+    if (!isPrivate) return [space.tag, await space.createChannel(name, topic || undefined)];
+    const tag = await app.converse(space.tag, { kind: "private", name, others: [...chosen] });
+    const opened = app.space(tag);
+    const channel = opened?.channels.get().find(({ general }) => general)?.id;
+    if (opened === undefined || channel === undefined) throw new Error(`no conversation ${tag}`);
+    if (topic !== "") await opened.describeChannel(channel, { topic });
+    return [tag, channel];
+  };
+  return (
+    <Dialog title="New channel" onClose={onClose}>
+      <ChannelForm
+        name=""
+        topic=""
+        isPublic={!isPrivate}
+        submit="Create channel"
+        onSubmit={async (name, topic) => {
+          const [tag, channel] = await create(name, topic);
+          onClose();
+          go({ kind: "channel", space: tag, channel });
+        }}
+      >
+        <Switch isOn={isPrivate} onChange={setPrivate}>
+          Only for members whom I choose
+        </Switch>
+        {isPrivate && (
+          <MemberPicker label="Who can read it, besides you" chosen={chosen} onChange={setChosen} />
+        )}
+      </ChannelForm>
+    </Dialog>
+  );
+}
+
+/** A direct conversation is called after those in it, and has a topic alone. */
+export function DescribeChannelDialog({
+  channel,
+  onClose,
+}: Closes & { readonly channel: DocumentId }) {
+  const space = useSpace();
+  const isDirect = useObservable(space.conversation)?.kind === "direct";
+  // As it was when the dialog opened: what others change meanwhile is not taken back.
+  const [row] = useState(() => space.channels.get().find(({ id }) => id === channel));
+  if (row === undefined) return null;
+  const { name: before, topic: topicBefore = "" } = row;
+  return (
+    <Dialog title={isDirect ? `Topic with ${before}` : "Name and topic"} onClose={onClose}>
+      <ChannelForm
+        name={before}
+        isNamed={!isDirect}
+        isPublic={space.within === undefined}
+        topic={topicBefore}
+        submit="Save"
+        onSubmit={async (name, topic) => {
+          await space.describeChannel(channel, {
+            ...(name !== before && !isDirect && { name }),
+            ...(topic !== topicBefore && { topic }),
+          });
+          onClose();
+        }}
+      />
+    </Dialog>
+  );
+}
+
+interface ChannelFormProps {
+  readonly name: string;
+  /** Whether the name may be changed. */
+  readonly isNamed?: boolean;
+  /** Then no other channel of the space is to have its name. */
+  readonly isPublic: boolean;
+  readonly topic: string;
+  readonly submit: string;
+  readonly children?: ReactNode;
+  readonly onSubmit: (name: string, topic: string) => Promise<void>;
+}
+
+function ChannelForm({
+  name: before,
+  isNamed = true,
+  isPublic,
+  topic: topicBefore,
+  submit,
+  children,
+  onSubmit,
+}: ChannelFormProps) {
+  const [name, setName] = useState(before);
+  const [topic, setTopic] = useState(topicBefore);
+  const [busy, setBusy] = useState(false);
+  const [problem, setProblem] = useState<string>();
+  const trimmed = name.trim().replace(/^#+\s*/u, "");
+  const channels = useObservable(useSpace().channels);
+  return (
+    <form
+      className="dialog-content"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (trimmed === "" || busy) return;
+        const isOther = isPublic && foldedName(trimmed) !== foldedName(before);
+        const same = isOther
+          ? channels.find((each) => foldedName(each.name) === foldedName(trimmed))
+          : undefined;
+        if (same !== undefined) {
+          return setProblem(
+            `There is a #${same.name} already${isAway(same) ? ", under Archived" : ""}.`,
+          );
+        }
+        setBusy(true);
+        onSubmit(trimmed, topic.trim()).catch(() => {
+          setBusy(false);
+          setProblem(notSaved);
+        });
+      }}
+    >
+      {isNamed && (
+        <TextField
+          label="Name"
+          value={name}
+          onChange={(next) => {
+            setName(next);
+            setProblem(undefined);
+          }}
+          placeholder="plans"
+          maxLength={60}
+          startsFocused
+          problem={problem}
+        />
+      )}
+      <TextField
+        label="Topic"
+        value={topic}
+        onChange={setTopic}
+        hint="What it is for, in a few words. May stay empty."
+        maxLength={250}
+        startsFocused={!isNamed}
+        {...(!isNamed && { problem })}
+        spellCheck
+      />
+      {children}
+      <div className="dialog-actions">
+        <Button submits look="primary" isDisabled={trimmed === ""} isBusy={busy}>
+          {submit}
+        </Button>
+      </div>
+    </form>
+  );
+}

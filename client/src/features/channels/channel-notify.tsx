@@ -1,0 +1,51 @@
+/** Of which messages a channel notifies, as entries of its menu. */
+import { AtSign, Bell, BellOff, Check } from "lucide-react";
+import type { ChannelRow } from "../../runtime/api/chat.ts";
+import {
+  deviceKey,
+  deviceNotifiesOf,
+  levelKey,
+  levelValue,
+  type NotifyLevel,
+} from "../../runtime/unread/notify-settings.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import type { MenuEntry } from "../../ui/menu.tsx";
+import { tell } from "../../ui/notices.tsx";
+
+const levels: readonly { readonly level: Exclude<NotifyLevel, "left">; readonly label: string }[] =
+  [
+    { level: "all", label: "Notify of all messages" },
+    { level: "mentions", label: "Notify of mentions only" },
+    { level: "none", label: "Mute" },
+  ];
+
+const icons = { all: Bell, mentions: AtSign, none: BellOff };
+
+export function useNotifyEntries({ id, notify }: ChannelRow): readonly MenuEntry[] {
+  const space = useSpace();
+  const { app, show } = useWays();
+  const choose = (level: NotifyLevel) => {
+    attempt(
+      app.setSetting(levelKey(space.tag, id), levelValue(level)),
+      "That could not be saved. Please try again.",
+    );
+    const me = app.me.get();
+    const isOff =
+      me !== undefined && deviceNotifiesOf(app.setting(deviceKey(me.device)).get()) === "off";
+    if (level !== "none" && isOff)
+      tell("Notifications are switched off on this device.", {
+        label: "Settings",
+        run: () => show({ kind: "settings" }),
+      });
+  };
+  return levels.map(({ level, label }) => {
+    const Icon = icons[level];
+    const isCurrent = level === notify;
+    return {
+      ...{ id: level, label, isCurrent, icon: <Icon aria-hidden /> },
+      ...(isCurrent && { aside: <Check aria-hidden /> }),
+      onAction: () => choose(level),
+    };
+  });
+}

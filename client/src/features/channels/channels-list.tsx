@@ -1,0 +1,68 @@
+/** The channels of a space, with how much is unread. */
+import { Archive, Plus } from "lucide-react";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { IconButton } from "../../ui/button.tsx";
+import { useMayWrite } from "../common/may-write.ts";
+import { useObservable } from "../../ui/observable.ts";
+import { isAway } from "../common/away.ts";
+import { ChannelItem, ConversationItem } from "./channel-item.tsx";
+import type { ListProps } from "../notes/tree/notes-list.tsx";
+import { pathOf } from "../../model/places/place.ts";
+import { Unread } from "../unread/unread.tsx";
+
+export function ChannelsList({ place, heading = false }: ListProps) {
+  const space = useSpace();
+  const { show } = useWays();
+  const channels = useObservable(space.channels);
+  const conversations = useObservable(space.conversations);
+  const archived = [...channels, ...conversations].filter(isAway);
+  const listed = [
+    ...channels.map((channel) => ({
+      ...channel,
+      item: <ChannelItem key={channel.id} channel={channel} place={place} />,
+    })),
+    ...conversations
+      .filter(({ kind }) => kind === "private")
+      .map((row) => ({
+        ...row,
+        item: <ConversationItem key={row.space} row={row} place={place} />,
+      })),
+  ];
+  const mayWrite = useMayWrite();
+  const Title = heading ? "h1" : "h2";
+  return (
+    <section aria-label="Channels">
+      <div className="list-head">
+        <Title className="list-title">Channels</Title>
+        {mayWrite && (
+          <IconButton label="New channel" onPress={() => show({ kind: "new channel" })}>
+            <Plus aria-hidden />
+          </IconButton>
+        )}
+      </div>
+      <ul>
+        {listed
+          .filter((each) => !isAway(each))
+          .toSorted((a, b) => Number(b.pinned) - Number(a.pinned))
+          .map(({ item }) => item)}
+        {archived.length > 0 && (
+          <li className="row">
+            <a
+              className="row-link"
+              href={`#${pathOf({ kind: "space", space: space.tag, list: "archive" })}`}
+              {...(place.kind === "space" &&
+                place.list === "archive" && { "aria-current": "page" as const })}
+            >
+              <Archive aria-hidden />
+              <span className="row-label">Archived</span>
+              <Unread
+                count={archived.reduce((sum, { unread }) => sum + unread, 0)}
+                isQuiet={archived.every(({ wanted }) => wanted === 0)}
+              />
+            </a>
+          </li>
+        )}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,154 @@
+/** Who is to be in a conversation, from its first word or later, and leaving one. */
+import { useState } from "react";
+import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
+import { awaitedWords } from "./awaited-words.ts";
+import { focusChannels } from "./focus-channels.ts";
+import { MemberPicker } from "./member-picker.tsx";
+
+interface Closes {
+  readonly onClose: () => void;
+}
+
+/** Or with others in a private channel that is there. */
+export function ConverseDialog({
+  conversation,
+  onClose,
+}: Closes & { readonly conversation: SpaceTag | undefined }) {
+  const { app, go } = useWays();
+  const space = useSpace();
+  const [chosen, setChosen] = useState<ReadonlySet<MemberId>>(new Set());
+  const [busy, setBusy] = useState(false);
+  const [failed, setFailed] = useState(false);
+  const known = useObservable(space.conversations).find((row) => row.space === conversation);
+  const removed = useMaybeObservable(known && app.space(known.space)?.removedMembers);
+  const hasRemoved = removed?.some(({ id }) => chosen.has(id)) === true;
+  const submit = async () => {
+    const others = [...chosen];
+    if (known === undefined) {
+      const tag = await app.converse(space.tag, { kind: "direct", others });
+      const channel = app
+        .space(tag)
+        ?.channels.get()
+        .find(({ general }) => general)?.id;
+      onClose();
+      if (channel !== undefined) go({ kind: "channel", space: tag, channel });
+    } else {
+      await app.space(known.space)?.admit(others);
+      onClose();
+    }
+  };
+  return (
+    <Dialog
+      title={known === undefined ? "New conversation" : `Add to ${known.name}`}
+      onClose={onClose}
+    >
+      <form
+        className="dialog-content"
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (chosen.size === 0 || busy) return;
+          setBusy(true);
+          submit().catch(() => {
+            setBusy(false);
+            setFailed(true);
+          });
+        }}
+      >
+        <MemberPicker
+          label={known === undefined ? "Talk with" : "Members"}
+          chosen={chosen}
+          onChange={setChosen}
+          {...(known && { without: new Set([...known.others.map(({ id }) => id), ...known.gone]) })}
+          startsFocused
+        />
+        <p className="field-hint">
+          {known === undefined
+            ? "Only those whom you choose can read it. The relay cannot, and other members do not see it."
+            : "They will see everything that was ever written there."}
+          {hasRemoved &&
+            " Who was removed gets in when they open Skein next, unless they have left it since."}
+          {known !== undefined &&
+            known.gone.length > 0 &&
+            " Who has left cannot be added again: begin a new channel with them."}
+        </p>
+        {failed && (
+          <p className="field-problem">That could not be saved on this device. Please try again.</p>
+        )}
+        <div className="dialog-actions">
+          <Button submits look="primary" isDisabled={chosen.size === 0} isBusy={busy}>
+            {known === undefined ? "Begin" : "Add"}
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+export function LeaveDialog({
+  conversation,
+  onClose,
+}: Closes & { readonly conversation: SpaceTag }) {
+  const { app, go } = useWays();
+  const space = useSpace();
+  const [busy, setBusy] = useState(false);
+  const [failed, setFailed] = useState(false);
+  // As it is called now: it is gone from the list before the dialog is.
+  const [row] = useState(() =>
+    space.conversations.get().find((each) => each.space === conversation),
+  );
+  const name = row?.name ?? "this conversation";
+  const awaited = awaitedWords(row ? [row] : [], useObservable(space.members));
+  return (
+    <Dialog
+      title={row?.kind === "direct" ? "Leave the conversation?" : `Leave ${name}?`}
+      onClose={onClose}
+    >
+      <div className="dialog-content">
+        {row?.others.length === 0 ? (
+          <p>
+            Nobody else is in it. All that was written there is deleted from all your devices, and
+            nobody can open it any more, you included. An export of the space does not have it.
+          </p>
+        ) : (
+          <p>
+            Nothing more that is written there is meant for you, and it is deleted from all your
+            devices, as soon as the others can know that you left. What you wrote stays with them;
+            what another device of yours has not sent yet is lost.
+            {row?.kind === "private" && " You cannot be added to it again."}
+          </p>
+        )}
+        {awaited !== undefined && <p className="field-problem">{awaited}</p>}
+        {failed && (
+          <p className="field-problem">That could not be saved on this device. Please try again.</p>
+        )}
+        <div className="dialog-actions">
+          <Button onPress={onClose}>Stay</Button>
+          <Button
+            look="danger"
+            isBusy={busy}
+            onPress={() => {
+              setBusy(true);
+              app.leave(conversation).then(
+                () => {
+                  onClose();
+                  go({ kind: "space", space: space.tag, list: "channels" });
+                  focusChannels(conversation);
+                },
+                () => {
+                  setBusy(false);
+                  setFailed(true);
+                },
+              );
+            }}
+          >
+            Leave
+          </Button>
+        </div>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,56 @@
+/** Leads to what was said in a channel on a day. */
+import { useState } from "react";
+import { Input, Label, TextField } from "react-aria-components";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { soughtMessage } from "../common/sought-message.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { beginningOfDay, isoDay } from "../../ui/time-words.ts";
+
+export interface DayDialogProps {
+  readonly channel: DocumentId;
+  /** Where somebody is now; today if nobody is anywhere. */
+  readonly atMs: number | undefined;
+  readonly onClose: () => void;
+}
+
+export function DayDialog({ channel, atMs, onClose }: DayDialogProps) {
+  const space = useSpace();
+  const { go } = useWays();
+  const [today] = useState(() => isoDay(Date.now()));
+  const [day, setDay] = useState(() => (atMs === undefined ? today : isoDay(atMs)));
+  const beginsMs = beginningOfDay(day);
+  return (
+    <Dialog title="Go to a day" onClose={onClose}>
+      <form
+        className="dialog-content"
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (beginsMs === undefined) return;
+          onClose();
+          go({ kind: "channel", space: space.tag, channel });
+          soughtMessage.set({ channel, sinceMs: beginsMs });
+        }}
+      >
+        {/* The browser's own: it knows how people write dates, and has a calendar for every finger. */}
+        <TextField
+          className="field"
+          type="date"
+          value={day}
+          onChange={setDay}
+          // oxlint-disable-next-line jsx-a11y/no-autofocus -- only where a dialog begins
+          autoFocus
+        >
+          <Label className="field-label">Day</Label>
+          <Input className="input" max={today} />
+        </TextField>
+        <div className="dialog-actions">
+          <Button submits look="primary" isDisabled={beginsMs === undefined}>
+            Go there
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}

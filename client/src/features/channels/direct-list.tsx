@@ -1,0 +1,42 @@
+/** Direct conversations of this person with other members of the space. */
+import { Plus } from "lucide-react";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { IconButton } from "../../ui/button.tsx";
+import { useMembers } from "../common/members.ts";
+import { useObservable } from "../../ui/observable.ts";
+import { ConversationItem } from "./channel-item.tsx";
+import type { Place } from "../../model/places/place.ts";
+
+export function DirectList({ place }: { readonly place: Place }) {
+  const space = useSpace();
+  const { show } = useWays();
+  const rows = useObservable(space.conversations).filter(
+    ({ kind, archived }) => kind === "direct" && !archived,
+  );
+  const isAlone = useMembers().length < 2;
+  const isRemoved = useObservable(space.isRemoved);
+  if ((isAlone || isRemoved) && rows.length === 0) return null;
+  return (
+    <section aria-label="Direct">
+      <div className="list-head">
+        <h2 className="list-title">Direct</h2>
+        {!isRemoved && (
+          <IconButton
+            label="New conversation"
+            onPress={() => show({ kind: "converse", conversation: undefined })}
+          >
+            <Plus aria-hidden />
+          </IconButton>
+        )}
+      </div>
+      {rows.length === 0 && (
+        <p className="list-empty">Talk with one or some members alone: with +.</p>
+      )}
+      <ul>
+        {rows.map((row) => (
+          <ConversationItem key={row.space} row={row} place={place} />
+        ))}
+      </ul>
+    </section>
+  );
+}

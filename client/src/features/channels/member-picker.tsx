@@ -1,0 +1,81 @@
+/** Other members of the space, of whom some are chosen. */
+import { useState } from "react";
+import type { MemberId } from "@skein/shared/id/id.ts";
+import { toldApart } from "../../runtime/members/safety.ts";
+import { useSpace } from "../common/app-context.ts";
+import { Avatar } from "../../ui/avatar.tsx";
+import { TextField } from "../../ui/field.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { findIn } from "../../model/search/palette-search.ts";
+import "./member-picker.css";
+
+/** Fewer are looked over at once. */
+const soughtMin = 9;
+
+export interface MemberPickerProps {
+  readonly label: string;
+  readonly chosen: ReadonlySet<MemberId>;
+  readonly onChange: (chosen: ReadonlySet<MemberId>) => void;
+  /** They are in already. */
+  readonly without?: ReadonlySet<MemberId>;
+  readonly startsFocused?: boolean;
+}
+
+export function MemberPicker({
+  label,
+  chosen,
+  onChange,
+  without,
+  startsFocused = false,
+}: MemberPickerProps) {
+  const [typed, setTyped] = useState("");
+  const members = useObservable(useSpace().members)
+    .filter(({ id, isMe }) => !isMe && without?.has(id) !== true)
+    .map((member) => ({ id: member.id, name: member.name, label: toldApart(member) }))
+    .toSorted((a, b) => a.name.localeCompare(b.name));
+  const toggle = (id: MemberId) => {
+    const next = new Set(chosen);
+    if (!next.delete(id)) next.add(id);
+    onChange(next);
+  };
+  if (members.length === 0) {
+    return (
+      <p className="panel-quiet">
+        There is nobody else to choose yet. Invite somebody to the space first.
+      </p>
+    );
+  }
+  const isLong = members.length >= soughtMin;
+  return (
+    <fieldset className="picker">
+      <legend className="field-label">{label}</legend>
+      {isLong && (
+        <TextField
+          label="Find a member"
+          hidesLabel
+          placeholder="Find by name"
+          value={typed}
+          onChange={setTyped}
+          startsFocused={startsFocused}
+        />
+      )}
+      <ul className="picker-list">
+        {findIn(members, typed).map(({ id, name, label: called }, index) => (
+          <li key={id}>
+            <label className="picker-member">
+              <Avatar id={id} name={name} size={24} />
+              <bdi className="row-label">{called}</bdi>
+              <input
+                type="checkbox"
+                // oxlint-disable-next-line jsx-a11y/no-autofocus -- the dialog begins here
+                autoFocus={startsFocused && !isLong && index === 0}
+                checked={chosen.has(id)}
+                onChange={() => toggle(id)}
+              />
+            </label>
+          </li>
+        ))}
+      </ul>
+    </fieldset>
+  );
+}

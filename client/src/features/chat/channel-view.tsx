@@ -1,0 +1,341 @@
+/** A channel: its messages, who is typing, and the composer. */
+import { memo, useCallback, useEffect, useMemo, useState } from "react";
+import { ChevronLeft, Hash, Paperclip, Users } from "lucide-react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { ChannelRow, Message, OpenChannel } from "../../runtime/api/chat.ts";
+import { bringBack } from "../common/bring-back.ts";
+import { isAway } from "../common/away.ts";
+import { ConversationIcon } from "../channels/channel-item.tsx";
+import { ChannelMenu } from "../channels/channel-menu.tsx";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { useMayWrite } from "../common/may-write.ts";
+import { usePhone } from "../../ui/media.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { tell } from "../../ui/notices.tsx";
+import { useApp, useSpace, useWays } from "../common/app-context.ts";
+import { later, Meanwhile } from "../../ui/later.tsx";
+import { useLate, useObservable, useShown } from "../../ui/observable.ts";
+import { useOpen } from "../../ui/use-open.ts";
+import { bringsFiles, choose } from "./choosing.ts";
+import { StaysHint } from "./channel-stays.tsx";
+import { Composer } from "./composer.tsx";
+import { MessageList, type Sought } from "./message-list.tsx";
+import { MentionContext, useMentionable } from "./message-words.tsx";
+import { openChannels } from "../common/open-channels.ts";
+import { takeAhead } from "./opened-ahead.ts";
+import { placeIn } from "../common/reading-place.ts";
+import { soughtMessage } from "../common/sought-message.ts";
+import { typingWords } from "./typing-words.ts";
+import { answerWanted, ConversingContext, turnTo, type WritingKind } from "../common/writing.ts";
+import "./channel-view.css";
+
+const PinnedMessages = later(async () => (await import("./pinned-messages.tsx")).PinnedMessages);
+
+export function ChannelView({ id }: { readonly id: DocumentId }) {
+  const space = useSpace();
+  const { go, show, side, setSide } = useWays();
+  const phone = usePhone();
+  const mayWrite = useMayWrite();
+  const channels = useObservable(space.channels);
+  const members = useShown(space.members, ({ length }) => length);
+  const row = channels.find((channel) => channel.id === id);
+  const name = row?.name;
+  const conversation = useObservable(space.conversation);
+  const open = useCallback(() => space.openChannel(id).then(whereItWasLeft), [space, id]);
+  const channel = useOpen(open, close, () => takeAhead(id));
+  const openChannel = channel.kind === "open" ? channel.value : undefined;
+  const [sought, setSought] = useState<Sought>();
+  const lead = useCallback((found: Promise<string | undefined>, nowhere: string) => {
+    const led = found.then((key) => {
+      if (key === undefined) tell(nowhere);
+      else setSought({ message: key });
+    });
+    attempt(led, "The messages there could not be read. Try again.");
+  }, []);
+  // Of one that has disappeared nothing is left that would tell.
+  const notHere =
+    row?.stays === undefined
+      ? "That message is not on this device yet."
+      : "That message has disappeared, or is not on this device yet.";
+  const seek = useCallback(
+    (message: string) => {
+      if (openChannel === undefined) return;
+      lead(openChannel.reach(message), notHere);
+    },
+    [openChannel, lead, notHere],
+  );
+  const filesOf = side?.kind === "files" ? side.channel : id;
+  useEffect(() => {
+    if (filesOf !== id) setSide({ kind: "files", channel: id });
+  }, [filesOf, id, setSide]);
+  const isElsewhere =
+    side?.kind === "history" ||
+    side?.kind === "comments" ||
+    (side?.kind === "thread" && side.channel !== id);
+  useEffect(() => {
+    if (isElsewhere) setSide(undefined);
+  }, [isElsewhere, setSide]);
+  const wanted = useObservable(soughtMessage);
+  useEffect(() => {
+    if (openChannel === undefined || wanted?.channel !== openChannel.id) return;
+    soughtMessage.set(undefined);
+    if ("message" in wanted) return seek(wanted.message);
+    lead(openChannel.reachDay(wanted.sinceMs), "What was said then is not on this device yet.");
+  }, [openChannel, wanted, seek, lead]);
+  return (
+    <>
+      <header className="bar">
+        {phone && (
+          <BareButton
+            className="icon-button bar-back"
+            aria-label="Back to channels"
+            onPress={() =>
+              go({ kind: "space", space: space.within ?? space.tag, list: "channels" })
+            }
+          >
+            <ChevronLeft aria-hidden />
+          </BareButton>
+        )}
+        {conversation === undefined ? (
+          <Hash className="bar-icon" aria-hidden />
+        ) : (
+          <ConversationIcon row={conversation} />
+        )}
+        <div className="bar-words">
+          <h1 className="bar-title">
+            <bdi>{name ?? "Channel"}</bdi>
+          </h1>
+          {row?.topic !== undefined && !mayWrite && (
+            <span className="bar-topic">
+              <bdi>{row.topic}</bdi>
+            </span>
+          )}
+          {row?.topic !== undefined && mayWrite && (
+            <BareButton
+              className="bar-topic"
+              aria-label={`Topic: ${row.topic}`}
+              onPress={() => show({ kind: "channel", channel: id, space: space.tag })}
+            >
+              <bdi>{row.topic}</bdi>
+            </BareButton>
+          )}
+        </div>
+        <span className="bar-space" />
+        {openChannel && <Pinned channel={openChannel} seek={seek} />}
+        <IconButton
+          label="Files"
+          isPressed={side?.kind === "files"}
+          onPress={() =>
+            setSide(side?.kind === "files" ? undefined : { kind: "files", channel: id })
+          }
+        >
+          <Paperclip aria-hidden />
+        </IconButton>
+        <IconButton
+          label={`Members (${members})`}
+          isPressed={side?.kind === "members"}
+          onPress={() => setSide(side?.kind === "members" ? undefined : { kind: "members" })}
+        >
+          <Users aria-hidden />
+        </IconButton>
+        {row !== undefined && <ChannelMenu channel={row} isCurrent />}
+      </header>
+      {row !== undefined && isAway(row) && <AwayLine channel={row} />}
+      {openChannel && (
+        <Conversation channel={openChannel} name={name ?? "channel"} sought={sought} seek={seek} />
+      )}
+      {channel.kind === "opening" && <Skeleton />}
+      {channel.kind === "failed" && <Raise error={channel.error} />}
+    </>
+  );
+}
+
+interface PinnedProps {
+  readonly channel: OpenChannel;
+  readonly seek: (message: string) => void;
+}
+
+/** Nothing while there are none: the way to the first pin is at the message. */
+function Pinned({ channel, seek }: PinnedProps) {
+  const pinned = useObservable(channel.pinned);
+  if (pinned.length === 0) return null;
+  return (
+    <Meanwhile>
+      <PinnedMessages channel={channel} seek={seek} />
+    </Meanwhile>
+  );
+}
+
+/** It can still be written in: others may not have heard, and nothing that they write is to be lost. */
+function AwayLine({ channel }: { readonly channel: ChannelRow }) {
+  const app = useApp();
+  const space = useSpace();
+  const mayWrite = useMayWrite();
+  const isLeft = !channel.archived;
+  return (
+    <div className="channel-archived">
+      <p>
+        {isLeft
+          ? "You have left this channel: it is not in your list, and you are not told of messages."
+          : space.within === undefined
+            ? "This channel is archived: it has left everybody’s list."
+            : "You have archived this: it has left your list, and nobody else’s."}
+        {mayWrite && " You can still write here."}
+      </p>
+      {(mayWrite || isLeft) && (
+        <Button
+          size="small"
+          onPress={() =>
+            attempt(bringBack(app, space, channel.id), "The channel could not be brought back.")
+          }
+        >
+          {isLeft ? "Come back" : "Bring back"}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+async function whereItWasLeft(channel: OpenChannel): Promise<OpenChannel> {
+  const place = placeIn(channel.id);
+  // If that cannot be read it opens as ever.
+  if (place !== undefined) await channel.reach(place.message).catch(() => undefined);
+  return channel;
+}
+
+function close(channel: OpenChannel): void {
+  channel.close();
+}
+
+function Raise({ error }: { readonly error: Error }): never {
+  throw error;
+}
+
+interface ConversationProps {
+  readonly channel: OpenChannel;
+  readonly name: string;
+  readonly sought: Sought | undefined;
+  readonly seek: (message: string) => void;
+}
+
+const Conversation = memo(function Conversation({
+  channel,
+  name,
+  sought,
+  seek,
+}: ConversationProps) {
+  const conversation = useObservable(useSpace().conversation);
+  const mayWrite = useMayWrite();
+  const [sent, setSent] = useState(0);
+  const [asked, setAsked] = useState(0);
+  const edited = useShown(channel.draft, ({ edit }) => edit?.message);
+  const write = useCallback(
+    (kind: WritingKind, message: string) => {
+      turnTo(channel, kind, message);
+      setAsked((count) => count + 1);
+    },
+    [channel],
+  );
+  useEffect(() => {
+    const look = () => {
+      const wanted = answerWanted.get();
+      if (wanted?.channel !== channel.id) return;
+      answerWanted.set(undefined);
+      write("answer", wanted.name);
+    };
+    // Somebody may have wanted it before the channel was open.
+    const timer = setTimeout(look);
+    const undo = answerWanted.subscribe(look);
+    return () => {
+      clearTimeout(timer);
+      undo();
+    };
+  }, [channel, write]);
+  const conversing = useMemo(() => {
+    const about = (kind: WritingKind, { key }: Message) => write(kind, channel.nameOf(key) ?? key);
+    return { write: about, seek };
+  }, [channel, write, seek]);
+  const mentionable = useMentionable();
+  const [isDropping, setDropping] = useState(false);
+  const [app, space] = [useApp(), useSpace()];
+  // So that the message info on the right side can ask the channel that is open.
+  useEffect(() => openChannels.add(channel), [channel]);
+  return (
+    <ConversingContext value={conversing}>
+      <MentionContext value={mentionable}>
+        {/* Whoever cannot drag has a button and the clipboard. */}
+        <div
+          className="conversation"
+          data-dropping={isDropping || undefined}
+          onDragOver={(event) => {
+            if (!mayWrite || !bringsFiles(event.dataTransfer)) return;
+            event.preventDefault();
+            setDropping(true);
+          }}
+          onDragLeave={({ currentTarget, relatedTarget }) => {
+            if (!currentTarget.contains(relatedTarget as Node | null)) setDropping(false);
+          }}
+          onDrop={(event) => {
+            setDropping(false);
+            if (!mayWrite || !bringsFiles(event.dataTransfer)) return;
+            event.preventDefault();
+            const taking = choose(app, space, channel.id, event.dataTransfer.files);
+            attempt(taking, "The file could not be read.");
+          }}
+        >
+          <MessageList {...{ channel, name, conversation, sent, sought }} />
+          <TypingLine channel={channel.id} />
+          {mayWrite ? (
+            <Composer
+              // An edit has a text of its own; the draft waits for it to end.
+              key={edited}
+              channel={channel}
+              name={name}
+              asked={asked}
+              onSent={() => setSent((count) => count + 1)}
+            />
+          ) : (
+            <ForReaders />
+          )}
+        </div>
+      </MentionContext>
+    </ConversingContext>
+  );
+});
+
+function ForReaders() {
+  return (
+    <p className="channel-readers">
+      {useObservable(useSpace().isRemoved)
+        ? "You were removed. What is here stays readable."
+        : "You can read what is said here. Only owners and editors can write."}
+    </p>
+  );
+}
+
+function TypingLine({ channel }: { readonly channel: DocumentId }) {
+  const names = useShown(useSpace().members, (members) =>
+    members.filter(({ typingIn, isMe }) => typingIn === channel && !isMe).map(({ name }) => name),
+  );
+  return (
+    <div className="typing">
+      <p className="typing-names" aria-live="polite">
+        {typingWords(names)}
+      </p>
+      <StaysHint channel={channel} />
+    </div>
+  );
+}
+
+function Skeleton() {
+  const late = useLate();
+  return (
+    <div className="conversation" aria-busy="true">
+      <div className="log-skeleton" aria-hidden="true">
+        {late &&
+          ["70%", "45%", "62%", "30%"].map((width) => <span key={width} style={{ width }} />)}
+      </div>
+    </div>
+  );
+}

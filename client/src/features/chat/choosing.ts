@@ -1,0 +1,87 @@
+/** How files come into a composer: chosen, pasted or dropped. What handles them is loaded with the first. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { ChosenFiles } from "../files/chosen-files.ts";
+import type { App } from "../../runtime/api/app.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { Cell, derived } from "../../platform/observable.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { guardUnsaved } from "../common/unsaved.ts";
+
+/** They outlive a composer: somebody looks something up in another channel, or edits a message. */
+const byChannel = new Map<DocumentId, Cell<ChosenFiles | undefined>>();
+
+export function chosenIn(channel: DocumentId): Cell<ChosenFiles | undefined> {
+  const chosen = byChannel.get(channel) ?? new Cell<ChosenFiles | undefined>(undefined);
+  byChannel.set(channel, chosen);
+  return chosen;
+}
+
+export async function choose(
+  app: App,
+  space: Space,
+  channel: DocumentId,
+  files: Iterable<File>,
+): Promise<void> {
+  // The browser empties the list as soon as it has told of it.
+  const list = [...files];
+  if (list.length === 0) return;
+  const [{ ChosenFiles: Opened }, { largestOf, largestSetting }, opened] = await Promise.all([
+    import("../files/chosen-files.ts"),
+    import("../files/sizes.ts"),
+    space.files(),
+  ]);
+  const chosen = chosenFor(channel, () => new Opened(opened, channel));
+  chosen.add(list, largestOf(app.setting(largestSetting).get()) * 1e6);
+}
+
+function chosenFor(channel: DocumentId, open: () => ChosenFiles): ChosenFiles {
+  const cell = chosenIn(channel);
+  const chosen = cell.get() ?? open();
+  if (cell.get() === undefined) {
+    cell.set(chosen);
+    // What is still being read would be gone with the page.
+    const isReading = derived([chosen.all], (all) =>
+      all.some(({ state }) => state.kind !== "ready"),
+    );
+    guardUnsaved(isReading, window);
+  }
+  return chosen;
+}
+
+const followed = new Set<DocumentId>();
+
+/**
+ * From the first call on a channel has the files of its draft: what was chosen there before this page was loaded, and
+ * whatever other tabs do.
+ */
+export async function followChosen(space: Space, channel: DocumentId): Promise<void> {
+  const files = await space.files();
+  if (followed.has(channel)) return;
+  followed.add(channel);
+  const bringBack = async () => {
+    if (chosenIn(channel).get() === undefined && (await files.draft(channel)).length === 0) return;
+    const { ChosenFiles: Opened } = await import("../files/chosen-files.ts");
+    await chosenFor(channel, () => new Opened(files, channel)).bringBack();
+  };
+  const stop = files.onDraft.on((changed) => {
+    if (changed === channel) attempt(bringBack(), unreadableWords);
+  });
+  await bringBack().catch((error: unknown) => {
+    stop();
+    followed.delete(channel);
+    throw error;
+  });
+}
+
+export const unreadableWords = "The files that you had chosen could not be read.";
+
+/**
+ * Who copies from a document or a table copies a picture of it as well, and means the words. A picture from a page
+ * comes with HTML, too, but without any.
+ */
+export function pastedFiles(pasted: DataTransfer): FileList | undefined {
+  const hasWords = pasted.types.includes("text/html") && pasted.getData("text/plain").trim() !== "";
+  return pasted.files.length > 0 && !hasWords ? pasted.files : undefined;
+}
+
+export const bringsFiles = ({ types }: DataTransfer): boolean => types.includes("Files");

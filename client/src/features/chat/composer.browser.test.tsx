@@ -1,0 +1,608 @@
+/** The composer in a channel of the real app, without a network: what is being written, whatever happens beside it. */
+import type { ReactNode } from "react";
+import { createRoot, type Root } from "react-dom/client";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { page, userEvent } from "vitest/browser";
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
+import { deviceStores } from "@skein/shared/device/stores.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { StorageDialog } from "../files/storage-dialog.tsx";
+import { type LiveApp, openApp } from "../../runtime/compose/app.ts";
+import { encodeDraft } from "../../runtime/chat/draft-form.ts";
+import type { FilePlace } from "../../runtime/files/files.ts";
+import { Cell } from "../../platform/observable.ts";
+import { browserPlatform } from "../../runtime/compose/platform.ts";
+import type { LiveSpace } from "../../runtime/compose/space.ts";
+import { Outbox } from "../sync/outbox.tsx";
+import { SpaceContext, WaysContext } from "../common/app-context.ts";
+import { Notices } from "../../ui/notices.tsx";
+import { watchPointer } from "../../ui/pointer.ts";
+import "../../ui/theme.css";
+import "../../ui/base.css";
+import { ChannelView } from "./channel-view.tsx";
+import { choose } from "./choosing.ts";
+import { soughtMessage } from "../common/sought-message.ts";
+
+// The first of them loads most of the app, file by file.
+vi.setConfig({ testTimeout: 60_000 });
+
+watchPointer();
+
+const eventually = { timeout: 15_000 };
+const composer = page.getByRole("textbox", { name: /^Message to/ });
+const edited = page.getByRole("textbox", { name: "Edited message" });
+
+let app: LiveApp;
+let space: LiveSpace;
+let general: DocumentId;
+let root: Root;
+let aheadMs = 0;
+const active = new Cell(true);
+
+beforeEach(async () => {
+  const real = browserPlatform();
+  const kv = new MemoryDisk(deviceStores).open();
+  aheadMs = 0;
+  app = await openApp({
+    platform: {
+      ...real,
+      page: { ...real.page, active },
+      env: { ...real.env, clock: { now: () => real.env.clock.now() + aheadMs } },
+      replica: crypto.randomUUID().slice(0, 8),
+      openKv: () => Promise.resolve({ kind: "open", kv }),
+      loadNotifications: undefined,
+    },
+  });
+  await app.setOffline(true);
+  await app.introduce("Ana");
+  space = app.space(await app.createSpace("Garden"))!;
+  general = space.core.documents.general;
+  const frame = document.body.appendChild(document.createElement("div"));
+  frame.style.cssText = "display:flex;flex-direction:column;height:500px";
+  root = createRoot(frame);
+  await show(general);
+});
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  root.unmount();
+  app.close();
+  document.body.replaceChildren();
+});
+
+/** @param channel undefined for some other place. */
+async function show(channel: DocumentId | undefined, beside?: ReactNode): Promise<void> {
+  const ways = { app, go: () => {}, show: () => {}, side: undefined, setSide: () => {} };
+  root.render(
+    <WaysContext value={ways}>
+      <SpaceContext value={space}>
+        {channel && <ChannelView id={channel} />}
+        {beside}
+      </SpaceContext>
+      <Notices />
+    </WaysContext>,
+  );
+  const fields = () => page.getByRole("textbox").elements().length;
+  await expect.poll(fields, eventually).toBe(channel === undefined ? 0 : 1);
+}
+
+const message = (text: string) => page.getByRole("article").filter({ hasText: text });
+const waiting = (text: string) => message(text).getByRole("button", { name: /^Waiting/ });
+const onDisk = () => space.core.device.models.draft(space.tag, general);
+
+async function say(text: string): Promise<void> {
+  await composer.fill(text);
+  await userEvent.keyboard("{Enter}");
+  await expect.element(waiting(text), eventually).toBeInTheDocument();
+}
+
+async function pressAt(text: string, key: string): Promise<void> {
+  await expect.element(message(text), eventually).toBeVisible();
+  (message(text).element() as HTMLElement).focus();
+  // As who has come there by keys.
+  await userEvent.keyboard(`{ArrowLeft}${key}`);
+}
+
+/** A file goes with what is sent next, and takes until the answer is called. */
+async function chooseSlowFile(): Promise<() => void> {
+  const files = await space.files();
+  const sealed = Promise.withResolvers<void>();
+  const keep = files.keep.bind(files);
+  vi.spyOn(files, "keep").mockImplementation((...all) => sealed.promise.then(() => keep(...all)));
+  await choose(app, space, general, [new File(["Dear Ben"], "letter.txt")]);
+  await expect.element(page.getByText("letter.txt"), eventually).toBeVisible();
+  return sealed.resolve;
+}
+
+it("an edit that is begun once more goes on where it was", async () => {
+  await say("Plums");
+  await pressAt("Plums", "e");
+  await userEvent.keyboard(" and pears");
+  await pressAt("Plums", "e");
+  await expect.element(edited).toHaveFocus();
+  await show(undefined);
+  await show(general);
+  await expect.element(edited).toHaveValue("Plums and pears");
+});
+
+it("who comes back to a draft goes on at its end", async () => {
+  await composer.fill("see you at");
+  await show(undefined);
+  await show(general);
+  await expect.element(composer).toHaveFocus();
+  await userEvent.keyboard(" five");
+  await expect.element(composer).toHaveValue("see you at five");
+});
+
+it("who looks elsewhere comes back to where they were reading, unless that was the end", async () => {
+  const channel = await space.openChannel(general);
+  await Promise.all(Array.from({ length: 150 }, (_, number) => channel.post(`plum ${number}.`)));
+  await vi.waitUntil(() => channel.messages.get().every(({ pending }) => !pending), eventually);
+  await space.core.untilApplied(space.core.head.get());
+  await channel.reachDay(0);
+  const sought = channel.messages.get().find(({ text }) => text === "plum 20.")?.key;
+  const name = channel.nameOf(sought ?? "") ?? "";
+  channel.close();
+  /** Virtua goes on for a moment to where it was sent. */
+  const still = () => new Promise((done) => setTimeout(done, 500));
+  const log = () => page.getByRole("log").element();
+  const below = () => log().scrollHeight - log().scrollTop - log().clientHeight;
+  const top = () => message("plum 20.").query()?.getBoundingClientRect().top ?? Number.NaN;
+  await expect.element(message("plum 149."), eventually).toBeVisible();
+  soughtMessage.set({ channel: general, message: name });
+  await expect.element(message("plum 20."), eventually).toHaveFocus();
+  await still();
+  const before = top();
+  await show(undefined);
+  await show(general);
+  await expect.poll(() => Math.abs(top() - before), eventually).toBeLessThan(2);
+  await still();
+  expect(Math.abs(top() - before)).toBeLessThan(2);
+
+  await page.getByRole("button", { name: "Newest" }).click();
+  await expect.element(message("plum 149."), eventually).toBeInViewport();
+  await still();
+  await show(undefined);
+  await show(general);
+  await expect.element(message("plum 149."), eventually).toBeInViewport();
+  expect(below()).toBeLessThanOrEqual(2);
+});
+
+it("a deletion can be undone from elsewhere", async () => {
+  await say("Plums");
+  await pressAt("Plums", "{Delete}");
+  await show(undefined);
+  await show(general);
+  await expect.element(message("Plums")).not.toBeInTheDocument();
+  await page.getByRole("button", { name: "Undo" }).click();
+  await expect.element(message("Plums")).toBeVisible();
+});
+
+it("a cancelled edit comes back by Undo, but not over one that was made since", async () => {
+  await say("Plums");
+  await show(general, <Outbox />);
+  const edit = async (before: string, after: string) => {
+    await pressAt(before, "e");
+    await edited.fill(after);
+    await userEvent.keyboard("{Enter}");
+    await expect.element(message(after), eventually).toBeVisible();
+  };
+  const press = async (name: string) => {
+    const button = page.getByRole("button", { name });
+    await expect.element(button, eventually).toBeInTheDocument();
+    (button.element() as HTMLElement).click();
+  };
+  await edit("Plums", "Pears");
+  await press("Do not send “Pears”");
+  await press("Undo");
+  await expect.element(message("Pears"), eventually).toBeVisible();
+  await press("Do not send “Pears”");
+  await edit("Plums", "Quinces");
+  await press("Undo");
+  await expect.element(page.getByText(/edited since/), eventually).toBeVisible();
+  await expect.element(message("Quinces")).toBeVisible();
+});
+
+it("an edit ends with its message, and what was written before it goes on", async () => {
+  await say("Plums");
+  await composer.fill("half a sen");
+  await pressAt("Plums", "e");
+  await userEvent.keyboard("!");
+  await pressAt("Plums", "{Delete}");
+  await expect.element(composer).toHaveValue("half a sen");
+  await expect.poll(onDisk, eventually).toBe("half a sen");
+});
+
+it("a message that will disappear says so, whatever is set later; who only reads is told what is set", async () => {
+  await say("Quinces");
+  await space.setStays(general, 7);
+  await expect.element(page.getByText(/Disappears after 7 days/), eventually).toBeVisible();
+  await say("Plums");
+  await space.setStays(general, 0);
+  await expect.element(page.getByText(/set messages to stay/), eventually).toBeVisible();
+  await expect.element(message("Plums").getByText("disappears")).toBeVisible();
+  expect(message("Quinces").getByText("disappears").elements()).toEqual([]);
+  await space.setStays(general, 1);
+  await show(undefined);
+  vi.spyOn(space.myRole, "get").mockReturnValue("reader");
+  await show(general, <textarea />);
+  await expect.element(page.getByText(/^You can read what is said/), eventually).toBeVisible();
+  await expect.element(page.getByText("Disappears after 1 day")).toBeVisible();
+});
+
+it("a message that has disappeared is not shown as what is edited", async () => {
+  await space.setStays(general, 7);
+  await expect.element(page.getByText(/Disappears after 7 days/), eventually).toBeVisible();
+  await say("Plums");
+  await pressAt("Plums", "e");
+  await userEvent.keyboard("!");
+  await show(undefined);
+  await expect.poll(onDisk, eventually).toContain("Plums!");
+  // What nobody else has had stays.
+  space.core.sentUpTo({ sentTo: space.core.head.get(), storedTo: 0 });
+  aheadMs = 8 * dayMs;
+  await show(general);
+  await expect.element(composer).toHaveValue("");
+  await expect.poll(onDisk, eventually).toBe("");
+});
+
+it("a message that waits for its file leaves an edit alone that was begun meanwhile", async () => {
+  await say("Plums");
+  const seal = await chooseSlowFile();
+  await composer.fill("The letter");
+  await userEvent.keyboard("{Enter}");
+  await pressAt("Plums", "e");
+  await userEvent.keyboard("!");
+  seal();
+  await expect.element(waiting("The letter"), eventually).toBeInTheDocument();
+  await expect.element(edited).toHaveValue("Plums!");
+  await userEvent.keyboard("{Escape}");
+  await expect.element(composer).toHaveValue("");
+});
+
+it("a message that has waited for its file leaves the focus where it has gone meanwhile", async () => {
+  await say("Plums");
+  const seal = await chooseSlowFile();
+  await composer.fill("The letter");
+  await userEvent.keyboard("{Enter}");
+  await pressAt("Plums", "");
+  seal();
+  await expect.element(waiting("The letter"), eventually).toBeInTheDocument();
+  await expect.element(message("Plums")).toHaveFocus();
+});
+
+it("who takes a file out goes on writing, and why one was refused goes with the next message", async () => {
+  (await chooseSlowFile())();
+  await page.getByRole("button", { name: "Do not send letter.txt" }).click();
+  await expect.element(composer).toHaveFocus();
+  const film = Object.defineProperty(new File([], "film.mp4"), "size", { value: 1e9 });
+  await choose(app, space, general, [film]);
+  await expect.element(page.getByRole("alert")).toBeVisible();
+  await say("Too large");
+  await expect.element(page.getByRole("alert")).not.toBeInTheDocument();
+});
+
+it("words that are added to a file say that they are only here, and can be taken away", async () => {
+  (await chooseSlowFile())();
+  await composer.click();
+  await userEvent.keyboard("{Enter}");
+  await expect.element(waiting("letter.txt"), eventually).toBeInTheDocument();
+  const head = space.core.head.get();
+  space.core.sentUpTo({ sentTo: head, storedTo: head });
+  space.core.outgoing.set(new Set());
+  await pressAt("letter.txt", "e");
+  await userEvent.keyboard("For Ben{Enter}");
+  await expect
+    .element(message("For Ben").getByText("only on this device", { exact: true }), eventually)
+    .toBeVisible();
+  await pressAt("For Ben", "e");
+  await edited.clear();
+  await userEvent.keyboard("{Enter}");
+  await expect.element(message("For Ben"), eventually).not.toBeInTheDocument();
+  await pressAt("letter.txt", "e");
+  await expect.element(edited).toHaveValue("");
+});
+
+it("a message that waits for its file is sent once, though its channel was left meanwhile", async () => {
+  const seal = await chooseSlowFile();
+  await composer.fill("The letter");
+  await userEvent.keyboard("{Enter}");
+  await show(undefined);
+  await show(general);
+  await composer.click();
+  await userEvent.keyboard("{Enter}");
+  seal();
+  await expect.element(composer, eventually).toHaveValue("");
+  await expect.poll(onDisk, eventually).toBe("");
+  await say("Plums");
+  expect(message("The letter").elements()).toHaveLength(1);
+});
+
+it("what is typed while a message waits for its file is the next message, without the words of that one", async () => {
+  const seal = await chooseSlowFile();
+  await composer.fill("The letter");
+  await userEvent.keyboard("{Enter}");
+  await expect.element(page.getByText(/as soon as its files are ready/), eventually).toBeVisible();
+  await userEvent.keyboard(" and more");
+  seal();
+  await expect.element(waiting("The letter"), eventually).toBeInTheDocument();
+  await expect.element(composer).toHaveValue("and more");
+  await expect.element(page.getByText(/as soon as its files are ready/)).not.toBeInTheDocument();
+});
+
+it.each(["r", "e"])(
+  "an edit that gives way to the key %s at another message can be had back",
+  async (key) => {
+    await say("Plums");
+    await say("Pears");
+    await pressAt("Plums", "e");
+    await userEvent.keyboard(" and quinces");
+    await pressAt("Pears", key);
+    await page.getByRole("button", { name: "Back to it" }).last().click();
+    await expect.element(edited).toHaveValue("Plums and quinces");
+  },
+);
+
+it("on a touch screen Enter breaks the line, and the button or Control with it sends", async () => {
+  const real = matchMedia.bind(globalThis);
+  vi.spyOn(globalThis, "matchMedia").mockImplementation((query) =>
+    real(query === "(pointer: coarse)" ? "all" : query),
+  );
+  await composer.click();
+  await userEvent.keyboard("Plums{Enter}Pears");
+  await expect.element(composer).toHaveValue("Plums\nPears");
+  await userEvent.keyboard("{Control>}{Enter}{/Control}");
+  await expect.element(waiting("Pears"), eventually).toBeInTheDocument();
+});
+
+it("the newest message stays in view above a field that is measured to grow, as in Safari", async () => {
+  vi.spyOn(CSS, "supports").mockReturnValue(false);
+  composer.element().style.setProperty("field-sizing", "fixed");
+  await say("Plums ".repeat(400).trim());
+  await userEvent.keyboard("a{Shift>}{Enter}{Enter}{Enter}{/Shift}");
+  const log = page.getByRole("log").element();
+  const belowPx = () => Math.round(log.scrollHeight - log.scrollTop - log.clientHeight);
+  await expect.poll(belowPx, eventually).toBe(0);
+  await userEvent.keyboard("b");
+  expect(belowPx()).toBe(0);
+});
+
+it("the list of names goes with the message that is sent past it", async () => {
+  await composer.click();
+  await userEvent.keyboard("Plums for @An");
+  await expect.element(page.getByRole("listbox")).toBeVisible();
+  await userEvent.keyboard("{Control>}{Enter}{/Control}");
+  await expect.element(waiting("Plums for"), eventually).toBeInTheDocument();
+  expect(page.getByRole("listbox").elements()).toEqual([]);
+});
+
+it("letters with thousands of marks stay within their message", async () => {
+  await say(`a${"\u0301".repeat(2_000)} tower`);
+  const words = document.querySelector(".message-text")!;
+  expect(getComputedStyle(words).overflow).toBe("clip");
+});
+
+it("what is typed after a click on a message or a reaction is the next message", async () => {
+  await say("Plums");
+  await message("Plums").getByText("Plums").click();
+  await userEvent.keyboard("see you");
+  expect(edited.query()).toBeNull();
+  await expect.element(composer).toHaveValue("see you");
+
+  await page
+    .getByRole("button", { name: /^React with/ })
+    .first()
+    .click();
+  await userEvent.keyboard(", all right");
+  await expect.element(composer).toHaveValue("see you, all right");
+  await expect.element(page.getByRole("list", { name: "Reactions" })).toBeVisible();
+
+  // Also where the click leads to another message.
+  await pressAt("Plums", "r");
+  await userEvent.keyboard("{Enter}");
+  await message("see you").getByRole("button", { name: /Plums/ }).click();
+  await expect.element(page.getByRole("article").first()).toHaveFocus();
+  await userEvent.keyboard("yes");
+  await expect.element(composer).toHaveValue("yes");
+
+  // Who goes on by keys has the commands.
+  await message("see you")
+    .getByText(/see you/)
+    .click();
+  await userEvent.keyboard("{ArrowUp}e");
+  await expect.element(edited).toHaveValue("Plums");
+});
+
+it("what is pasted at a message goes into the field, and so do the words for a chosen file", async () => {
+  await say("Plums");
+  await composer.fill("pears");
+  await userEvent.keyboard("{ControlOrMeta>}ax{/ControlOrMeta}");
+  await pressAt("Plums", "{ControlOrMeta>}v{/ControlOrMeta}");
+  expect(composer.element()).toHaveValue("pears");
+
+  (page.getByRole("button", { name: "Attach files" }).element() as HTMLElement).focus();
+  await page.getByLabelText("Files to send").upload(new File(["Dear Ben"], "letter.txt"));
+  expect(composer.element()).toHaveFocus();
+});
+
+it("keys in the list of emoji are its own", async () => {
+  await say("Plums");
+  await pressAt("Plums", "{Shift}");
+  await page.getByRole("button", { name: "Other reactions" }).click();
+  const search = page.getByRole("searchbox");
+  await search.click();
+  await userEvent.keyboard("ase{Home}{Shift>}V{/Shift}");
+  await expect.element(search).toHaveValue("Vase");
+});
+
+it("the focus stays at a message when what had it there is gone", async () => {
+  await say("Plums");
+  await pressAt("Plums", "{Shift}");
+  await page
+    .getByRole("button", { name: /^React with/ })
+    .first()
+    .click();
+  const reaction = page.getByRole("list", { name: "Reactions" }).getByRole("button");
+  await reaction.click();
+  await expect.element(reaction).not.toBeInTheDocument();
+  await expect.element(message("Plums")).toHaveFocus();
+
+  await page.getByRole("button", { name: "More actions" }).click();
+  await page.getByRole("menuitem", { name: "Delete" }).click();
+  await expect.element(message("Message deleted")).toHaveFocus();
+});
+
+it("a file on its way can be tried again now, or stopped with its message", async () => {
+  (await chooseSlowFile())();
+  await composer.click();
+  await userEvent.keyboard("{Enter}");
+  const again = page.getByRole("button", { name: "Try letter.txt again now" });
+  await expect.element(page.getByText(/when there is a connection/), eventually).toBeVisible();
+  // Who works offline has asked for that.
+  expect(again.elements()).toEqual([]);
+  await app.setOffline(false);
+  const connectNow = vi.spyOn(app, "connectNow");
+  await again.click();
+  expect(connectNow).toHaveBeenCalledOnce();
+  // When the button goes, the keys go on from its message.
+  await app.setOffline(true);
+  await expect.element(message("letter.txt"), eventually).toHaveFocus();
+  await page.getByRole("button", { name: "Stop sending, and delete the message" }).click();
+  await expect.element(message("Message deleted")).toBeVisible();
+});
+
+it("a name that was begun elsewhere in the text takes none of the words in between", async () => {
+  await composer.fill(" look at the plan");
+  await userEvent.keyboard("{Home}@An");
+  await expect.element(page.getByRole("option", { name: "Ana" })).toBeVisible();
+  await userEvent.keyboard("{End}");
+  await expect.element(page.getByRole("option")).not.toBeInTheDocument();
+  await userEvent.keyboard("{Enter}");
+  await expect.element(message("@An look at the plan"), eventually).toBeVisible();
+});
+
+it("the Enter that ends a word of an input method sends nothing, also as Safari tells of it", async () => {
+  await composer.fill("すもも");
+  const init = { key: "Enter", keyCode: 229, bubbles: true, cancelable: true };
+  const isLeftToField = composer.element().dispatchEvent(new KeyboardEvent("keydown", init));
+  expect(isLeftToField).toBe(true);
+});
+
+it("a picture that was copied from a page is pasted; of a table the words are", async () => {
+  const isTaken = (name: string, words?: string) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.items.add(new File(["bytes"], name));
+    clipboardData.setData("text/html", "<img src='https://example.org/bees.png'>");
+    if (words !== undefined) clipboardData.setData("text/plain", words);
+    const init = { clipboardData, bubbles: true, cancelable: true };
+    return !composer.element().dispatchEvent(new ClipboardEvent("paste", init));
+  };
+  expect([isTaken("table.bin", "Peas\t3"), isTaken("bees.bin")]).toEqual([false, true]);
+  await expect.element(page.getByText("bees.bin"), eventually).toBeVisible();
+});
+
+it("files that are pasted or dropped into an edit wait for the next message, and say so", async () => {
+  await say("Plums");
+  await pressAt("Plums", "e");
+  const [clipboardData, dataTransfer] = [new DataTransfer(), new DataTransfer()];
+  clipboardData.items.add(new File(["bytes"], "pasted.bin"));
+  dataTransfer.items.add(new File(["bytes"], "dropped.bin"));
+  await expect.element(edited).toHaveFocus();
+  edited.element().dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+  edited.element().dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+  await expect
+    .element(page.getByText(/^2 files wait for your next message/), eventually)
+    .toBeVisible();
+  await userEvent.keyboard("{Escape}");
+  await expect.element(page.getByText("pasted.bin")).toBeVisible();
+});
+
+it("a folder that has no size is not taken for an empty file", async () => {
+  const folder = new File([], "Holiday");
+  // As in Chromium, where its slices are read without complaint.
+  vi.spyOn(folder, "arrayBuffer").mockRejectedValue(new DOMException("", "NotFoundError"));
+  await choose(app, space, general, [folder, new File([], "empty.txt")]);
+  await expect.element(page.getByText(/^“Holiday” could not be read/), eventually).toBeVisible();
+  await expect.element(page.getByText("empty.txt")).toBeVisible();
+});
+
+it("a picture of any shape can be pressed and leaves room for words; a long name shows its end", async () => {
+  const pictureOf = (name: string, width: number, height: number) => {
+    const canvas = Object.assign(document.createElement("canvas"), { width, height });
+    const bytes = Uint8Array.from(atob(canvas.toDataURL().split(",")[1] ?? ""), (letter) =>
+      letter.charCodeAt(0),
+    );
+    return new File([bytes], name);
+  };
+  const report = new File(["bytes"], `${"report ".repeat(12)}.exe`);
+  const pictures = [pictureOf("tall", 20, 2_000), pictureOf("wide", 2_000, 10)];
+  await choose(app, space, general, [...pictures, report]);
+  await page.getByRole("button", { name: "Send", exact: true }).click();
+  const picture = (name: string) => page.getByRole("button", { name: `Picture ${name}` });
+  await expect.element(picture("tall"), eventually).toBeInTheDocument();
+  const heights = ["tall", "wide"].map((name) => picture(name).element() as HTMLElement);
+  const name = message("report").getByText(report.name).element();
+  expect(heights.map(({ offsetHeight }) => offsetHeight)).toEqual([280, 24]);
+  expect(name.scrollWidth).toBe(name.clientWidth);
+});
+
+it("who removes a file from this device keeps their place in the list", async () => {
+  (await chooseSlowFile())();
+  await page.getByRole("button", { name: "Send", exact: true }).click();
+  await expect.element(waiting("letter.txt"), eventually).toBeInTheDocument();
+  const freed = Promise.withResolvers<undefined>();
+  const free = vi.spyOn(await space.files(), "free").mockReturnValue(freed.promise);
+  await show(undefined, <StorageDialog onClose={() => {}} />);
+  const remove = page.getByRole("button", { name: "Remove letter.txt from this device" });
+  await remove.click();
+  await userEvent.keyboard("{Enter}");
+  freed.resolve(undefined);
+  await expect.element(page.getByText(/^Nothing was removed/)).toBeVisible();
+  await expect.element(remove).toHaveFocus();
+  expect(free).toHaveBeenCalledOnce();
+});
+
+it("a file that has to be fetched first is saved when it has come, wherever one is by then", async () => {
+  const files = await space.files();
+  const place = new Cell<FilePlace>({ kind: "away", transfer: undefined });
+  (await chooseSlowFile())();
+  vi.spyOn(files, "place").mockReturnValue(place);
+  const click = vi.spyOn(HTMLAnchorElement.prototype, "click").mockReturnValue();
+  await composer.click();
+  await userEvent.keyboard("{Enter}");
+  await page.getByRole("button", { name: "Save letter.txt" }).dblClick();
+  await show(undefined);
+  place.set({ kind: "here" });
+  await expect
+    .poll(() => click.mock.contexts, eventually)
+    .toMatchObject([{ download: "letter.txt" }]);
+});
+
+it("an edit that was begun in another tab has the words of its message", async () => {
+  await say("Plums");
+  const other = await space.openChannel(general);
+  const message = other.nameOf(other.messages.get()[0]?.key ?? "") ?? "";
+  other.close();
+  await expect.poll(onDisk, eventually).toBe("");
+  active.set(false);
+  await space.core.device.models.putDraft(
+    space.tag,
+    general,
+    encodeDraft({ text: "", edit: { message } }),
+  );
+  active.set(true);
+  await expect.element(edited).toHaveValue("Plums");
+});
+
+it("a pinned file is called by its name", async () => {
+  (await chooseSlowFile())();
+  await composer.click();
+  await userEvent.keyboard("{Enter}");
+  await expect.element(waiting("letter.txt"), eventually).toBeInTheDocument();
+  const other = await space.openChannel(general);
+  await other.pin(other.messages.get()[0]?.key ?? "", true);
+  other.close();
+  await page.getByRole("button", { name: "Pinned messages (1)" }).click();
+  await expect.element(page.getByRole("dialog").getByText("letter.txt"), eventually).toBeVisible();
+});

@@ -1,0 +1,394 @@
+/**
+ * Where a message is written, answered or edited. Enter sends, Shift+Enter breaks the line, the field grows with the
+ * text, and nothing typed is ever lost: the draft is kept with every keystroke and stays when sending is refused.
+ */
+import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
+import { ArrowUp, Check, Paperclip } from "lucide-react";
+import { draftPost } from "@skein/shared/chat/post.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { OpenChannel, PostResult } from "../../runtime/api/chat.ts";
+import { Cell } from "../../platform/observable.ts";
+import { firstEdit } from "../common/first-edit.ts";
+import { useApp, useSpace } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { IconButton } from "../../ui/button.tsx";
+import { useGrowing } from "../../ui/growing.ts";
+import { isComposing, isPlain, isSending } from "../../ui/keys.ts";
+import { bytesInWords, bytesOverInWords } from "../../model/text/list-words.ts";
+import { Failure } from "../../ui/failure.tsx";
+import { focusWhenFree } from "../../ui/focus-when-free.ts";
+import { later, Meanwhile } from "../../ui/later.tsx";
+import { useLate, useMaybeObservable, useObservable } from "../../ui/observable.ts";
+import { troubleWords } from "../../runtime/api/trouble-words.ts";
+import {
+  followChosen,
+  unreadableWords,
+  choose as chooseFiles,
+  chosenIn,
+  pastedFiles,
+} from "./choosing.ts";
+import { EmojiPanel } from "./emoji-panel.tsx";
+import { type Completion, completed, completionAt } from "../../model/chat/mentions.ts";
+import { MemberNames, nameId, pressInNames } from "./member-names.tsx";
+import { MentionContext } from "./message-words.tsx";
+import { saidNotes, spaceOfNotes, titlesOf, writtenNotes } from "../../runtime/api/note-links.ts";
+import { mayChange, useConversing } from "../common/writing.ts";
+import { useStrayKeys } from "./stray-keys.ts";
+import { WritingAbout } from "./writing-about.tsx";
+import "./composer.css";
+
+const ChosenList = later(async () => (await import("../files/chosen-list.tsx")).ChosenList);
+
+/** Channels in which a message waits for its files, which may take longer than its composer stays. */
+const waitingForFiles = new Cell<ReadonlySet<DocumentId>>(new Set());
+
+function setWaiting(channel: DocumentId, isWaiting: boolean): void {
+  const others = [...waitingForFiles.get()].filter((other) => other !== channel);
+  waitingForFiles.set(new Set(isWaiting ? [...others, channel] : others));
+}
+
+export interface ComposerProps {
+  readonly channel: OpenChannel;
+  readonly name: string;
+  /** Counts how often somebody wanted to answer or edit. */
+  readonly asked: number;
+  readonly onSent: () => void;
+}
+
+/** Whoever edits another message gets another one. */
+export function Composer({ channel, name, asked, onSent }: ComposerProps) {
+  const app = useApp();
+  const space = useSpace();
+  const { names } = useContext(MentionContext);
+  const listId = useId();
+  const { write } = useConversing();
+  const draft = useObservable(channel.draft);
+  const about = useObservable(channel.draftAbout);
+  const { edit: edited, answers: answered } = draft;
+  const isAbout = edited !== undefined || answered !== undefined;
+  const { notes } = spaceOfNotes(app, space);
+  const [before, setBefore] = useState<string>();
+  // An edit that another tab has begun is here before its message is.
+  if (before === undefined && edited && about) setBefore(writtenNotes(about.text, notes.get()));
+  const text = edited === undefined ? draft.text : (edited.text ?? before ?? "");
+  const [completion, setCompletion] = useState<Completion>();
+  const [chosen, setChosen] = useState(0);
+  const [problem, setProblem] = useState<string>();
+  const isWaiting = useObservable(waitingForFiles).has(channel.id);
+  const isBusy = useRef(false);
+  const field = useRef<HTMLTextAreaElement>(null);
+  const picker = useRef<HTMLInputElement>(null);
+  const chosenFiles = useObservable(chosenIn(channel.id));
+  // An edit changes words, not files.
+  const attached = edited === undefined ? chosenFiles : undefined;
+  const hasFiles = (useMaybeObservable(attached?.all)?.length ?? 0) > 0;
+  const isEmpty = text.trim() === "" && !(edited ? about?.files.length : hasFiles);
+  const take = (files: Iterable<File>) =>
+    attempt(chooseFiles(app, space, channel.id, files), "The file could not be read.");
+  const goOn = () => {
+    if (hasMouse()) field.current?.focus();
+  };
+
+  useEffect(() => {
+    const back = app.shown.then(() => followChosen(space, channel.id));
+    attempt(back, unreadableWords);
+  }, [app, space, channel]);
+
+  useStrayKeys(field);
+  useGrowing(field, text);
+  // Who answers or edits wants to write, also by touch.
+  useEffect(() => {
+    if (isAbout) focusEnd(field.current);
+  }, [isAbout, asked]);
+  // A mouse or keyboard is at hand: the caret waits in the composer. On touch a keyboard would jump up.
+  useEffect(() => {
+    if (hasMouse()) focusEnd(field.current);
+  }, [channel]);
+
+  const change = (next: string) => {
+    setProblem(undefined);
+    channel.changeDraft(edited ? { edit: { ...edited, text: next } } : { text: next });
+    if (next !== "") channel.typing();
+  };
+
+  const complete = (caret: number | undefined, value: string) => {
+    setCompletion(
+      caret === undefined
+        ? undefined
+        : completionAt(value, caret, names, () => titlesOf(notes.get())),
+    );
+    setChosen(0);
+  };
+
+  /** The caret goes behind the name as soon as that stands there. */
+  const caretAfter = useRef<number>(undefined);
+  useLayoutEffect(() => {
+    if (caretAfter.current === undefined) return;
+    field.current?.setSelectionRange(caretAfter.current, caretAfter.current);
+    caretAfter.current = undefined;
+  }, [text]);
+  const choose = (index: number) => {
+    const chosenName = completion?.names[index];
+    if (completion === undefined || chosenName === undefined) return;
+    const next = completed(text, completion, chosenName);
+    caretAfter.current = next.caret;
+    change(next.text);
+    setCompletion(undefined);
+    field.current?.focus();
+  };
+
+  const insert = (emoji: string) => {
+    const { selectionStart: from, selectionEnd: to } = field.current ?? {
+      ...{ selectionStart: text.length, selectionEnd: text.length },
+    };
+    caretAfter.current = from + emoji.length;
+    change(`${text.slice(0, from)}${emoji}${text.slice(to)}`);
+    focusWhenFree(() => field.current);
+  };
+
+  const leave = () => {
+    setProblem(undefined);
+    // After an edit goes on what was written before it.
+    if (edited === undefined) channel.changeDraft({ answers: undefined });
+    else if (channel.draft.get().edit?.message === edited.message) {
+      channel.changeDraft({ edit: undefined });
+    }
+    field.current?.focus();
+  };
+
+  const post = async (said: string) => {
+    // From then on the files go out: not for words that no message can have.
+    const drafted = said.trim() === "" ? undefined : draftPost(said, 0);
+    if (drafted?.kind === "refused") return drafted;
+    setWaiting(channel.id, true);
+    const files = await attached?.say().finally(() => setWaiting(channel.id, false));
+    // One of them could not be kept, which it says itself.
+    if (files === undefined) return undefined;
+    const result = await channel.post(said, answered, files);
+    if (result.kind === "posted") attached?.sent(files);
+    return result;
+  };
+
+  const send = () => {
+    if (isBusy.current || isEmpty) return;
+    if (edited === undefined && waitingForFiles.get().has(channel.id)) return;
+    if (edited !== undefined && text === before) return leave();
+    isBusy.current = true;
+    const focused = document.activeElement;
+    attached?.problem.set(undefined);
+    setCompletion(undefined);
+    const said = saidNotes(text, notes.get());
+    const saying = edited
+      ? channel.edit(edited.message, said)
+      : hasFiles
+        ? post(said)
+        : channel.post(said, answered);
+    saying
+      .then((result) => {
+        if (result === undefined) return;
+        if (result.kind === "posted" && edited !== undefined) return leave();
+        if (result.kind === "posted") {
+          // What was typed or begun meanwhile stays.
+          const now = channel.draft.get();
+          channel.changeDraft({
+            text: typedAfter(text, now.text),
+            answers: now.answers === answered ? undefined : now.answers,
+          });
+          setProblem(undefined);
+          onSent();
+          firstEdit(app);
+        } else {
+          setProblem(problemWords(result));
+        }
+      })
+      .catch((error: unknown) => {
+        const detail = error instanceof Error ? ` (${error.message})` : "";
+        setProblem(`It could not be saved; the text stays here.${detail}`);
+      })
+      .finally(() => {
+        isBusy.current = false;
+        // Not from wherever somebody has gone while it waited for its files.
+        if ([focused, document.body].includes(document.activeElement)) field.current?.focus();
+      });
+  };
+
+  /** False for what the field does itself. */
+  const press = (key: string): boolean => {
+    if (completion !== undefined) {
+      return pressInNames(key, {
+        ...{ count: completion.names.length, chosen, onMove: setChosen, onChoose: choose },
+        onClose: () => setCompletion(undefined),
+      });
+    }
+    if (key === "Escape" && isAbout) {
+      leave();
+      return true;
+    }
+    if (key !== "ArrowUp" || text !== "" || isAbout) return false;
+    const last = () => channel.messages.get().findLast(mayChange);
+    const editLast = (message = last()) => message && write("edit", message);
+    if (channel.hasNewer.get()) {
+      attempt(
+        channel.toNewest().then(() => editLast()),
+        "Your last message could not be read.",
+      );
+    } else if (last() === undefined) return false;
+    else editLast();
+    return true;
+  };
+
+  return (
+    <form
+      className="composer"
+      onSubmit={(event) => {
+        event.preventDefault();
+        send();
+      }}
+    >
+      {problem !== undefined && (
+        <p className="composer-problem" id="composer-problem" role="alert">
+          {problem}
+        </p>
+      )}
+      {isWaiting && <WaitingForFiles />}
+      {isAbout && (
+        <WritingAbout
+          channel={channel.id}
+          isEdit={edited !== undefined}
+          message={about}
+          onLeave={leave}
+        />
+      )}
+      {chosenFiles && (
+        <Failure what="What you chose">
+          <Meanwhile>
+            <ChosenList chosen={chosenFiles} isEditing={edited !== undefined} onRemoved={goOn} />
+          </Meanwhile>
+        </Failure>
+      )}
+      {completion !== undefined && (
+        <MemberNames
+          label={completion.of === "notes" ? "Notes" : "Members"}
+          id={listId}
+          names={completion.names}
+          chosen={chosen}
+          onChoose={choose}
+        />
+      )}
+      <div className="composer-box">
+        {edited === undefined && (
+          <>
+            <input
+              ref={picker}
+              type="file"
+              multiple
+              hidden
+              aria-label="Files to send"
+              onChange={({ target }) => {
+                take(target.files ?? []);
+                // The same file may be chosen again.
+                target.value = "";
+                // Enter is to send it, and not to ask for another.
+                goOn();
+              }}
+            />
+            <IconButton label="Attach files" onPress={() => picker.current?.click()}>
+              <Paperclip aria-hidden />
+            </IconButton>
+          </>
+        )}
+        <textarea
+          ref={field}
+          className="composer-field"
+          rows={1}
+          dir="auto"
+          aria-label={edited === undefined ? `Message to ${name}` : "Edited message"}
+          aria-autocomplete="list"
+          {...(completion !== undefined && {
+            "aria-controls": listId,
+            "aria-activedescendant": nameId(listId, chosen),
+          })}
+          placeholder={`Message ${space.within === undefined ? "#" : ""}${name}`}
+          value={text}
+          aria-invalid={problem !== undefined}
+          {...(problem !== undefined && { "aria-describedby": "composer-problem" })}
+          onChange={({ target }) => {
+            change(target.value);
+            complete(target.selectionStart, target.value);
+          }}
+          onSelect={({ currentTarget: { selectionStart } }) =>
+            setCompletion((open) => (open?.to === selectionStart ? open : undefined))
+          }
+          onBlur={() => setCompletion(undefined)}
+          onPaste={(event) => {
+            const files = pastedFiles(event.clipboardData);
+            if (!files) return;
+            event.preventDefault();
+            take(files);
+          }}
+          onKeyDown={(event) => {
+            if (isComposing(event.nativeEvent)) return;
+            if (isPlain(event.nativeEvent) && press(event.key)) event.preventDefault();
+            else if (isSending(event.nativeEvent)) {
+              event.preventDefault();
+              send();
+            }
+          }}
+        />
+        <div className="composer-emoji">
+          <EmojiPanel label="Emoji" onPick={insert} />
+        </div>
+        <BareButton
+          type="submit"
+          className="composer-send"
+          aria-label={edited === undefined ? "Send" : "Save"}
+          isDisabled={isEmpty}
+          // The focus stays in the field, and the keyboard of a phone open.
+          onMouseDown={(event) => event.preventDefault()}
+        >
+          {edited === undefined ? <ArrowUp aria-hidden /> : <Check aria-hidden />}
+        </BareButton>
+      </div>
+    </form>
+  );
+}
+
+/** What stays in the field once `sent` has gone out. All of it where those words were changed meanwhile. */
+function typedAfter(sent: string, now: string): string {
+  const rest = now.slice(sent.length);
+  const isWordChanged = /\p{L}$/u.test(sent) && /^\p{L}/u.test(rest);
+  return now.startsWith(sent) && !isWordChanged ? rest.trimStart() : now;
+}
+
+/** Mostly they are ready, and it would only flash. */
+function WaitingForFiles() {
+  return (
+    <output className="composer-about">
+      {useLate() && "This message goes out as soon as its files are ready."}
+    </output>
+  );
+}
+
+function problemWords(result: Exclude<PostResult, { kind: "posted" }>): string {
+  if (result.kind === "failed") {
+    const { title, advice } = troubleWords(result.trouble, undefined);
+    return `${title}. ${advice}`;
+  }
+  switch (result.reason) {
+    case "empty":
+      return "There is nothing to send.";
+    case "too long":
+      return `This is ${bytesOverInWords(result.bytes, result.bytesMax)}; a message holds ${bytesInWords(result.bytesMax)}. Send it in parts, or put it into a note.`;
+    case "not text":
+      return "This contains characters that are not text. Remove them and try again.";
+  }
+}
+
+const hasMouse = (): boolean => matchMedia("(pointer: fine)").matches;
+
+/** A field that is filled before it has the focus has its caret at the beginning. */
+function focusEnd(field: HTMLTextAreaElement | null): void {
+  field?.focus({ preventScroll: true });
+  field?.setSelectionRange(field.value.length, field.value.length);
+}

@@ -1,0 +1,82 @@
+/**
+ * All emoji, by search and by group: frimousse, with Emojibase's data from the relay that the app itself
+ * comes from (vite.config.ts puts it there). Loaded when somebody opens it.
+ */
+import { EmojiPicker, type SkinTone } from "frimousse";
+import { useApp } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { useObservable } from "../../ui/observable.ts";
+import "./emoji-picker.css";
+
+/** The person's choice, on all their devices. */
+const toneSetting = "emoji-tone";
+const tones: readonly (readonly [SkinTone, hand: string, words: string])[] = [
+  ["none", "✋", "No skin tone"],
+  ["light", "✋🏻", "Light"],
+  ["medium-light", "✋🏼", "Medium light"],
+  ["medium", "✋🏽", "Medium"],
+  ["medium-dark", "✋🏾", "Medium dark"],
+  ["dark", "✋🏿", "Dark"],
+];
+
+export function Picker({ onPick }: { readonly onPick: (emoji: string) => void }) {
+  const app = useApp();
+  const kept = useObservable(app.setting(toneSetting));
+  const [tone] = tones.find(([each]) => each === kept) ?? ["none"];
+  return (
+    <EmojiPicker.Root
+      className="emoji-picker"
+      columns={8}
+      skinTone={tone}
+      emojibaseUrl="/emoji"
+      onEmojiSelect={({ emoji }) => onPick(emoji)}
+    >
+      {/* It opens because somebody wants to choose. */}
+      {/* oxlint-disable-next-line jsx-a11y/no-autofocus */}
+      <EmojiPicker.Search className="emoji-search" aria-label="Find an emoji" autoFocus />
+      <EmojiPicker.Viewport className="emoji-viewport">
+        <EmojiPicker.Loading className="emoji-note">Loading …</EmojiPicker.Loading>
+        <EmojiPicker.Empty className="emoji-note">No emoji is called that.</EmojiPicker.Empty>
+        <EmojiPicker.List
+          components={{
+            CategoryHeader: ({ category, ...props }) => (
+              <div {...props} className="emoji-group">
+                {category.label}
+              </div>
+            ),
+            Row: ({ children, "aria-rowindex": row, ...props }) => (
+              <div {...props} aria-rowindex={fromOne(row)} className="emoji-row">
+                {children}
+              </div>
+            ),
+            Emoji: ({ emoji, "aria-colindex": column, ...props }) => {
+              const cell = { ...props, "aria-colindex": fromOne(column) };
+              return (
+                <button {...cell} type="button" className="emoji">
+                  {emoji.emoji}
+                </button>
+              );
+            },
+          }}
+        />
+      </EmojiPicker.Viewport>
+      <fieldset className="emoji-tones" aria-label="Skin tone">
+        {tones.map(([each, hand, words]) => (
+          <button
+            key={each}
+            type="button"
+            className="emoji"
+            aria-label={words}
+            aria-pressed={each === tone}
+            onClick={() => attempt(app.setSetting(toneSetting, each), "That could not be kept.")}
+          >
+            {hand}
+          </button>
+        ))}
+      </fieldset>
+    </EmojiPicker.Root>
+  );
+}
+
+/** ARIA counts rows and columns from 1, frimousse 0.4 from 0. */
+const fromOne = (index = 0): number => index + 1;

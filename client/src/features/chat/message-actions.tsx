@@ -1,0 +1,152 @@
+/**
+ * What can be done with a message: react, answer, and behind the dots all the rest. It stands beside the
+ * message that the pointer or the focus is on, so that a finger finds it by a tap.
+ */
+import { useMemo } from "react";
+import {
+  Copy,
+  Ellipsis,
+  Info,
+  MessageSquareDot,
+  MessagesSquare,
+  Pencil,
+  Pin,
+  PinOff,
+  Reply,
+  Trash2,
+} from "lucide-react";
+import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
+import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
+import { useApp, useWays } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { IconButton } from "../../ui/button.tsx";
+import { useMayWrite } from "../common/may-write.ts";
+import { useObservable } from "../../ui/observable.ts";
+import { Menu, type MenuEntry } from "../../ui/menu.tsx";
+import { Toolbar } from "../../ui/toolbar.tsx";
+import { EmojiPanel } from "./emoji-panel.tsx";
+import { emojiSetting, frequentEmoji, rememberEmoji } from "./frequent-emoji.ts";
+import {
+  markUnread,
+  mayChange,
+  removeMessage,
+  showThread,
+  useConversing,
+} from "../common/writing.ts";
+import "./message-actions.css";
+
+export interface MessageActionsProps {
+  readonly channel: OpenChannel;
+  readonly message: Message;
+  /** Something of it is open and keeps it there. */
+  readonly onOpenChange: (isOpen: boolean) => void;
+}
+
+export function MessageActions({ channel, message, onOpenChange }: MessageActionsProps) {
+  const app = useApp();
+  const { setSide } = useWays();
+  const { write } = useConversing();
+  const mayWrite = useMayWrite();
+  const frequent = frequentEmoji(useObservable(useMemo(() => emojiSetting(app), [app])));
+  const react = (emoji: string) => {
+    const isGiven = message.reactions.some(
+      (each) => bareEmoji(each.emoji) === bareEmoji(emoji) && each.isMine,
+    );
+    attempt(channel.react(message.key, emoji, !isGiven), "The reaction could not be saved.");
+    attempt(rememberEmoji(app, emoji), "The emoji could not be remembered.");
+  };
+  const mine: MenuEntry[] = [
+    {
+      id: "edit",
+      label: "Edit",
+      icon: <Pencil aria-hidden />,
+      onAction: () => write("edit", message),
+    },
+    {
+      id: "delete",
+      label: "Delete",
+      icon: <Trash2 aria-hidden />,
+      isDangerous: true,
+      onAction: () => removeMessage(channel, message),
+    },
+  ];
+  const others: MenuEntry[] = [
+    {
+      id: "unread",
+      label: "Mark unread",
+      icon: <MessageSquareDot aria-hidden />,
+      onAction: () => markUnread(channel, message),
+    },
+  ];
+  const pin: MenuEntry = {
+    id: "pin",
+    label: message.isPinned ? "Unpin" : "Pin",
+    icon: message.isPinned ? <PinOff aria-hidden /> : <Pin aria-hidden />,
+    onAction: () =>
+      attempt(channel.pin(message.key, !message.isPinned), "The pin could not be saved."),
+  };
+  const anybodys: MenuEntry[] = [
+    ...(mayWrite ? [pin] : []),
+    ...(message.text === ""
+      ? []
+      : [
+          {
+            id: "copy",
+            label: "Copy text",
+            icon: <Copy aria-hidden />,
+            onAction: () =>
+              attempt(navigator.clipboard.writeText(message.text), "The text could not be copied."),
+          },
+        ]),
+    ...(message.answers === undefined && message.answered === 0
+      ? []
+      : [
+          {
+            id: "thread",
+            label: "Show the thread",
+            icon: <MessagesSquare aria-hidden />,
+            onAction: () => showThread(channel, message.key, setSide),
+          },
+        ]),
+    {
+      id: "info",
+      label: "Message info",
+      icon: <Info aria-hidden />,
+      onAction: () => setSide({ kind: "message", message: message.key }),
+    },
+  ];
+  return (
+    <Toolbar className="message-actions" label="Message actions">
+      {mayWrite &&
+        frequent.map((emoji) => (
+          <BareButton
+            key={emoji}
+            className="icon-button message-emoji"
+            aria-label={`React with ${emoji}`}
+            onPress={() => react(emoji)}
+          >
+            {emoji}
+          </BareButton>
+        ))}
+      {mayWrite && (
+        <>
+          <EmojiPanel label="Other reactions" onPick={react} onOpenChange={onOpenChange} />
+          <IconButton label="Answer" keys="R" onPress={() => write("answer", message)}>
+            <Reply aria-hidden />
+          </IconButton>
+        </>
+      )}
+      <Menu
+        label="More actions"
+        placement="bottom end"
+        onOpenChange={onOpenChange}
+        groups={[anybodys, !message.isMine ? others : mayWrite && mayChange(message) ? mine : []]}
+      >
+        <IconButton label="More actions">
+          <Ellipsis aria-hidden />
+        </IconButton>
+      </Menu>
+    </Toolbar>
+  );
+}

@@ -1,0 +1,241 @@
+/** Who has read a message, who has got it, who is still without it; with checkpoints and devices. */
+import { useEffect, useMemo } from "react";
+import { X } from "lucide-react";
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import type { Message, MessageInfo, OpenChannel } from "../../runtime/api/chat.ts";
+import { storageCaution } from "../../runtime/api/trouble-words.ts";
+import { useApp, useSpace, useWays } from "../common/app-context.ts";
+import { Avatar } from "../../ui/avatar.tsx";
+import { IconButton } from "../../ui/button.tsx";
+import { counted, namesInWords } from "../../model/text/list-words.ts";
+import { useMembers } from "../common/members.ts";
+import { toldApart } from "../../runtime/members/safety.ts";
+import { useNow, useObservable } from "../../ui/observable.ts";
+import { Shape } from "../../ui/shape.tsx";
+import { byWords, momentWords, untilWords } from "../../ui/time-words.ts";
+import { wordsOrFiles } from "./message-quote.tsx";
+import { withoutNoteLinks } from "../../runtime/api/note-links.ts";
+import { openChannels } from "../common/open-channels.ts";
+import { tickOf } from "../common/tick.ts";
+import "./message-info.css";
+
+export function MessageInfoPanel({ message }: { readonly message: string }) {
+  const { setSide } = useWays();
+  const channels = useObservable(openChannels);
+  const channel = channels.find((open) => open.messages.get().some(({ key }) => key === message));
+  useEffect(() => {
+    if (channel === undefined) setSide(undefined);
+  }, [channel, setSide]);
+  return (
+    <>
+      <div className="panel-head">
+        <h2 className="panel-title">Message info</h2>
+        <IconButton label="Close message info" onPress={() => setSide(undefined)}>
+          <X aria-hidden />
+        </IconButton>
+      </div>
+      <div className="panel-body">{channel && <Details channel={channel} message={message} />}</div>
+    </>
+  );
+}
+
+const groups = [
+  { level: "read", title: "Read", shape: "read" },
+  { level: "delivered", title: "Delivered", shape: "double tick" },
+  { level: "waiting", title: "Waiting", shape: "clock" },
+] as const;
+
+function Details({
+  channel,
+  message,
+}: {
+  readonly channel: OpenChannel;
+  readonly message: string;
+}) {
+  const messages = useObservable(channel.messages);
+  const info = useObservable(useMemo(() => channel.info(message), [channel, message]));
+  const nowMs = useNow(30_000);
+  const shown = messages.find(({ key }) => key === message);
+  return (
+    <>
+      {shown !== undefined && (
+        <blockquote className="info-quote" dir="auto">
+          {shown.isDeleted ? "Message deleted" : withoutNoteLinks(wordsOrFiles(shown))}
+          <footer className="info-when">
+            {momentWords(shown.atMs, nowMs)}
+            {shown.expiresMs !== undefined && `. Disappears in ${timeLeft(shown.expiresMs, nowMs)}`}
+          </footer>
+        </blockquote>
+      )}
+      {shown?.isMine === true && <Level channel={channel} message={message} info={info} />}
+      {shown?.isMine === true && <Members info={info} />}
+      {shown !== undefined && <Changes message={shown} />}
+      {shown?.isMine === false && (
+        <p className="panel-quiet">Only who wrote a message sees who has got and read it.</p>
+      )}
+      {shown === undefined && <p className="panel-quiet">Choose a message in an open channel.</p>}
+    </>
+  );
+}
+
+function Members({ info }: { readonly info: MessageInfo }) {
+  const nowMs = useNow(30_000);
+  const names = new Map(useMembers().map((member) => [member.id, toldApart(member)]));
+  return (
+    <>
+      {groups.map(({ level, title, shape }) => {
+        const members = info.members.filter((member) => member.level === level);
+        if (members.length === 0) return null;
+        return (
+          <section key={level} className="panel-section" aria-label={title}>
+            <h3 className="panel-heading info-heading">
+              <Shape of={shape} />
+              {title} ({members.length})
+            </h3>
+            <ul className="sync-list">
+              {members.map((member) => (
+                <li key={member.member} className="sync-line">
+                  <Avatar id={member.member} name={member.name} size={24} />
+                  <span className="sync-words">
+                    <bdi className="sync-label">{names.get(member.member) ?? member.name}</bdi>
+                    <span className="sync-aside">
+                      {memberWords(member, names.has(member.member), nowMs)}
+                    </span>
+                    {member.devices.length > 1 &&
+                      member.devices.map((device, at) => (
+                        <span key={device.replica} className="sync-aside">
+                          Device {at + 1}: {deviceWords(device, nowMs)}
+                        </span>
+                      ))}
+                  </span>
+                </li>
+              ))}
+            </ul>
+          </section>
+        );
+      })}
+      <Unseen />
+      {info.members.length === 0 && (
+        <p className="panel-quiet">
+          Nobody else was here when it was written, or they have gone before it reached them.
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Otherwise it would look as if nobody ever read anything. */
+function Unseen() {
+  const shares = useObservable(useSpace().sharesReads);
+  if (shares) return null;
+  return (
+    <p className="panel-quiet">
+      You do not tell others here what you have read, so you do not see what they have. You can
+      change that in the settings.
+    </p>
+  );
+}
+
+/** Of a text that is edited all day the newest are enough. */
+const versionsMax = 50;
+const reactionsMax = 200;
+
+/** Who reacted, and what it said before. */
+function Changes({ message }: { readonly message: Message }) {
+  const nowMs = useNow(30_000);
+  return (
+    <>
+      {message.reactions.length > 0 && (
+        <section className="panel-section" aria-label="Reactions">
+          <h3 className="panel-heading info-heading">Reactions</h3>
+          <ul className="sync-list">
+            {message.reactions.slice(0, reactionsMax).map(({ emoji, names }) => (
+              <li key={emoji} className="sync-line">
+                <span>{emoji}</span>
+                <bdi className="sync-words">{namesInWords(names, Infinity)}</bdi>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      {message.earlier.length > 0 && (
+        <section className="panel-section" aria-label="Earlier versions">
+          <h3 className="panel-heading info-heading">Earlier versions</h3>
+          {message.earlier
+            .toReversed()
+            .slice(0, versionsMax)
+            .map(({ text, timeMs }, at) => (
+              // They are only added to, and at the end.
+              <blockquote key={message.earlier.length - at} className="info-quote" dir="auto">
+                {withoutNoteLinks(text)}
+                <footer className="info-when">{momentWords(timeMs, nowMs)}</footer>
+              </blockquote>
+            ))}
+        </section>
+      )}
+    </>
+  );
+}
+
+function Level({
+  channel,
+  message,
+  info,
+}: {
+  readonly channel: OpenChannel;
+  readonly message: string;
+  readonly info: MessageInfo;
+}) {
+  const nowMs = useNow(30_000);
+  const receipt = useObservable(useMemo(() => channel.receipt(message), [channel, message]));
+  const { glyph, sentence } = tickOf(receipt);
+  const storage = useObservable(useApp().storage);
+  const isOnlyHere = glyph === "clock" || receipt.waitsFor !== undefined;
+  const caution = isOnlyHere ? storageCaution(storage) : undefined;
+  const mine = info.myOtherDevices.filter(({ level }) => level !== "waiting").length;
+  return (
+    <p className="sync-line">
+      <Shape of={glyph} />
+      <span className="sync-words">
+        {sentence}
+        {caution !== undefined && <span className="sync-aside">{caution}</span>}
+        {info.sentByMs !== undefined && receipt.level !== "failed" && (
+          <span className="sync-aside">Safe {byWords(info.sentByMs, nowMs)}</span>
+        )}
+        {info.myOtherDevices.length > 0 && (
+          <span className="sync-aside">
+            On {mine} of {counted(info.myOtherDevices.length, "other device")} of mine
+          </span>
+        )}
+      </span>
+    </p>
+  );
+}
+
+const timeLeft = (untilMs: number, nowMs: number): string =>
+  untilMs < nowMs + 2 * dayMs
+    ? untilWords(untilMs, nowMs)
+    : counted(Math.round((untilMs - nowMs) / dayMs), "day");
+
+function memberWords(
+  member: MessageInfo["members"][number],
+  isHere: boolean,
+  nowMs: number,
+): string {
+  const when = member.byMs === undefined ? "" : byWords(member.byMs, nowMs);
+  // Others' marks would stay away for ever, and nobody should wait for them.
+  const isSilent = member.level === "delivered" && !member.sharesReads;
+  const silent = isSilent ? "does not tell what they read" : "";
+  const words = [when, isHere ? silent : "no longer a member"]
+    .filter((part) => part !== "")
+    .join(", ");
+  return words || (member.level === "waiting" ? "not on a device yet" : "");
+}
+
+type OnDevice = MessageInfo["members"][number]["devices"][number];
+
+function deviceWords({ level, byMs }: OnDevice, nowMs: number): string {
+  if (level === "waiting") return "not there yet";
+  const when = byMs === undefined ? "" : ` ${byWords(byMs, nowMs)}`;
+  return `${level === "read" ? "read" : "there"}${when}`;
+}

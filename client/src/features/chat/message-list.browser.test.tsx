@@ -1,0 +1,630 @@
+/** The list of messages in a real browser: where it stands, what counts as read, how one moves in it. */
+import { createRoot, type Root } from "react-dom/client";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { userEvent } from "vitest/browser";
+import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import type { App } from "../../runtime/api/app.ts";
+import type { ChannelRow, Message, OpenChannel, Receipt } from "../../runtime/api/chat.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { Cell } from "../../platform/observable.ts";
+import { type Side, SpaceContext, type Ways, WaysContext } from "../common/app-context.ts";
+import { attention } from "../../ui/attention.ts";
+import "../../ui/theme.css";
+import "../../ui/base.css";
+import { MessageList, type Sought } from "./message-list.tsx";
+import { ConversingContext } from "../common/writing.ts";
+
+const startMs = new Date(2026, 10, 18, 8, 0).getTime();
+
+function message(number: number, isMine = false): Message {
+  const author = isMine ? "mira" : "ana";
+  return {
+    key: `r:${number}:0`,
+    author: author as MemberId,
+    authorName: author,
+    isMine,
+    // Of different heights, as people write.
+    text: `message ${number}${"\nand a line".repeat((number * 7) % 5)}`,
+    atMs: startMs + number * 10_000,
+    pending: false,
+    isDeleted: false,
+    earlier: [],
+    reactions: [],
+    answers: undefined,
+    answered: 0,
+    isPinned: false,
+    files: [],
+    expiresMs: undefined,
+  };
+}
+
+const sent: Receipt = {
+  level: "sent",
+  delivered: 0,
+  read: 0,
+  of: 1,
+  sharing: 0,
+  reason: undefined,
+};
+
+/** A channel of `count` messages of which the newest fifty are loaded, and never many more than 100. */
+class FakeChannel implements OpenChannel {
+  readonly id = "00" as DocumentId;
+  readonly messages = new Cell<readonly Message[]>([]);
+  readonly hasOlder = new Cell(false);
+  readonly hasNewer = new Cell(false);
+  readonly olderComing = new Cell(false);
+  readonly read: string[] = [];
+  readonly #all: Message[];
+  #last = Promise.resolve();
+  readonly firstUnread: Cell<string | undefined>;
+
+  constructor(count: number, firstUnread?: number) {
+    this.#all = Array.from({ length: count }, (_, number) => message(number, number % 3 === 0));
+    this.show(count - 50, count);
+    this.firstUnread = new Cell(firstUnread === undefined ? undefined : `r:${firstUnread}:0`);
+  }
+
+  show(from: number, to: number): void {
+    const begin = Math.max(0, from);
+    this.hasOlder.set(begin > 0);
+    this.hasNewer.set(to < this.#all.length);
+    this.messages.set(this.#all.slice(begin, to));
+  }
+
+  loadOlder(): Promise<void> {
+    return this.#inTurn(async () => {
+      const [from, to] = this.#ends;
+      const end = Math.min(to, from + 100);
+      this.show(from, end);
+      await frames(1);
+      this.show(from - 50, end);
+    });
+  }
+
+  loadNewer(): Promise<void> {
+    return this.#inTurn(async () => {
+      const [from, to] = this.#ends;
+      const begin = Math.max(from, to - 100);
+      this.show(begin, to);
+      await frames(1);
+      this.show(begin, to + 50);
+    });
+  }
+
+  toNewest(): Promise<void> {
+    return this.#inTurn(async () => this.show(this.#all.length - 50, this.#all.length));
+  }
+
+  /** As `ChannelPages`: a page that is being read does not take the place of what was asked for since. */
+  #inTurn(move: () => Promise<void>): Promise<void> {
+    return (this.#last = this.#last.then(move));
+  }
+
+  arrive(isMine = false): string {
+    const next = message(this.#all.length + 1_000, isMine);
+    const [from, to] = this.#ends;
+    this.#all.push(next);
+    this.show(from, to + 1);
+    return next.key;
+  }
+
+  /** Somebody wrote them while they were cut off. */
+  arriveLate(before: string, count: number): void {
+    const [from, to] = this.#ends;
+    const late = Array.from({ length: count }, (_, at) => message(this.#all.length + at + 5_000));
+    const at = this.#all.findIndex(({ key }) => key === before);
+    this.#all.splice(at, 0, ...late.map((each) => ({ ...each, atMs: this.#all[at]!.atMs })));
+    this.show(from, to + count);
+  }
+
+  /** A hundred arrive, of which the channel keeps one. */
+  overflow(): void {
+    const [from, to] = this.#ends;
+    for (let count = 0; count < 100; count++) this.#all.push(message(this.#all.length + 1_000));
+    this.show(from, to + 1);
+  }
+
+  get #ends(): readonly [number, number] {
+    const shown = this.messages.get();
+    const from = this.#all.findIndex(({ key }) => key === shown[0]?.key);
+    return [from, from + shown.length];
+  }
+
+  readonly pinned = new Cell([]);
+  post = () => Promise.reject(new Error("not here"));
+  edit = () => Promise.reject(new Error("not here"));
+  remove = () => () => false;
+  react = () => Promise.resolve();
+  pin = () => Promise.resolve();
+  markAllRead = () => Promise.resolve();
+  markUnread = () => Promise.resolve();
+  reach = (key: string) => Promise.resolve(key);
+  reachDay = () => Promise.resolve(undefined);
+  receipt = () => new Cell(sent);
+  info = () => new Cell({ members: [], myOtherDevices: [], sentByMs: undefined });
+  markRead = (key: string) => void this.read.push(key);
+  nameOf = () => undefined;
+  typing = () => {};
+  readonly draft = new Cell({ text: "" });
+  readonly draftAbout = new Cell(undefined);
+  changeDraft = () => {};
+  close = () => {};
+}
+
+let root: Root | undefined;
+let sides: (Side | undefined)[] = [];
+let sought: string[] = [];
+let channels: Partial<ChannelRow>[] = [];
+
+function show(channel: OpenChannel): HTMLElement {
+  const frame = document.body.appendChild(document.createElement("div"));
+  frame.style.cssText = "display:flex;flex-direction:column;height:500px;width:600px";
+  root = createRoot(frame);
+  draw(channel);
+  return frame;
+}
+
+function draw(channel: OpenChannel, wanted?: Sought): void {
+  const ways: Ways = {
+    app: { setting: () => new Cell(undefined) } as unknown as App,
+    go: () => {},
+    show: () => {},
+    side: undefined,
+    setSide: (side) => void sides.push(side),
+  };
+  const space = {
+    channels: new Cell(channels),
+    members: new Cell([]),
+    news: new Cell([]),
+    myRole: new Cell("owner"),
+  } as unknown as Space;
+  root?.render(
+    <WaysContext value={ways}>
+      <SpaceContext value={space}>
+        <ConversingContext
+          value={{ write: () => {}, seek: (message) => void sought.push(message) }}
+        >
+          <MessageList channel={channel} name="general" sent={0} sought={wanted} />
+        </ConversingContext>
+      </SpaceContext>
+    </WaysContext>,
+  );
+}
+
+const log = () => document.querySelector<HTMLElement>("[role=log]")!;
+const rows = () => [...document.querySelectorAll<HTMLElement>("[data-message]")];
+const row = (key: string) => rows().find(({ dataset }) => dataset["message"] === key);
+const below = () => log().scrollHeight - log().scrollTop - log().clientHeight;
+const frames = async (count = 4) => {
+  for (let frame = 0; frame < count; frame++) await new Promise(requestAnimationFrame);
+};
+
+/** Until the list has measured what it shows. */
+async function still(): Promise<void> {
+  await expect.poll(() => rows().length).toBeGreaterThan(3);
+  await frames(8);
+}
+
+beforeEach(() => {
+  sides = [];
+  sought = [];
+  channels = [];
+  attention.set(false);
+});
+
+afterEach(() => {
+  root?.unmount();
+  document.body.replaceChildren();
+});
+
+describe("the list stands", () => {
+  it("at the newest message when nothing is unread, and draws only what is near", async () => {
+    show(new FakeChannel(1_000));
+    await still();
+    expect(below()).toBeLessThanOrEqual(2);
+    expect(rows().length).toBeLessThan(40);
+    expect(rows().at(-1)?.textContent).toContain("message 999");
+  });
+
+  it("at the first unread message, with a line above it", async () => {
+    show(new FakeChannel(200, 160));
+    await still();
+    await expect.poll(() => row("r:160:0")).toBeDefined();
+    const top = row("r:160:0")!.getBoundingClientRect().top - log().getBoundingClientRect().top;
+    expect(top).toBeGreaterThanOrEqual(0);
+    expect(top).toBeLessThan(250);
+    expect(document.querySelector(".log-unread")?.textContent).toBe("New");
+  });
+
+  it("there also where the last one that was read is higher than the list", async () => {
+    const channel = new FakeChannel(200, 160);
+    const long = (each: Message) => ({ ...each, text: "long\n".repeat(60) });
+    channel.messages.set(
+      channel.messages.get().map((each) => (each.key === "r:159:0" ? long(each) : each)),
+    );
+    show(channel);
+    await expect.poll(() => row("r:160:0")).toBeDefined();
+    await frames(8);
+    const top = row("r:160:0")!.getBoundingClientRect().top - log().getBoundingClientRect().top;
+    expect(top).toBeGreaterThanOrEqual(0);
+    expect(top).toBeLessThan(250);
+  });
+
+  it("still at the first new message for who did not look while more and more came", async () => {
+    const channel = new FakeChannel(200);
+    show(channel);
+    await still();
+    const first = channel.arrive();
+    channel.firstUnread.set(first);
+    for (let count = 0; count < 20; count++) {
+      channel.arrive();
+      await frames(1);
+    }
+    await frames(8);
+    const listTop = log().getBoundingClientRect().top;
+    const top = () => row(first)!.getBoundingClientRect().top - listTop;
+    expect(top()).toBeGreaterThanOrEqual(0);
+    expect(top()).toBeLessThan(100);
+  });
+
+  it("where a button leads back to the first unread message, until somebody was there", async () => {
+    attention.set(true);
+    const channel = new FakeChannel(200);
+    show(channel);
+    await still();
+    channel.firstUnread.set("r:20:0");
+    const button = () =>
+      [...document.querySelectorAll("button")].find((each) => each.textContent === "First unread");
+    await expect.poll(button).toBeDefined();
+    const newest = row("r:199:0")!.getBoundingClientRect();
+    expect(button()!.getBoundingClientRect().bottom).toBeLessThan(newest.top);
+    button()!.click();
+    expect(sought).toEqual(["r:20:0"]);
+    channel.show(0, 100);
+    draw(channel, { message: "r:20:0" });
+    await expect.poll(button).toBeUndefined();
+  });
+
+  it("at a message that somebody is led to, and from there at the newest again", async () => {
+    const channel = new FakeChannel(2_000);
+    show(channel);
+    await still();
+    channel.show(650, 750);
+    draw(channel, { message: "r:700:0" });
+    const focused = () => (document.activeElement as HTMLElement).dataset["message"];
+    await expect.poll(focused).toBe("r:700:0");
+    const { top, bottom } = row("r:700:0")!.getBoundingClientRect();
+    const frame = log().getBoundingClientRect();
+    expect(top).toBeGreaterThanOrEqual(frame.top);
+    expect(bottom).toBeLessThanOrEqual(frame.bottom);
+    await userEvent.click(document.querySelector(".log-jump button")!);
+    await expect.poll(() => rows().at(-1)?.textContent).toContain("message 1999");
+    await expect.poll(below).toBeLessThanOrEqual(2);
+  });
+
+  it.each([
+    ["older messages come in above", -900],
+    ["newer ones come in below", 900],
+  ])("where it is while %s, and what is far away goes", async (_, step) => {
+    const channel = new FakeChannel(2_000);
+    if (step > 0) channel.show(1_000, 1_100);
+    show(channel);
+    await still();
+    if (step > 0) log().scrollTop = 2_000;
+    const begun = channel.messages.get()[0]?.key;
+    for (let turn = 0; turn < 12; turn++) {
+      log().scrollTop += step;
+      await frames(2);
+      const listTop = log().getBoundingClientRect().top;
+      const watched = rows().find((at) => at.getBoundingClientRect().top > listTop + 120);
+      const before = watched?.getBoundingClientRect().top ?? Number.NaN;
+      await frames(10);
+      expect(row(watched?.dataset["message"] ?? "")).toBe(watched);
+      expect(Math.abs((watched?.getBoundingClientRect().top ?? Number.NaN) - before)).toBeLessThan(
+        2,
+      );
+    }
+    const left = channel.messages.get();
+    expect(left[0]?.key).not.toBe(begun);
+    expect(left.length).toBeLessThanOrEqual(150);
+  });
+
+  it("with the very same rows when a page comes or goes just after others were measured", async () => {
+    const channel = new FakeChannel(2_000);
+    channel.loadOlder = () => Promise.resolve();
+    channel.show(1_800, 2_000);
+    show(channel);
+    await still();
+    for (const from of [1_750, 1_700, 1_760, 1_710, 1_770, 1_720]) {
+      log().scrollTop -= 600;
+      await frames(1);
+      // The frame is over: the list has made up for their heights, and not heard of that yet.
+      await new Promise((resolve) => setTimeout(resolve));
+      const listTop = log().getBoundingClientRect().top;
+      const watched = rows().find((at) => at.getBoundingClientRect().top > listTop + 150)!;
+      channel.show(from, 2_000);
+      await frames();
+      expect(watched.isConnected).toBe(true);
+    }
+  });
+
+  it.each([
+    ["above", "r:110:0"],
+    ["below", "r:195:0"],
+  ])("where it is when late messages take their places %s", async (_, before) => {
+    const channel = new FakeChannel(200);
+    channel.loadOlder = () => Promise.resolve();
+    channel.show(100, 200);
+    show(channel);
+    await still();
+    log().scrollTop -= 2_500;
+    await frames(20);
+    const listTop = log().getBoundingClientRect().top;
+    const watched = rows().find((at) => at.getBoundingClientRect().top > listTop + 120)!;
+    const topPx = watched.getBoundingClientRect().top;
+    channel.arriveLate(before, 20);
+    await frames(10);
+    expect(Math.abs(watched.getBoundingClientRect().top - topPx)).toBeLessThan(2);
+  });
+
+  it("at the bottom for who was led to a message there, and had no way to go", async () => {
+    const channel = new FakeChannel(100);
+    show(channel);
+    await still();
+    await frames(20);
+    draw(channel, { message: "r:99:0" });
+    await expect.poll(() => row("r:99:0")?.matches(":focus")).toBe(true);
+    await frames(30);
+    for (let count = 0; count < 3; count++) channel.arrive();
+    await frames(8);
+    expect(below()).toBeLessThanOrEqual(2);
+  });
+
+  it("without a button to new messages while all of them are in view", async () => {
+    const channel = new FakeChannel(2, 1);
+    const frame = show(channel);
+    frame.style.height = "900px";
+    await expect.poll(() => rows().length).toBe(2);
+    await frames(20);
+    const arrived = channel.arrive();
+    await expect.poll(() => row(arrived)).toBeDefined();
+    await frames();
+    await expect.poll(() => frame.querySelector(".log-jump button")).toBeNull();
+  });
+
+  it("at the bottom under a dialog, for who has left the first unread message behind", async () => {
+    attention.set(true);
+    const channel = new FakeChannel(200, 160);
+    show(channel);
+    await still();
+    await frames(20);
+    await expect.poll(() => ((log().scrollTop += 1_000), below())).toBeLessThanOrEqual(2);
+    await frames(8);
+    attention.set(false);
+    channel.arrive();
+    await frames(8);
+    expect(below()).toBeLessThanOrEqual(2);
+  });
+
+  it("not for ever before newer ones where older ones cannot be had yet", async () => {
+    const channel = new FakeChannel(2_000);
+    channel.show(1_000, 1_030);
+    channel.loadOlder = () => Promise.resolve();
+    show(channel);
+    await still();
+    log().scrollTop = log().scrollHeight;
+    await expect.poll(() => channel.messages.get().length).toBeGreaterThan(30);
+  });
+
+  it("at the bottom when something arrives there, and says so when the reader is elsewhere", async () => {
+    const channel = new FakeChannel(100);
+    const frame = show(channel);
+    await still();
+    const first = channel.arrive();
+    await expect.poll(() => row(first)).toBeDefined();
+    await frames();
+    expect(below()).toBeLessThanOrEqual(2);
+    log().scrollTop -= 300;
+    await frames();
+    const place = log().scrollTop;
+    channel.arrive();
+    await expect.poll(() => frame.textContent).toContain("1 new");
+    await frames();
+    expect(log().scrollTop).toBe(place);
+    await userEvent.click(document.querySelector(".log-jump button")!);
+    await expect.poll(below).toBeLessThanOrEqual(2);
+  });
+
+  it("without a word of new messages when the newest one goes", async () => {
+    const channel = new FakeChannel(100);
+    const frame = show(channel);
+    await still();
+    log().scrollTop -= 300;
+    await frames();
+    channel.messages.set(channel.messages.get().slice(0, -1));
+    await frames(8);
+    expect(frame.textContent).not.toMatch(/\d new/u);
+  });
+
+  it("at the bottom also when more arrives there than is kept", async () => {
+    attention.set(true);
+    const channel = new FakeChannel(200);
+    show(channel);
+    await still();
+    channel.overflow();
+    await expect.poll(() => rows().at(-1)?.textContent).toContain("message 1299");
+    await expect.poll(below).toBeLessThanOrEqual(2);
+  });
+
+  it("at the bottom when that moves before the list has heard of its own scrolling", async () => {
+    const frame = show(new FakeChannel(100));
+    await still();
+    // The list follows at the end of one frame, and is told of that in the next.
+    const between = () => (frame.style.height = "200px");
+    frame.addEventListener("scroll", between, { capture: true, once: true });
+    frame.style.height = "400px";
+    await expect.poll(() => log().clientHeight).toBe(200);
+    await expect.poll(below).toBeLessThanOrEqual(2);
+  });
+
+  it("at the bottom when the room for it shrinks", async () => {
+    const frame = show(new FakeChannel(100));
+    await still();
+    frame.style.height = "300px";
+    await expect.poll(() => log().clientHeight).toBeLessThan(320);
+    await expect.poll(below).toBeLessThanOrEqual(2);
+  });
+});
+
+describe("below the beginning of a channel", () => {
+  /** On a narrow screen its words take several lines. */
+  async function showNarrow(channel: OpenChannel): Promise<void> {
+    show(channel).style.width = "240px";
+    await still();
+  }
+
+  it("there is no hole where messages belong", async () => {
+    await showNarrow(new FakeChannel(40));
+    const beginningPx = document.querySelector(".log-beginning")!.clientHeight;
+    log().scrollTop = 0;
+    await frames(8);
+    for (let step = 1; step <= 8; step++) {
+      log().scrollTop = beginningPx + 70 * step;
+      await frames(4);
+      const firstPx = rows()[0]!.getBoundingClientRect().top - log().getBoundingClientRect().top;
+      expect(firstPx).toBeLessThanOrEqual(0);
+    }
+  });
+
+  it("the keyboard leads to messages that are in view", async () => {
+    await showNarrow(new FakeChannel(40));
+    row("r:39:0")?.focus();
+    await userEvent.keyboard("{Home}");
+    await expect.poll(() => row("r:0:0")?.matches(":focus")).toBe(true);
+    await userEvent.keyboard("{ArrowDown>12/}");
+    await expect.poll(() => row("r:12:0")?.matches(":focus")).toBe(true);
+    const beyondPx = () =>
+      row("r:12:0")!.getBoundingClientRect().bottom - log().getBoundingClientRect().bottom;
+    await expect.poll(beyondPx).toBeLessThanOrEqual(1);
+  });
+});
+
+describe("a message counts as read", () => {
+  it("only while somebody looks, only if it is in view, and never one's own", async () => {
+    const channel = new FakeChannel(200);
+    show(channel);
+    await still();
+    const inView = rows()
+      .filter((at) => at.getBoundingClientRect().top >= log().getBoundingClientRect().top)
+      .map(({ dataset }) => dataset["message"]!);
+    expect(channel.read).toEqual([]);
+    attention.set(true);
+    await expect.poll(() => channel.read.length, { timeout: 5_000 }).toBeGreaterThan(0);
+    const others = inView.filter((key) => Number(key.split(":")[1]) % 3 !== 0);
+    await expect.poll(() => others.every((key) => channel.read.includes(key))).toBe(true);
+    expect(channel.read.filter((key) => Number(key.split(":")[1]) % 3 === 0)).toEqual([]);
+    expect(channel.read.length).toBeLessThan(30);
+  });
+
+  it("also one of many screens, which somebody scrolls into", async () => {
+    const channel = new FakeChannel(50);
+    const long = { ...message(10), text: Array.from({ length: 200 }, () => "line").join("\n") };
+    channel.messages.set(channel.messages.get().with(10, long));
+    attention.set(true);
+    show(channel);
+    await still();
+    // By the one below it, which stands still while the long one is measured.
+    const endPx = () => row("r:11:0")?.getBoundingClientRect().top ?? Number.NEGATIVE_INFINITY;
+    while (endPx() < log().getBoundingClientRect().bottom - 100) {
+      log().scrollTop -= 100;
+      await frames(2);
+    }
+    await expect.poll(() => channel.read, { timeout: 5_000 }).toContain(long.key);
+  });
+});
+
+describe("the keyboard", () => {
+  it("leads from message to message, to both ends, and to message info", async () => {
+    show(new FakeChannel(60));
+    await still();
+    const focused = () => (document.activeElement as HTMLElement | null)?.dataset["message"];
+    row("r:59:0")?.focus();
+    await userEvent.keyboard("{ArrowUp}{ArrowUp}");
+    await expect.poll(focused).toBe("r:57:0");
+    await userEvent.keyboard("{Shift>}V{/Shift}");
+    expect(sides).toEqual([{ kind: "message", message: "r:57:0" }]);
+    await userEvent.keyboard("{Home}");
+    await expect.poll(focused).toBe("r:10:0");
+    await userEvent.keyboard("{End}");
+    await expect.poll(focused).toBe("r:59:0");
+  });
+
+  it("goes by pages, and on from there", async () => {
+    show(new FakeChannel(50));
+    await still();
+    row("r:49:0")!.focus();
+    const focused = () =>
+      Number((document.activeElement as HTMLElement).dataset["message"]?.split(":")[1]);
+    await userEvent.keyboard("{PageUp}{PageUp}");
+    await expect.poll(below).toBeGreaterThan(500);
+    await frames(20);
+    const place = log().scrollTop;
+    await userEvent.keyboard("{ArrowUp}");
+    await expect.poll(focused).toBeLessThan(45);
+    const there = focused();
+    await userEvent.keyboard("{ArrowUp}");
+    await expect.poll(focused).toBe(there - 1);
+    expect(Math.abs(log().scrollTop - place)).toBeLessThan(200);
+  });
+
+  it("enters the list at the first unread message, which says so", async () => {
+    show(new FakeChannel(200, 160));
+    await still();
+    await userEvent.tab();
+    expect(document.activeElement).toBe(row("r:160:0"));
+    expect(document.activeElement?.ariaLabel).toMatch(/^First unread\. ana, /);
+  });
+
+  it("goes on from the message before when the one that it is at disappears", async () => {
+    const channel = new FakeChannel(200);
+    show(channel);
+    await still();
+    row("r:197:0")?.focus();
+    await frames();
+    channel.messages.set(channel.messages.get().filter(({ key }) => key !== "r:197:0"));
+    await expect.poll(() => document.activeElement).toBe(row("r:196:0"));
+  });
+
+  it("goes by where keys lie on a layout without Latin letters, and leaves Ctrl+Shift+V alone", async () => {
+    show(new FakeChannel(200));
+    await still();
+    const press = (more: KeyboardEventInit) => {
+      const init = { bubbles: true, code: "KeyV", shiftKey: true, ...more };
+      row("r:199:0")?.dispatchEvent(new KeyboardEvent("keydown", init));
+      return sides.length;
+    };
+    expect([press({ key: "V", ctrlKey: true }), press({ key: "М" })]).toEqual([0, 1]);
+  });
+
+  it("is at the newest message after the button that leads there, which goes", async () => {
+    const channel = new FakeChannel(2_000);
+    channel.show(650, 750);
+    show(channel);
+    await still();
+    row(rows()[0]!.dataset["message"]!)?.focus();
+    await userEvent.keyboard("{Shift}");
+    document.querySelector<HTMLElement>(".log-jump button")!.focus();
+    await userEvent.keyboard("{Enter}");
+    await expect.poll(() => row("r:1999:0")?.matches(":focus")).toBe(true);
+  });
+});
+
+it("where messages disappear, an answer says that its question may have", async () => {
+  const channel = new FakeChannel(5);
+  channels = [{ id: channel.id, stays: { days: 1, setBy: "ana" as MemberId, setMs: startMs } }];
+  const answers = { message: "gone", state: "not here", authorName: "", text: "" } as const;
+  channel.messages.set([{ ...message(1), answers }]);
+  show(channel);
+  await expect.poll(() => document.querySelector(".quote")?.textContent).toContain("disappeared");
+});

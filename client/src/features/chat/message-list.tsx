@@ -1,0 +1,496 @@
+/**
+ * The messages of a channel: virtualised, steady while older ones are loaded above, at the bottom when
+ * newer ones arrive and the reader was there. Arrow keys lead from message to message.
+ */
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import { ArrowDown, ArrowUp } from "lucide-react";
+import { Virtualizer, type VirtualizerHandle } from "virtua";
+import type { ConversationRow, OpenChannel } from "../../runtime/api/chat.ts";
+import { announce } from "../../ui/announce.tsx";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { attention } from "../../ui/attention.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { Button } from "../../ui/button.tsx";
+import { isDelete, letterOf } from "../../ui/keys.ts";
+import { counted, namesInWords } from "../../model/text/list-words.ts";
+import { useMayWrite } from "../common/may-write.ts";
+import { useLate, useNow, useObservable } from "../../ui/observable.ts";
+import { dayWords } from "../../ui/time-words.ts";
+import { StaysLine, useStays } from "./channel-stays.tsx";
+import { useFocusKept } from "./focus-kept.ts";
+import { MessageRow } from "./message-row.tsx";
+import { placeIn, watchPlace } from "../common/reading-place.ts";
+import { rowsOf, type Row } from "./rows.ts";
+import { useMoves } from "./row-moves.ts";
+import { useUnreadLine } from "./unread-line.ts";
+import { useReadWatch } from "./use-read-watch.ts";
+import { markUnread, mayChange, removeMessage, useConversing } from "../common/writing.ts";
+import "./message-list.css";
+
+export interface MessageListProps {
+  readonly channel: OpenChannel;
+  readonly name: string;
+  /** If it is one, who can read it. */
+  readonly conversation?: ConversationRow | undefined;
+  /** Counts what this person sent here: after each the list is at the bottom. */
+  readonly sent: number;
+  /** A message that somebody wants to be led to. */
+  readonly sought: Sought | undefined;
+}
+
+/** The same message may be sought twice. */
+export interface Sought {
+  readonly message: string;
+}
+
+/** So near the bottom counts as being there. */
+const bottomPx = 48;
+/** Of what was read last so much stands above the line. */
+const beforeUnreadPx = 64;
+const none: readonly number[] = [];
+/** By then the list stands where it was sent; virtua waits for sizes on the way. */
+const placedAfterMs = 200;
+const newestNotRead = "The newest messages could not be read. Try again.";
+/** So near an end loads what comes next there. */
+const nearPx = 800;
+/** Likewise for who is on their way: the page is there before they are, also after a fling. */
+const aheadPx = 2_400;
+
+export function MessageList({ channel, name, conversation, sent, sought }: MessageListProps) {
+  const { show, setSide } = useWays();
+  const { tag: space } = useSpace();
+  const { write, seek } = useConversing();
+  const mayWrite = useMayWrite();
+  const messages = useObservable(channel.messages);
+  const hasOlder = useObservable(channel.hasOlder);
+  const hasNewer = useObservable(channel.hasNewer);
+  const olderComing = useObservable(channel.olderComing);
+  const firstUnread = useObservable(channel.firstUnread);
+  const stays = useStays(channel.id);
+  const [setAtMs, isForEver] = [stays?.setMs, stays?.days === 0];
+  const rows = useMemo(() => {
+    const set =
+      setAtMs === undefined ? undefined : { atMs: setAtMs, isForEver, hasOlder, hasNewer };
+    return rowsOf(messages, firstUnread, set);
+  }, [messages, firstUnread, setAtMs, isForEver, hasOlder, hasNewer]);
+  const nowMs = useNow(60_000);
+
+  const scroller = useRef<HTMLDivElement>(null);
+  const list = useRef<VirtualizerHandle>(null);
+  const atBottom = useRef(true);
+  /** Where the list has last scrolled to by itself. */
+  const ownTop = useRef<number>(undefined);
+  const { part, shift } = useMoves(rows, () =>
+    atBottom.current ? undefined : list.current?.findItemIndex(list.current.scrollOffset),
+  );
+  // Virtua counts from the top of what scrolls: not told, it leaves out rows that are in view.
+  const [abovePx, measureAbove] = useHeight();
+  // Who comes back to where they were may have been led there.
+  const [leftAt] = useState(() => placeIn(channel.id)?.message);
+  const watch = useReadWatch(channel, attention, sought ? channel.nameOf(sought.message) : leftAt);
+
+  // Where the reader is
+
+  const [far, setFar] = useState(false);
+  const [away, setAway] = useState(false);
+  const settled = useLate(1_000);
+  const [unseen, setUnseen] = useState(0);
+  // Not virtua's `scrollToIndex`, which goes on for a while and would pull back who scrolls away.
+  const toBottom = useCallback(() => {
+    const element = scroller.current;
+    if (element === null) return;
+    atBottom.current = true;
+    element.scrollTop = element.scrollHeight;
+    ownTop.current = element.scrollTop;
+  }, []);
+  const keepBottom = useCallback(() => {
+    if (atBottom.current) toBottom();
+  }, [toBottom]);
+
+  const {
+    away: lineAway,
+    look: lookForLine,
+    missed: missedLine,
+  } = useUnreadLine(firstUnread, rows, scroller, list);
+  const placed = useRef(false);
+  useLayoutEffect(() => {
+    if (placed.current || rows.length === 0) return;
+    placed.current = true;
+    const unread = rows.findIndex((row) => row.kind === "unread");
+    const place = placeIn(channel.id);
+    const left = place ? rows.findIndex(({ key }) => channel.nameOf(key) === place.message) : -1;
+    if (left < 0 && unread < 0) return toBottom();
+    atBottom.current = false;
+    const [index, offset] = left < 0 ? [unread, -beforeUnreadPx] : [left, place?.abovePx ?? 0];
+    list.current?.scrollToIndex(index, { align: "start", offset });
+  }, [rows, channel, toBottom]);
+  useLayoutEffect(() => {
+    const element = scroller.current;
+    return element === null ? undefined : watchPlace(channel, element, () => atBottom.current);
+  }, [channel]);
+
+  // Another part of the channel: at its end, unless somebody is led to one of its messages.
+  useLayoutEffect(() => {
+    if (part === 0) return;
+    mayLoad.current = false;
+    if (!channel.hasNewer.get()) toBottom();
+  }, [part, channel, toBottom]);
+
+  const lastKey = messages.at(-1)?.key;
+  const previousLast = useRef({ messages, hasNewer });
+  useLayoutEffect(() => {
+    const previous = previousLast.current;
+    previousLast.current = { messages, hasNewer };
+    const previousKey = previous.messages.at(-1)?.key;
+    const wasAt = messages.findIndex(({ key }) => key === previousKey);
+    // More came than is kept, and who is at the bottom stays there. Who was led elsewhere has left it.
+    if (hasNewer && !previous.hasNewer && wasAt >= 0 && atBottom.current && attention.get()) {
+      return attempt(channel.toNewest(), newestNotRead);
+    }
+    // What is read further on did not just arrive.
+    if (previousKey === lastKey || previous.hasNewer || hasNewer) return;
+    // The one that was last may be gone.
+    const known = new Set(wasAt < 0 ? previous.messages.map(({ key }) => key) : []);
+    const from = wasAt < 0 ? messages.findLastIndex(({ key }) => known.has(key)) : wasAt;
+    const arrived = messages.slice(from + 1).filter(({ isMine }) => !isMine).length;
+    if (atBottom.current) {
+      toBottom();
+      const missedPx = missedLine();
+      if (missedPx > 0 && scroller.current !== null) {
+        atBottom.current = false;
+        scroller.current.scrollTop -= missedPx;
+      }
+    } else if (arrived > 0) {
+      setUnseen((count) => count + arrived);
+      announce(`${counted(arrived, "new message")} below`);
+    }
+  }, [lastKey, hasNewer, messages, channel, toBottom, missedLine]);
+
+  useLayoutEffect(() => {
+    // Who is there already stays there as the message comes.
+    if (sent > 0 && !atBottom.current) toBottom();
+  }, [sent, toBottom]);
+
+  const loading = useRef(false);
+  /** Rows above would move the place that the list is still on its way to. */
+  const mayLoad = useRef(false);
+  const loadMore = useCallback(() => {
+    const element = scroller.current;
+    if (!mayLoad.current || loading.current || element === null) return;
+    const withinPx = atBottom.current ? nearPx : aheadPx;
+    const toOlderPx = channel.hasOlder.get() ? element.scrollTop : Infinity;
+    const toNewerPx = channel.hasNewer.get() ? belowIn(element) : Infinity;
+    if (Math.min(toOlderPx, toNewerPx) >= withinPx) return;
+    // The nearer end: at the other one there may be nothing to be had yet.
+    const isNearTop = toOlderPx <= toNewerPx;
+    loading.current = true;
+    const more = (isNearTop ? channel.loadOlder() : channel.loadNewer()).finally(() => {
+      loading.current = false;
+    });
+    attempt(more, "More messages could not be read. Scroll again to try once more.");
+  }, [channel]);
+
+  const onScroll = useCallback(() => {
+    const element = scroller.current;
+    if (element === null) return;
+    // Of its own scrolling it hears a frame later. If the bottom has moved by then, nobody has left it.
+    if (element.scrollTop === ownTop.current) keepBottom();
+    const below = belowIn(element);
+    atBottom.current = below <= bottomPx && !channel.hasNewer.get();
+    setAway(!atBottom.current);
+    setFar(below > element.clientHeight);
+    if (atBottom.current) setUnseen(0);
+    lookForLine();
+    loadMore();
+  }, [channel, keepBottom, lookForLine, loadMore]);
+  // Nothing scrolls for who is near the top already, is led to where they are, or sees the whole list.
+  useEffect(() => {
+    const timer = setTimeout(() => {
+      mayLoad.current = true;
+      if (!atBottom.current) return onScroll();
+      lookForLine();
+      loadMore();
+    }, placedAfterMs);
+    return () => clearTimeout(timer);
+  }, [rows, olderComing, sought, onScroll, loadMore, lookForLine]);
+
+  // From message to message
+
+  const [active, setActive] = useState<string>();
+  const isThere = (key: string | undefined) =>
+    key !== undefined && rows.some((row) => row.key === key);
+  // Who tabs into the list is not to be taken past what they have not read.
+  const activeKey = [active, away ? firstUnread : undefined].find(isThere) ?? lastKey;
+  const activeIndex = rows.findIndex(({ key }) => key === activeKey);
+  /** The message that takes the focus as soon as it is drawn; being active keeps it mounted. */
+  const [wanted, setWanted] = useState<string>();
+  const focusRow = useCallback(
+    (index: number, align: "nearest" | "center" = "nearest") => {
+      const row = rows[index];
+      if (row === undefined || row.kind !== "message") return;
+      setActive(row.key);
+      setWanted(row.key);
+      list.current?.scrollToIndex(index, { align });
+    },
+    [rows],
+  );
+  const onFocusGone = useCallback((key: string) => {
+    setActive(key);
+    setWanted(key);
+  }, []);
+  const focusWatch = useFocusKept(rows, active, onFocusGone);
+  const toNewest = () => {
+    // The button goes, and would take the focus along.
+    const isByKeys = document.activeElement?.matches(":focus-visible") === true;
+    if (!hasNewer) toBottom();
+    setUnseen(0);
+    const arriving = (hasNewer ? channel.toNewest() : Promise.resolve()).then(() => {
+      if (!isByKeys) return;
+      setActive(undefined);
+      setWanted(channel.messages.get().at(-1)?.key);
+    });
+    attempt(arriving, newestNotRead);
+  };
+  const led = useRef<Sought>(undefined);
+  useEffect(() => {
+    const index = rows.findIndex(({ key }) => key === sought?.message);
+    if (index < 0 || led.current === sought) return;
+    led.current = sought;
+    atBottom.current = false;
+    focusRow(index, "center");
+  }, [sought, rows, focusRow]);
+  useEffect(() => {
+    if (wanted === undefined) return;
+    let frame = 0;
+    // A message far away is drawn, and then made visible, a few frames after the list scrolled to it.
+    const focus = (triesLeft: number) => {
+      const row = scroller.current?.querySelector<HTMLElement>(
+        `[data-message="${CSS.escape(wanted)}"]`,
+      );
+      row?.focus({ preventScroll: true });
+      if (triesLeft === 0 || (row && row === document.activeElement)) setWanted(undefined);
+      else frame = requestAnimationFrame(() => focus(triesLeft - 1));
+    };
+    focus(30);
+    return () => cancelAnimationFrame(frame);
+  }, [wanted]);
+  /** The browser has scrolled by a page, and the focus has stayed behind. */
+  const isPaged = useRef(false);
+  const onKeyDown = (event: React.KeyboardEvent) => {
+    // React also hands on the keys of what a row has opened over the page.
+    if (!event.currentTarget.contains(event.target as Node)) return;
+    if (event.altKey || event.ctrlKey || event.metaKey) return;
+    const step = { ArrowUp: -1, ArrowDown: 1, Home: -Infinity, End: Infinity }[event.key];
+    if (event.key.startsWith("Page")) isPaged.current = true;
+    else if (step !== undefined) {
+      event.preventDefault();
+      const from =
+        isPaged.current && list.current ? intoView(list.current, activeIndex, step) : activeIndex;
+      isPaged.current = false;
+      focusRow(nextMessage(rows, from, step));
+    } else if (letterOf(event.nativeEvent) === "v" && event.shiftKey && activeKey !== undefined) {
+      event.preventDefault();
+      setSide({ kind: "message", message: activeKey });
+    } else if (event.target instanceof HTMLElement && event.target.matches("[data-message]")) {
+      onMessageKey(event);
+    }
+  };
+  /** On the message itself, not on something in it. */
+  const onMessageKey = (event: React.KeyboardEvent) => {
+    const message = messages.find(({ key }) => key === activeKey);
+    if (message === undefined || message.isDeleted || message.pending) return;
+    const key = letterOf(event.nativeEvent);
+    if (key === "u" && !message.isMine) markUnread(channel, message);
+    else if (!mayWrite) return;
+    else if (key === "r") write("answer", message);
+    else if (key === "e" && mayChange(message)) write("edit", message);
+    else if (isDelete(event.nativeEvent) && mayChange(message)) removeMessage(channel, message);
+    else return;
+    event.preventDefault();
+  };
+
+  const toFirstUnread = firstUnread !== undefined && (
+    <Button
+      size="small"
+      icon={lineAway === "above" ? <ArrowUp aria-hidden /> : <ArrowDown aria-hidden />}
+      onPress={() => seek(firstUnread)}
+    >
+      First unread
+    </Button>
+  );
+  return (
+    <div className="log-frame">
+      {/* Moving through the list is the list's own business; rows are its stops. */}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
+      <div
+        ref={scroller}
+        className="log"
+        role="log"
+        // Firefox would stop at whatever scrolls, before the message that Tab leads to.
+        tabIndex={-1}
+        aria-label={`Messages in ${name}`}
+        // Rows that are drawn because somebody scrolls are no news; those that arrive at the bottom are.
+        aria-live={settled && !away ? "polite" : "off"}
+        aria-relevant="additions"
+        onScroll={onScroll}
+        onKeyDown={onKeyDown}
+        {...focusWatch}
+      >
+        <div className="log-fill">
+          {(!hasOlder || olderComing) && (
+            <div ref={measureAbove}>
+              {!hasOlder && (
+                <Beginning name={name} empty={messages.length === 0} conversation={conversation} />
+              )}
+              {olderComing && <OlderComing empty={messages.length === 0} />}
+            </div>
+          )}
+        </div>
+        <Virtualizer
+          key={part}
+          ref={list}
+          data={rows}
+          shift={shift}
+          scrollRef={scroller}
+          startMargin={abovePx}
+          keepMounted={activeIndex < 0 ? none : [activeIndex]}
+          // Rows were measured, the composer grew, a keyboard opened: stay at the bottom.
+          onResize={keepBottom}
+        >
+          {(row) => {
+            switch (row.kind) {
+              case "day":
+                return (
+                  <div key={row.key} className="log-day">
+                    {/* By keyboard from the channel's menu: the list is one stop. */}
+                    <BareButton
+                      className="log-day-button"
+                      excludeFromTabOrder
+                      onPress={() =>
+                        show({ kind: "day", space, channel: channel.id, atMs: row.atMs })
+                      }
+                    >
+                      {dayWords(row.atMs, nowMs)}
+                      <span className="visually-hidden">. Go to another day</span>
+                    </BareButton>
+                  </div>
+                );
+              case "unread":
+                return (
+                  <div key={row.key} className="log-unread">
+                    <span>New</span>
+                  </div>
+                );
+              case "stays":
+                return stays ? <StaysLine key={row.key} stays={stays} /> : <div key={row.key} />;
+              case "message":
+                return (
+                  <MessageRow
+                    key={row.key}
+                    channel={channel}
+                    message={row.message}
+                    opensRun={row.opensRun}
+                    isStop={row.key === activeKey}
+                    isSought={row.key === sought?.message}
+                    isFirstUnread={row.key === firstUnread}
+                    watch={watch}
+                    onFocus={setActive}
+                  />
+                );
+            }
+          }}
+        </Virtualizer>
+      </div>
+      {lineAway === "above" && <div className="log-jump log-jump-up">{toFirstUnread}</div>}
+      <div className="log-jump">
+        {lineAway === "below" && toFirstUnread}
+        {(far || hasNewer || unseen > 0) && (
+          <Button size="small" icon={<ArrowDown aria-hidden />} onPress={toNewest}>
+            {unseen > 0 ? `${unseen} new` : "Newest"}
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function Beginning({
+  name,
+  empty,
+  conversation,
+}: Pick<MessageListProps, "name" | "conversation"> & { readonly empty: boolean }) {
+  const mayWrite = useMayWrite();
+  const others = conversation?.others.map((other) => other.called || "somebody who is new here");
+  return (
+    <div className="log-beginning">
+      <p className="log-beginning-title">
+        This is the beginning of{" "}
+        {conversation?.kind === "direct" ? (
+          "your conversation"
+        ) : (
+          <bdi>{conversation === undefined ? `#${name}` : name}</bdi>
+        )}
+      </p>
+      {others !== undefined && (
+        <p>
+          Only you{others.length > 0 && <bdi> and {namesInWords(others)}</bdi>} can read it, on your
+          own devices.
+        </p>
+      )}
+      <p>
+        {empty &&
+          (mayWrite
+            ? "Say hello: it is kept here, and goes out when there is a connection."
+            : "Nothing has been said here yet.")}
+      </p>
+    </div>
+  );
+}
+
+function OlderComing({ empty }: { readonly empty: boolean }) {
+  return (
+    <div className="log-beginning">
+      <p>
+        {empty ? "The messages here are" : "Older messages are"} on their way to this device. They
+        come while there is a connection.
+      </p>
+    </div>
+  );
+}
+
+function nextMessage(rows: readonly Row[], here: number, step: number): number {
+  if (step === -Infinity) return rows.findIndex(({ kind }) => kind === "message");
+  if (step === Infinity) return rows.findLastIndex(({ kind }) => kind === "message");
+  for (let index = here + step; index >= 0 && index < rows.length; index += step) {
+    if (rows[index]?.kind === "message") return index;
+  }
+  return here;
+}
+
+/** From where a step leads to a row in view: `index` itself if that is in view. */
+function intoView(list: VirtualizerHandle, index: number, step: number): number {
+  const first = list.findItemIndex(list.scrollOffset);
+  const last = list.findItemIndex(list.scrollOffset + list.viewportSize - 1);
+  if (first <= index && index <= last) return index;
+  return step < 0 ? last + 1 : first - 1;
+}
+
+const belowIn = ({ scrollHeight, scrollTop, clientHeight }: HTMLElement): number =>
+  scrollHeight - scrollTop - clientHeight;
+
+/** How high the element is that is given the ref; 0 while there is none. */
+function useHeight(): readonly [number, React.RefCallback<HTMLElement>] {
+  const [heightPx, setHeightPx] = useState(0);
+  const ref = useCallback((element: HTMLElement) => {
+    const measure = () => setHeightPx(element.offsetHeight);
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    return () => {
+      observer.disconnect();
+      setHeightPx(0);
+    };
+  }, []);
+  return [heightPx, ref];
+}

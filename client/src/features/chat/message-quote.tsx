@@ -1,0 +1,60 @@
+/** The message that another one answers, in a line above it; pressing it leads there. */
+import type { ReactNode } from "react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { plainName } from "../../model/files/file-words.ts";
+import type { Message, Quote } from "../../runtime/api/chat.ts";
+import { NotHere } from "./channel-stays.tsx";
+import { plainWords } from "../../model/chat/markdown.ts";
+import { useConversing } from "../common/writing.ts";
+import { BareButton } from "../../ui/bare-button.tsx";
+import "./message-quote.css";
+
+/** More than a line never shows. */
+const unitsMax = 300;
+/** With the longest address that a link among them may have. */
+const readMax = 3_000;
+
+export function MessageQuote({
+  channel,
+  quote,
+  isStop,
+}: {
+  readonly channel: DocumentId;
+  readonly quote: Quote;
+  readonly isStop: boolean;
+}) {
+  const { seek } = useConversing();
+  return (
+    <BareButton
+      className="quote"
+      excludeFromTabOrder={!isStop}
+      onPress={() => seek(quote.message)}
+      isDisabled={quote.state === "not here"}
+    >
+      <span className="visually-hidden">Answers </span>
+      {quote.authorName !== "" && <bdi className="quote-author">{quote.authorName}</bdi>}
+      <bdi className="quote-words">{quotedWords(quote, channel)}</bdi>
+    </BareButton>
+  );
+}
+
+function quotedWords({ state, text }: Quote, channel: DocumentId): ReactNode {
+  switch (state) {
+    case "here":
+      return excerpt(text);
+    case "deleted":
+      return "Message deleted";
+    case "awaited":
+      return "…";
+    case "not here":
+      return <NotHere channel={channel} />;
+  }
+}
+
+/** What a message says, or how its files are called where it has no words. */
+export const wordsOrFiles = ({ text, files }: Pick<Message, "text" | "files">): string =>
+  text || files.map(({ name }) => plainName(name)).join(", ");
+
+/** The first words of a message, in one line. */
+export const excerpt = (text: string): string =>
+  plainWords(text.slice(0, readMax)).slice(0, unitsMax).toWellFormed();

@@ -1,0 +1,59 @@
+/** Who reacted to a message with what; pressing one joins in or takes it back. */
+import type { Message, OpenChannel, Reaction } from "../../runtime/api/chat.ts";
+import { useWays } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { namesInWords } from "../../model/text/list-words.ts";
+import { useMayWrite } from "../common/may-write.ts";
+import "./message-reactions.css";
+
+export interface MessageReactionsProps {
+  readonly channel: OpenChannel;
+  readonly message: Message;
+  readonly isStop: boolean;
+}
+
+/** More than anybody means; message info has the rest. */
+export const reactionsMax = 24;
+
+export function MessageReactions({ channel, message, isStop }: MessageReactionsProps) {
+  const { setSide } = useWays();
+  const mayWrite = useMayWrite();
+  const info = () => setSide({ kind: "message", message: message.key });
+  const others = message.reactions.length - reactionsMax;
+  return (
+    <ul className="reactions" aria-label="Reactions">
+      {message.reactions.slice(0, reactionsMax).map((reaction) => (
+        <li key={reaction.emoji}>
+          <BareButton
+            className={`reaction${reaction.isMine ? " reaction-mine" : ""}`}
+            {...(mayWrite && { "aria-pressed": reaction.isMine })}
+            excludeFromTabOrder={!isStop}
+            tip={{ words: reactedWords(reaction) }}
+            onPress={() => {
+              if (!mayWrite) return info();
+              attempt(
+                channel.react(message.key, reaction.emoji, !reaction.isMine),
+                "The reaction could not be saved.",
+              );
+            }}
+          >
+            <span className="reaction-emoji">{reaction.emoji}</span>
+            {reaction.names.length}
+            <span className="visually-hidden">, {reactedWords(reaction)}</span>
+          </BareButton>
+        </li>
+      ))}
+      {others > 0 && (
+        <li>
+          <BareButton className="reaction" excludeFromTabOrder={!isStop} onPress={info}>
+            {`${others} more`}
+          </BareButton>
+        </li>
+      )}
+    </ul>
+  );
+}
+
+/** Message info has them all. */
+const reactedWords = ({ names }: Reaction): string => namesInWords(names, 12);

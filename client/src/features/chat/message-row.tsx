@@ -1,0 +1,278 @@
+/** One message: what it answers, what it says, who reacted; on my own also how far it has come. */
+import { memo, useContext, useEffect, useMemo, useRef, useState } from "react";
+import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
+import { useWays } from "../common/app-context.ts";
+import { Avatar } from "../../ui/avatar.tsx";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { hueClass } from "../../ui/hue.ts";
+import { Failure } from "../../ui/failure.tsx";
+import { later, Meanwhile } from "../../ui/later.tsx";
+import { useMayWrite } from "../common/may-write.ts";
+import { useLate, useObservable } from "../../ui/observable.ts";
+import { Shape } from "../../ui/shape.tsx";
+import { clockTime } from "../../ui/time-words.ts";
+import { Disappears } from "./channel-stays.tsx";
+import { MessageActions } from "./message-actions.tsx";
+import { MessageQuote } from "./message-quote.tsx";
+import { MessageReactions } from "./message-reactions.tsx";
+import { MentionContext, MessageWords } from "./message-words.tsx";
+import { removeMessage, showThread } from "../common/writing.ts";
+import type { ReadWatch } from "./read-watch.ts";
+import { tickOf } from "../common/tick.ts";
+import "./message-row.css";
+
+const MessageFiles = later(async () => (await import("../files/message-files.tsx")).MessageFiles);
+
+export interface MessageRowProps {
+  readonly channel: OpenChannel;
+  readonly message: Message;
+  readonly opensRun: boolean;
+  /** The one message that Tab stops at; the arrow keys move it. */
+  readonly isStop: boolean;
+  /** Somebody was led here a moment ago. */
+  readonly isSought: boolean;
+  readonly isFirstUnread: boolean;
+  readonly watch: ReadWatch;
+  readonly onFocus: (key: string) => void;
+}
+
+export const MessageRow = memo(function MessageRow({
+  channel,
+  message,
+  opensRun,
+  isStop,
+  isSought,
+  isFirstUnread,
+  watch,
+  onFocus,
+}: MessageRowProps) {
+  const element = useRef<HTMLElement>(null);
+  const { key, isMine, author, authorName, atMs } = message;
+  useEffect(() => {
+    if (isMine || element.current === null) return;
+    return watch.watch(element.current, key);
+  }, [watch, key, isMine]);
+  const [isNear, setNear] = useState(false);
+  const [isOpen, setOpen] = useState(false);
+  const hasFocus = useRef(false);
+  const hasMouse = useRef(false);
+  useEffect(() => {
+    // Its menu or a reaction had the focus, and is gone: the keys of the list are to go on working.
+    if (hasFocus.current && document.activeElement === document.body) {
+      element.current?.focus({ preventScroll: true });
+    }
+  }, [message]);
+  useEffect(() => {
+    if (!isNear || isOpen) return;
+    // To React its menu is a part of it, and neither mouse nor focus ever leaves a menu that closes.
+    const look = () => {
+      const isHeld = element.current?.matches(
+        hasMouse.current ? ":hover, :focus-within" : ":focus-within",
+      );
+      // From the body the focus is about to come back to the menu's button.
+      if (isHeld === false && document.activeElement !== document.body) setNear(false);
+    };
+    look();
+    document.addEventListener("focusin", look);
+    return () => document.removeEventListener("focusin", look);
+  }, [isNear, isOpen]);
+  const { setSide, show } = useWays();
+  const { namesakes } = useContext(MentionContext);
+  const time = clockTime(atMs);
+  const unknown = author === undefined;
+  const namesake = author && namesakes[author];
+  return (
+    // The focus tells the list where the reader is.
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+    <article
+      ref={element}
+      className={`message${opensRun ? " message-opens" : ""}${isMine ? " message-mine" : ""}${
+        isSought ? " message-sought" : ""
+      }`}
+      data-message={key}
+      aria-label={`${isFirstUnread ? "First unread. " : ""}${isMine ? "You" : authorName}, ${time}`}
+      // A stop of the list, as the pattern for feeds has it.
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+      tabIndex={isStop ? 0 : -1}
+      onFocus={() => {
+        hasFocus.current = true;
+        setNear(true);
+        onFocus(key);
+      }}
+      onBlur={({ currentTarget, relatedTarget }) => {
+        hasFocus.current = false;
+        const isUnderMouse = hasMouse.current && currentTarget.matches(":hover");
+        if (!isUnderMouse && !currentTarget.contains(relatedTarget)) setNear(false);
+      }}
+      onPointerEnter={({ pointerType }) => {
+        hasMouse.current = pointerType === "mouse";
+        if (hasMouse.current) setNear(true);
+      }}
+      onPointerLeave={({ currentTarget, pointerType }) => {
+        hasMouse.current = false;
+        if (pointerType === "mouse" && !currentTarget.contains(document.activeElement)) {
+          setNear(false);
+        }
+      }}
+    >
+      {opensRun && <Avatar id={author} name={authorName} size={36} />}
+      {!opensRun && isNear && (
+        <time
+          className="message-time message-time-aside"
+          aria-live="off"
+          dateTime={new Date(atMs).toISOString()}
+        >
+          {time}
+        </time>
+      )}
+      {opensRun && (
+        <p className={`message-head${unknown ? "" : ` ${hueClass(author)}`}`}>
+          <bdi className="message-author">{authorName}</bdi>
+          {namesake !== undefined && (
+            <BareButton
+              className="message-keys"
+              excludeFromTabOrder={!isStop}
+              onPress={() => show({ kind: "compare", member: author })}
+            >
+              {namesake === "here" ? `another ${authorName}` : "other keys than before"}
+            </BareButton>
+          )}
+          <time className="message-time" dateTime={new Date(atMs).toISOString()}>
+            {time}
+          </time>
+          {message.expiresMs !== undefined && <Disappears />}
+        </p>
+      )}
+      {message.answers && (
+        <MessageQuote channel={channel.id} quote={message.answers} isStop={isStop} />
+      )}
+      {message.isDeleted ? (
+        <p className="message-gone">
+          Message deleted
+          {isMine && <ChangeWaiting channel={channel} message={key} />}
+        </p>
+      ) : (
+        message.text !== "" && <MessageWords text={message.text} />
+      )}
+      {message.files.length > 0 && (
+        <Failure what="What came with this message">
+          <Meanwhile fallback={<div className="message-files-coming" />}>
+            <MessageFiles attached={message.files} isStop={isStop} />
+          </Meanwhile>
+        </Failure>
+      )}
+      {isMine && message.files.length > 0 && <FilesWaiting {...{ channel, message, isStop }} />}
+      {/* Words that were added to files have no earlier version. */}
+      {isMine && message.files.length > 0 && message.earlier.length === 0 && (
+        <ChangeWaiting channel={channel} message={key} />
+      )}
+      {(message.earlier.length > 0 || message.isPinned || message.answered > 0) && (
+        <p className="message-marks">
+          {message.isPinned && "Pinned"}
+          {message.earlier.length > 0 && (
+            <BareButton
+              className="message-edited"
+              excludeFromTabOrder={!isStop}
+              onPress={() => setSide({ kind: "message", message: key })}
+            >
+              edited<span className="visually-hidden">. Earlier versions</span>
+            </BareButton>
+          )}
+          {message.earlier.length > 0 && isMine && (
+            <ChangeWaiting channel={channel} message={key} />
+          )}
+          {message.answered > 0 && (
+            <BareButton
+              className="message-edited"
+              excludeFromTabOrder={!isStop}
+              onPress={() => showThread(channel, key, setSide)}
+            >
+              {message.answered === 1 ? "1 answer" : `${message.answered} answers`}
+              <span className="visually-hidden">. Show the thread</span>
+            </BareButton>
+          )}
+        </p>
+      )}
+      {message.reactions.length > 0 && (
+        <MessageReactions channel={channel} message={message} isStop={isStop} />
+      )}
+      {isMine && <TickButton channel={channel} message={key} isStop={isStop} />}
+      {(isNear || isOpen) && !message.isDeleted && !message.pending && (
+        <MessageActions channel={channel} message={message} onOpenChange={setOpen} />
+      )}
+    </article>
+  );
+});
+
+const useReceipt = (channel: OpenChannel, message: string) =>
+  useObservable(useMemo(() => channel.receipt(message), [channel, message]));
+
+interface TickButtonProps {
+  readonly channel: OpenChannel;
+  readonly message: string;
+  readonly isStop: boolean;
+}
+
+/** The tick is the message's, and never goes back: that nobody has its edit or deletion yet stands beside that. */
+function ChangeWaiting({ channel, message }: Omit<TickButtonProps, "isStop">) {
+  const { waitsFor } = useReceipt(channel, message);
+  return waitsFor === "change" ? <OnlyHere /> : null;
+}
+
+type FilesProps = Pick<MessageRowProps, "channel" | "message" | "isStop">;
+
+function FilesWaiting({ channel, message, isStop }: FilesProps) {
+  const { waitsFor } = useReceipt(channel, message.key);
+  return waitsFor === "file" ? <StopSending {...{ channel, message, isStop }} /> : null;
+}
+
+/** Small files are out before anybody could press it. */
+function StopSending({ channel, message, isStop }: FilesProps) {
+  const mayWrite = useMayWrite();
+  if (!useLate(1_000) || !mayWrite) return null;
+  return (
+    <p className="message-marks">
+      <BareButton
+        className="message-edited message-stop"
+        excludeFromTabOrder={!isStop}
+        onPress={() => removeMessage(channel, message)}
+      >
+        Stop sending, and delete the message
+      </BareButton>
+    </p>
+  );
+}
+
+/** With a relay at hand it would only flash. */
+function OnlyHere() {
+  if (!useLate()) return null;
+  return (
+    <span className="message-waiting">
+      <Shape of="clock" />
+      only on this device
+    </span>
+  );
+}
+
+function TickButton({ channel, message, isStop }: TickButtonProps) {
+  const { setSide } = useWays();
+  const receipt = useReceipt(channel, message);
+  const { glyph, label, sentence } = tickOf(receipt);
+  return (
+    <BareButton
+      className={`tick tick-${glyph.replace(" ", "-")}`}
+      excludeFromTabOrder={!isStop}
+      // No hidden text: it would be laid out for every own message, and copied with what somebody selects.
+      aria-label={`${sentence.replace(/\.$/, "")}. Message info`}
+      tip={{ words: sentence }}
+      onPress={() => setSide({ kind: "message", message })}
+    >
+      {label !== undefined && (
+        <span className="tick-label" aria-hidden="true">
+          {label}
+        </span>
+      )}
+      <Shape of={glyph} />
+    </BareButton>
+  );
+}

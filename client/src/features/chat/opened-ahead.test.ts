@@ -1,0 +1,47 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { OpenChannel } from "../../runtime/api/chat.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { openAhead, takeAhead } from "./opened-ahead.ts";
+
+beforeEach(() => vi.useFakeTimers());
+afterEach(() => vi.useRealTimers());
+
+const [space, id] = ["ab".repeat(16) as SpaceTag, "cd".repeat(8) as DocumentId];
+const path = `/s/${space}/c/${id}`;
+
+function appThatOpens(channel: Promise<OpenChannel>) {
+  const open = { openChannel: () => channel } as unknown as Space;
+  return { space: (tag: SpaceTag) => (tag === space ? open : undefined) };
+}
+function newChannel() {
+  const close = vi.fn<() => void>();
+  return { close, channel: { id, close } as unknown as OpenChannel };
+}
+
+it("the channel that the address names is there for the first who shows it, and for nobody else", async () => {
+  const { channel, close } = newChannel();
+  await openAhead(appThatOpens(Promise.resolve(channel)), path);
+  expect(takeAhead("00" as DocumentId)).toBeUndefined();
+  expect(takeAhead(id)).toBe(channel);
+  expect(takeAhead(id)).toBeUndefined();
+  expect(close).not.toHaveBeenCalled();
+});
+
+it("a channel that takes long is not waited for, and closed when it comes", async () => {
+  const opening = Promise.withResolvers<OpenChannel>();
+  const ahead = openAhead(appThatOpens(opening.promise), path);
+  await vi.advanceTimersByTimeAsync(1_000);
+  await ahead;
+  const { channel, close } = newChannel();
+  opening.resolve(channel);
+  await vi.advanceTimersByTimeAsync(0);
+  expect(takeAhead(id)).toBeUndefined();
+  expect(close).toHaveBeenCalledOnce();
+});
+
+it("a channel that cannot be opened, or none, keeps nobody from the rest of the app", async () => {
+  await openAhead(appThatOpens(Promise.reject(new Error("no disk"))), path);
+  await openAhead(appThatOpens(new Promise(() => {})), `/s/${space}`);
+  expect(takeAhead(id)).toBeUndefined();
+});

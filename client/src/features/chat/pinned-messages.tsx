@@ -1,0 +1,50 @@
+/** What is pinned in a channel, behind a button in its header. */
+import { Pin } from "lucide-react";
+import type { OpenChannel } from "../../runtime/api/chat.ts";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { IconButton } from "../../ui/button.tsx";
+import { useNow, useObservable } from "../../ui/observable.ts";
+import { Panel } from "../../ui/menu.tsx";
+import { momentWords } from "../../ui/time-words.ts";
+import { excerpt, wordsOrFiles } from "./message-quote.tsx";
+import "./pinned-messages.css";
+
+export interface PinnedMessagesProps {
+  readonly channel: OpenChannel;
+  readonly seek: (message: string) => void;
+}
+
+export function PinnedMessages({ channel, seek }: PinnedMessagesProps) {
+  const pinned = useObservable(channel.pinned);
+  const nowMs = useNow(60_000);
+  return (
+    <Panel
+      label="Pinned messages"
+      content={(close) => (
+        <ul className="pinned">
+          {pinned.map((message) => (
+            <li key={message.key}>
+              <BareButton
+                className="pinned-message"
+                onPress={() => {
+                  close();
+                  seek(message.key);
+                }}
+              >
+                <span className="pinned-head">
+                  <bdi className="pinned-author">{message.authorName}</bdi>{" "}
+                  {momentWords(message.atMs, nowMs)}
+                </span>
+                <bdi className="pinned-words">{excerpt(wordsOrFiles(message))}</bdi>
+              </BareButton>
+            </li>
+          ))}
+        </ul>
+      )}
+    >
+      <IconButton label={`Pinned messages (${pinned.length})`}>
+        <Pin aria-hidden />
+      </IconButton>
+    </Panel>
+  );
+}

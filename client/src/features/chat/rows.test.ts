@@ -1,0 +1,124 @@
+import { describe, expect, it } from "vitest";
+import type { MemberId } from "@skein/shared/id/id.ts";
+import type { Message } from "../../runtime/api/chat.ts";
+import { rowsOf, runPauseMsMax, type Row } from "./rows.ts";
+
+const noon = new Date(2026, 10, 18, 12, 0).getTime();
+const minute = 60_000;
+
+function message(key: string, author: string, atMs: number): Message {
+  return {
+    key,
+    author: author as MemberId,
+    authorName: author,
+    isMine: false,
+    text: key,
+    atMs,
+    pending: false,
+    isDeleted: false,
+    earlier: [],
+    reactions: [],
+    answers: undefined,
+    answered: 0,
+    isPinned: false,
+    files: [],
+    expiresMs: undefined,
+  };
+}
+
+/** Rows as a drawing: `|` day, `*` unread, `~` how long messages stay, a capital where a run opens. */
+function drawn(rows: readonly Row[]): string {
+  return rows
+    .map((row) => {
+      if (row.kind === "day") return "|";
+      if (row.kind === "unread") return "*";
+      if (row.kind === "stays") return "~";
+      return row.opensRun ? row.key.toUpperCase() : row.key;
+    })
+    .join("");
+}
+
+describe("the rows of a channel", () => {
+  it("are none without messages", () => {
+    expect(rowsOf([], undefined)).toEqual([]);
+  });
+
+  it("keep what disappears in runs of its own, which a message that is being saved does not break", () => {
+    const going = (key: string) => ({ ...message(key, "ana", noon), expiresMs: noon + minute });
+    const saving = { ...message("d", "ana", noon), pending: true };
+    const messages = [message("a", "ana", noon), going("b"), going("c"), saving, going("e")];
+    expect(drawn(rowsOf([...messages, message("f", "ana", noon)], undefined))).toBe("|ABcdeF");
+  });
+
+  it("group what one author wrote without a pause", () => {
+    const messages = [
+      message("a", "ana", noon),
+      message("b", "ana", noon + minute),
+      message("c", "ben", noon + 2 * minute),
+      message("d", "ana", noon + 3 * minute),
+      message("e", "ana", noon + 3 * minute + runPauseMsMax),
+      message("f", "ana", noon + 4 * minute + 2 * runPauseMsMax),
+    ];
+    expect(drawn(rowsOf(messages, undefined))).toBe("|AbCDeF");
+  });
+
+  it("separate days and open a run after each", () => {
+    const messages = [
+      message("a", "ana", new Date(2026, 10, 17, 23, 59).getTime()),
+      message("b", "ana", new Date(2026, 10, 18, 0, 0).getTime()),
+      message("c", "ana", new Date(2026, 10, 18, 0, 1).getTime()),
+    ];
+    expect(drawn(rowsOf(messages, undefined))).toBe("|A|Bc");
+  });
+
+  it("put a line before the first unread one, after its day", () => {
+    const messages = [message("a", "ana", noon), message("b", "ana", noon)];
+    expect(drawn(rowsOf(messages, "b"))).toBe("|A*B");
+    expect(drawn(rowsOf(messages, "a"))).toBe("|*Ab");
+    expect(drawn(rowsOf(messages, "elsewhere"))).toBe("|Ab");
+  });
+
+  it("say how long messages stay where that was set, if that is among them", () => {
+    const messages = ["a", "b", "c"].map((key, at) => message(key, "ana", noon + at * minute));
+    const rows = (atMs: number, more = {}) =>
+      drawn(rowsOf(messages, "c", { atMs, hasOlder: false, hasNewer: false, ...more }));
+    expect(rows(noon + 1)).toBe("|A~B*C");
+    expect(rows(noon - 1)).toBe("|~Ab*C");
+    expect(rows(noon - 1, { hasOlder: true })).toBe("|Ab*C");
+    expect(rows(noon + 5 * minute)).toBe("|Ab*C~");
+    expect(rows(noon + 5 * minute, { hasNewer: true })).toBe("|Ab*C");
+  });
+
+  it("do not say it above what was said before, for one clock that is ahead", () => {
+    const times = [noon, new Date(2036, 10, 18).getTime(), noon + minute, noon + 3 * minute];
+    const messages = ["a", "b", "c", "d"].map((key, at) => message(key, "ana", times[at] ?? 0));
+    const set = { atMs: noon + 2 * minute, hasOlder: false, hasNewer: false };
+    expect(drawn(rowsOf(messages, undefined, set))).toBe("|A|B|C~D");
+    // That they stay from now on is rather said too early.
+    expect(drawn(rowsOf(messages, undefined, { ...set, isForEver: true }))).toBe("|A|~B|Cd");
+  });
+
+  it("keep causal order though a clock runs ten years ahead", () => {
+    const messages = [
+      message("a", "ana", noon),
+      message("b", "ben", new Date(2036, 10, 18).getTime()),
+      message("c", "ana", noon + minute),
+    ];
+    expect(drawn(rowsOf(messages, undefined))).toBe("|A|B|C");
+  });
+
+  it("do not group people of one name, nor unknown authors with known ones", () => {
+    const other = { ...message("b", "ben", noon), authorName: "ana" };
+    const unknown = { ...message("c", "ana", noon), author: undefined };
+    expect(drawn(rowsOf([message("a", "ana", noon), other, unknown], undefined))).toBe("|ABC");
+  });
+
+  it("have keys that stay when older messages are loaded", () => {
+    const messages = [message("a", "ana", noon), message("b", "ben", noon)];
+    const older = message("o", "ana", noon - minute);
+    const before = rowsOf(messages, undefined).map((row) => row.key);
+    const after = rowsOf([older, ...messages], undefined).map((row) => row.key);
+    expect(after.slice(-2)).toEqual(before.slice(-2));
+    expect(new Set(after).size).toBe(after.length);
+  });
+});

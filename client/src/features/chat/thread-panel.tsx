@@ -1,0 +1,173 @@
+/** A message with all that answers it, beside the channel; each line leads to where it stands there. */
+import { memo, useCallback } from "react";
+import { CornerDownLeft, Reply, X } from "lucide-react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { MessageFiles } from "../files/message-files.tsx";
+import type { Message, OpenThread } from "../../runtime/api/chat.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { Avatar } from "../../ui/avatar.tsx";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { useMayWrite } from "../common/may-write.ts";
+import { useNarrow } from "../../ui/media.ts";
+import { useNow, useObservable } from "../../ui/observable.ts";
+import { momentWords } from "../../ui/time-words.ts";
+import { useOpen } from "../../ui/use-open.ts";
+import { Meanwhile } from "../../ui/later.tsx";
+import { reactionsMax } from "./message-reactions.tsx";
+import { MentionContext, MessageWords, useMentionable } from "./message-words.tsx";
+import { soughtMessage } from "../common/sought-message.ts";
+import { answerWanted } from "../common/writing.ts";
+import "./thread-panel.css";
+
+export interface ThreadPanelProps {
+  readonly channel: DocumentId;
+  /** Any of it, by its name. */
+  readonly message: string;
+}
+
+export function ThreadPanel({ channel, message }: ThreadPanelProps) {
+  const space = useSpace();
+  const { setSide } = useWays();
+  const open = useCallback(
+    async () => (await space.openThread(channel, message)) ?? nowhere,
+    [space, channel, message],
+  );
+  const thread = useOpen(open, close);
+  const mentionable = useMentionable();
+  return (
+    <MentionContext value={mentionable}>
+      <div className="panel-head">
+        <h2 className="panel-title">Thread</h2>
+        <IconButton label="Close thread" onPress={() => setSide(undefined)}>
+          <X aria-hidden />
+        </IconButton>
+      </div>
+      <div className="panel-body">
+        {thread.kind === "failed" && (
+          <p className="panel-quiet">It could not be read. Close it and try again.</p>
+        )}
+        {thread.kind === "open" &&
+          (thread.value === nowhere ? (
+            <p className="panel-quiet">That message is not on this device.</p>
+          ) : (
+            <Messages channel={channel} thread={thread.value} chosen={message} />
+          ))}
+      </div>
+    </MentionContext>
+  );
+}
+
+const nowhere = "nowhere";
+
+function close(thread: OpenThread | typeof nowhere): void {
+  if (thread !== nowhere) thread.close();
+}
+
+interface MessagesProps {
+  readonly channel: DocumentId;
+  readonly thread: OpenThread;
+  /** The name of the message by which it was opened. */
+  readonly chosen: string;
+}
+
+function Messages({ channel, thread, chosen }: MessagesProps) {
+  const space = useSpace();
+  const { go, setSide } = useWays();
+  const isNarrow = useNarrow();
+  const mayWrite = useMayWrite();
+  const messages = useObservable(thread.messages);
+  const isCut = useObservable(thread.isCut);
+  const [first] = messages;
+  const lead = useCallback(() => {
+    go({ kind: "channel", space: space.tag, channel });
+    // Where there is no room beside the channel the panel lies over it.
+    if (isNarrow) setSide(undefined);
+  }, [go, space, channel, isNarrow, setSide]);
+  const seek = useCallback(
+    (key: string) => {
+      const name = thread.nameOf(key);
+      if (name !== undefined) soughtMessage.set({ channel, message: name });
+      lead();
+    },
+    [thread, channel, lead],
+  );
+  const answer = () => {
+    const name = first && thread.nameOf(first.key);
+    if (name === undefined) return;
+    // It need not be in the part of the channel that is shown.
+    answerWanted.set({ channel, name });
+    lead();
+  };
+  return (
+    <>
+      <ol className="thread" aria-label="Messages of the thread">
+        {messages.map((message) => (
+          <ThreadMessage
+            key={message.key}
+            message={message}
+            isChosen={thread.nameOf(message.key) === chosen}
+            onSeek={seek}
+          />
+        ))}
+      </ol>
+      {isCut && <p className="panel-quiet">The channel may have more of this thread.</p>}
+      {mayWrite && first?.isDeleted === false && (
+        <Button icon={<Reply aria-hidden />} onPress={answer}>
+          Answer
+        </Button>
+      )}
+    </>
+  );
+}
+
+interface ThreadMessageProps {
+  readonly message: Message;
+  readonly isChosen: boolean;
+  readonly onSeek: (key: string) => void;
+}
+
+function bringIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: "start" });
+}
+
+const ThreadMessage = memo(function ThreadMessage({
+  message,
+  isChosen,
+  onSeek,
+}: ThreadMessageProps) {
+  const nowMs = useNow(30_000);
+  const { author, authorName, atMs, isDeleted, text, files, reactions } = message;
+  return (
+    <li className="thread-message" ref={isChosen ? bringIntoView : undefined}>
+      <Avatar id={author} name={authorName} size={24} />
+      <div className="thread-body">
+        <p className="thread-head">
+          <bdi className="thread-author">{authorName}</bdi>{" "}
+          <span className="thread-moment">{momentWords(atMs, nowMs)}</span>
+        </p>
+        {isDeleted ? (
+          <p className="message-gone">Message deleted</p>
+        ) : (
+          text !== "" && <MessageWords text={text} />
+        )}
+        {files.length > 0 && (
+          <Meanwhile>
+            <MessageFiles attached={files} isStop />
+          </Meanwhile>
+        )}
+        {reactions.length > 0 && (
+          <p className="thread-head">
+            {reactions
+              .slice(0, reactionsMax)
+              .map(({ emoji, names }) => `${emoji} ${names.length}`)
+              .join("  ")}
+            {reactions.length > reactionsMax && ` and ${reactions.length - reactionsMax} more`}
+          </p>
+        )}
+      </div>
+      <IconButton label={`Go to this message of ${authorName}`} onPress={() => onSeek(message.key)}>
+        <CornerDownLeft aria-hidden />
+      </IconButton>
+    </li>
+  );
+});

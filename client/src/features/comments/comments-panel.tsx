@@ -1,0 +1,414 @@
+/** All comments on a note beside it: what they are about, who said what, and what is settled. */
+import { useCallback, useEffect, useRef, useState } from "react";
+import { Check, MoreHorizontal, Pencil, RotateCcw, Trash2, X } from "lucide-react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
+import { MentionContext, MessageWords, useMentionable } from "../chat/message-words.tsx";
+import type { ReadWatch } from "../chat/read-watch.ts";
+import { useReadWatch } from "../chat/use-read-watch.ts";
+import type { Message } from "../../runtime/api/chat.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { attention, attentionInSheet } from "../../ui/attention.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Avatar } from "../../ui/avatar.tsx";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { counted } from "../../model/text/list-words.ts";
+import { useMayWrite } from "../common/may-write.ts";
+import { useNarrow } from "../../ui/media.ts";
+import { Menu } from "../../ui/menu.tsx";
+import { tell } from "../../ui/notices.tsx";
+import { useNow, useObservable, useShown } from "../../ui/observable.ts";
+import { momentWords } from "../../ui/time-words.ts";
+import { useOpen } from "../../ui/use-open.ts";
+import {
+  commentedWords,
+  selectedWords,
+  threadInList,
+  threadInText,
+  threadPlaces,
+} from "../common/between.ts";
+import { draftName } from "../../runtime/comments/comment-drafts.ts";
+import { CommentField } from "./comment-field.tsx";
+import type { CommentThread, NoteComments } from "../../runtime/comments/note-comments.ts";
+import "./comments-panel.css";
+
+const close = (comments: NoteComments) => comments.close();
+
+export function CommentsPanel({ note }: { readonly note: DocumentId }) {
+  const space = useSpace();
+  const { setSide } = useWays();
+  const open = useCallback(() => space.openComments(note), [space, note]);
+  const comments = useOpen(open, close);
+  const mentionable = useMentionable();
+  return (
+    <MentionContext value={mentionable}>
+      <div className="panel-head">
+        <h2 className="panel-title">Comments</h2>
+        <IconButton label="Close comments" onPress={() => setSide(undefined)}>
+          <X aria-hidden />
+        </IconButton>
+      </div>
+      <div className="panel-body">
+        {comments.kind === "failed" && (
+          <p className="panel-quiet">They could not be read. Close them and try again.</p>
+        )}
+        {comments.kind === "open" && <Threads key={note} comments={comments.value} />}
+      </div>
+    </MentionContext>
+  );
+}
+
+function Threads({ comments }: { readonly comments: NoteComments }) {
+  const { channel, note } = comments;
+  const threads = useObservable(comments.threads);
+  const hasOlder = useObservable(channel.hasOlder);
+  const places = useObservable(threadPlaces);
+  const sought = useObservable(threadInList);
+  const news = useObservable(useSpace().news).find((each) => each.note === note);
+  const mayWrite = useMayWrite();
+  const [showsResolved, setShowsResolved] = useState(false);
+  // They stand in the order of the text, so that any may be seen before an older one.
+  const newest = useShown(channel.messages, (all) => all.findLast(({ pending }) => !pending)?.key);
+  const looking = useNarrow() ? attentionInSheet : attention;
+  const watch = useReadWatch(channel, looking, newest && channel.nameOf(newest));
+  useEffect(() => {
+    if (commentedWords.get() === undefined) selectedWords.get()?.();
+    return () => {
+      threadInText.set(undefined);
+      // One of another note is for the panel that takes this one's place.
+      if (threadInList.get()?.note === note) threadInList.set(undefined);
+      commentedWords.set(undefined);
+    };
+  }, [note]);
+  useEffect(() => {
+    if (hasOlder) attempt(channel.loadOlder(), "Older comments could not be read.");
+  }, [hasOlder, channel, threads]);
+  const at = places?.note === note ? places.at : undefined;
+  const placeOf = ({ name }: CommentThread) => at?.get(name) ?? Infinity;
+  const open = threads.filter(({ mark }) => !mark.isResolved);
+  const inOrder = open.toSorted((a, b) => {
+    const [one, other] = [placeOf(a), placeOf(b)];
+    return one === other ? 0 : one - other;
+  });
+  const resolved = threads.filter(({ mark }) => mark.isResolved);
+  const soughtName = sought?.note === note ? sought.name : undefined;
+  const has = ({ messages }: CommentThread, name: string | undefined) =>
+    name !== undefined && messages.some(({ key }) => channel.nameOf(key) === name);
+  const isSought = (thread: CommentThread) => thread.name === soughtName || has(thread, soughtName);
+  // Search leads to resolved ones, too. One that is resolved while it is looked at goes out of sight as any does.
+  const [ledTo, setLedTo] = useState<typeof sought>();
+  const soughtThread = soughtName === undefined ? undefined : threads.find(isSought);
+  if (soughtThread !== undefined && ledTo !== sought) {
+    setLedTo(sought);
+    if (soughtThread.mark.isResolved) setShowsResolved(true);
+  }
+  // What is counted as unread is to be seen, also where it is resolved, and not to go while it is being read.
+  const [standsOut, setStandsOut] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const letStandOut = (some: readonly CommentThread[], isSo: boolean) =>
+    setStandsOut(new Map([...standsOut, ...some.map(({ name }) => [name, isSo] as const)]));
+  const unread = news ? [news.first, ...news.mentions.map(({ message }) => message)] : [];
+  const unseen = resolved.filter(
+    (thread) => !standsOut.has(thread.name) && unread.some((name) => has(thread, name)),
+  );
+  if (unseen.length > 0) letStandOut(unseen, true);
+  const shownResolved = resolved.filter(({ name }) => showsResolved || standsOut.get(name));
+  // A thread goes into the other list, and its button with it: the keyboard follows as far as that is shown.
+  const moving = useRef<string>(undefined);
+  const toggle = useRef<HTMLDivElement>(null);
+  const onResolve = (thread: CommentThread) => {
+    moving.current = thread.name;
+    letStandOut([thread], false);
+    comments.resolve(thread, !thread.mark.isResolved);
+  };
+  useEffect(() => {
+    const name = moving.current;
+    if (name === undefined || document.activeElement !== document.body) return;
+    moving.current = undefined;
+    const holder = document.getElementById(idOf(name)) ?? toggle.current;
+    holder?.querySelector<HTMLElement>(":scope > button:last-child")?.focus();
+  }, [threads]);
+  const show = (thread: CommentThread) => (
+    <Thread
+      key={thread.name}
+      comments={comments}
+      thread={thread}
+      isSought={soughtName !== undefined && isSought(thread)}
+      isGone={at?.has(thread.name) === true && at.get(thread.name) === undefined}
+      watch={watch}
+      onResolve={() => onResolve(thread)}
+    />
+  );
+  return (
+    <>
+      {mayWrite && <NewComments comments={comments} />}
+      {threads.length === 0 && (
+        <p className="panel-quiet">
+          {mayWrite
+            ? "There are none yet. Select words in the note to comment on them."
+            : "There are none yet."}
+        </p>
+      )}
+      {inOrder.length > 0 && (
+        <ol className="threads" aria-label="Open comments">
+          {inOrder.map(show)}
+        </ol>
+      )}
+      {resolved.length > 0 && (
+        <>
+          <div ref={toggle}>
+            {" "}
+            <Button
+              size="small"
+              look="quiet"
+              onPress={() => {
+                if (showsResolved) letStandOut(resolved, false);
+                setShowsResolved(!showsResolved);
+              }}
+            >
+              {showsResolved
+                ? "Hide what is resolved"
+                : `${counted(resolved.length, "comment")} resolved`}
+            </Button>
+          </div>
+          {shownResolved.length > 0 && (
+            <ol className="threads" aria-label="Resolved comments">
+              {shownResolved.map(show)}
+            </ol>
+          )}
+        </>
+      )}
+    </>
+  );
+}
+
+/** About words that somebody has just selected, or about which they had begun to write; else about all of it. */
+function NewComments({ comments }: { readonly comments: NoteComments }) {
+  const { note, drafts } = comments;
+  const words = useObservable(commentedWords);
+  const begun = useObservable(drafts.places);
+  const selected = words?.note === note ? words.place : undefined;
+  const nameOfSelected = selected && draftName.words(selected);
+  const isBegun = begun.some((place) => draftName.words(place) === nameOfSelected);
+  const places = selected === undefined || isBegun ? begun : [selected, ...begun];
+  return (
+    <section className="threads" aria-label="New comment">
+      {places.map((place) => {
+        const name = draftName.words(place);
+        return (
+          <OnWords
+            key={name}
+            comments={comments}
+            place={place}
+            startsFocused={name === nameOfSelected}
+          />
+        );
+      })}
+      {(places.length === 0 || drafts.of(draftName.note) !== "") && (
+        <CommentField
+          label="Comment on the whole note"
+          action="Comment"
+          before={drafts.of(draftName.note)}
+          onText={(text) => drafts.keep(draftName.note, text)}
+          onSend={(text) => comments.add(text, undefined)}
+        />
+      )}
+    </section>
+  );
+}
+
+interface OnWordsProps {
+  readonly comments: NoteComments;
+  readonly place: CommentPlace;
+  readonly startsFocused: boolean;
+}
+
+function OnWords({ comments, place, startsFocused }: OnWordsProps) {
+  const { note, drafts } = comments;
+  const name = draftName.words(place);
+  return (
+    <div className="comment-new" onFocus={() => commentedWords.set({ note, place })}>
+      <p className="comment-quote">{place.quote}</p>
+      <CommentField
+        label="Comment on these words"
+        action="Comment"
+        before={drafts.of(name)}
+        startsFocused={startsFocused}
+        onText={(text) => drafts.keep(name, text, place)}
+        onSend={async (text) => {
+          const posted = await comments.add(text, place);
+          if (posted.kind === "posted") commentedWords.set(undefined);
+          return posted;
+        }}
+        onCancel={() => {
+          drafts.forget(name);
+          commentedWords.set(undefined);
+        }}
+      />
+    </div>
+  );
+}
+
+interface ThreadProps {
+  readonly comments: NoteComments;
+  readonly thread: CommentThread;
+  readonly isSought: boolean;
+  /** The words that it is about are not in the note any more. */
+  readonly isGone: boolean;
+  readonly watch: ReadWatch;
+  /** Or opens it again. */
+  readonly onResolve: () => void;
+}
+
+const idOf = (thread: string): string => `thread-${thread}`;
+
+function Thread({ comments, thread, isSought, isGone, watch, onResolve }: ThreadProps) {
+  const { name, mark, messages } = thread;
+  const mayWrite = useMayWrite();
+  const { setSide } = useWays();
+  const isNarrow = useNarrow();
+  const box = useRef<HTMLLIElement>(null);
+  useEffect(() => {
+    if (isSought) box.current?.scrollIntoView({ block: "nearest" });
+  }, [isSought]);
+  const quote = mark.place?.quote;
+  const isCommitted = comments.channel.nameOf(messages[0]?.key ?? "") !== undefined;
+  return (
+    <li ref={box} id={idOf(name)} className={`comment-thread${isSought ? " is-sought" : ""}`}>
+      {quote !== undefined &&
+        (isGone ? (
+          <p className="comment-quote is-gone">
+            <span className="visually-hidden">About words that are gone: </span>
+            {quote}
+          </p>
+        ) : (
+          <BareButton
+            className="comment-quote"
+            onPress={() => {
+              threadInText.set({ note: comments.note, name });
+              // Where there is no room beside the text the list lies over it.
+              if (isNarrow) setSide(undefined);
+            }}
+          >
+            <span className="visually-hidden">Show in the text: </span>
+            {quote}
+          </BareButton>
+        ))}
+      {isGone && <p className="comment-aside">These words are not in the note any more.</p>}
+      <ol className="comment-messages">
+        {messages.map((message) => (
+          <Comment key={message.key} {...{ comments, thread, message, watch }} />
+        ))}
+      </ol>
+      {mayWrite && isCommitted && (
+        <>
+          {!mark.isResolved && (
+            <CommentField
+              label="Answer"
+              action="Answer"
+              before={comments.drafts.of(draftName.answer(name))}
+              onText={(text) => comments.drafts.keep(draftName.answer(name), text)}
+              onSend={(text) => comments.answer(thread, text)}
+            />
+          )}
+          <Button
+            size="small"
+            look="quiet"
+            icon={mark.isResolved ? <RotateCcw aria-hidden /> : <Check aria-hidden />}
+            onPress={onResolve}
+          >
+            {mark.isResolved ? "Open again" : "Resolve"}
+          </Button>
+        </>
+      )}
+    </li>
+  );
+}
+
+interface CommentProps extends Pick<ThreadProps, "comments" | "thread" | "watch"> {
+  readonly message: Message;
+}
+
+function Comment({ comments, thread, message, watch }: CommentProps) {
+  const nowMs = useNow(30_000);
+  const mayWrite = useMayWrite();
+  const { drafts, channel } = comments;
+  const draft = draftName.edit(channel.nameOf(message.key) ?? message.key);
+  /** `before`: as somebody left it when they were here last. */
+  const [editing, setEditing] = useState<"now" | "before" | undefined>(
+    drafts.of(draft) === "" ? undefined : "before",
+  );
+  const box = useRef<HTMLLIElement>(null);
+  const { key, author, authorName, atMs, isDeleted, isMine, pending, text, earlier } = message;
+  useEffect(() => {
+    const element = box.current;
+    return element === null ? undefined : watch.watch(element, key);
+  }, [watch, key]);
+  const remove = () => {
+    const takeBack = comments.remove(thread, key);
+    tell("The comment is deleted.", {
+      label: "Undo",
+      run: () => {
+        if (!takeBack()) tell("It was too late for that.");
+      },
+    });
+  };
+  return (
+    <li ref={box} className="comment">
+      <Avatar id={author} name={authorName} size={24} />
+      <div className="comment-body">
+        <p className="comment-head">
+          <bdi className="comment-author">{authorName}</bdi> {momentWords(atMs, nowMs)}
+          {earlier.length > 0 && ", edited"}
+        </p>
+        {isDeleted && <p className="message-gone">Comment deleted</p>}
+        {!isDeleted && editing === undefined && <MessageWords text={text} />}
+        {!isDeleted && editing !== undefined && (
+          <CommentField
+            label="Change the comment"
+            action="Save"
+            before={drafts.of(draft) || text}
+            startsFocused={editing === "now"}
+            onText={(next) => drafts.keep(draft, next)}
+            onSend={async (next) => {
+              const result = await comments.edit(key, next);
+              if (result.kind === "posted") setEditing(undefined);
+              return result;
+            }}
+            onCancel={() => {
+              drafts.forget(draft);
+              setEditing(undefined);
+            }}
+          />
+        )}
+      </div>
+      {isMine && mayWrite && !pending && !isDeleted && editing === undefined && (
+        <Menu
+          label="This comment"
+          placement="bottom end"
+          groups={[
+            [
+              {
+                id: "edit",
+                label: "Edit",
+                icon: <Pencil aria-hidden />,
+                onAction: () => setEditing("now"),
+              },
+              {
+                id: "delete",
+                label: "Delete",
+                icon: <Trash2 aria-hidden />,
+                isDangerous: true,
+                onAction: remove,
+              },
+            ],
+          ]}
+        >
+          <BareButton className="icon-button" aria-label="More about this comment">
+            <MoreHorizontal aria-hidden />
+          </BareButton>
+        </Menu>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,12 @@
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { App } from "../../runtime/api/app.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { levelKey, levelValue } from "../../runtime/unread/notify-settings.ts";
+
+/** Into this person's list: it may be archived and left at once. Who may only read does what they can. */
+export async function bringBack(app: App, space: Space, channel: DocumentId): Promise<void> {
+  const row = space.channels.get().find(({ id }) => id === channel);
+  if (row?.notify === "left") await app.setSetting(levelKey(space.tag, channel), levelValue("all"));
+  const mayArchive = space.within !== undefined || space.myRole.get() !== "reader";
+  if (row?.archived === true && mayArchive) await space.archiveChannel(channel, false);
+}

@@ -1,0 +1,9 @@
+import type { Role } from "../../runtime/api/members.ts";
+
+const words: Readonly<Record<Role, string>> = {
+  owner: "Owner",
+  editor: "Editor",
+  reader: "Reader",
+};
+
+export const roleWords = (role: Role): string => words[role];

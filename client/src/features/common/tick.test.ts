@@ -1,0 +1,81 @@
+import { describe, expect, it } from "vitest";
+import type { Receipt } from "../../runtime/api/chat.ts";
+import { tickOf } from "./tick.ts";
+
+const receipt = (level: Receipt["level"], delivered = 0, read = 0, of = 5): Receipt => ({
+  level,
+  delivered,
+  read,
+  of,
+  sharing: of,
+  reason: undefined,
+});
+
+describe("the tick of a message", () => {
+  it.each([
+    [receipt("saving"), "saving", undefined, "Saving on this device"],
+    [receipt("waiting"), "clock", undefined, "Waiting, only on this device"],
+    [receipt("sent"), "tick", undefined, "Sent: safe to close"],
+    [receipt("sent", 3), "tick", "3/5", "Delivered to 3 of 5"],
+    [receipt("sent", 3, 1), "tick", "3/5", "Delivered to 3 of 5, read by 1 of 5"],
+    [receipt("delivered", 5), "double tick", undefined, "Delivered to everyone"],
+    [
+      receipt("delivered", 5, 2),
+      "double tick",
+      "read 2/5",
+      "Delivered to everyone, read by 2 of 5",
+    ],
+    [receipt("read", 5, 5), "read", "Read", "Read by everyone who shares receipts"],
+    [receipt("delivered", 1, 0, 1), "double tick", undefined, "Delivered to everyone"],
+    [receipt("read", 1, 1, 1), "read", "Read", "Read by everyone who shares receipts"],
+  ])("%j is %s", (of, glyph, label, sentence) => {
+    expect(tickOf(of)).toEqual({ glyph, label, sentence });
+  });
+
+  it("claims neither delivery nor reading when there is nobody else", () => {
+    expect(tickOf(receipt("sent", 0, 0, 0)).glyph).toBe("tick");
+  });
+
+  it("never says more than that it waits while it is only here, whatever the numbers", () => {
+    expect(tickOf(receipt("waiting", 5, 5)).glyph).toBe("clock");
+    expect(tickOf(receipt("saving", 5, 5)).glyph).toBe("saving");
+  });
+
+  it("says what of a message is only here", () => {
+    const waiting = receipt("waiting");
+    expect(tickOf({ ...waiting, waitsFor: "file" }).sentence).toBe(
+      "Waiting: its file is only on this device yet",
+    );
+  });
+
+  it("stays as it is for a change that is only here, and does not call that safe", () => {
+    const read = receipt("read", 5, 5);
+    expect(tickOf({ ...read, waitsFor: "change" })).toEqual({
+      ...tickOf(read),
+      sentence: "Read by everyone who shares receipts. Your change is only on this device yet",
+    });
+    expect(tickOf({ ...receipt("sent"), waitsFor: "change" })).toMatchObject({
+      glyph: "tick",
+      sentence: "Sent. Your change is only on this device yet",
+    });
+  });
+
+  it("counts readers among those who tell it", () => {
+    const some = { ...receipt("delivered", 5, 2), sharing: 3 };
+    expect(tickOf(some)).toMatchObject({ label: "read 2/3", glyph: "double tick" });
+    expect(tickOf({ ...receipt("read", 5, 3), sharing: 3 }).glyph).toBe("read");
+  });
+
+  it("stays when somebody turns out to have been there, too, and says how many have it", () => {
+    expect(tickOf(receipt("delivered", 1, 0, 2))).toMatchObject({
+      glyph: "double tick",
+      sentence: "Delivered to 1 of 2",
+    });
+  });
+
+  it("gives the reason of what is not sent, and what to do", () => {
+    const failed = { ...receipt("failed"), reason: { kind: "damaged" } as const };
+    expect(tickOf(failed)).toMatchObject({ glyph: "alert", label: "Not sent" });
+    expect(tickOf(failed).sentence).toMatch(/^Not sent\. This device’s disk .*: copy what matters/);
+  });
+});

@@ -1,0 +1,63 @@
+/**
+ * How far a message of mine has come, as one glyph, a short text beside it and a sentence. The levels
+ * and their order are those of docs/architecture.md.
+ */
+import type { Receipt } from "../../runtime/api/chat.ts";
+import { faultWords } from "../../runtime/api/trouble-words.ts";
+
+export type Glyph = "saving" | "clock" | "tick" | "double tick" | "read" | "alert";
+
+export interface Tick {
+  readonly glyph: Glyph;
+  /** Stands beside the glyph: "3/5", "read 2/5", "Read". */
+  readonly label: string | undefined;
+  /** For tooltips and screen readers. */
+  readonly sentence: string;
+}
+
+export function tickOf(receipt: Receipt): Tick {
+  const tick = tickOfMessage(receipt);
+  if (receipt.waitsFor !== "change") return tick;
+  return { ...tick, sentence: `${tick.sentence}. Your change is only on this device yet` };
+}
+
+function tickOfMessage({ level, delivered, read, of, sharing, reason, waitsFor }: Receipt): Tick {
+  if (level === "failed") {
+    return {
+      glyph: "alert",
+      label: "Not sent",
+      sentence: `Not sent. ${reason === undefined ? "" : faultWords(reason)}`.trimEnd(),
+    };
+  }
+  if (level === "saving") {
+    return { glyph: "saving", label: undefined, sentence: "Saving on this device" };
+  }
+  if (level === "waiting") {
+    const sentence =
+      waitsFor === "file"
+        ? "Waiting: its file is only on this device yet"
+        : "Waiting, only on this device";
+    return { glyph: "clock", label: undefined, sentence };
+  }
+  if (level === "read") {
+    return { glyph: "read", label: "Read", sentence: "Read by everyone who shares receipts" };
+  }
+  const readPart = read > 0 ? `, read by ${read} of ${sharing}` : "";
+  if (level === "delivered") {
+    // Somebody may turn out to have been there, too: the tick stays, and the words are exact.
+    const whom = delivered < of ? `${delivered} of ${of}` : "everyone";
+    return {
+      glyph: "double tick",
+      label: read > 0 ? `read ${read}/${sharing}` : undefined,
+      sentence: `Delivered to ${whom}${readPart}`,
+    };
+  }
+  if (delivered > 0) {
+    return {
+      glyph: "tick",
+      label: `${delivered}/${of}`,
+      sentence: `Delivered to ${delivered} of ${of}${readPart}`,
+    };
+  }
+  return { glyph: "tick", label: undefined, sentence: waitsFor ? "Sent" : "Sent: safe to close" };
+}

@@ -1,0 +1,20 @@
+/** How people call what is written in: a channel, a note, what is said about one. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { useObservable } from "../../ui/observable.ts";
+
+export function useTitles(space: Space): (document: DocumentId) => string {
+  const channels = useObservable(space.channels);
+  const notes = useObservable(space.notes);
+  const conversations = useObservable(space.conversations);
+  return (document) => {
+    const conversation = conversations.find((each) => each.channel === document);
+    if (conversation !== undefined) return conversation.name;
+    const channel = channels.find(({ id }) => id === document);
+    if (channel !== undefined) return `#${channel.name}`;
+    const commented = space.noteCommentedIn(document);
+    if (commented !== undefined) return `Comments on ${commented.title || "Untitled"}`;
+    const note = notes.find(({ id }) => id === document);
+    return note === undefined ? "This space" : note.title || "Untitled";
+  };
+}

@@ -1,0 +1,55 @@
+/** The first page of a further device: what its person has is on its way, and opens as soon as it is there. */
+import { useEffect, useState } from "react";
+import type { Arrival } from "../../runtime/devices/arrival.ts";
+import type { Observable } from "../../platform/observable.ts";
+import { useWays } from "../common/app-context.ts";
+import { Button } from "../../ui/button.tsx";
+import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
+
+export interface ArrivingProps {
+  /** They would rather begin something new. */
+  readonly onSkip: () => void;
+}
+
+export function Arriving({ onSkip }: ArrivingProps) {
+  const { app, go } = useWays();
+  const [first] = useObservable(app.spaces);
+  const [source, setSource] = useState<Observable<Arrival>>();
+  useEffect(() => {
+    app.arrival().then(
+      (arrival) => setSource(arrival),
+      () => {},
+    );
+  }, [app]);
+  const arrival = useMaybeObservable(source) ?? { kind: "looking", isConnected: true };
+  const tag = first?.tag;
+  useEffect(() => {
+    if (tag !== undefined) go({ kind: "space", space: tag, list: undefined }, { replace: true });
+  }, [tag, go]);
+  return (
+    <>
+      <h1 className="first-title">
+        {arrival.kind === "nothing" ? "Nothing was found" : "Your spaces are on their way"}
+      </h1>
+      <output className="first-lead">{wordsOf(arrival)}</output>
+      {arrival.kind !== "coming" && (
+        <Button wide look={arrival.kind === "nothing" ? "primary" : "plain"} onPress={onSkip}>
+          Begin something new
+        </Button>
+      )}
+    </>
+  );
+}
+
+function wordsOf(arrival: Arrival): string {
+  switch (arrival.kind) {
+    case "coming":
+      return `${arrival.names.join(", ")}: opening …`;
+    case "nothing":
+      return "The relay of this page knows of no space of yours. If you have used Skein at another address, open it there. If you have only just linked this device, keep the other one open for a moment.";
+    case "looking":
+      return arrival.isConnected
+        ? "Asking which ones there are …"
+        : "They come as soon as the relay answers. You can close this page and come back.";
+  }
+}

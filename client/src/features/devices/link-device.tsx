@@ -1,0 +1,322 @@
+/**
+ * Making a new device one's own, as both devices see it: one shows a code, the other opens it, both show six
+ * digits, and the person says that they are the same. Whoever merely opens a link has done nothing yet.
+ */
+import { useCallback, useEffect, useRef, useState } from "react";
+import { Copy } from "lucide-react";
+import type { App } from "../../runtime/api/app.ts";
+import type { Linking } from "../../runtime/devices/linking.ts";
+import { QrCode } from "../../ui/qr-code.tsx";
+import { useApp } from "../common/app-context.ts";
+import { Button } from "../../ui/button.tsx";
+import { copyText } from "../../ui/clipboard.ts";
+import { TextField } from "../../ui/field.tsx";
+import { tell } from "../../ui/notices.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { RestoreForm } from "./restore-form.tsx";
+import { endedWords, refusedWords } from "./linking-words.ts";
+import "../../ui/dialog.css";
+import "./link-device.css";
+
+export interface LinkDeviceProps {
+  /** The link of the other device, if it was opened here. */
+  readonly link: string | undefined;
+  readonly onClose: () => void;
+}
+
+export function LinkDevice({ link, onClose }: LinkDeviceProps) {
+  const app = useApp();
+  const isNew = useObservable(app.me) === undefined;
+  const [linking, setLinking] = useState<Linking>();
+  const [busy, setBusy] = useState(false);
+  const [restores, setRestores] = useState(false);
+  const [problem, setProblem] = useState<string>();
+  const open = useRef<Linking>(undefined);
+  const isGone = useRef(false);
+
+  const follow = useCallback((beginning: ReturnType<App["link"]>) => {
+    beginning
+      .then((answer) => {
+        if (answer === "restored") return;
+        if (answer.kind === "refusal") return setProblem(refusedWords(answer));
+        if (isGone.current) return answer.close();
+        open.current = answer;
+        setLinking(answer);
+      })
+      .catch(() => setProblem("The browser could not do this. Please try again."))
+      .finally(() => setBusy(false));
+  }, []);
+  const begin = (carried: string | undefined) => {
+    setBusy(true);
+    setProblem(undefined);
+    follow(app.link(carried));
+  };
+  useEffect(() => {
+    isGone.current = false;
+    return () => {
+      isGone.current = true;
+      open.current?.close();
+    };
+  }, []);
+  const shows = !isNew && link === undefined;
+  useEffect(() => {
+    if (shows) follow(app.link());
+  }, [shows, follow, app]);
+
+  if (linking !== undefined) {
+    return (
+      <Steps
+        linking={linking}
+        isNew={isNew}
+        onClose={onClose}
+        onAgain={() => {
+          linking.close();
+          setLinking(undefined);
+          if (shows) begin(undefined);
+        }}
+      />
+    );
+  }
+  if (link !== undefined) {
+    return (
+      <div className="linking">
+        <p className="panel-quiet">
+          {isNew
+            ? "Your other device has shown this link. Everything that you have there will be here as well."
+            : "The device that has shown this link will be one of yours, with everything that you have here. Go on only if it is in your hands."}
+        </p>
+        {problem !== undefined && <Problem words={problem} />}
+        <div className="dialog-actions">
+          <Button look="quiet" onPress={onClose}>
+            Not now
+          </Button>
+          <Button look="primary" startsFocused isBusy={busy} onPress={() => begin(link)}>
+            {isNew ? "Link this device" : "Link that device"}
+          </Button>
+        </div>
+      </div>
+    );
+  }
+  if (restores) return <RestoreForm onClose={() => setRestores(false)} />;
+  return isNew ? (
+    <Entry
+      busy={busy}
+      problem={problem}
+      onBegin={begin}
+      onRestore={() => setRestores(true)}
+      onClose={onClose}
+    />
+  ) : (
+    problem !== undefined && <Problem words={problem} />
+  );
+}
+
+interface EntryProps {
+  readonly busy: boolean;
+  readonly problem: string | undefined;
+  readonly onBegin: (carried: string | undefined) => void;
+  readonly onRestore: () => void;
+  readonly onClose: () => void;
+}
+
+function Entry({ busy, problem, onBegin, onRestore, onClose }: EntryProps) {
+  const [text, setText] = useState("");
+  const [tried, setTried] = useState("");
+  return (
+    <form
+      className="linking"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (text.trim() === "" || busy) return;
+        setTried(text);
+        onBegin(text);
+      }}
+    >
+      <p className="panel-quiet">
+        On your other device open <b>Settings</b> and press <b>Link a device</b>. Scan the code
+        there with this device’s camera, or enter the link or the words that stand beside it.
+      </p>
+      <TextField
+        label="Link or twelve words"
+        value={text}
+        onChange={setText}
+        startsFocused
+        hint="Your recovery words do, too, if you have no other device any more."
+        problem={text === tried ? problem : undefined}
+      />
+      <div className="dialog-actions">
+        <Button look="quiet" onPress={onClose}>
+          Back
+        </Button>
+        <Button isDisabled={busy} onPress={() => onBegin(undefined)}>
+          Show a code here
+        </Button>
+        <Button
+          submits
+          look={text.trim() === "" ? "plain" : "primary"}
+          isDisabled={text.trim() === ""}
+          isBusy={busy}
+        >
+          Continue
+        </Button>
+      </div>
+      <Button look="quiet" wide isDisabled={busy} onPress={onRestore}>
+        Bring everything back from a backup
+      </Button>
+    </form>
+  );
+}
+
+interface StepsProps {
+  readonly linking: Linking;
+  readonly isNew: boolean;
+  readonly onAgain: () => void;
+  readonly onClose: () => void;
+}
+
+function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
+  const state = useObservable(linking.state);
+  switch (state.kind) {
+    case "waiting":
+      return linking.shown === undefined ? (
+        <div className="linking">
+          <output>Looking for the other device …</output>
+          <p className="panel-quiet">Keep Skein open there, with the code on its screen.</p>
+          <Cancel onClose={onClose} />
+        </div>
+      ) : (
+        <Code {...linking.shown} isNew={isNew} onClose={onClose} />
+      );
+    case "comparing":
+      return (
+        <div className="linking">
+          <p>
+            {state.agreed
+              ? "Now say the same on the other device."
+              : "Does your other device show the same six digits?"}
+          </p>
+          <output className="linking-digits" aria-label={state.digits.replaceAll(/\d/g, "$& ")}>
+            {state.digits.slice(0, 3)} {state.digits.slice(3)}
+          </output>
+          {state.agreed ? (
+            <Cancel onClose={onClose} />
+          ) : (
+            <div className="dialog-actions">
+              <Button look="danger" onPress={() => linking.compared(false)}>
+                No, they differ
+              </Button>
+              <Button look="primary" onPress={() => linking.compared(true)}>
+                Yes, the same
+              </Button>
+            </div>
+          )}
+        </div>
+      );
+    case "linked":
+      return (
+        <div className="linking">
+          <output>
+            {isNew
+              ? "This device is one of yours now."
+              : "The other device is one of yours now. Your spaces are on their way to it."}
+          </output>
+          <div className="dialog-actions">
+            <Button look="primary" startsFocused onPress={onClose}>
+              Done
+            </Button>
+          </div>
+        </div>
+      );
+    case "no relay":
+      return (
+        <div className="linking">
+          <Problem
+            words={
+              state.needsToken
+                ? `The relay ${state.relay} serves this only for people who have its operator’s token. Your first device asks for that when you make a space there; this is tried again by itself.`
+                : `The relay ${state.relay} does not answer, and both devices need it for this. It is tried again by itself.`
+            }
+          />
+          <Cancel onClose={onClose} />
+        </div>
+      );
+    case "ended":
+      return (
+        <div className="linking">
+          <Problem words={endedWords[state.why]} />
+          <div className="dialog-actions">
+            <Button look="quiet" onPress={onClose}>
+              Close
+            </Button>
+            <Button look="primary" startsFocused onPress={onAgain}>
+              Begin anew
+            </Button>
+          </div>
+        </div>
+      );
+  }
+}
+
+interface CodeProps {
+  readonly link: string;
+  readonly words: string;
+  readonly isNew: boolean;
+  readonly onClose: () => void;
+}
+
+function Code({ link, words, isNew, onClose }: CodeProps) {
+  return (
+    <div className="linking">
+      <p className="panel-quiet">
+        {isNew ? (
+          "Scan this with the camera of the device where you have used Skein before, or open the link there."
+        ) : (
+          <>
+            Scan this with the camera of your new device, or open the link there. You can also open
+            Skein on it, press <b>I use Skein on another device</b> and enter these words.
+          </>
+        )}
+      </p>
+      <QrCode text={link} label="QR code that links the other device" />
+      {!isNew && (
+        <p className="linking-words" aria-label="Twelve words">
+          {words}
+        </p>
+      )}
+      <TextField
+        label="Link"
+        value={link}
+        onChange={() => {}}
+        isReadOnly
+        hint="For your own devices alone. It works once, for ten minutes, while this stays open."
+        after={
+          <Button
+            icon={<Copy aria-hidden />}
+            onPress={() => {
+              void copyText(link).then((copied) =>
+                tell(copied ? "The link is on the clipboard." : "Copy it from the field, please."),
+              );
+            }}
+          >
+            Copy
+          </Button>
+        }
+      />
+      <Cancel onClose={onClose} />
+    </div>
+  );
+}
+
+const Cancel = ({ onClose }: { readonly onClose: () => void }) => (
+  <div className="dialog-actions">
+    <Button look="quiet" onPress={onClose}>
+      Cancel
+    </Button>
+  </div>
+);
+
+const Problem = ({ words }: { readonly words: string }) => (
+  <p className="field-problem" role="alert">
+    {words}
+  </p>
+);

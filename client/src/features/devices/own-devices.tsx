@@ -1,0 +1,120 @@
+/** The person's devices, in the settings: how they are called, who of them is here, and the way to a further one. */
+import { useEffect, useState } from "react";
+import type { Observable } from "../../platform/observable.ts";
+import { deviceNameKey, type OwnDevice } from "../../runtime/devices/own-devices.ts";
+import { outKey } from "../../runtime/devices/signed-out.ts";
+import { useWays } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import { TextField } from "../../ui/field.tsx";
+import { useMaybeObservable, useNow } from "../../ui/observable.ts";
+import { agoWords } from "../../ui/time-words.ts";
+import "./own-devices.css";
+
+export function OwnDevices() {
+  const { app, show } = useWays();
+  const [source, setSource] = useState<Observable<readonly OwnDevice[]>>();
+  useEffect(() => {
+    attempt(
+      app.ownDevices().then((devices) => setSource(devices)),
+      "Your devices could not be listed.",
+    );
+  }, [app]);
+  const devices = useMaybeObservable(source) ?? [];
+  return (
+    <section className="field" aria-labelledby="own-devices">
+      <h3 className="field-label" id="own-devices">
+        My devices
+      </h3>
+      <ul className="own-devices">
+        {devices.map((device) => (
+          <Row key={device.device} device={device} />
+        ))}
+      </ul>
+      <div className="own-devices-ways">
+        <Button onPress={() => show({ kind: "link device", link: undefined })}>
+          Link a device
+        </Button>
+        <Button onPress={() => show({ kind: "recovery words" })}>Recovery words</Button>
+        <Button onPress={() => show({ kind: "backup" })}>Back up</Button>
+      </div>
+      <p className="field-hint">
+        Has somebody opened a device of yours, or got your recovery words? They can go on as you,
+        also if you sign that device out.
+      </p>
+      <div className="own-devices-ways">
+        <Button onPress={() => show({ kind: "new keys" })}>Begin with new keys …</Button>
+      </div>
+    </section>
+  );
+}
+
+function Row({ device: own }: { readonly device: OwnDevice }) {
+  const { device, name, isThis, isTold } = own;
+  const { app, show } = useWays();
+  const nowMs = useNow(30_000);
+  const [draft, setDraft] = useState<string>();
+  if (draft !== undefined) {
+    return (
+      <li className="own-device">
+        <form
+          onSubmit={(event) => {
+            event.preventDefault();
+            setDraft(undefined);
+            const words = draft.trim();
+            if (words === "" || words === name) return;
+            attempt(app.setSetting(deviceNameKey(device), words), "The name could not be saved.");
+          }}
+        >
+          <TextField
+            label="Name of the device"
+            hidesLabel
+            startsFocused
+            value={draft}
+            onChange={setDraft}
+            maxLength={60}
+            after={<Button submits>Save</Button>}
+          />
+        </form>
+      </li>
+    );
+  }
+  return (
+    <li className="own-device">
+      <span className="own-device-words">
+        <bdi>{name}</bdi>
+        <span className="own-device-aside">{asideWords(own, nowMs)}</span>
+      </span>
+      <Button size="small" look="quiet" label={`Rename ${name}`} onPress={() => setDraft(name)}>
+        Rename
+      </Button>
+      {!isThis && !isTold && (
+        <Button
+          size="small"
+          look="quiet"
+          label={`Sign out ${name}`}
+          onPress={() => show({ kind: "sign out", device, name })}
+        >
+          Sign out …
+        </Button>
+      )}
+      {!isThis && isTold && (
+        <Button
+          size="small"
+          look="quiet"
+          label={`Keep ${name}`}
+          onPress={() => attempt(app.setSetting(outKey(device), ""), "That could not be saved.")}
+        >
+          Keep
+        </Button>
+      )}
+    </li>
+  );
+}
+
+function asideWords({ isThis, isHere, isTold, seenAtMs }: OwnDevice, nowMs: number): string {
+  if (isThis) return "This device";
+  if (isHere) return isTold ? "Signing out …" : "Here now";
+  const seen = seenAtMs === undefined ? "Not seen yet" : `Last seen ${agoWords(seenAtMs, nowMs)}`;
+  return isTold ? `${seen}. Signs out when it is next online` : seen;
+}

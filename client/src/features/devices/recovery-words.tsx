@@ -1,0 +1,60 @@
+/** Twelve words to write down: with them alone a person comes back. Shown when somebody asks, and nowhere else. */
+import { useState } from "react";
+import { useApp } from "../common/app-context.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import "./recovery-words.css";
+
+type Shown =
+  | { readonly kind: "asking" }
+  | { readonly kind: "words"; readonly words: readonly string[] }
+  | { readonly kind: "none" };
+
+export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
+  const app = useApp();
+  const [shown, setShown] = useState<Shown>({ kind: "asking" });
+  const show = () => {
+    app.recoveryWords().then(
+      (words) =>
+        setShown(
+          words === undefined ? { kind: "none" } : { kind: "words", words: words.split(" ") },
+        ),
+      () => setShown({ kind: "none" }),
+    );
+  };
+  return (
+    <Dialog title="Recovery words" onClose={onClose}>
+      <div className="dialog-content">
+        <p className="panel-quiet">
+          If all your devices are lost, twelve words bring you back on a new one, with every space
+          that your relay still has. Write them on paper. Whoever has them reads everything that you
+          can read, and can write in your name.
+        </p>
+        {shown.kind === "words" && (
+          <ol className="recovery-words" aria-label="Recovery words">
+            {shown.words.map((word, at) => (
+              // Words may come twice; their places do not change.
+              <li key={at}>{word}</li>
+            ))}
+          </ol>
+        )}
+        {shown.kind === "none" && (
+          <p className="field-problem" role="alert">
+            There are none for you: you have used Skein since before it had them. Link a second
+            device, so that you lose nothing with this one.
+          </p>
+        )}
+        <div className="dialog-actions">
+          {shown.kind === "asking" && (
+            <Button look="primary" startsFocused onPress={show}>
+              Show the words
+            </Button>
+          )}
+          <Button look={shown.kind === "asking" ? "quiet" : "primary"} onPress={onClose}>
+            {shown.kind === "asking" ? "Not now" : "Done"}
+          </Button>
+        </div>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,128 @@
+/** What a note can be saved as. Nothing of it needs a network. */
+import { useState } from "react";
+import { ClipboardCopy, Code, FileText, Link2, Printer, Type } from "lucide-react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { saveBlob } from "../files/save-file.ts";
+import { useSpace } from "../common/app-context.ts";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { copyText } from "../../ui/clipboard.ts";
+import { Dialog } from "../../ui/dialog.tsx";
+import { counted } from "../../model/text/list-words.ts";
+import { tell } from "../../ui/notices.tsx";
+import {
+  addressOfNote,
+  copiedMarkdown,
+  savedMarkdown,
+  savedPage,
+  savedText,
+  type SavedAs,
+} from "./save-note.ts";
+import "./save-note-dialog.css";
+
+interface SaveNoteDialogProps {
+  readonly note: DocumentId;
+  /** The note is on the screen: only that can be printed. */
+  readonly isShown: boolean;
+  readonly onClose: () => void;
+}
+
+export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) {
+  const space = useSpace();
+  const [problem, setProblem] = useState<string>();
+  const run = (work: () => Promise<string | undefined>) => () => {
+    work().then(
+      (said) => {
+        onClose();
+        if (said !== undefined) tell(said);
+      },
+      () => setProblem("The note could not be read to its end. Please try again."),
+    );
+  };
+  const save = (as: (of: typeof space, id: DocumentId) => Promise<SavedAs>) =>
+    run(async () => {
+      const { name, blob, missing } = await as(space, note);
+      saveBlob(blob, name);
+      if (missing === 0) return undefined;
+      return `“${name}” is saved, without ${counted(missing, "file")} that this device lacks.`;
+    });
+  const copy = (text: () => string | Promise<string>, said: string) =>
+    run(async () => {
+      const isCopied = await copyText(text());
+      return isCopied ? said : "Your browser did not allow it to be copied.";
+    });
+  const print = () => {
+    onClose();
+    // Once nothing lies over the note any more.
+    setTimeout(() => window.print(), 200);
+  };
+  return (
+    <Dialog title="Save, copy or print" onClose={onClose}>
+      <div className="dialog-content">
+        <div className="save-ways">
+          <Way
+            icon={<Link2 aria-hidden />}
+            name="Copy link"
+            hint="Opens this note for members of the space"
+            onPress={copy(() => addressOfNote(space, note), "The link is copied.")}
+          />
+          <Way
+            icon={<ClipboardCopy aria-hidden />}
+            name="Copy as Markdown"
+            onPress={copy(() => copiedMarkdown(space, note), "Copied as Markdown.")}
+          />
+          <Way
+            icon={<FileText aria-hidden />}
+            name="Markdown"
+            hint="With its files, in an archive if there are any"
+            onPress={save(savedMarkdown)}
+          />
+          <Way
+            icon={<Code aria-hidden />}
+            name="Web page"
+            hint="One file, with its pictures"
+            onPress={save(savedPage)}
+          />
+          <Way
+            icon={<Type aria-hidden />}
+            name="Plain text"
+            hint="Words alone"
+            onPress={save(savedText)}
+          />
+          {isShown && (
+            <Way
+              icon={<Printer aria-hidden />}
+              name="Print, or PDF"
+              hint="Your browser prints into a PDF, too"
+              onPress={print}
+            />
+          )}
+        </div>
+        <p className="field-hint">
+          What you save is not encrypted. Markdown cannot say how wide the columns of tables are.
+        </p>
+        {problem !== undefined && (
+          <p className="field-problem" role="alert">
+            {problem}
+          </p>
+        )}
+      </div>
+    </Dialog>
+  );
+}
+
+interface WayProps {
+  readonly icon: React.ReactNode;
+  readonly name: string;
+  readonly hint?: string;
+  readonly onPress: () => void;
+}
+
+function Way({ icon, name, hint, onPress }: WayProps) {
+  return (
+    <BareButton className="save-way" onPress={onPress}>
+      {icon}
+      <span>{name}</span>
+      {hint !== undefined && <span className="save-hint">{hint}</span>}
+    </BareButton>
+  );
+}

@@ -1,0 +1,183 @@
+/** One note for other programs, from what is on this device alone. */
+import { DOMSerializer } from "@tiptap/pm/model";
+import type { AttachedFile } from "@skein/shared/chat/file.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { Content } from "../../model/content/content.ts";
+import { LiveContent } from "../../model/content/live-content.ts";
+import { headBytes, pictureKind } from "../../model/files/picture-kind.ts";
+import { letterColours, markerColours } from "../../model/note/colour-marks.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import type { SpaceFiles } from "../../runtime/files/files.ts";
+import { pathOf } from "../../model/places/place.ts";
+import { exportArchive } from "./export-archive.ts";
+import { fileNames, splitName } from "../../model/export/file-names.ts";
+import { addressIn } from "../../model/export/message-markdown.ts";
+import { frontMatterOf } from "../../model/export/note-head.ts";
+import {
+  type Addresses,
+  documentOf,
+  noteMarkdown,
+  noteNodes,
+} from "../../model/export/note-markdown.ts";
+import { nodesOf, type SavedNode } from "../../model/export/space-file.ts";
+
+export interface SavedAs {
+  readonly name: string;
+  readonly blob: Blob;
+  /** Files in it that are not on this device: they are named in the text. */
+  readonly missing: number;
+}
+
+interface Read {
+  readonly title: string;
+  readonly content: Content;
+  /** By the names under which they stand in it. */
+  readonly files: ReadonlyMap<string, AttachedFile>;
+}
+
+/** With what somebody has typed this moment. */
+async function read(space: Space, id: DocumentId): Promise<Read> {
+  const note = await space.openNote(id);
+  try {
+    const live = new LiveContent(note.doc.getXmlFragment(note.fragment));
+    const { content } = live;
+    live.close();
+    const files = new Map<string, AttachedFile>();
+    for (const name of new Set(fileNamesIn(nodesOf(content)))) {
+      const file = await note.files.find(name);
+      if (file !== undefined) files.set(name, file);
+    }
+    return { title: space.tree.get().get(id)?.title ?? "", content, files };
+  } finally {
+    await note.close();
+  }
+}
+
+const fileNamesIn = (nodes: readonly SavedNode[]): string[] =>
+  nodes.flatMap(({ type, attrs, content = [] }) =>
+    type === "file" ? [String(attrs?.["file"])] : fileNamesIn(content),
+  );
+
+/** Members who follow it come to the note. */
+export const addressOfNote = (space: Space, id: string): string =>
+  `${location.origin}${location.pathname}#${pathOf({ kind: "note", space: space.tag, note: id as DocumentId })}`;
+
+/** To be pasted: Skein itself knows the notes in it again. */
+export async function copiedMarkdown(space: Space, id: DocumentId): Promise<string> {
+  const { title, content, files } = await read(space, id);
+  return noteMarkdown(title, content, {
+    note: (other) => `note:${other}`,
+    file: (name) => addressIn(files.get(name)?.name ?? "file"),
+  });
+}
+
+/** An archive if it has files, which then lie beside it. */
+export async function savedMarkdown(space: Space, id: DocumentId): Promise<SavedAs> {
+  const { title, content, files } = await read(space, id);
+  const kept = await space.files();
+  const nameFor = fileNames();
+  const name = nameFor(title);
+  const here = new Map<string, { readonly path: string; readonly blob: Blob }>();
+  for (const [key, file] of files) {
+    const blob = await wholeOf(kept, file);
+    const [called, ending] = splitName(file.name);
+    if (blob) here.set(key, { path: `files/${nameFor(called, "files", ending)}`, blob });
+  }
+  const addresses: Addresses = {
+    note: (other) => addressOfNote(space, other),
+    file: (key) => {
+      const path = here.get(key)?.path;
+      return path === undefined ? undefined : addressIn(path);
+    },
+  };
+  const note = space.tree.get().get(id);
+  const head = note === undefined ? "" : frontMatterOf(note);
+  const text = `${head}${noteMarkdown(title, content, addresses)}`;
+  const missing = files.size - here.size;
+  if (here.size === 0) {
+    return { name: `${name}.md`, blob: new Blob([text], { type: "text/markdown" }), missing };
+  }
+  const { archive } = await exportArchive(name, async (target) => {
+    await target.write(`${name}.md`, text);
+    for (const { path, blob } of here.values()) await target.write(path, piecesOf(blob));
+  });
+  return { name: `${name}.zip`, blob: archive, missing };
+}
+
+async function* piecesOf(blob: Blob): AsyncGenerator<Uint8Array> {
+  yield new Uint8Array(await blob.arrayBuffer());
+}
+
+const wholeOf = (files: SpaceFiles, { object }: AttachedFile): Promise<Blob | undefined> =>
+  files.open(object, "application/octet-stream");
+
+export async function savedText(space: Space, id: DocumentId): Promise<SavedAs> {
+  const { title, content } = await read(space, id);
+  const nodes = noteNodes(content, { note: (other) => `note:${other}`, file: (key) => key });
+  const document = documentOf(nodes);
+  const text = document.textBetween(0, document.content.size, "\n", ({ type, attrs }) => {
+    if (type.name === "hardBreak") return "\n";
+    return type.name === "file" ? `[${String(attrs["name"])}]` : "";
+  });
+  const blob = new Blob([`${title}\n\n${text}\n`], { type: "text/plain" });
+  return { name: `${fileNames()(title)}.txt`, blob, missing: 0 };
+}
+
+const style = `body{max-width:42rem;margin:3rem auto;padding:0 1rem;font:1rem/1.6 system-ui,sans-serif}
+img{max-width:100%}pre{overflow:auto;padding:1rem;background:#f4f4f4}blockquote,[data-callout]{margin:1rem 0;padding-left:1rem;border-left:3px solid #999}
+[data-callout]::before{content:attr(aria-label);font-weight:600}table{border-collapse:collapse}td,th{padding:.3rem .6rem;border:1px solid #999}figcaption{color:#555}
+${[...markerColours.keys()].map((color) => `mark[data-color=${color}]{background:${color}}`).join("")}
+${[...letterColours.keys()].map((color) => `span[data-color=${color}]{color:${color}}`).join("")}`;
+
+/** One file that needs no other: pictures are in it. */
+export async function savedPage(space: Space, id: DocumentId): Promise<SavedAs> {
+  const { title, content, files } = await read(space, id);
+  const kept = await space.files();
+  const nodes = noteNodes(content, {
+    note: (other) => addressOfNote(space, other),
+    file: (key) => key,
+  });
+  const page = document.implementation.createHTMLDocument(title);
+  const words = documentOf(nodes);
+  const heading = page.createElement("h1");
+  heading.textContent = title;
+  const body = DOMSerializer.fromSchema(words.type.schema).serializeFragment(words.content, {
+    document: page,
+  });
+  page.body.append(heading, body);
+  let missing = 0;
+  for (const place of page.querySelectorAll<HTMLElement>("[data-file]")) {
+    const { file: key = "", name = "", alt = "", caption = "" } = place.dataset;
+    const file = files.get(key);
+    const blob = file && (await wholeOf(kept, file));
+    const picture = blob && (await pictureAddress(blob));
+    if (blob === undefined) missing++;
+    const figure = page.createElement("figure");
+    if (picture === undefined) figure.textContent = name;
+    else
+      figure.append(Object.assign(page.createElement("img"), { src: picture, alt: alt || name }));
+    if (caption !== "") {
+      figure.append(Object.assign(page.createElement("figcaption"), { textContent: caption }));
+    }
+    place.replaceWith(figure);
+  }
+  const head = `<meta charset="utf-8"><style>${style}</style>${page.head.innerHTML}`;
+  const text = `<!doctype html>\n<html><head>${head}</head><body>${page.body.innerHTML}</body></html>\n`;
+  const name = `${fileNames()(title)}.html`;
+  return { name, blob: new Blob([text], { type: "text/html" }), missing };
+}
+
+/** Of the kinds that browsers show and nothing runs in. */
+async function pictureAddress(blob: Blob): Promise<string | undefined> {
+  const kind = pictureKind(new Uint8Array(await blob.slice(0, headBytes).arrayBuffer()));
+  if (kind === undefined) return undefined;
+  return new Promise((done, failed) => {
+    const reader = new FileReader();
+    const end = () =>
+      typeof reader.result === "string"
+        ? done(reader.result)
+        : failed(reader.error ?? new Error("a picture that cannot be read"));
+    reader.addEventListener("loadend", end);
+    reader.readAsDataURL(new Blob([blob], { type: kind.type }));
+  });
+}

@@ -1,0 +1,94 @@
+import { expect, it, vi } from "vitest";
+import type { AttachedFile } from "@skein/shared/chat/file.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { SpaceFiles } from "../../runtime/files/files.ts";
+import { ChosenFiles } from "./chosen-files.ts";
+
+const million = 1_000_000;
+const fileOf = (name: string, size: number): File => {
+  const file = new File(["a letter"], name);
+  Object.defineProperty(file, "size", { value: size });
+  return file;
+};
+
+/** Keeps a file as soon as it is let to. */
+function chosenFiles(keep = async () => ({ key: new Uint8Array(32), size: 8, chunks: [] })) {
+  const said: unknown[] = [];
+  const say = async (files: readonly AttachedFile[]) => {
+    const lost = files.filter(({ name }) => name.startsWith("lost"));
+    if (lost.length === 0) said.push(files);
+    return lost;
+  };
+  const files = { keep, say, intoDraft: async () => {} };
+  return { said, chosen: new ChosenFiles(files as unknown as SpaceFiles, "general" as DocumentId) };
+}
+
+it("what is too large, or too much for one message, is refused before it is read", () => {
+  const { chosen } = chosenFiles();
+  const film = fileOf("film.mp4", 100 * million + 1);
+  const slice = vi.spyOn(film, "slice");
+  chosen.add([film], 100 * million);
+  expect(chosen.problem.get()).toBe(
+    "“film.mp4” has just over 100 MB; a file may have 100 MB. Settings can allow more.",
+  );
+  expect([slice.mock.calls, chosen.all.get()]).toEqual([[], []]);
+  chosen.add([fileOf("one", 200 * million), fileOf("two", 200 * million)], 250 * million);
+  expect(chosen.problem.get()).toContain("“two” is too much for one message");
+  expect(chosen.all.get().map(({ name }) => name)).toEqual(["one"]);
+});
+
+it("where several are refused, none goes unnamed", () => {
+  const { chosen } = chosenFiles();
+  chosen.add(
+    [fileOf("one", 2 * million), fileOf("letter", 8), fileOf("two", 3 * million)],
+    million,
+  );
+  expect(chosen.problem.get()).toMatch(/^“one” has 2.0 MB.* Left out: “one” and “two”.$/);
+});
+
+it("nor where some turn out later to be folders", async () => {
+  const { chosen } = chosenFiles(() => Promise.reject(new Error("a folder")));
+  chosen.add([fileOf("film", 2 * million), fileOf("June", 8), fileOf("July", 8)], million);
+  await chosen.say();
+  expect(chosen.problem.get()).toMatch(
+    /^“film” has 2.0 MB.* “June” could not be read.* Left out: “film”, “June” and “July”.$/,
+  );
+});
+
+it("nothing is sent without a file that could not be kept", async () => {
+  const { said, chosen } = chosenFiles(() => Promise.reject(new Error("gone")));
+  chosen.add([fileOf("letter", 8)], million);
+  expect(await chosen.say()).toBeUndefined();
+  expect(chosen.problem.get()).toContain("“letter” could not be read");
+  expect(said).toEqual([]);
+});
+
+it("what the device has let go of since is to be chosen again, and nothing is sent without it", async () => {
+  const { said, chosen } = chosenFiles();
+  chosen.add([fileOf("letter", 8), fileOf("lost letter", 8)], million);
+  expect(await chosen.say()).toBeUndefined();
+  expect(chosen.problem.get()).toContain("“lost letter” is not on this device any more");
+  expect(chosen.all.get().map(({ name }) => name)).toEqual(["letter"]);
+  expect(said).toEqual([]);
+});
+
+it("what is taken out while the rest is prepared keeps nothing from being sent", async () => {
+  const { promise, resolve } = Promise.withResolvers<void>();
+  const { chosen } = chosenFiles(async () => {
+    await promise;
+    return { key: new Uint8Array(32), size: 8, chunks: [] };
+  });
+  chosen.add([fileOf("letter", 8), fileOf("film", 8)], million);
+  const saying = chosen.say();
+  chosen.remove(chosen.all.get()[1]?.id ?? 0);
+  resolve();
+  expect((await saying)?.map(({ name }) => name)).toEqual(["letter"]);
+});
+
+it("a long name keeps its beginning and its end", async () => {
+  const { chosen } = chosenFiles();
+  chosen.add([fileOf(`plan ${"ä".repeat(300)}.pdf`, 8)], million);
+  const [file] = (await chosen.say()) ?? [];
+  expect(file?.name).toMatch(/^plan ä+\.pdf$/);
+  expect(new TextEncoder().encode(file?.name).length).toBeLessThanOrEqual(255);
+});

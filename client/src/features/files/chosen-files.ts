@@ -1,0 +1,213 @@
+/**
+ * Files that somebody has chosen and not sent yet. Each is sealed and kept on the device while a person still
+ * writes, so that sending takes no time; nothing leaves before. From then on it belongs to the draft, and comes
+ * back with its text.
+ */
+import {
+  type AttachedFile,
+  fileNameOf,
+  filePiecesMax,
+  filesMax,
+  nameOfObject,
+} from "@skein/shared/chat/file.ts";
+import { piecesOf } from "@skein/shared/crypto/sealed-object.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { SpaceFiles } from "../../runtime/files/files.ts";
+import { Cell } from "../../platform/observable.ts";
+import { bytesInWords, bytesOverInWords, namesInWords } from "../../model/text/list-words.ts";
+import { plainName } from "../../model/files/file-words.ts";
+import { previewPixelsMax } from "../../model/files/picture-kind.ts";
+import { previewOf } from "../../model/files/preview.ts";
+import { largestChoices } from "./sizes.ts";
+import { pictureAt } from "./use-picture.ts";
+
+export interface ChosenFile {
+  readonly id: number;
+  readonly name: string;
+  readonly size: number;
+  /** Address of its preview. */
+  readonly picture: string | undefined;
+  readonly state:
+    | { readonly kind: "keeping"; readonly bytes: number }
+    | { readonly kind: "ready"; readonly file: AttachedFile };
+}
+
+const nameOf = ({ object }: AttachedFile) => nameOfObject(object);
+
+const readyIn = (chosen: readonly ChosenFile[]): readonly AttachedFile[] =>
+  chosen.flatMap(({ state }) => (state.kind === "ready" ? state.file : []));
+
+const greatest = Math.max(...largestChoices) * 1e6;
+
+export class ChosenFiles {
+  readonly all = new Cell<readonly ChosenFile[]>([]);
+  /** Why something could not be chosen. */
+  readonly problem = new Cell<string | undefined>(undefined);
+  readonly #files: SpaceFiles;
+  readonly #channel: DocumentId;
+  readonly #work = new Map<
+    number,
+    { readonly quit: AbortController; readonly isKept: Promise<boolean> }
+  >();
+  #next = 0;
+
+  constructor(files: SpaceFiles, channel: DocumentId) {
+    this.#files = files;
+    this.#channel = channel;
+  }
+
+  /** As the draft has them: the page was loaded anew, or another tab has chosen, taken out or sent some. */
+  async bringBack(): Promise<void> {
+    const before = readyIn(this.all.get());
+    const drafted = await this.#files.draft(this.#channel);
+    const names = new Set(drafted.map(nameOf));
+    this.sent(before.filter((file) => !names.has(nameOf(file))));
+    const known = new Set([...before, ...readyIn(this.all.get())].map(nameOf));
+    const come = drafted
+      .filter((file) => !known.has(nameOf(file)))
+      .map((file) => {
+        const state = { kind: "ready", file } as const;
+        return {
+          id: this.#next++,
+          name: file.name,
+          size: file.object.size,
+          picture: undefined,
+          state,
+        };
+      });
+    this.all.set([...this.all.get(), ...come]);
+    for (const { id, state } of come) {
+      const { preview } = state.file;
+      if (preview === undefined) continue;
+      const picture = await pictureAt(this.#files, preview.object, previewPixelsMax);
+      // It may have been sent meanwhile.
+      if (this.all.get().some((each) => each.id === id)) this.#change(id, { picture });
+      else if (picture !== undefined) URL.revokeObjectURL(picture);
+    }
+  }
+
+  add(chosen: readonly File[], bytesMax: number): void {
+    // Some are refused at once, others when they are read: the first reason of either kind is told.
+    const whys: { atOnce?: string; later?: string } = {};
+    const refused: string[] = [];
+    const refuse = (when: keyof typeof whys, { name }: File, why: string) => {
+      whys[when] ??= why;
+      refused.push(`“${plainName(name)}”`);
+      const all = refused.length > 1 ? ` Left out: ${namesInWords(refused)}.` : "";
+      this.problem.set(Object.values(whys).join(" ") + all);
+    };
+    this.problem.set(undefined);
+    for (const file of chosen) {
+      const problem = this.#problemWith(file, bytesMax);
+      if (problem === undefined) this.#begin(file, (why) => refuse("later", file, why));
+      else refuse("atOnce", file, problem);
+    }
+  }
+
+  remove(id: number): void {
+    const chosen = this.all.get().find((each) => each.id === id);
+    this.problem.set(undefined);
+    this.#work.get(id)?.quit.abort();
+    this.#forget(id);
+    // What stays behind is cleared away a day later.
+    if (chosen?.state.kind === "ready")
+      this.#files.discard(this.#channel, chosen.state.file).catch(() => {});
+  }
+
+  /**
+   * All of them, as soon as they are kept; from then on they go out. Undefined if one could not be: then
+   * `problem` says why, and nothing is to be sent without it.
+   */
+  async say(): Promise<readonly AttachedFile[] | undefined> {
+    // Another tab may add some meanwhile, for a later message.
+    const meant = new Set(this.all.get().map(({ id }) => id));
+    const kept = await Promise.all([...this.#work.values()].map(({ isKept }) => isKept));
+    if (kept.includes(false)) return undefined;
+    const files = readyIn(this.all.get().filter(({ id }) => meant.has(id)));
+    if (files.length === 0) return files;
+    const lost = await this.#files.say(files);
+    this.sent(lost);
+    for (const { name } of lost) {
+      this.problem.set(`“${name}” is not on this device any more. Please choose it again.`);
+    }
+    return lost.length > 0 ? undefined : files;
+  }
+
+  /** They are in a message, or nowhere any more. */
+  sent(files: readonly AttachedFile[]): void {
+    for (const { id, state } of this.all.get()) {
+      if (state.kind === "ready" && files.includes(state.file)) this.#forget(id);
+    }
+  }
+
+  /** Before anything of it is read. */
+  #problemWith({ name, size }: File, bytesMax: number): string | undefined {
+    const all = this.all.get();
+    if (size > bytesMax) {
+      const more = bytesMax < greatest ? " Settings can allow more." : "";
+      return `“${name}” has ${bytesOverInWords(size, bytesMax)}; a file may have ${bytesInWords(bytesMax)}.${more}`;
+    }
+    if (all.length >= filesMax) return `A message has up to ${filesMax} files. Send these first.`;
+    const pieces = [...all, { size }].reduce((sum, each) => sum + piecesOf(each.size) + 1, 0);
+    return pieces > filePiecesMax
+      ? `“${name}” is too much for one message. Send the others first.`
+      : undefined;
+  }
+
+  #begin(file: File, onFailed: (why: string) => void): void {
+    const id = this.#next++;
+    // Behind those that were chosen before the page was loaded, and before those that are chosen later.
+    const place = Date.now() + id;
+    const name = fileNameOf(file.name);
+    const { size } = file;
+    const state = { kind: "keeping", bytes: 0 } as const;
+    this.all.set([...this.all.get(), { id, name, size, picture: undefined, state }]);
+    const quit = new AbortController();
+    const fail = (error: unknown): boolean => {
+      // Nobody waits for what was taken out.
+      if (quit.signal.aborted) return true;
+      this.#forget(id);
+      const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
+      onFailed(
+        isFull
+          ? `There is no room for “${name}” on this device.`
+          : `“${name}” could not be read. Folders cannot be sent, and a file that has changed must be chosen again.`,
+      );
+      return false;
+    };
+    const isKept = this.#keep({ id, place, name }, file, quit.signal).then(() => true, fail);
+    this.#work.set(id, { quit, isKept });
+  }
+
+  async #keep(
+    { id, place, name }: { readonly id: number; readonly place: number; readonly name: string },
+    file: File,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const nothing = () => {};
+    const drawn = await previewOf(file);
+    signal.throwIfAborted();
+    if (drawn !== undefined) this.#change(id, { picture: URL.createObjectURL(drawn.bytes) });
+    const { width, height } = drawn ?? { width: 0, height: 0 };
+    const small = drawn && (await this.#files.keep(drawn.bytes, nothing, signal));
+    const preview = small && { width, height, object: small };
+    const onBytes = (bytes: number) => this.#change(id, { state: { kind: "keeping", bytes } });
+    const object = await this.#files.keep(file, onBytes, signal);
+    const kept = { name, object, preview };
+    await this.#files.intoDraft(this.#channel, kept, place);
+    if (signal.aborted) return this.#files.discard(this.#channel, kept);
+    this.#change(id, { state: { kind: "ready", file: kept } });
+    this.#work.delete(id);
+  }
+
+  #change(id: number, change: Partial<ChosenFile>): void {
+    this.all.set(this.all.get().map((each) => (each.id === id ? { ...each, ...change } : each)));
+  }
+
+  #forget(id: number): void {
+    const chosen = this.all.get().find((each) => each.id === id);
+    if (chosen?.picture !== undefined) URL.revokeObjectURL(chosen.picture);
+    this.#work.delete(id);
+    this.all.set(this.all.get().filter((each) => each.id !== id));
+  }
+}

@@ -1,0 +1,71 @@
+/** Above the composer: the files that go with the next message. */
+import { FileText, X } from "lucide-react";
+import { IconButton } from "../../ui/button.tsx";
+import { bytesInWords, counted } from "../../model/text/list-words.ts";
+import { useObservable } from "../../ui/observable.ts";
+import type { ChosenFile, ChosenFiles } from "./chosen-files.ts";
+import { plainName } from "../../model/files/file-words.ts";
+import { largeBytes } from "./sizes.ts";
+import "./chosen-list.css";
+
+export interface ChosenListProps {
+  readonly chosen: ChosenFiles;
+  /** They are not for what is written at the moment. */
+  readonly isEditing: boolean;
+  /** One was taken out, and its button with it. */
+  readonly onRemoved: () => void;
+}
+
+export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
+  const all = useObservable(chosen.all);
+  const problem = useObservable(chosen.problem);
+  return (
+    <>
+      {problem !== undefined && (
+        <p className="composer-problem" role="alert">
+          {problem}
+        </p>
+      )}
+      {all.length > 0 && isEditing && (
+        <output className="composer-about">
+          {counted(all.length, "file waits", "files wait")} for your next message: an edit changes
+          words only.
+        </output>
+      )}
+      {all.length > 0 && !isEditing && (
+        <ul className="chosen" aria-label="Files to send">
+          {all.map((file) => (
+            <li key={file.id} className="chosen-file" aria-busy={file.state.kind === "keeping"}>
+              {file.picture === undefined ? (
+                <FileText aria-hidden />
+              ) : (
+                <img src={file.picture} alt="" />
+              )}
+              <p className="chosen-about">
+                <bdi className="chosen-name">{plainName(file.name)}</bdi>
+                <span className="chosen-state">{stateWords(file)}</span>
+              </p>
+              <IconButton
+                label={`Do not send ${plainName(file.name)}`}
+                onPress={() => {
+                  chosen.remove(file.id);
+                  onRemoved();
+                }}
+              >
+                <X aria-hidden />
+              </IconButton>
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}
+
+function stateWords({ size, state }: ChosenFile): string {
+  const words = bytesInWords(size);
+  if (state.kind === "keeping" && state.bytes > 0) {
+    return `${words}, preparing: ${Math.floor((100 * state.bytes) / size)} %`;
+  }
+  return size > largeBytes ? `${words}: this takes everybody time and room` : words;
+}

@@ -1,0 +1,138 @@
+/** All files of a channel, the newest first: pictures side by side, the others by name. */
+import { useCallback, useEffect, useState } from "react";
+import { X } from "lucide-react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { soughtMessage } from "../common/sought-message.ts";
+import type { FilePage, ListedFile } from "../../runtime/files/file-lists.ts";
+import type { SpaceFiles } from "../../runtime/files/files.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { useMayWrite } from "../common/may-write.ts";
+import { useNarrow } from "../../ui/media.ts";
+import { useNow, useObservable } from "../../ui/observable.ts";
+import { dayWords } from "../../ui/time-words.ts";
+import { FileCard, Picture } from "./message-files.tsx";
+import { useSpaceFiles } from "./use-space-files.ts";
+import "./files-panel.css";
+
+export function FilesPanel({ channel }: { readonly channel: DocumentId }) {
+  const space = useSpace();
+  const { setSide } = useWays();
+  const files = useSpaceFiles(space);
+  const mayWrite = useMayWrite();
+  const lead = useLead();
+  const { listed, hasMore, more } = useFiles(files, channel);
+  const name = useObservable(space.channels).find(({ id }) => id === channel)?.name ?? "channel";
+  const pictures = listed?.filter(({ file }) => file.preview !== undefined) ?? [];
+  const others = listed?.filter(({ file }) => file.preview === undefined) ?? [];
+  return (
+    <>
+      <div className="panel-head">
+        <h2 className="panel-title">
+          Files in <bdi>{space.within === undefined ? `#${name}` : name}</bdi>
+        </h2>
+        <IconButton label="Close files" onPress={() => setSide(undefined)}>
+          <X aria-hidden />
+        </IconButton>
+      </div>
+      <div className="panel-body">
+        {listed?.length === 0 && (
+          <p className="panel-quiet">
+            There are none yet.
+            {mayWrite && " Paste or drop one into the channel, or press the paper clip."}
+          </p>
+        )}
+        {pictures.length > 0 && (
+          <section className="panel-section" aria-label="Pictures">
+            <h3 className="panel-heading">Pictures</h3>
+            <ul className="gallery">
+              {pictures.map((each) => (
+                <li key={each.file.object.chunks[0]}>
+                  {each.file.preview && (
+                    <Picture
+                      {...{ files, file: each.file, preview: each.file.preview }}
+                      isStop
+                      isTile
+                      onMessage={() => lead(each)}
+                    />
+                  )}
+                </li>
+              ))}
+            </ul>
+          </section>
+        )}
+        {others.length > 0 && (
+          <section className="panel-section" aria-label="Other files">
+            <h3 className="panel-heading">Other files</h3>
+            <ul className="file-list">
+              {others.map((each) => (
+                <li key={each.file.object.chunks[0]}>
+                  <FileCard files={files} file={each.file} isStop />
+                  <Origin listed={each} />
+                </li>
+              ))}
+            </ul>
+          </section>
+        )}
+        {hasMore && (
+          <Button size="small" onPress={more}>
+            Older files
+          </Button>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** Goes to the message, also where a note was opened beside the list meanwhile. */
+function useLead(): (listed: ListedFile) => void {
+  const space = useSpace();
+  const { go, setSide } = useWays();
+  const isOver = useNarrow();
+  return ({ channel, message }) => {
+    if (isOver) setSide(undefined);
+    soughtMessage.set({ channel, message });
+    go({ kind: "channel", space: space.tag, channel });
+  };
+}
+
+function Origin({ listed }: { readonly listed: ListedFile }) {
+  const nowMs = useNow(60_000);
+  const lead = useLead();
+  return (
+    <BareButton className="file-origin" onPress={() => lead(listed)}>
+      {dayWords(listed.atMs, nowMs)}, <bdi>{listed.authorName}</bdi>
+      <span className="visually-hidden">. Show the message</span>
+    </BareButton>
+  );
+}
+
+/** As many as were asked for, also when some come or go. */
+function useFiles(files: SpaceFiles, channel: DocumentId) {
+  const changes = useObservable(files.changes);
+  const [pages, setPages] = useState(1);
+  const [read, setRead] = useState<FilePage>();
+  useEffect(() => {
+    let isLeft = false;
+    const reading = readPages(files, channel, pages).then((page) => {
+      if (!isLeft) setRead(page);
+    });
+    attempt(reading, "The list of files could not be read.");
+    return () => {
+      isLeft = true;
+    };
+  }, [files, channel, pages, changes]);
+  const more = useCallback(() => setPages((count) => count + 1), []);
+  return { listed: read?.files, hasMore: read?.before !== undefined, more };
+}
+
+async function readPages(files: SpaceFiles, channel: DocumentId, count: number): Promise<FilePage> {
+  let page = await files.list(channel);
+  for (let at = 1; at < count && page.before !== undefined; at++) {
+    const next = await files.list(channel, page.before);
+    page = { files: [...page.files, ...next.files], before: next.before };
+  }
+  return page;
+}

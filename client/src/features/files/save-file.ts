@@ -1,0 +1,56 @@
+/**
+ * Hands a file over to the person's own disk. It is never opened here: whatever it is, a page of this origin
+ * could read all that Skein keeps.
+ */
+import { type AttachedFile, nameOfObject } from "@skein/shared/chat/file.ts";
+import type { BlobId } from "@skein/shared/id/id.ts";
+import type { SpaceFiles } from "../../runtime/files/files.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { tell } from "../../ui/notices.tsx";
+import { plainName } from "../../model/files/file-words.ts";
+
+/** Browsers take the address up a moment later. */
+const freeAfterMs = 60_000;
+
+/** Files that are saved when they have come, and how to wait no longer: their rows may be gone by then. */
+const awaited = new Map<BlobId, () => void>();
+
+/** It is fetched first where it has to be. */
+export function saveFile(files: SpaceFiles, file: AttachedFile): void {
+  const { object } = file;
+  const place = files.place(object);
+  if (place.get().kind === "here") return attempt(save(files, file), "The file could not be read.");
+  const name = nameOfObject(object);
+  awaited.get(name)?.();
+  const stop = () => {
+    for (const each of undo) each();
+    awaited.delete(name);
+  };
+  const undo = [
+    place.subscribe(() => {
+      if (place.get().kind !== "here") return;
+      stop();
+      saveFile(files, file);
+    }),
+    files.onLeft.on((left) => {
+      if (left === name) stop();
+    }),
+  ];
+  awaited.set(name, stop);
+  files.fetch(object);
+}
+
+async function save(files: SpaceFiles, file: AttachedFile): Promise<void> {
+  const blob = await files.open(file.object, "application/octet-stream");
+  const name = plainName(file.name);
+  if (blob === undefined) tell(`“${name}” is damaged on this device. Please try again.`);
+  else saveBlob(blob, name);
+}
+
+export function saveBlob(blob: Blob, name: string): void {
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(blob);
+  link.download = name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), freeAfterMs);
+}

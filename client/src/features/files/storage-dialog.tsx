@@ -1,0 +1,140 @@
+/** What files of a space take up on this device, and how to have that room back. */
+import { useEffect, useMemo, useReducer, useState } from "react";
+import { X } from "lucide-react";
+import { nameOfObject } from "@skein/shared/chat/file.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { type ListedFile, roomOf } from "../../runtime/files/file-lists.ts";
+import type { SpaceFiles } from "../../runtime/files/files.ts";
+import { useApp, useSpace } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { bytesInWords, counted } from "../../model/text/list-words.ts";
+import { tell } from "../../ui/notices.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { plainName } from "../../model/files/file-words.ts";
+import "./storage-dialog.css";
+
+/** The largest: who wants room begins there. */
+const listedMax = 100;
+
+interface KeptFile extends ListedFile {
+  /** That has it. */
+  readonly files: SpaceFiles;
+  readonly place: string;
+}
+
+/** Of the space and of the conversations in it, which are spaces of their own. */
+export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
+  const app = useApp();
+  const space = useSpace();
+  const name = useObservable(space.name);
+  const conversations = useObservable(space.conversations);
+  const tags = conversations.map((row) => row.space).join(" ");
+  const lists = useMemo(() => {
+    const within = tags.split(" ").flatMap((tag) => app.space(tag as SpaceTag) ?? []);
+    return Promise.all([space, ...within].map(listOf));
+  }, [app, space, tags]);
+  const [here, setHere] = useState<readonly KeptFile[]>();
+  const [looks, look] = useReducer((count: number) => count + 1, 0);
+  const [isBusy, setBusy] = useState(false);
+  useEffect(() => {
+    const reading = lists.then((all) => Promise.all(all.map(({ read }) => read())));
+    const bySize = (a: KeptFile, b: KeptFile) => b.file.object.size - a.file.object.size;
+    const shown = reading.then((kept) => setHere(kept.flat().toSorted(bySize)));
+    attempt(shown, "The list of files could not be read.");
+  }, [lists, looks]);
+  useEffect(() => {
+    const watching = lists.then(
+      (all) => all.map(({ files }) => files.changes.subscribe(look)),
+      // That they cannot be read was said above.
+      () => [],
+    );
+    return () => void watching.then((undo) => undo.forEach((stop) => stop()));
+  }, [lists]);
+
+  const free = async (listed: readonly KeptFile[]) => {
+    // A button that is disabled meanwhile would lose the focus.
+    if (isBusy) return;
+    setBusy(true);
+    try {
+      const freed = await Promise.all(
+        [...new Set(listed.map(({ files }) => files))].map((files) =>
+          files.free(listed.flatMap((each) => (each.files === files ? each.file.object : []))),
+        ),
+      );
+      tell(freedWords(listed, freed));
+      look();
+    } catch {
+      tell("The files could not be removed.");
+    } finally {
+      setBusy(false);
+    }
+  };
+
+  return (
+    <Dialog title="Files on this device" size="wide" onClose={onClose}>
+      <div className="dialog-content">
+        <p>
+          {here === undefined || here.length === 0
+            ? `Files that you have sent or looked at stay on this device.${here ? " There are none at the moment." : ""}`
+            : `${counted(here.length, "file")} of ${name} with ${bytesInWords(roomOf(here))}. Whatever the relay has can be removed here: it is fetched again when you look at it. The relay keeps it as long as somebody who can open it is online every four weeks.`}
+        </p>
+        <ul className="kept" aria-label="Files on this device">
+          {here?.slice(0, listedMax).map((listed) => (
+            <li key={nameOfObject(listed.file.object)}>
+              <bdi className="kept-name">{plainName(listed.file.name)}</bdi>
+              <span className="kept-about">
+                {bytesInWords(listed.file.object.size)}, <bdi>{listed.place}</bdi>
+              </span>
+              <IconButton
+                label={`Remove ${plainName(listed.file.name)} from this device`}
+                onPress={() => void free([listed])}
+              >
+                <X aria-hidden />
+              </IconButton>
+            </li>
+          ))}
+        </ul>
+        {here !== undefined && here.length > 0 && (
+          <div className="dialog-actions">
+            <Button isBusy={isBusy} onPress={() => void free(here)}>
+              Remove all that the relay has
+            </Button>
+          </div>
+        )}
+      </div>
+    </Dialog>
+  );
+}
+
+async function listOf(space: Space) {
+  const files = await space.files();
+  const placeOf = ({ channel, message }: ListedFile): string => {
+    if (message === "") {
+      return space.notes.get().find(({ id }) => id === channel)?.title || "Untitled";
+    }
+    const name = space.channels.get().find(({ id }) => id === channel)?.name;
+    return space.within === undefined ? `#${name ?? "channel"}` : (name ?? "a conversation");
+  };
+  const read = async (): Promise<readonly KeptFile[]> =>
+    (await files.here()).map((listed) => ({ ...listed, files, place: placeOf(listed) }));
+  return { files, read };
+}
+
+/** @param freed of each space the names of what is gone; undefined where no relay answered. */
+function freedWords(
+  asked: readonly KeptFile[],
+  freed: readonly (readonly string[] | undefined)[],
+): string {
+  if (freed.every((names) => names === undefined)) {
+    return "Nothing was removed: the relay has to be asked first.";
+  }
+  const names = new Set(freed.flatMap((each) => each ?? []));
+  const gone = asked.filter(({ file }) => names.has(nameOfObject(file.object)));
+  const left = asked.length - gone.length;
+  const stay = `${counted(left, "file")} stayed: nobody else is known to have ${left === 1 ? "it" : "them"}.`;
+  if (gone.length === 0) return stay;
+  return `${bytesInWords(roomOf(gone))} are free again.${left > 0 ? ` ${stay}` : ""}`;
+}

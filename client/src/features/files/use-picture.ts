@@ -1,0 +1,54 @@
+/** An object of the space as a picture, if its own bytes say that it is one. */
+import { useEffect, useMemo, useState } from "react";
+import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { FilePlace, SpaceFiles } from "../../runtime/files/files.ts";
+import { useObservable } from "../../ui/observable.ts";
+import { headBytes, pictureKind } from "../../model/files/picture-kind.ts";
+
+export interface Shown {
+  readonly place: FilePlace;
+  /** Its address, once it is here and read. */
+  readonly picture: string | undefined;
+  /** It is here, and none. */
+  readonly isNone: boolean;
+}
+
+/** Has it fetched once it is on the screen. */
+export function usePicture(files: SpaceFiles, object: ObjectRef, pixelsMax?: number): Shown {
+  const place = useObservable(useMemo(() => files.place(object), [files, object]));
+  const [read, setRead] = useState<{ readonly address: string | undefined }>();
+  const isAway = place.kind === "away";
+  useEffect(() => (isAway ? files.fetch(object) : undefined), [files, object, isAway]);
+  const isHere = place.kind === "here";
+  useEffect(() => {
+    if (!isHere) return;
+    let address: string | undefined;
+    let isLeft = false;
+    const free = () => {
+      if (address !== undefined) URL.revokeObjectURL(address);
+    };
+    void pictureAt(files, object, pixelsMax).then((found) => {
+      address = found;
+      if (isLeft) free();
+      else setRead({ address });
+    });
+    return () => {
+      isLeft = true;
+      free();
+    };
+  }, [files, object, pixelsMax, isHere]);
+  return { place, picture: read?.address, isNone: read !== undefined && !read.address };
+}
+
+/** Its address, to be given back; undefined for what is none, or not here. */
+export async function pictureAt(
+  files: SpaceFiles,
+  object: ObjectRef,
+  pixelsMax?: number,
+): Promise<string | undefined> {
+  const read = await files.open(object, "").catch(() => undefined);
+  if (read === undefined) return undefined;
+  const head = new Uint8Array(await read.slice(0, headBytes).arrayBuffer());
+  const kind = pictureKind(head, pixelsMax);
+  return kind && URL.createObjectURL(read.slice(0, read.size, kind.type));
+}

@@ -1,0 +1,423 @@
+/**
+ * Ctrl/⌘+K: notes, channels, members and commands in one list, found by a few letters; below them notes and
+ * messages that have the words.
+ */
+import { tagOf } from "@skein/shared/space/catalog-view.ts";
+import { useId, useState, type ReactNode } from "react";
+import {
+  Download,
+  FolderInput,
+  FlaskConical,
+  FileText,
+  Hash,
+  History,
+  Inbox,
+  MessageSquare,
+  Plus,
+  RefreshCw,
+  Settings,
+  UserPlus,
+  Users,
+  WifiOff,
+  HardDriveDownload,
+  Keyboard,
+  Lock,
+  LogOut,
+  MonitorSmartphone,
+} from "lucide-react";
+import { useSpace, useWays, type Overlay } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Avatar } from "../../ui/avatar.tsx";
+import { isComposing } from "../../ui/keys.ts";
+import { useMayWrite } from "../common/may-write.ts";
+import { useNow, useObservable } from "../../ui/observable.ts";
+import { Dialog } from "../../ui/dialog.tsx";
+import { threadInList } from "../common/between.ts";
+import { soughtMessage } from "../common/sought-message.ts";
+import { agoWords } from "../../ui/time-words.ts";
+import { type Answer, Excerpt, SearchLimits, useFoundTexts } from "./found-texts.tsx";
+import { ConversationIcon } from "../channels/channel-item.tsx";
+import { useNewNote } from "../notes/tree/new-note.ts";
+import { type Findable, foundApart } from "../../model/search/palette-search.ts";
+import "./find-dialog.css";
+
+interface Row {
+  readonly id: string;
+  readonly kind: string;
+  readonly icon: ReactNode;
+  readonly run: () => void;
+  /** Stands in place of the label. */
+  readonly words?: ReactNode;
+}
+
+interface Entry extends Findable, Omit<Row, "words"> {
+  /** Of a note. */
+  readonly tags?: readonly string[];
+}
+
+/** As many as can be looked over; typing one more letter helps better than scrolling. */
+const shownMax = 40;
+/** Once something is typed: what is found in texts stands below. */
+const namesMax = 8;
+
+interface FindDialogProps {
+  /** What is looked for already. */
+  readonly typed: string | undefined;
+  readonly onClose: () => void;
+}
+
+export function FindDialog({ typed: begun = "", onClose }: FindDialogProps) {
+  const entries = useEntries();
+  const [typed, setTyped] = useState(begun);
+  const [index, setIndex] = useState(0);
+  const listId = useId();
+  const answer = useFoundTexts(typed);
+  const texts = useTextRows(answer);
+  const isTyped = typed.trim() !== "";
+  // Whoever looks for a tag wants to see what has it, not what is called so.
+  const tag = tagOf(/^\s*tag:(\S+)\s*$/iu.exec(typed)?.[1] ?? "");
+  const isTagged = (entry: Entry) => entry.tags?.some((its) => its.startsWith(tag ?? "")) === true;
+  const { close, loose } =
+    tag === undefined ? foundApart(entries, typed) : { close: entries.filter(isTagged), loose: [] };
+  const named = [...close, ...loose]
+    .slice(0, isTyped && tag === undefined ? namesMax : shownMax)
+    .map(({ id, kind, icon, label, run: go }): Row => ({
+      ...{ id, kind, icon, run: go },
+      words: <bdi className="row-label">{label}</bdi>,
+    }));
+  const found = isTyped ? named.toSpliced(close.length, 0, ...texts) : named;
+  const active = Math.min(index, found.length - 1);
+  const run = (entry: Row | undefined) => {
+    if (entry === undefined) return;
+    onClose();
+    entry.run();
+  };
+  return (
+    <Dialog title="Find" size="wide" hidesTitle onClose={onClose}>
+      <input
+        className="find-input"
+        role="combobox"
+        aria-label="Find notes, channels, members, commands and messages"
+        aria-expanded="true"
+        aria-controls={listId}
+        aria-autocomplete="list"
+        {...(found[active] !== undefined && { "aria-activedescendant": `${listId}-${active}` })}
+        placeholder="Find names, commands, words in notes and messages"
+        // oxlint-disable-next-line jsx-a11y/no-autofocus -- the dialog is this field
+        autoFocus
+        spellCheck={false}
+        value={typed}
+        onChange={(event) => {
+          setTyped(event.target.value);
+          setIndex(0);
+        }}
+        onKeyDown={(event) => {
+          if (isComposing(event.nativeEvent)) return;
+          if (event.key === "Enter") run(found[active]);
+          else if (event.key === "ArrowDown") setIndex(Math.min(active + 1, found.length - 1));
+          else if (event.key === "ArrowUp") setIndex(Math.max(active - 1, 0));
+          else return;
+          event.preventDefault();
+        }}
+      />
+      {/* A select would take the focus from the field. */}
+      {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
+      <div className="find-list" role="listbox" id={listId} aria-label="Found">
+        {found.map((entry, position) => (
+          // The field keeps the focus; options are reached through aria-activedescendant.
+          // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/interactive-supports-focus
+          <div
+            key={entry.id}
+            id={`${listId}-${position}`}
+            // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- likewise
+            role="option"
+            aria-selected={position === active}
+            className="find-option"
+            ref={position === active ? intoView : undefined}
+            onPointerMove={() => setIndex(position)}
+            onClick={() => run(entry)}
+          >
+            {entry.icon}
+            {entry.words}
+            <span className="find-kind">{entry.kind}</span>
+          </div>
+        ))}
+      </div>
+      <output className="find-none">
+        {found.length === 0 && answer?.typed === typed && answer.found?.isReading === false && (
+          <span>
+            Nothing here is called that, and no note or message has all of these words.{" "}
+            <code>from:ana</code>, <code>in:general</code>, <code>tag:garden</code>,{" "}
+            <code>before:2026-12-24</code>, <code>has:link</code> and <code>has:file</code> narrow a
+            search down.
+          </span>
+        )}
+        {isTyped && answer !== undefined && <SearchLimits found={answer.found} />}
+      </output>
+    </Dialog>
+  );
+}
+
+function intoView(option: HTMLElement | null): void {
+  option?.scrollIntoView({ block: "nearest" });
+}
+
+function useTextRows(answer: Answer | undefined): Row[] {
+  const { go, setSide } = useWays();
+  const space = useSpace();
+  const notes = useObservable(space.notes);
+  const channels = useObservable(space.channels);
+  const conversations = useObservable(space.conversations);
+  const members = useObservable(space.members);
+  const nowMs = useNow(60_000);
+  if (answer?.found === undefined) return [];
+  const { words, found } = answer;
+  return found.texts.flatMap((text): Row[] => {
+    const { document, excerpt } = text;
+    const row = (id: string, where: string, who: string, atMs: number) => ({
+      id: `text ${id}`,
+      words: (
+        <span className="find-text">
+          <Excerpt text={excerpt} typed={words} />
+          <span className="find-where">
+            <bdi>{where}</bdi> · {who !== "" && <bdi>{who}</bdi>} {agoWords(atMs, nowMs)}
+          </span>
+        </span>
+      ),
+    });
+    if (text.kind === "message") {
+      const note = space.noteCommentedIn(document);
+      if (note !== undefined && !note.trashed) {
+        const where = `Comments on ${note.title.trim() || "Untitled"}`;
+        return [
+          {
+            ...row(`${document} ${text.message}`, where, text.authorName, text.atMs),
+            kind: "Comment",
+            icon: <MessageSquare aria-hidden />,
+            run: () => {
+              threadInList.set({ note: note.id, name: text.message });
+              go({ kind: "note", space: space.tag, note: note.id });
+              setSide({ kind: "comments", note: note.id });
+            },
+          },
+        ];
+      }
+      const conversation = conversations.find((each) => each.channel === document);
+      const channel = conversation ?? channels.find(({ id }) => id === document);
+      if (channel === undefined) return [];
+      const where = conversation === undefined ? `#${channel.name}` : channel.name;
+      return [
+        {
+          ...row(`${document} ${text.message}`, where, text.authorName, text.atMs),
+          kind: "Message",
+          icon: <MessageSquare aria-hidden />,
+          run: () => {
+            soughtMessage.set({ channel: document, message: text.message });
+            const within = conversation?.space ?? space.tag;
+            go({ kind: "channel", space: within, channel: document });
+          },
+        },
+      ];
+    }
+    const note = notes.find(({ id, trashed }) => id === document && !trashed);
+    if (note === undefined) return [];
+    const author = members.find(({ id }) => id === note.createdBy)?.name ?? "";
+    return [
+      {
+        ...row(document, note.title.trim() || "Untitled", author, note.createdMs),
+        kind: "In a note",
+        icon: <FileText aria-hidden />,
+        run: () => go({ kind: "note", space: space.tag, note: document }),
+      },
+    ];
+  });
+}
+
+function useEntries(): Entry[] {
+  const { app, go, show, setSide } = useWays();
+  const space = useSpace();
+  const notes = useObservable(space.notes);
+  const channels = useObservable(space.channels);
+  const conversations = useObservable(space.conversations);
+  const members = useObservable(space.members);
+  const locks = useObservable(app.lock.state).hasPassphrase;
+  const spaces = useObservable(app.spaces);
+  const network = useObservable(app.network);
+  const { make } = useNewNote();
+  const mayWrite = useMayWrite();
+  const role = useObservable(space.myRole);
+  const offline = network.kind === "off";
+  const command = (label: string, icon: ReactNode, run: () => void, words = ""): Entry => ({
+    id: `command ${label}`,
+    label,
+    words,
+    kind: "Command",
+    icon,
+    run,
+  });
+  const shows = (overlay: Overlay) => () => show(overlay);
+  return [
+    ...notes
+      .filter(({ trashed }) => !trashed)
+      .map(({ id, title, tags }): Entry => ({
+        ...{ id, tags },
+        label: title.trim() || "Untitled",
+        kind: "Note",
+        icon: <FileText aria-hidden />,
+        run: () => go({ kind: "note", space: space.tag, note: id }),
+      })),
+    ...channels.map(({ id, name, topic = "", archived }): Entry => ({
+      id,
+      label: name,
+      words: topic,
+      kind: archived ? "Archived channel" : "Channel",
+      icon: <Hash aria-hidden />,
+      run: () => go({ kind: "channel", space: space.tag, channel: id }),
+    })),
+    ...conversations.map((row): Entry => ({
+      id: row.space,
+      label: row.name,
+      words: row.topic ?? "",
+      kind: row.kind === "private" ? "Private channel" : "Direct",
+      icon: <ConversationIcon row={row} />,
+      run: () => go({ kind: "channel", space: row.space, channel: row.channel }),
+    })),
+    ...members.map(({ id, name }): Entry => ({
+      id,
+      label: name,
+      kind: "Member",
+      icon: <Avatar id={id} name={name} size={20} />,
+      run: () => setSide({ kind: "members" }),
+    })),
+    ...spaces
+      .filter(({ tag }) => tag !== space.tag)
+      .map(({ tag, name }): Entry => ({
+        id: tag,
+        label: name,
+        kind: "Space",
+        icon: <Users aria-hidden />,
+        run: () => go({ kind: "space", space: tag, list: undefined }),
+      })),
+    command(
+      "Unread and mentions",
+      <Inbox aria-hidden />,
+      () => go({ kind: "space", space: space.tag, list: "unread" }),
+      "inbox new while you were away",
+    ),
+    ...(mayWrite
+      ? [
+          command("New note", <Plus aria-hidden />, make, "create write"),
+          command(
+            "New folder",
+            <Plus aria-hidden />,
+            shows({ kind: "new folder", parent: undefined }),
+            "create notes",
+          ),
+          command(
+            "New channel",
+            <Plus aria-hidden />,
+            shows({ kind: "new channel" }),
+            "create chat",
+          ),
+          command(
+            "Import notes",
+            <FolderInput aria-hidden />,
+            shows({ kind: "import" }),
+            "obsidian notion markdown zip folder vault bring upload",
+          ),
+          command("Invite", <UserPlus aria-hidden />, shows({ kind: "invite" }), "link qr share"),
+        ]
+      : []),
+    command(
+      "What was changed in the notes",
+      <History aria-hidden />,
+      shows({ kind: "activity" }),
+      "activity history undo restore moved renamed",
+    ),
+    command(
+      "New conversation",
+      <Plus aria-hidden />,
+      shows({ kind: "converse", conversation: undefined }),
+      "direct private message talk",
+    ),
+    command("New space", <Plus aria-hidden />, shows({ kind: "new space" }), "create group"),
+    command("Join with a link", <UserPlus aria-hidden />, shows({ kind: "join", link: undefined })),
+    command(
+      "Export this space",
+      <Download aria-hidden />,
+      shows({ kind: "export" }),
+      "save archive zip markdown backup download",
+    ),
+    ...(locks
+      ? [command("Lock Skein", <Lock aria-hidden />, () => void app.lock.lockNow(), "passphrase")]
+      : []),
+    command(
+      "Leave or delete this space",
+      <LogOut aria-hidden />,
+      shows({ kind: "part" }),
+      "remove part quit storage",
+    ),
+    command(
+      "Convergence lab",
+      <FlaskConical aria-hidden />,
+      () => location.assign("#/lab"),
+      "simulate network crdt test partition",
+    ),
+    command(
+      "Members",
+      <Users aria-hidden />,
+      () => setSide({ kind: "members" }),
+      "people presence",
+    ),
+    ...(role === "owner"
+      ? [
+          command(
+            "Who came and went",
+            <Users aria-hidden />,
+            shows({ kind: "member history" }),
+            "members history audit removed joined invite devices",
+          ),
+        ]
+      : []),
+    command(
+      "Sync",
+      <RefreshCw aria-hidden />,
+      () => setSide({ kind: "sync" }),
+      "devices outbox storage",
+    ),
+    command("Sync now", <RefreshCw aria-hidden />, () => {
+      app.connectNow();
+      space.syncNow();
+    }),
+    command(
+      offline ? "Work online" : "Work offline",
+      <WifiOff aria-hidden />,
+      () => attempt(app.setOffline(!offline), "The switch could not be saved."),
+      "network disconnect",
+    ),
+    command(
+      "Settings",
+      <Settings aria-hidden />,
+      shows({ kind: "settings" }),
+      "name theme dark light",
+    ),
+    command(
+      "Link a device",
+      <MonitorSmartphone aria-hidden />,
+      shows({ kind: "link device", link: undefined }),
+      "telephone computer second another",
+    ),
+    command(
+      "Back up this device",
+      <HardDriveDownload aria-hidden />,
+      shows({ kind: "backup" }),
+      "backup save restore",
+    ),
+    command(
+      "Keyboard shortcuts",
+      <Keyboard aria-hidden />,
+      shows({ kind: "shortcuts" }),
+      "keys help",
+    ),
+  ];
+}

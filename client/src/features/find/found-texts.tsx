@@ -1,0 +1,108 @@
+/** What the words that somebody types are found in, besides names: asked for while they type. */
+import { useEffect, useState } from "react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { FoundTexts, Space } from "../../runtime/api/space.ts";
+import { type Names, textQuery } from "../../model/search/text-query.ts";
+import { marked } from "../../model/text/words.ts";
+import { useSpace } from "../common/app-context.ts";
+import { useObservable } from "../../ui/observable.ts";
+import { namesInWords } from "../../model/text/list-words.ts";
+
+/** Whoever types fast is asked for once. */
+const askAfterMs = 60;
+const askAgainAfterMs = 400;
+
+export interface Answer {
+  readonly typed: string;
+  /** Without what narrows the search down. */
+  readonly words: string;
+  /** Undefined if no text could be searched. */
+  readonly found: FoundTexts | undefined;
+}
+
+/** The newest answer, which may still be that to what was typed before; undefined before the first. */
+export function useFoundTexts(typed: string): Answer | undefined {
+  const space = useSpace();
+  const [answer, setAnswer] = useState<Answer>();
+  useEffect(() => {
+    let left = false;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const ask = async () => {
+      const query = textQuery(typed, namesIn(space));
+      const found = await space.search(query).catch(() => undefined);
+      if (left) return;
+      setAnswer({ typed, words: query.words, found });
+      if (found?.isReading === true) timer = setTimeout(() => void ask(), askAgainAfterMs);
+    };
+    timer = setTimeout(() => void ask(), askAfterMs);
+    return () => {
+      left = true;
+      clearTimeout(timer);
+    };
+  }, [space, typed]);
+  return answer;
+}
+
+const namesIn = (space: Space): Names => ({
+  members: space.authors(),
+  documents: [
+    ...space.channels.get(),
+    ...space.conversations.get().map(({ channel, name }) => ({ id: channel, name })),
+    ...space.notes.get().map(({ id, title, tags }) => ({ id, name: title, tags })),
+  ],
+});
+
+/** A line of a text, its matches marked. */
+export function Excerpt({ text, typed }: { readonly text: string; readonly typed: string }) {
+  return (
+    <bdi className="find-excerpt">
+      {marked(text, typed).map((piece, at) =>
+        // Pieces have no name but their place.
+        piece.isMatch ? <mark key={at}>{piece.text}</mark> : <span key={at}>{piece.text}</span>,
+      )}
+    </bdi>
+  );
+}
+
+/** What the answer does not say: that texts are missing in it, and which. */
+export function SearchLimits({ found }: { readonly found: FoundTexts | undefined }) {
+  const space = useSpace();
+  const channels = useObservable(space.channels);
+  const notes = useObservable(space.notes);
+  const conversations = useObservable(space.conversations);
+  if (found === undefined) {
+    return <span>Messages and notes cannot be searched just now. Type on to try again.</span>;
+  }
+  const nameOf = (document: DocumentId): string[] => {
+    const conversation = conversations.find((each) => each.channel === document);
+    if (conversation !== undefined) return [conversation.name];
+    const channel = channels.find(({ id }) => id === document);
+    if (channel !== undefined) return [`#${channel.name}`];
+    const note = notes.find(({ id, trashed }) => id === document && !trashed);
+    return note === undefined ? [] : [note.title.trim() || "Untitled"];
+  };
+  const names = found.partial.flatMap(nameOf);
+  const failed = found.failed?.flatMap(nameOf) ?? [];
+  return (
+    <>
+      {found.isCut && (
+        <span>
+          There may be more than is shown. Add a word, or <code>in:</code>, <code>from:</code> or{" "}
+          <code>before:</code>.
+        </span>
+      )}
+      {found.isReading && <span>Some messages and notes are still being looked through.</span>}
+      {failed.length > 0 && (
+        <span>
+          <bdi>{namesInWords(failed)}</bdi> cannot be searched just now. Type on to try again.
+        </span>
+      )}
+      {names.length > 0 && (
+        <span>
+          A part of <bdi>{namesInWords(names)}</bdi> is still on its way to this device, and is not
+          searched.
+        </span>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,192 @@
+/** The history of a note beside it: who wrote when, what each version said, and the way back to it. */
+import { useCallback, useState } from "react";
+import { Bookmark, ChevronLeft, X } from "lucide-react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { Avatar } from "../../ui/avatar.tsx";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { namesInWords } from "../../model/text/list-words.ts";
+import { useNow, useObservable } from "../../ui/observable.ts";
+import { dayWords, sameDay } from "../../ui/time-words.ts";
+import { useOpen } from "../../ui/use-open.ts";
+import type { NoteHistory, NoteVersion } from "../../runtime/history/note-history.ts";
+import { AwayView, VersionView } from "./version-view.tsx";
+import { peopleWords, spanWords } from "./version-words.ts";
+import "./history-panel.css";
+
+export interface HistoryPanelProps {
+  readonly note: DocumentId;
+  /** Begins with what others changed since this person last looked. */
+  readonly startsAway: boolean;
+}
+
+const close = (history: NoteHistory) => history.close();
+
+export function HistoryPanel({ note, startsAway }: HistoryPanelProps) {
+  const space = useSpace();
+  const { setSide } = useWays();
+  const open = useCallback(() => space.openHistory(note), [space, note]);
+  const history = useOpen(open, close);
+  return (
+    <>
+      <div className="panel-head">
+        <h2 className="panel-title">History</h2>
+        <IconButton label="Close history" onPress={() => setSide(undefined)}>
+          <X aria-hidden />
+        </IconButton>
+      </div>
+      <div className="panel-body">
+        {history.kind === "failed" && (
+          <p className="panel-quiet">It could not be read. Close it and try again.</p>
+        )}
+        {history.kind === "open" && <Versions history={history.value} startsAway={startsAway} />}
+      </div>
+    </>
+  );
+}
+
+interface VersionsProps {
+  readonly history: NoteHistory;
+  readonly startsAway: boolean;
+}
+
+/** What is looked at: a version by its key, or all that is new at once. */
+const allNew = "new";
+
+function Versions({ history, startsAway }: VersionsProps) {
+  const versions = useObservable(history.versions);
+  const named = useObservable(history.named);
+  const [shown, setShown] = useState(startsAway ? allNew : undefined);
+  /** Where the keyboard goes on after a look at it. */
+  const [left, setLeft] = useState<string>();
+  const version = [...versions, ...named].find(({ key }) => key === shown);
+  const hasNew = versions.some(({ isNew }) => isNew);
+  const isAway = shown === allNew && hasNew;
+  if (version !== undefined || isAway) {
+    return (
+      <>
+        <div>
+          {" "}
+          <Button
+            look="quiet"
+            size="small"
+            startsFocused
+            icon={<ChevronLeft aria-hidden />}
+            onPress={() => {
+              setLeft(shown);
+              setShown(undefined);
+            }}
+          >
+            All versions
+          </Button>
+        </div>
+        {version === undefined ? (
+          <AwayView history={history} />
+        ) : (
+          <VersionView
+            key={version.key}
+            history={history}
+            version={version}
+            onGone={() => {
+              // The keyboard goes on at a version that stays.
+              setLeft([...named, ...versions].find(({ key }) => key !== shown)?.key);
+              setShown(undefined);
+            }}
+          />
+        )}
+      </>
+    );
+  }
+  if (versions.length === 0) {
+    return <p className="panel-quiet">Nobody has written anything in this note yet.</p>;
+  }
+  return (
+    <>
+      {hasNew && (
+        <div>
+          <Button onPress={() => setShown(allNew)}>What changed while you were away</Button>
+        </div>
+      )}
+      {named.length > 0 && (
+        <section className="panel-section" aria-labelledby="named-versions">
+          <h3 id="named-versions" className="panel-heading">
+            Named versions
+          </h3>
+          <List versions={named} left={left} onShow={setShown} />
+        </section>
+      )}
+      <Days versions={versions} left={left} onShow={setShown} />
+      <p className="panel-quiet">
+        This device keeps all versions of the last day, and fewer of older ones. Those with a name
+        stay for everybody.
+      </p>
+    </>
+  );
+}
+
+interface ListProps {
+  readonly versions: readonly NoteVersion[];
+  readonly left: string | undefined;
+  readonly onShow: (key: string) => void;
+}
+
+function Days({ versions, ...rest }: ListProps) {
+  const nowMs = useNow(60_000);
+  const days: NoteVersion[][] = [];
+  for (const version of versions) {
+    const last = days.at(-1);
+    if (last?.[0] !== undefined && sameDay(last[0].toMs, version.toMs)) last.push(version);
+    else days.push([version]);
+  }
+  return days.map((day) => (
+    <section key={day[0]?.key} className="panel-section" aria-label={dayOf(day, nowMs)}>
+      <h3 className="panel-heading">{dayOf(day, nowMs)}</h3>
+      <List versions={day} {...rest} />
+    </section>
+  ));
+}
+
+const dayOf = ([first]: readonly NoteVersion[], nowMs: number): string =>
+  first === undefined ? "" : dayWords(first.toMs, nowMs);
+
+function List({ versions, left, onShow }: ListProps) {
+  const nowMs = useNow(60_000);
+  return (
+    <ul className="versions">
+      {versions.map((version) => {
+        const { key, people, name, isNew } = version;
+        return (
+          <li key={key}>
+            <BareButton
+              className="version-row"
+              // oxlint-disable-next-line jsx-a11y/no-autofocus -- back to where somebody came from
+              autoFocus={key === left}
+              onPress={() => onShow(key)}
+            >
+              {name === undefined ? (
+                <span className="version-people">
+                  {people.slice(0, 3).map((each) => (
+                    <Avatar key={each.id ?? each.name} id={each.id} name={each.name} size={24} />
+                  ))}
+                </span>
+              ) : (
+                <Bookmark className="version-sign" aria-hidden />
+              )}
+              <span className="version-words">
+                <bdi className="version-title">
+                  {name ?? namesInWords(people.map((each) => each.name || "Somebody"))}
+                </bdi>
+                <span className="version-aside">
+                  {spanWords(version, nowMs)}
+                  {name !== undefined && `, named by ${peopleWords(people)}`}
+                </span>
+              </span>
+              {isNew && <span className="version-new">New to you</span>}
+            </BareButton>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

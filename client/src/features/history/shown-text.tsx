@@ -1,0 +1,201 @@
+/** A version's text on the page, with what came and what went. It only looks like the editor's. */
+import { type ReactNode, useState } from "react";
+import type { Attributes } from "../../model/content/content.ts";
+import { isTaken } from "../../model/note/attributes.ts";
+import { hueClass } from "../../ui/hue.ts";
+import { counted } from "../../model/text/list-words.ts";
+import { type Change, isChanged, type Shown } from "../../model/history/compare.ts";
+import type { Author } from "../../runtime/history/note-history.ts";
+import "../notes/editor/editor.css";
+
+type Part = Shown<Author | undefined>;
+
+export interface ShownTextProps {
+  readonly shown: readonly Part[];
+  /** Long stretches in which nothing changed are told in a line. */
+  readonly folds: boolean;
+}
+
+/** Beside a change; and so few more are not worth a line of their own. */
+const besideMax = 1;
+const foldedMin = 3;
+
+export function ShownText({ shown, folds }: ShownTextProps) {
+  const [open, setOpen] = useState<ReadonlySet<number>>(new Set());
+  if (folds && !shown.some(isChanged)) {
+    return <p className="panel-quiet">There is no difference in the text.</p>;
+  }
+  const near = shown.map((_, at) =>
+    shown.slice(Math.max(0, at - besideMax), at + besideMax + 1).some(isChanged),
+  );
+  const parts: ReactNode[] = [];
+  for (let at = 0; at < shown.length;) {
+    let end = at;
+    while (folds && end < shown.length && near[end] === false) end++;
+    const from = at;
+    if (end - at >= foldedMin && !open.has(from)) {
+      parts.push(
+        <button
+          key={`folded ${from}`}
+          type="button"
+          className="version-folded"
+          onClick={() => setOpen(new Set([...open, from]))}
+        >
+          {counted(end - at, "paragraph")} without changes
+        </button>,
+      );
+      at = end;
+      continue;
+    }
+    do parts.push(<One key={at} part={shown[at]} />);
+    while (++at < end);
+  }
+  return <div className="prose version-text">{parts}</div>;
+}
+
+function One({ part }: { readonly part: Part | undefined }): ReactNode {
+  if (part === undefined) return null;
+  if (part.kind === "element") return <Block part={part} />;
+  const { run, change, author } = part;
+  const marked = Object.entries(run.marks).reduce<ReactNode>(withMark, run.text);
+  const words = withChange(marked, change);
+  if (!("author" in part)) return words;
+  const name = author?.name || "Somebody";
+  return (
+    <span className={`by ${personClass(author)}`} title={name}>
+      {words}
+    </span>
+  );
+}
+
+export const personClass = (author: Author | undefined): string =>
+  author?.id === undefined ? "by-unknown" : hueClass(author.id);
+
+const withChange = (words: ReactNode, change: Change): ReactNode => {
+  if (change === "added") return <ins>{words}</ins>;
+  return change === "gone" ? <del>{words}</del> : words;
+};
+
+function withMark(words: ReactNode, [mark, value]: readonly [string, unknown]): ReactNode {
+  const { color } = (value ?? {}) as { readonly color?: unknown };
+  switch (mark) {
+    case "bold":
+      return <strong>{words}</strong>;
+    case "italic":
+      return <em>{words}</em>;
+    case "strike":
+      return <s>{words}</s>;
+    case "code":
+      return <code>{words}</code>;
+    case "underline":
+      return <u>{words}</u>;
+    case "highlight":
+      return <mark data-color={wordsIn(color)}>{words}</mark>;
+    case "textStyle":
+      return <span data-color={wordsIn(color)}>{words}</span>;
+    case "link":
+      return <span className="version-link">{words}</span>;
+    default:
+      return words;
+  }
+}
+
+const wordsIn = (value: unknown): string => (typeof value === "string" ? value : "");
+
+/** Of a cell. Others may have put anything there. */
+function spansOf({ colspan, rowspan }: Attributes) {
+  const spanOf = (name: string, value: unknown) =>
+    typeof value === "number" && isTaken(name, value, {}) ? value : undefined;
+  return { colSpan: spanOf("colspan", colspan), rowSpan: spanOf("rowspan", rowspan) };
+}
+
+function Block({ part }: { readonly part: Extract<Part, { readonly kind: "element" }> }) {
+  const { element, change, children } = part;
+  const { name, attributes } = element;
+  const inside = children.map((child, at) => <One key={at} part={child} />);
+  const look = change === "same" ? undefined : `version-${change}`;
+  const turned = change === "turned" && <span className="visually-hidden">Changed: </span>;
+  const words = (text: string) => withChange(text, change);
+  switch (name) {
+    case "paragraph":
+    case "detailsSummary":
+      return (
+        <p className={look}>
+          {turned}
+          {inside}
+        </p>
+      );
+    case "heading":
+      return (
+        <p
+          className={`version-heading version-heading-${Number(attributes["level"])} ${look ?? ""}`}
+        >
+          {turned}
+          {inside}
+        </p>
+      );
+    case "bulletList":
+    case "taskList":
+      return <ul className={name === "taskList" ? "version-tasks" : undefined}>{inside}</ul>;
+    case "orderedList":
+      return <ol start={Number(attributes["start"] ?? 1) || 1}>{inside}</ol>;
+    case "listItem":
+      return <li className={look}>{inside}</li>;
+    case "taskItem":
+      return (
+        <li className={look}>
+          {turned}
+          <input
+            type="checkbox"
+            checked={attributes["checked"] === true}
+            readOnly
+            disabled
+            aria-label={attributes["checked"] === true ? "Done" : "To do"}
+          />
+          <div>{inside}</div>
+        </li>
+      );
+    case "blockquote":
+      return <blockquote className={look}>{inside}</blockquote>;
+    case "codeBlock":
+      return (
+        <pre className={look}>
+          <code>{inside}</code>
+        </pre>
+      );
+    case "table":
+      return (
+        <div className="tableWrapper">
+          <table className={look}>
+            <tbody>{inside}</tbody>
+          </table>
+        </div>
+      );
+    case "tableRow":
+      return <tr className={look}>{inside}</tr>;
+    case "tableHeader":
+      return (
+        <th className={look} {...spansOf(attributes)}>
+          {inside}
+        </th>
+      );
+    case "tableCell":
+      return (
+        <td className={look} {...spansOf(attributes)}>
+          {inside}
+        </td>
+      );
+    case "horizontalRule":
+      return <hr className={look} />;
+    case "hardBreak":
+      return <br />;
+    case "noteLink":
+      return <span className="version-link">{words(wordsIn(attributes["title"]))}</span>;
+    case "file":
+      return <p>{words(`File: ${wordsIn(attributes["name"])}`)}</p>;
+    case "callout":
+      return <div className={`callout ${look ?? ""}`}>{inside}</div>;
+    default:
+      return <div className={look}>{inside}</div>;
+  }
+}

@@ -1,0 +1,298 @@
+/** One version of a note: what changed in it or since, who wrote it, and what can be done with it. */
+import { useEffect, useMemo, useState } from "react";
+import { Bookmark, BookmarkX, Pencil, RotateCcw } from "lucide-react";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import { Choice, TextField } from "../../ui/field.tsx";
+import { useMayWrite } from "../common/may-write.ts";
+import { tell } from "../../ui/notices.tsx";
+import { useNow, useObservable } from "../../ui/observable.ts";
+import { momentWords } from "../../ui/time-words.ts";
+import { compare, type Shown, withAuthors } from "../../model/history/compare.ts";
+import type {
+  Author,
+  NoteHistory,
+  NoteVersion,
+  VersionContent,
+} from "../../runtime/history/note-history.ts";
+import { personClass, ShownText } from "./shown-text.tsx";
+import { peopleWords, tellerWords } from "./version-words.ts";
+
+/** What a version is shown beside; `people`: nothing, with the colours of who wrote it. */
+type Look = "before" | "now" | "people" | "plain";
+
+const lookNames: Readonly<Record<Look, string>> = {
+  before: "What changed in it",
+  now: "What changed since",
+  people: "Who wrote what",
+  plain: "As it was",
+};
+
+interface VersionProps {
+  readonly history: NoteHistory;
+  readonly version: NoteVersion;
+  /** Somebody here has taken its name away. */
+  readonly onGone: () => void;
+}
+
+export function VersionView({ history, version, onGone }: VersionProps) {
+  const versions = useObservable(history.versions);
+  const nowMs = useNow(60_000);
+  const mayWrite = useMayWrite();
+  const at = versions.findIndex(({ key }) => key === version.key);
+  const before = at < 0 ? undefined : versions[at + 1];
+  const looks: readonly Look[] = [
+    ...(at < 0 || version.fromMs === undefined ? [] : (["before"] as const)),
+    ...(at === 0 ? [] : (["now"] as const)),
+    ...(at < 0 ? [] : (["people"] as const)),
+    "plain",
+  ];
+  const [chosen, setChosen] = useState<Look>();
+  const look = chosen !== undefined && looks.includes(chosen) ? chosen : (looks[0] ?? "plain");
+  const moment = momentWords(version.toMs, nowMs);
+  return (
+    <article className="version" aria-labelledby="version-title">
+      <header className="version-head">
+        <h3 id="version-title" className="version-title">
+          <bdi>{version.name ?? (at === 0 ? "Now" : moment)}</bdi>
+        </h3>
+        <p className="version-aside">
+          {version.name === undefined ? "By" : `${moment}, named by`}{" "}
+          <bdi>{peopleWords(version.people)}</bdi>
+          {/* What this person's own devices have kept nobody has to believe. */}
+          {typeof version.toldBy === "object" && (
+            <>
+              , as <bdi>{tellerWords(version.toldBy)}</bdi> has it
+            </>
+          )}
+        </p>
+      </header>
+      {mayWrite && <Acts {...{ history, version, onGone, moment }} isNow={at === 0} />}
+      <Choice
+        label="Show"
+        value={look}
+        options={looks.map((value) => ({ value, label: lookNames[value] }))}
+        onChange={(value) => setChosen(looks.find((each) => each === value))}
+      />
+      <Compared
+        history={history}
+        look={look}
+        version={version.key}
+        other={look === "before" ? before?.key : versions[0]?.key}
+      />
+    </article>
+  );
+}
+
+/** All that others changed since this person last looked, in one. */
+export function AwayView({ history }: Pick<VersionProps, "history">) {
+  const versions = useObservable(history.versions);
+  const news = versions.filter(({ isNew }) => isNew);
+  const people = new Map(news.flatMap((each) => each.people).map((each) => [each.id, each]));
+  const seen = versions.find(({ isNew }) => !isNew);
+  return (
+    <article className="version" aria-labelledby="version-title">
+      <header className="version-head">
+        <h3 id="version-title" className="version-title">
+          While you were away
+        </h3>
+        <p className="version-aside">
+          <bdi>{peopleWords([...people.values()])}</bdi> changed this note.
+        </p>
+      </header>
+      <Compared history={history} look="before" version={versions[0]?.key} other={seen?.key} />
+    </article>
+  );
+}
+
+interface ComparedProps {
+  readonly history: NoteHistory;
+  readonly look: Look;
+  readonly version: string | undefined;
+  /** The one before, or the newest; undefined before the first one. */
+  readonly other: string | undefined;
+}
+
+function Compared({ history, look, version, other }: ComparedProps) {
+  const one = useContent(history, version);
+  const beside = useContent(history, look === "before" || look === "now" ? other : undefined);
+  const shown = useMemo((): readonly Shown<Author | undefined>[] | undefined => {
+    if (one === "coming" || beside === "coming") return undefined;
+    const content = one?.content ?? [];
+    switch (look) {
+      case "before":
+        return compare(beside?.content ?? [], content);
+      case "now":
+        return compare(content, beside?.content ?? []);
+      case "people":
+        return withAuthors(content, one?.written ?? []);
+      case "plain":
+        return withAuthors(content, []);
+    }
+  }, [look, one, beside]);
+  if (one === undefined) {
+    return <p className="panel-quiet">This version is not on this device any more.</p>;
+  }
+  if (shown === undefined) return null;
+  return (
+    <>
+      {look === "people" && <People written={one === "coming" ? [] : (one.written ?? [])} />}
+      <ShownText shown={shown} folds={look === "before" || look === "now"} />
+    </>
+  );
+}
+
+function useContent(
+  history: NoteHistory,
+  key: string | undefined,
+): VersionContent | "coming" | undefined {
+  const versions = useObservable(history.versions);
+  const [read, setRead] = useState<{ readonly of: string; readonly is?: VersionContent }>();
+  useEffect(() => {
+    if (key === undefined) return;
+    let isOver = false;
+    const reading = history.read(key).then((content) => {
+      if (!isOver) setRead({ of: key, ...(content && { is: content }) });
+    });
+    attempt(reading, "This version could not be read. Please try again.");
+    return () => {
+      isOver = true;
+    };
+    // The newest one goes on while somebody looks.
+  }, [history, key, versions]);
+  if (key === undefined) return undefined;
+  return read?.of === key ? read.is : "coming";
+}
+
+/** Colours have their names: nobody has to tell them apart. */
+function People({ written }: { readonly written: NonNullable<VersionContent["written"]> }) {
+  const letters = new Map<string, { readonly author: Author | undefined; count: number }>();
+  for (const [count, author] of written) {
+    const name = author?.name || "Somebody";
+    const known = letters.get(author?.id ?? name);
+    if (known === undefined) letters.set(author?.id ?? name, { author, count });
+    else known.count += count;
+  }
+  const all = written.reduce((sum, [count]) => sum + count, 0);
+  return (
+    <ul className="version-legend" aria-label="Who wrote how much">
+      {[...letters]
+        .toSorted(([, a], [, b]) => b.count - a.count)
+        .map(([key, { author, count }]) => (
+          <li key={key}>
+            <span className={`by ${personClass(author)}`}>{author?.name || "Somebody"}</span>{" "}
+            {Math.max(1, Math.round((100 * count) / all))} %
+          </li>
+        ))}
+    </ul>
+  );
+}
+
+interface ActsProps extends VersionProps {
+  readonly isNow: boolean;
+  readonly moment: string;
+}
+
+function Acts({ history, version, isNow, moment, onGone }: ActsProps) {
+  const [name, setName] = useState<string>();
+  /** Where the keyboard goes on. */
+  const [hasNamed, setHasNamed] = useState(false);
+  const write = (next: string | undefined) => {
+    setName(next);
+    setHasNamed(next === undefined);
+  };
+  const isNamed = version.name !== undefined;
+  const restore = async () => {
+    const restored = await history.restore(version.key);
+    if (restored.kind === "refused") return tell("This note cannot be changed here.");
+    if (restored.kind === "same") return tell("The note says exactly that now.");
+    const failed = "It could not be taken back. Please try again.";
+    tell(`The note says again what it said: ${version.name ?? moment}.`, {
+      label: "Undo",
+      run: () => attempt(restored.takeBack(), failed),
+    });
+  };
+  const save = async () => {
+    const isKept = await history.name(version.key, name ?? "");
+    write(undefined);
+    if (isNamed) return;
+    tell(isKept ? "This version stays, for everybody." : "This note is too long to be kept so.");
+  };
+  const unname = async () => {
+    onGone();
+    const takeBack = await history.unname(version.key);
+    tell(`“${version.name}” is no named version any more, for everybody.`, {
+      label: "Undo",
+      run: () => attempt(takeBack(), "The name could not be given back. Please try again."),
+    });
+  };
+  if (name !== undefined) {
+    return (
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (name.trim() !== "") attempt(save(), "The name could not be kept. Please try again.");
+        }}
+      >
+        <TextField
+          label="Name of this version"
+          value={name}
+          onChange={setName}
+          startsFocused
+          maxLength={60}
+          hint="Versions stay for everybody as long as they have a name."
+          after={
+            <>
+              <Button submits look="primary" isDisabled={name.trim() === ""}>
+                Save
+              </Button>
+              <Button look="quiet" onPress={() => write(undefined)}>
+                Cancel
+              </Button>
+            </>
+          }
+        />
+      </form>
+    );
+  }
+  return (
+    <div className="version-acts">
+      {!isNow && (
+        <Button
+          icon={<RotateCcw aria-hidden />}
+          onPress={() => attempt(restore(), "It could not be brought back. Please try again.")}
+        >
+          Bring it back
+        </Button>
+      )}
+      {isNamed ? (
+        <>
+          <Button
+            look="quiet"
+            startsFocused={hasNamed}
+            icon={<Pencil aria-hidden />}
+            onPress={() => write(version.name)}
+          >
+            Rename
+          </Button>
+          <Button
+            look="quiet"
+            icon={<BookmarkX aria-hidden />}
+            onPress={() => attempt(unname(), "The name could not be removed. Please try again.")}
+          >
+            Remove the name
+          </Button>
+        </>
+      ) : (
+        <Button
+          look="quiet"
+          startsFocused={hasNamed}
+          icon={<Bookmark aria-hidden />}
+          onPress={() => write("")}
+        >
+          Give it a name
+        </Button>
+      )}
+    </div>
+  );
+}

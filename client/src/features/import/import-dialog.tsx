@@ -1,0 +1,189 @@
+/** Notes of other programs, from a folder or an archive on the person's own disk. */
+import { useEffect, useRef, useState } from "react";
+import { FileArchive, Folder } from "lucide-react";
+import { largestOf, largestSetting } from "../files/sizes.ts";
+import { setOpen } from "../notes/tree/open-folders.ts";
+import { useApp, useSpace, useWays } from "../common/app-context.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { bytesInWords, counted } from "../../model/text/list-words.ts";
+import { tell } from "../../ui/notices.tsx";
+import type { ImportProgress, ImportReport } from "../../runtime/import/import-vault.ts";
+import { NoArchive, readChosen } from "./read-archive.ts";
+import { type Remark, remarkTitles } from "../../model/import/remarks.ts";
+import "./import-dialog.css";
+
+type State =
+  | { readonly kind: "asking"; readonly problem?: string }
+  | { readonly kind: "reading"; readonly progress: ImportProgress | undefined }
+  | { readonly kind: "done"; readonly report: ImportReport };
+
+export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
+  const app = useApp();
+  const space = useSpace();
+  const { go } = useWays();
+  const [state, setState] = useState<State>({ kind: "asking" });
+  const quit = useRef<AbortController>(undefined);
+  // Whoever opens something else over it has not waited for the end.
+  useEffect(() => () => quit.current?.abort(), []);
+  const isReading = state.kind === "reading";
+
+  const run = async (chosen: readonly File[]) => {
+    quit.current = new AbortController();
+    const { signal } = quit.current;
+    setState({ kind: "reading", progress: undefined });
+    try {
+      const vault = await readChosen(chosen);
+      const bytes = vault.files.reduce((sum, { size }) => sum + size, 0);
+      const { usedBytes = 0, quotaBytes = Number.POSITIVE_INFINITY } = app.storage.get();
+      if (vault.files.length === 0) {
+        return setState({ kind: "asking", problem: "There is nothing in it that could be read." });
+      }
+      if (bytes > quotaBytes - usedBytes) {
+        const free = bytesInWords(Math.max(0, quotaBytes - usedBytes));
+        const problem = `It needs ${bytesInWords(bytes)}, and there is room for ${free} on this device.`;
+        return setState({ kind: "asking", problem });
+      }
+      const report = await space.importNotes(vault, {
+        signal,
+        onProgress: (progress) => setState({ kind: "reading", progress }),
+        fileBytesMax: largestOf(app.setting(largestSetting).get()) * 1e6,
+      });
+      if (report.top !== undefined) setOpen(space.tag, report.top, true);
+      setState({ kind: "done", report });
+    } catch (error) {
+      if (signal.aborted) {
+        tell("The import was stopped. What had come in is in the trash.");
+        return setState({ kind: "asking" });
+      }
+      setState({ kind: "asking", problem: problemWords(error) });
+    }
+  };
+
+  return (
+    <Dialog
+      title="Import notes"
+      onClose={() => {
+        // Nobody should lose it by a click beside it.
+        if (!isReading) onClose();
+      }}
+    >
+      <div className="dialog-content">
+        {state.kind === "asking" && (
+          <>
+            <p>
+              Markdown with its folders, links, pictures and tags, as Obsidian keeps it and Notion
+              exports it. Everybody in this space will see it.
+            </p>
+            {state.problem !== undefined && (
+              <p className="field-problem" role="alert">
+                {state.problem}
+              </p>
+            )}
+            <div className="dialog-actions">
+              {"webkitdirectory" in HTMLInputElement.prototype && (
+                <Button icon={<Folder aria-hidden />} onPress={() => choose(true, run)}>
+                  Choose a folder
+                </Button>
+              )}
+              <Button
+                look="primary"
+                icon={<FileArchive aria-hidden />}
+                onPress={() => choose(false, run)}
+              >
+                Choose a zip or files
+              </Button>
+            </div>
+          </>
+        )}
+        {isReading && (
+          <>
+            <Progress progress={state.progress} />
+            <div className="dialog-actions">
+              <Button onPress={() => quit.current?.abort()}>Stop</Button>
+            </div>
+          </>
+        )}
+        {state.kind === "done" && (
+          <>
+            <Result report={state.report} />
+            <div className="dialog-actions">
+              {state.report.remarksNote !== undefined && (
+                <Button
+                  onPress={() => {
+                    const note = state.report.remarksNote;
+                    onClose();
+                    if (note !== undefined) go({ kind: "note", space: space.tag, note });
+                  }}
+                >
+                  Show all of it
+                </Button>
+              )}
+              <Button look="primary" startsFocused onPress={onClose}>
+                Done
+              </Button>
+            </div>
+          </>
+        )}
+      </div>
+    </Dialog>
+  );
+}
+
+function Progress({ progress }: { readonly progress: ImportProgress | undefined }) {
+  const { done = 0, total = 1, name = "" } = progress ?? {};
+  return (
+    <>
+      <progress
+        className="import-progress"
+        aria-label="Notes and files read"
+        {...(progress !== undefined && { value: done, max: total })}
+      />
+      <span className="field-hint">
+        Reading <bdi>{name}</bdi>
+      </span>
+    </>
+  );
+}
+
+function Result({ report: { notes, files, remarks } }: { readonly report: ImportReport }) {
+  const groups = Map.groupBy(remarks, ({ kind }) => kind);
+  return (
+    <>
+      <output>
+        {counted(notes, "note")} and {counted(files, "file")} came in.
+        {remarks.length > 0 && " Some of it could not be taken over as it was:"}
+      </output>
+      {remarks.length > 0 && (
+        <ul className="import-remarks">
+          {[...groups].map(([kind, group]: readonly [Remark["kind"], readonly Remark[]]) => (
+            <li key={kind}>
+              {remarkTitles[kind]}: {group.length.toLocaleString("en-GB")}
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}
+
+function choose(isFolder: boolean, run: (files: readonly File[]) => Promise<void>): void {
+  const field = document.createElement("input");
+  field.type = "file";
+  field.multiple = true;
+  field.webkitdirectory = isFolder;
+  if (!isFolder) field.accept = ".zip,.md,.markdown,.txt";
+  field.addEventListener("change", () => {
+    const files = [...(field.files ?? [])];
+    if (files.length > 0) void run(files);
+  });
+  field.click();
+}
+
+function problemWords(error: unknown): string {
+  if (error instanceof NoArchive) return error.message;
+  const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
+  return isFull
+    ? "There is no more room on this device. What had come in stands in its folder."
+    : "It could not be read to the end. What had come in stands in its folder.";
+}

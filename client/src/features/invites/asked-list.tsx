@@ -1,0 +1,49 @@
+/** What this person has asked: to be let into spaces, and what became of it. */
+import type { AskedRow } from "../../runtime/api/invites.ts";
+import { useApp } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import "./asked-list.css";
+
+export function AskedList() {
+  const app = useApp();
+  const asked = useObservable(app.asked);
+  return (
+    <ul className="asked" aria-label="Spaces you asked to join">
+      {asked.map((row) => (
+        <li key={row.id} className="asked-row">
+          <div>
+            <bdi className="asked-space">{row.space}</bdi>
+            <p className="asked-words">{askedWords(row)}</p>
+          </div>
+          <Button
+            size="small"
+            look="quiet"
+            label={isOpen(row) ? `Take back the request to ${row.space}` : `Remove ${row.space}`}
+            onPress={() =>
+              attempt(app.forgetAsked(row.id), "That could not be saved. Please try again.")
+            }
+          >
+            {isOpen(row) ? "Take back" : "Remove"}
+          </Button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+const isOpen = ({ state }: AskedRow): boolean => state === "new" || state === "waiting";
+
+function askedWords({ state, inviter }: Pick<AskedRow, "state" | "inviter">): string {
+  switch (state) {
+    case "new":
+      return "Not sent yet: it goes out as soon as this device is connected.";
+    case "waiting":
+      return `${inviter} or another owner decides when they are there. You come in by yourself then; you can close this page.`;
+    case "declined":
+      return "An owner declined. You can ask again with the same link.";
+    case "closed":
+      return "Nobody has answered, and this link does not work any more. Ask for a new one.";
+  }
+}

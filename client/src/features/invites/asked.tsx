@@ -1,0 +1,16 @@
+/** Where somebody joins a space: the ones that they have asked to be let into, if there are any. */
+import { useApp } from "../common/app-context.ts";
+import { later, Meanwhile } from "../../ui/later.tsx";
+import { useObservable } from "../../ui/observable.ts";
+
+const AskedList = later(async () => (await import("./asked-list.tsx")).AskedList);
+
+export function Asked() {
+  const asked = useObservable(useApp().asked);
+  if (asked.length === 0) return null;
+  return (
+    <Meanwhile>
+      <AskedList />
+    </Meanwhile>
+  );
+}

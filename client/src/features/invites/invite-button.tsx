@@ -1,0 +1,24 @@
+/** The one primary button while a person is alone in a space; a quiet one afterwards. */
+import { UserPlus } from "lucide-react";
+import { useWays } from "../common/app-context.ts";
+import { Button } from "../../ui/button.tsx";
+import { useMayWrite } from "../common/may-write.ts";
+import { useMembers } from "../common/members.ts";
+
+export function InviteButton() {
+  const { show } = useWays();
+  const members = useMembers();
+  if (!useMayWrite()) return null;
+  const alone = members.length <= 1;
+  return (
+    <Button
+      look={alone ? "primary" : "plain"}
+      size="small"
+      wide
+      icon={<UserPlus aria-hidden />}
+      onPress={() => show({ kind: "invite" })}
+    >
+      Invite
+    </Button>
+  );
+}

@@ -1,0 +1,108 @@
+/** What stands before a device that has a passphrase. Nothing of what is behind can be told here: it is sealed. */
+import { useEffect, useState } from "react";
+import { Button } from "../../ui/button.tsx";
+import { TextField } from "../../ui/field.tsx";
+import { Mark } from "../../ui/mark.tsx";
+import type { LockedDoor } from "../../runtime/lock/device-lock.ts";
+import "./lock-screen.css";
+
+export function LockScreen({
+  door,
+  onOpen,
+}: {
+  readonly door: LockedDoor;
+  readonly onOpen: () => void;
+}) {
+  const [passphrase, setPassphrase] = useState("");
+  const [state, setState] = useState<"closed" | "trying" | "wrong" | "failed" | "forgotten">(
+    "closed",
+  );
+  useEffect(() => {
+    void door.opened.then(onOpen);
+  }, [door, onOpen]);
+  return (
+    <main className="lock">
+      <Mark size={44} />
+      <h1>Skein is locked</h1>
+      {state === "forgotten" ? (
+        <Forgotten door={door} onBack={() => setState("closed")} />
+      ) : (
+        <form
+          onSubmit={(event) => {
+            event.preventDefault();
+            if (passphrase === "" || state === "trying") return;
+            setState("trying");
+            door.open(passphrase).then(
+              (isOpen) => setState(isOpen ? "trying" : "wrong"),
+              () => setState("failed"),
+            );
+          }}
+        >
+          <TextField
+            label="Passphrase of this device"
+            value={passphrase}
+            onChange={(typed) => {
+              setPassphrase(typed);
+              if (state !== "trying") setState("closed");
+            }}
+            isSecret
+            autoComplete="current-password"
+            startsFocused
+            problem={
+              state === "wrong"
+                ? "That is not the passphrase."
+                : state === "failed"
+                  ? "This device’s storage could not be read. Reload the page and try again."
+                  : undefined
+            }
+          />
+          <Button submits look="primary" wide isBusy={state === "trying"}>
+            {state === "trying" ? "Opening …" : "Open"}
+          </Button>
+          <Button look="quiet" wide onPress={() => setState("forgotten")}>
+            I forgot it
+          </Button>
+        </form>
+      )}
+    </main>
+  );
+}
+
+function Forgotten({ door, onBack }: { readonly door: LockedDoor; readonly onBack: () => void }) {
+  const [isSure, setSure] = useState(false);
+  const [busy, setBusy] = useState(false);
+  return (
+    <div className="lock-forgotten">
+      <p>
+        Nobody can open this device without its passphrase: not the people who run the relay, and
+        not those who made Skein.
+      </p>
+      <p>
+        You can erase it and come back as yourself: with another device of yours, your twelve
+        recovery words, or a backup. Your spaces come from the relay then. What you wrote here and
+        nobody else has is lost.
+      </p>
+      {isSure && (
+        <p role="alert">
+          Do you have another device, your recovery words, or a backup? Without one of them you are
+          somebody new, and need new invites.
+        </p>
+      )}
+      <Button
+        look="danger"
+        wide
+        isBusy={busy}
+        onPress={() => {
+          if (!isSure) return setSure(true);
+          setBusy(true);
+          void door.erase();
+        }}
+      >
+        {isSure ? "Erase it now" : "Erase this device"}
+      </Button>
+      <Button wide onPress={onBack}>
+        Try again
+      </Button>
+    </div>
+  );
+}

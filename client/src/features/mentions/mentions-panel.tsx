@@ -1,0 +1,175 @@
+/** Other notes that speak of this one: with a link, or only by its name, which can become one. */
+import { useCallback, useState } from "react";
+import { FileText, Link2, X } from "lucide-react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { NoteMention, NoteRow } from "../../runtime/api/notes.ts";
+import { naming } from "../../model/text/words.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { useMayWrite } from "../common/may-write.ts";
+import { tell } from "../../ui/notices.tsx";
+import { useLate, useObservable } from "../../ui/observable.ts";
+import { useOpen } from "../../ui/use-open.ts";
+import type { NoteMentions } from "../../runtime/mentions/note-mentions.ts";
+import "./mentions-panel.css";
+
+const close = (mentions: NoteMentions) => mentions.close();
+
+export function MentionsPanel({ note }: { readonly note: DocumentId }) {
+  const space = useSpace();
+  const { setSide } = useWays();
+  const open = useCallback(() => space.openMentions(note), [space, note]);
+  const mentions = useOpen(open, close);
+  return (
+    <>
+      <div className="panel-head">
+        <h2 className="panel-title">Links to this note</h2>
+        <IconButton label="Close links to this note" onPress={() => setSide(undefined)}>
+          <X aria-hidden />
+        </IconButton>
+      </div>
+      <div className="panel-body">
+        {mentions.kind === "failed" && <Failed />}
+        {mentions.kind === "open" && <Found note={note} mentions={mentions.value} />}
+      </div>
+    </>
+  );
+}
+
+const Failed = () => (
+  <p className="panel-quiet">The notes could not be looked through. Close this and try again.</p>
+);
+
+interface FoundProps {
+  readonly note: DocumentId;
+  readonly mentions: NoteMentions;
+}
+
+/** With the note that it is in. */
+type Shown = NoteMention & { readonly row: NoteRow };
+
+function Found({ note, mentions }: FoundProps) {
+  const answer = useObservable(mentions.mentions);
+  const rows = useObservable(useSpace().notes);
+  const mayWrite = useMayWrite();
+  const isLate = useLate();
+  /** Where the keyboard goes on when its row is among the links. */
+  const [made, setMade] = useState<DocumentId>();
+  if (answer.kind === "failed") return <Failed />;
+  if (answer.kind === "looking") {
+    return isLate ? <p className="panel-quiet">Looking through the notes…</p> : null;
+  }
+  const title = rows.find(({ id }) => id === note)?.title ?? "";
+  const shown = (all: readonly NoteMention[]) =>
+    all.flatMap((mention): readonly Shown[] => {
+      const row = rows.find(({ id }) => id === mention.note);
+      return row === undefined || row.trashed ? [] : [{ ...mention, row }];
+    });
+  const { hasMore, isReading } = answer.found;
+  const [linked, unlinked] = [shown(answer.found.linked), shown(answer.found.unlinked)];
+  return (
+    <>
+      {linked.length === 0 ? (
+        <p className="panel-quiet">
+          No other note links to this one{isReading ? " so far" : ""}. Type [[ in a note to link to
+          another.
+        </p>
+      ) : (
+        <List mentions={linked} title={title} made={made} label="Notes that link here" />
+      )}
+      {unlinked.length > 0 && (
+        <section className="panel-section" aria-labelledby="unlinked-mentions">
+          <h3 id="unlinked-mentions" className="panel-heading">
+            Named without a link
+          </h3>
+          <List
+            mentions={unlinked}
+            title={title}
+            label="Notes that name this one without a link"
+            {...(mayWrite && {
+              onLink: (mention: Shown) => {
+                setMade(mention.note);
+                attempt(link(mentions, mention), "The link could not be made. Please try again.");
+              },
+            })}
+          />
+        </section>
+      )}
+      {(isReading || hasMore) && (
+        <output className="panel-quiet">
+          {isReading ? "Some notes are still being looked through." : "There are more than these."}
+        </output>
+      )}
+    </>
+  );
+}
+
+async function link(mentions: NoteMentions, { note, row }: Shown): Promise<void> {
+  const linked = await mentions.linkIn(note);
+  const name = nameOf(row);
+  if (linked.kind === "refused") return tell(`“${name}” cannot be changed here.`);
+  if (linked.kind === "gone") return tell(`“${name}” does not say so any more.`);
+  tell(`“${name}” links here now.`, {
+    label: "Undo",
+    run: () => attempt(linked.takeBack(), "It could not be taken back. Please try again."),
+  });
+}
+
+interface ListProps {
+  readonly mentions: readonly Shown[];
+  readonly title: string;
+  readonly label: string;
+  readonly made?: DocumentId | undefined;
+  readonly onLink?: (mention: Shown) => void;
+}
+
+function List({ mentions, title, label, made, onLink }: ListProps) {
+  const { tag } = useSpace();
+  const { go } = useWays();
+  return (
+    <ul className="mentions" aria-label={label}>
+      {mentions.map((mention) => (
+        <li key={mention.note} className="mention-row">
+          <BareButton
+            className="mention-open"
+            // oxlint-disable-next-line jsx-a11y/no-autofocus -- who made the link was at its button
+            autoFocus={mention.note === made}
+            onPress={() => go({ kind: "note", space: tag, note: mention.note })}
+          >
+            <FileText aria-hidden />
+            <span className="mention-words">
+              <bdi className="mention-title">{nameOf(mention.row)}</bdi>
+              <Excerpt text={mention.excerpt} title={title} />
+            </span>
+          </BareButton>
+          {onLink !== undefined && (
+            <Button
+              size="small"
+              icon={<Link2 aria-hidden />}
+              label={`Link in ${nameOf(mention.row)}`}
+              onPress={() => onLink(mention)}
+            >
+              Link
+            </Button>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+const nameOf = ({ title }: NoteRow): string => title.trim() || "Untitled";
+
+function Excerpt({ text, title }: { readonly text: string; readonly title: string }) {
+  const match = naming(title)?.exec(text);
+  const [from, to] = match ? [match.index, match.index + match[0].length] : [0, 0];
+  return (
+    <bdi className="mention-excerpt">
+      {text.slice(0, from)}
+      {match && <mark>{text.slice(from, to)}</mark>}
+      {text.slice(to)}
+    </bdi>
+  );
+}

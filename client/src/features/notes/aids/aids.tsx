@@ -1,0 +1,189 @@
+/** What helps while somebody writes in a note. Loaded when the note stands there: nobody waits for it. */
+import { useEffect, useMemo, useRef, useState } from "react";
+import type { Editor } from "@tiptap/core";
+import type { Node } from "@tiptap/pm/model";
+import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { OpenNote } from "../../../runtime/api/notes.ts";
+import { hasMod, hasModAlt, letterOf } from "../../../ui/keys.ts";
+import { useApp, useSpace, useWays } from "../../common/app-context.ts";
+import { attempt } from "../../../ui/attempt.ts";
+import { later, Meanwhile } from "../../../ui/later.tsx";
+import { useMembers } from "../../common/members.ts";
+import { useObservable } from "../../../ui/observable.ts";
+import { authorsShownIn } from "../reading.ts";
+import { BlockHandle } from "./block-handle.tsx";
+import { BlockTools } from "./block-tools.tsx";
+import { Completions } from "./completions.tsx";
+import { holdWhileComposing } from "./composing.ts";
+import { followCuts } from "./cut-lines.ts";
+import { FindBar } from "./find-bar.tsx";
+import { Islands } from "./islands.tsx";
+import { LinkTools } from "./link-tools.tsx";
+import { beginComment, markComments } from "./comment-marks.ts";
+import { paintMentions } from "./mention-colours.ts";
+import { moveBlocks } from "./move-blocks.ts";
+import { SelectionTools } from "./selection-tools.tsx";
+import { giveTags, showTags } from "./tags-in-text.ts";
+import { addWritingKeys } from "./writing-keys.ts";
+import "./aids.css";
+
+const AuthorsBar = later(async () => (await import("./authors-bar.tsx")).AuthorsBar);
+
+export interface AidsProps {
+  readonly editor: Editor;
+  readonly note: OpenNote;
+  readonly readOnly: boolean;
+  readonly onLink: () => void;
+  /** The caret leaves the text upwards. */
+  readonly onUp: () => void;
+  readonly isFinding: boolean;
+  readonly onFinding: (isFinding: boolean) => void;
+}
+
+export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFinding }: AidsProps) {
+  const space = useSpace();
+  const { setSide, show } = useWays();
+  const onComment = () => {
+    beginComment(editor, note.id);
+    setSide({ kind: "comments", note: note.id });
+  };
+  const members = useMembers();
+  // Conversations have no notes of their own.
+  const ofNotes = spaceOfNotes(useApp(), space);
+  const notes = useObservable(ofNotes.notes);
+  const names = useMemo(() => members.map(({ name }) => name), [members]);
+  useEffect(() => paintMentions(editor, names), [editor, names]);
+  useTags(editor, note.id, readOnly, (tag) => show({ kind: "find", typed: `tag:${tag}` }));
+  useCuts(editor, note, readOnly);
+  useEffect(() => holdWhileComposing(editor.view.dom, note), [editor, note]);
+  useColouredCode(editor);
+  useEffect(() => markComments(editor, note), [editor, note]);
+  const showsAuthors = useObservable(authorsShownIn) === note.id;
+  const hasMouse = matchMedia("(pointer: fine)").matches;
+  const islands = <Islands {...{ editor, attached: note.files, readOnly }} />;
+  const [asked, setAsked] = useState(0);
+  const onFind = () => {
+    onFinding(true);
+    setAsked(asked + 1);
+  };
+  useNoteKeys(editor, onFind, onComment);
+  const up = useRef(onUp);
+  useEffect(() => {
+    up.current = onUp;
+  });
+  useEffect(() => addWritingKeys(editor, () => up.current()), [editor]);
+  const always = (
+    <>
+      {islands}
+      {isFinding && <FindBar {...{ editor, readOnly, asked }} onClose={() => onFinding(false)} />}
+      {showsAuthors && (
+        <Meanwhile>
+          <AuthorsBar {...{ editor, note }} onClose={() => authorsShownIn.set(undefined)} />
+        </Meanwhile>
+      )}
+    </>
+  );
+  if (readOnly) return always;
+  return (
+    <>
+      {always}
+      <Completions
+        editor={editor}
+        names={names}
+        notes={notes}
+        createNote={(title) => ofNotes.createNote(title)}
+      />
+      <BlockTools editor={editor} />
+      <LinkTools {...{ editor, onLink }} />
+      {hasMouse && <SelectionTools {...{ editor, onLink, onComment }} />}
+      {hasMouse && <BlockHandle editor={editor} />}
+    </>
+  );
+}
+
+function useCuts(editor: Editor, note: OpenNote, readOnly: boolean): void {
+  useEffect(() => (readOnly ? undefined : followCuts(editor, note)), [editor, note, readOnly]);
+}
+
+function useTags(
+  editor: Editor,
+  note: DocumentId,
+  readOnly: boolean,
+  onFollow: (tag: string) => void,
+): void {
+  const space = useSpace();
+  const follow = useRef(onFollow);
+  useEffect(() => {
+    follow.current = onFollow;
+  });
+  useEffect(() => showTags(editor, (tag) => follow.current(tag)), [editor]);
+  useEffect(() => {
+    if (readOnly) return;
+    return giveTags(editor, {
+      all: () => space.tree.get().get(note)?.tags ?? [],
+      change: (change) =>
+        attempt(space.tagNote(note, change), "The tags could not be changed. Please try again."),
+    });
+  }, [editor, note, readOnly, space]);
+}
+
+/** Keys for what is no text: the editor hears of none that is used here. */
+function useNoteKeys(editor: Editor, onFind: () => void, onComment: () => void): void {
+  const does = useRef({ onFind, onComment });
+  useEffect(() => {
+    does.current = { onFind, onComment };
+  });
+  useEffect(() => {
+    const around = editor.view.dom.parentElement;
+    const press = (event: KeyboardEvent) => {
+      const key = letterOf(event);
+      const isMoved = event.altKey && event.shiftKey && !event.ctrlKey && !event.metaKey;
+      let isUsed = false;
+      if (hasMod(event) && !event.shiftKey && key === "f") {
+        does.current.onFind();
+        isUsed = true;
+      } else if (editor.isEditable && hasModAlt(event) && event.code === "KeyM") {
+        does.current.onComment();
+        isUsed = true;
+      } else if (editor.isEditable && hasMod(event) && event.shiftKey && key === "d") {
+        isUsed = moveBlocks(editor, "duplicate");
+      } else if (editor.isEditable && isMoved && (key === "arrowup" || key === "arrowdown")) {
+        moveBlocks(editor, key === "arrowup" ? "up" : "down");
+        isUsed = true;
+      }
+      if (!isUsed) return;
+      event.preventDefault();
+      event.stopPropagation();
+    };
+    around?.addEventListener("keydown", press, { capture: true });
+    return () => around?.removeEventListener("keydown", press, { capture: true });
+  }, [editor]);
+}
+
+const hasCode = (node: Node): boolean =>
+  node.isTextblock ? node.type.name === "codeBlock" : node.children.some(hasCode);
+
+/** What colours code comes with the first block of it. */
+function useColouredCode(editor: Editor): void {
+  useEffect(() => {
+    let end: (() => void) | undefined;
+    let isOver = false;
+    const look = () => {
+      if (!hasCode(editor.state.doc)) return;
+      editor.off("update", look);
+      const begun = import("./code-colours.ts").then(({ colourCode }) => {
+        if (!isOver) end = colourCode(editor);
+      });
+      // Without a connection code stays as plain as it was.
+      begun.catch(() => {});
+    };
+    editor.on("update", look);
+    look();
+    return () => {
+      isOver = true;
+      editor.off("update", look);
+      end?.();
+    };
+  }, [editor]);
+}

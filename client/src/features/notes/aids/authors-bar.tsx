@@ -1,0 +1,174 @@
+/** Who wrote what in a note: a legend for the colours in its text, and a name for wherever somebody looks. */
+import { useCallback, useEffect, useRef, useState } from "react";
+import type { Editor } from "@tiptap/core";
+import { X } from "lucide-react";
+import type { LiveAuthors } from "../../../runtime/history/live-authors.ts";
+import type { OpenNote } from "../../../runtime/api/notes.ts";
+import { useSpace } from "../../common/app-context.ts";
+import { IconButton } from "../../../ui/button.tsx";
+import { useOpen } from "../../../ui/use-open.ts";
+import { useEditorState } from "../editor/use-editor-state.ts";
+import {
+  type AuthorColours,
+  colourAuthors,
+  type Part,
+  partKey,
+  partsOf,
+  type Passage,
+} from "./author-colours.ts";
+import { Floating } from "./floating.tsx";
+import "./authors-bar.css";
+
+export interface AuthorsBarProps {
+  readonly editor: Editor;
+  readonly note: OpenNote;
+  readonly onClose: () => void;
+}
+
+const end = (authors: LiveAuthors) => authors.close();
+
+export function AuthorsBar({ editor, note, onClose }: AuthorsBarProps) {
+  const space = useSpace();
+  const open = useCallback(() => space.openAuthors(note), [space, note]);
+  const authors = useOpen(open, end);
+  return (
+    <section className="authors-bar" aria-label="Who wrote what">
+      {authors.kind === "failed" && (
+        <p className="authors-none">
+          It could not be read who wrote what. Close this and try again.
+        </p>
+      )}
+      {authors.kind === "open" && <Colours editor={editor} authors={authors.value} />}
+      <IconButton
+        label="Hide who wrote what"
+        onPress={() => {
+          onClose();
+          editor.commands.focus();
+        }}
+      >
+        <X aria-hidden />
+      </IconButton>
+    </section>
+  );
+}
+
+interface ColoursProps {
+  readonly editor: Editor;
+  readonly authors: LiveAuthors;
+}
+
+function Colours({ editor, authors }: ColoursProps) {
+  const [passages, setPassages] = useState<readonly Passage[]>([]);
+  const [only, setOnly] = useState<string>();
+  const colours = useRef<AuthorColours>(undefined);
+  useEffect(() => {
+    const begun = colourAuthors(editor, authors, setPassages);
+    colours.current = begun;
+    begun.painting.now();
+    const undo = authors.onKnown.on(begun.painting.now);
+    return () => {
+      undo();
+      begun.painting.end();
+    };
+  }, [editor, authors]);
+  const caret = useEditorState<number>(
+    editor,
+    ({ state }) => state.selection.head,
+    (a, b) => a === b,
+  );
+  const parts = partsOf(passages);
+  const all = parts.reduce((sum, { letters }) => sum + letters, 0);
+  const here = authorAt(passages, caret);
+  if (parts.length === 0) {
+    return <p className="authors-none">Nobody has written anything in this note yet.</p>;
+  }
+  return (
+    <>
+      <ul className="authors" aria-label="Show only what they wrote">
+        {parts.map((part) => {
+          const key = partKey(part);
+          const isOnly = only === key;
+          return (
+            <li key={key}>
+              <button
+                type="button"
+                className="authors-name"
+                aria-pressed={isOnly}
+                onClick={() => {
+                  setOnly(isOnly ? undefined : key);
+                  colours.current?.showOnly(isOnly ? undefined : key);
+                }}
+              >
+                <bdi className={`author-look by-${part.hue} line-${part.line}`}>{nameOf(part)}</bdi>{" "}
+                {Math.max(1, Math.round((100 * part.letters) / all))} %
+              </button>
+            </li>
+          );
+        })}
+      </ul>
+      <output className="authors-here">
+        {here !== undefined && (
+          <>
+            At the caret: <bdi>{nameOf(here)}</bdi>
+          </>
+        )}
+      </output>
+      <UnderPointer editor={editor} passages={passages} />
+    </>
+  );
+}
+
+const restsAfterMs = 250;
+
+/** The name of whoever wrote the words on which the mouse rests. */
+function UnderPointer({
+  editor,
+  passages,
+}: {
+  readonly editor: Editor;
+  readonly passages: readonly Passage[];
+}) {
+  const [at, setAt] = useState<number>();
+  useEffect(() => {
+    const { dom } = editor.view;
+    const over = new AbortController();
+    const { signal } = over;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const leave = () => {
+      clearTimeout(timer);
+      setAt(undefined);
+    };
+    const rest = ({ clientX: left, clientY: top, pointerType }: PointerEvent) => {
+      leave();
+      if (pointerType !== "mouse") return;
+      timer = setTimeout(() => {
+        if (!editor.isDestroyed) setAt(editor.view.posAtCoords({ left, top })?.pos);
+      }, restsAfterMs);
+    };
+    dom.addEventListener("pointermove", rest, { signal });
+    dom.addEventListener("pointerleave", leave, { signal });
+    dom.addEventListener("keydown", leave, { signal });
+    document.addEventListener("scroll", leave, { signal, capture: true });
+    return () => {
+      over.abort();
+      clearTimeout(timer);
+    };
+  }, [editor]);
+  const passage = at === undefined ? undefined : authorAt(passages, at);
+  if (at === undefined || passage === undefined) return null;
+  return (
+    <Floating editor={editor} from={at} to={at} side="above">
+      {/* Who uses no mouse finds the same beside the legend. */}
+      <span className="tooltip" aria-hidden="true">
+        {nameOf(passage)}
+      </span>
+    </Floating>
+  );
+}
+
+const nameOf = ({ author }: Pick<Part, "author">): string => author?.name || "Somebody";
+
+/** Of the letter before a place, or behind it where a text begins. */
+const authorAt = (passages: readonly Passage[], at: number): Passage | undefined =>
+  passages.find(({ from, to }) => from < at && at <= to) ??
+  passages.find(({ from }) => from === at);

@@ -1,0 +1,156 @@
+/** The blocks that a note can have: to put one in, or to make another of the one that stands there. */
+import type { ReactNode } from "react";
+import { type Editor, findParentNode } from "@tiptap/core";
+import {
+  ChevronRight,
+  Heading1,
+  Heading2,
+  Heading3,
+  List,
+  ListChecks,
+  ListOrdered,
+  MessageSquareWarning,
+  Minus,
+  Paperclip,
+  Pilcrow,
+  SquareCode,
+  Table,
+  TextQuote,
+} from "lucide-react";
+import { calloutKinds, calloutName } from "../../../model/note/callout.ts";
+import { chooseFiles } from "../editor/choose-files.ts";
+import { lineBehindTable } from "../../../model/note/table.ts";
+
+export interface BlockKind {
+  readonly name: string;
+  /** Other words under which people look for it. */
+  readonly words: string;
+  readonly icon: ReactNode;
+  /** What makes one while typing. */
+  readonly typed?: string;
+  /** Makes it of the block with the caret, or puts it behind. */
+  readonly put: (editor: Editor) => void;
+  /** Whether the caret stands in one; left out for what has no text to keep. */
+  readonly isHere?: (editor: Editor) => boolean;
+}
+
+const headings = [Heading1, Heading2, Heading3].map((Icon, index): BlockKind => {
+  const level = (index + 1) as 1 | 2 | 3;
+  return {
+    name: `Heading ${level}`,
+    words: `title h${level}`,
+    icon: <Icon aria-hidden />,
+    typed: "#".repeat(level),
+    put: (editor) => void (plain(editor) && editor.commands.setHeading({ level })),
+    isHere: (editor) => editor.isActive("heading", { level }),
+  };
+});
+
+export const blockKinds: readonly BlockKind[] = [
+  {
+    name: "Text",
+    words: "paragraph plain",
+    icon: <Pilcrow aria-hidden />,
+    put: (editor) => void plain(editor),
+    isHere: (editor) => editor.isActive("paragraph") && !isInList(editor),
+  },
+  ...headings,
+  {
+    name: "List",
+    words: "bullet unordered points",
+    icon: <List aria-hidden />,
+    typed: "-",
+    put: (editor) => void (plain(editor) && editor.commands.toggleBulletList()),
+    isHere: (editor) => editor.isActive("bulletList"),
+  },
+  {
+    name: "Numbered list",
+    words: "ordered 1",
+    icon: <ListOrdered aria-hidden />,
+    typed: "1.",
+    put: (editor) => void (plain(editor) && editor.commands.toggleOrderedList()),
+    isHere: (editor) => editor.isActive("orderedList"),
+  },
+  {
+    name: "Tasks",
+    words: "to do todo checkbox list",
+    icon: <ListChecks aria-hidden />,
+    typed: "[ ]",
+    put: (editor) => void (plain(editor) && editor.commands.toggleTaskList()),
+    isHere: (editor) => editor.isActive("taskList"),
+  },
+  {
+    name: "Quote",
+    words: "blockquote citation",
+    icon: <TextQuote aria-hidden />,
+    typed: ">",
+    put: (editor) => void editor.commands.toggleBlockquote(),
+    isHere: (editor) => editor.isActive("blockquote"),
+  },
+  {
+    name: "Code block",
+    words: "source program monospace",
+    icon: <SquareCode aria-hidden />,
+    typed: "```",
+    put: (editor) => void (plain(editor) && editor.commands.setCodeBlock()),
+    isHere: (editor) => editor.isActive("codeBlock"),
+  },
+  {
+    name: "Table",
+    words: "grid rows columns",
+    icon: <Table aria-hidden />,
+    typed: "| a | b |",
+    put: (editor) => {
+      const table = editor.chain().insertTable({ rows: 3, cols: 3, withHeaderRow: true });
+      table.command(({ tr }) => lineBehindTable(tr)).run();
+    },
+  },
+  {
+    name: "Toggle",
+    words: "details collapse fold hide",
+    icon: <ChevronRight aria-hidden />,
+    put: (editor) => {
+      if (!editor.commands.setDetails()) return;
+      // Whoever makes one is about to fill it.
+      const made = findParentNode(({ type }) => type.name === "details")(editor.state.selection);
+      const shown = made && editor.view.nodeDOM(made.pos);
+      if (shown instanceof Element) shown.querySelector("button")?.click();
+    },
+    isHere: (editor) => editor.isActive("details"),
+  },
+  ...calloutKinds.map((kind): BlockKind => ({
+    name: kind === "note" ? "Callout" : `Callout: ${calloutName(kind).toLowerCase()}`,
+    words: "box hint info admonition alert",
+    icon: <MessageSquareWarning aria-hidden />,
+    typed: `[!${kind}]`,
+    put: (editor) => void editor.commands.setCallout(kind),
+    ...(kind === "note" && { isHere: (editor) => editor.isActive("callout") }),
+  })),
+  {
+    name: "Picture or file",
+    words: "image photo attach upload",
+    icon: <Paperclip aria-hidden />,
+    put: chooseFiles,
+  },
+  {
+    name: "Line",
+    words: "divider horizontal rule separator hr",
+    icon: <Minus aria-hidden />,
+    typed: "---",
+    put: (editor) => void editor.commands.setHorizontalRule(),
+  },
+];
+
+const items = ["listItem", "taskItem"] as const;
+
+const isInList = (editor: Editor): boolean => items.some((item) => editor.isActive(item));
+
+/** Takes the block out of its list, and makes a paragraph of it. True, so that more can follow. */
+function plain(editor: Editor): true {
+  for (const item of items) {
+    // Each time out of one list; what cannot leave stays.
+    while (editor.isActive(item) && editor.commands.liftListItem(item));
+  }
+  editor.commands.setParagraph();
+  return true;
+}

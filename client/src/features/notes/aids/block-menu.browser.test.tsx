@@ -1,0 +1,92 @@
+/** Blocks of a note as a whole: by the grip beside them, and by a menu above the note where fingers find no grip. */
+import { Editor } from "@tiptap/core";
+import { createRoot } from "react-dom/client";
+import { expect, it, onTestFinished } from "vitest";
+import { page, server, userEvent } from "vitest/browser";
+import { noteKit } from "../../../model/note/note-kit.ts";
+import { BlockHandle, BlockMenu } from "./block-handle.tsx";
+import { SelectionTools } from "./selection-tools.tsx";
+import "./aids.css";
+
+/** A note with what stands beside it. */
+function open(content: string, beside: (editor: Editor) => React.ReactNode) {
+  document.body.innerHTML =
+    '<div class="note-scroll editor" style="padding:40px"><div id="here" style="position:relative"></div><div id="note"></div></div>';
+  const element = document.querySelector("#note");
+  const editor = new Editor({ element, extensions: noteKit, content, injectCSS: false });
+  const root = createRoot(document.querySelector("#here") ?? document.body);
+  onTestFinished(() => {
+    root.unmount();
+    editor.destroy();
+  });
+  root.render(beside(editor));
+  const said = () =>
+    editor.state.doc.children.map(({ type, textContent }) => `${type.name} ${textContent}`);
+  return { editor, said };
+}
+
+const lines = ["one", "two", "three"].map((line) => `<p>${line}</p>`).join("");
+
+it("moves, copies, changes and deletes the block with the caret, which stays in it", async () => {
+  const { editor, said } = open(lines, (made) => <BlockMenu editor={made} />);
+  editor.commands.setTextSelection(2);
+  const choose = async (name: string) => {
+    await page.getByRole("button", { name: "This block: move it, and more" }).click();
+    await page.getByRole("menuitem", { name, exact: true }).click();
+  };
+  await choose("Move down");
+  expect(said()).toEqual(["paragraph two", "paragraph one", "paragraph three"]);
+  await choose("Duplicate");
+  await choose("Heading 1");
+  expect(said()).toEqual(["paragraph two", "heading one", "paragraph one", "paragraph three"]);
+  await choose("Delete");
+  expect(said()).toEqual(["paragraph two", "paragraph one", "paragraph three"]);
+  await expect.poll(() => document.activeElement).toBe(editor.view.dom);
+});
+
+// WebDriver begins no drag in Firefox.
+it.skipIf(server.browser === "firefox")(
+  "a block is dragged by the grip beside it, and so is an item of a list",
+  async () => {
+    const list = "<ul><li><p>four</p></li><li><p>five</p></li></ul>";
+    const { editor, said } = open(lines + list, (made) => <BlockHandle editor={made} />);
+    const drag = async (words: string, behind: string) => {
+      await userEvent.hover(page.getByText(words));
+      const grip = page.getByRole("button", { name: "This block: drag it, or press for more" });
+      await expect.element(grip).toBeVisible();
+      const { height } = page.getByText(behind).element().getBoundingClientRect();
+      const targetPosition = { x: 4, y: height - 2 };
+      await userEvent.dragAndDrop(grip, page.getByText(behind), { targetPosition });
+    };
+    await drag("one", "two");
+    await expect
+      .poll(said)
+      .toEqual(["paragraph two", "paragraph one", "paragraph three", "bulletList fourfive"]);
+    await drag("four", "five");
+    await expect.poll(() => said()[3]).toBe("bulletList fivefour");
+    expect(editor.view.dragging).toBeNull();
+  },
+);
+
+it("selected words have their tools also where the text took the focus just as these were loaded", async () => {
+  const { editor } = open(lines, (made) => (
+    <div ref={() => void (made.isDestroyed || made.view.focus())}>
+      <SelectionTools editor={made} onLink={() => {}} onComment={() => {}} />
+    </div>
+  ));
+  await expect.poll(() => editor.view.hasFocus()).toBe(true);
+  editor.commands.setTextSelection({ from: 1, to: 4 });
+  await expect.element(page.getByRole("toolbar", { name: "Selected words" })).toBeVisible();
+});
+
+it("Escape leads from a menu of these tools back to the words, which are still selected", async () => {
+  const { editor } = open(lines, (made) => (
+    <SelectionTools editor={made} onLink={() => {}} onComment={() => {}} />
+  ));
+  editor.chain().focus().setTextSelection({ from: 1, to: 4 }).run();
+  await page.getByRole("button", { name: /^Turn into/ }).click();
+  await expect.poll(() => document.activeElement?.closest('[role="menu"]')).toBeTruthy();
+  await userEvent.keyboard("{Escape}");
+  await expect.poll(() => document.activeElement).toBe(editor.view.dom);
+  expect(getSelection()?.toString()).toBe("one");
+});

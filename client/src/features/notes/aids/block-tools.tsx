@@ -1,0 +1,120 @@
+/** A button at the corner of the table, code block or callout with the caret, and what it offers there. */
+import { useLayoutEffect, useRef } from "react";
+import type { Editor } from "@tiptap/core";
+import { ChevronDown } from "lucide-react";
+import { BareButton } from "../../../ui/bare-button.tsx";
+import { Menu, type MenuEntry } from "../../../ui/menu.tsx";
+import { type CalloutKind, calloutKinds, calloutName } from "../../../model/note/callout.ts";
+import { useEditorState } from "../editor/use-editor-state.ts";
+import { codeLanguages, languageOf } from "./code-languages.ts";
+import { tableActions } from "./table-actions.tsx";
+
+interface Around {
+  readonly type: "table" | "codeBlock" | "callout";
+  /** Where it begins in the document. */
+  readonly at: number;
+  /** Of a code block its language, of a callout its kind. */
+  readonly what: string;
+}
+
+export function BlockTools({ editor }: { readonly editor: Editor }) {
+  const around = useEditorState(
+    editor,
+    innermost,
+    (a, b) => JSON.stringify(a) === JSON.stringify(b),
+  );
+  if (around === null) return null;
+  return <Tools editor={editor} around={around} />;
+}
+
+function Tools({ editor, around }: { readonly editor: Editor; readonly around: Around }) {
+  const box = useRef<HTMLDivElement>(null);
+  const { type, at, what } = around;
+  // The block may have moved or grown with any change in the note.
+  useEditorState(
+    editor,
+    ({ state }) => state.doc,
+    (a, b) => a === b,
+  );
+  useLayoutEffect(() => {
+    const page = box.current?.parentElement?.getBoundingClientRect();
+    const shown = editor.view.nodeDOM(at);
+    if (!box.current || !page || !(shown instanceof Element)) return;
+    const { top, right } = shown.getBoundingClientRect();
+    box.current.style.top = `${top - page.top}px`;
+    box.current.style.right = `${Math.max(0, page.right - right)}px`;
+  });
+  const { label, shown, groups } = offers(editor, type, what);
+  return (
+    <div ref={box} className="block-tools">
+      <Menu label={label} placement="bottom end" groups={groups}>
+        <BareButton className="block-tools-button" aria-label={`${label}: ${shown}`}>
+          {shown}
+          <ChevronDown aria-hidden />
+        </BareButton>
+      </Menu>
+    </div>
+  );
+}
+
+function innermost({ state }: Editor): Around | null {
+  const { $from } = state.selection;
+  for (let depth = $from.depth; depth > 0; depth--) {
+    const { type, attrs } = $from.node(depth);
+    const at = $from.before(depth);
+    if (type.name === "table") return { type: "table", at, what: "" };
+    if (type.name === "codeBlock") {
+      return { type: "codeBlock", at, what: String(attrs["language"] ?? "") };
+    }
+    if (type.name === "callout") return { type: "callout", at, what: String(attrs["kind"]) };
+  }
+  return null;
+}
+
+interface Offers {
+  readonly label: string;
+  readonly shown: string;
+  readonly groups: readonly (readonly MenuEntry[])[];
+}
+
+function offers(editor: Editor, type: Around["type"], what: string): Offers {
+  const entry = (label: string, run: () => void, isCurrent = false): MenuEntry => ({
+    ...{ id: label, label, isCurrent },
+    onAction: () => {
+      editor.commands.focus();
+      run();
+    },
+  });
+  switch (type) {
+    case "table":
+      return {
+        ...{ label: "Rows and columns", shown: "Table" },
+        groups: tableActions.map((group) =>
+          group.map(({ name, icon, put }) => ({ ...entry(name, () => put(editor)), icon })),
+        ),
+      };
+    case "codeBlock": {
+      const languages = [["", "Plain"] as const, ...codeLanguages];
+      const set = (language: string) =>
+        editor.commands.updateAttributes("codeBlock", { language: language || null });
+      return {
+        label: "Language",
+        shown: languages.find(([language]) => language === languageOf(what))?.[1] ?? what,
+        groups: [
+          languages.map(([language, name]) =>
+            entry(name, () => set(language), language === languageOf(what)),
+          ),
+        ],
+      };
+    }
+    case "callout":
+      return {
+        ...{ label: "Kind of callout", shown: calloutName(what as CalloutKind) },
+        groups: [
+          calloutKinds.map((kind) =>
+            entry(calloutName(kind), () => editor.commands.setCallout(kind), kind === what),
+          ),
+        ],
+      };
+  }
+}

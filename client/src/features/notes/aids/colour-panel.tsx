@@ -1,0 +1,52 @@
+/** Colours for the selected words, or for those that are typed next: of their letters, and behind them. */
+import type { Editor } from "@tiptap/core";
+import { IconButton } from "../../../ui/button.tsx";
+import { Toolbar } from "../../../ui/toolbar.tsx";
+import { letterColours, markerColours } from "../../../model/note/colour-marks.ts";
+import "./colour-panel.css";
+
+export interface ColourPanelProps {
+  readonly editor: Editor;
+  readonly onLeave: () => void;
+}
+
+const kinds = [
+  { mark: "textStyle", name: "Text", none: "No colour", colours: letterColours },
+  { mark: "highlight", name: "Highlight", none: "No highlight", colours: markerColours },
+] as const;
+
+export function ColourPanel({ editor, onLeave }: ColourPanelProps) {
+  const put = (mark: string, color: string | undefined) => {
+    onLeave();
+    const chain = editor.chain().focus();
+    (color === undefined ? chain.unsetMark(mark) : chain.setMark(mark, { color })).run();
+  };
+  return (
+    <div className="colours">
+      {kinds.map(({ mark, name, none, colours }) => (
+        <div key={mark}>
+          <span aria-hidden>{name}</span>
+          <Toolbar label={name} className="colours-row">
+            {[[undefined, none] as const, ...colours].map(([color, called]) => {
+              const Sample = mark === "highlight" && color !== undefined ? "mark" : "span";
+              return (
+                <IconButton
+                  key={called}
+                  label={color === undefined ? called : `${called} ${name.toLowerCase()}`}
+                  isPressed={
+                    color === undefined ? !editor.isActive(mark) : editor.isActive(mark, { color })
+                  }
+                  onPress={() => put(mark, color)}
+                >
+                  <Sample data-color={color} aria-hidden>
+                    A
+                  </Sample>
+                </IconButton>
+              );
+            })}
+          </Toolbar>
+        </div>
+      ))}
+    </div>
+  );
+}

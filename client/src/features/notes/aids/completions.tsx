@@ -1,0 +1,271 @@
+/**
+ * The list that opens at the caret behind `/`, `@`, `[[`, `#` and `:`. The text keeps the focus and its keys, and says
+ * which entry is chosen (`aria-activedescendant`), as the composer of messages does.
+ */
+/* oxlint-disable jsx-a11y/prefer-tag-over-role, jsx-a11y/click-events-have-key-events */
+import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
+import type { Editor } from "@tiptap/core";
+import type { Transaction } from "@tiptap/pm/state";
+import { ySyncPluginKey } from "@tiptap/y-tiptap";
+import { FilePlus, FileText } from "lucide-react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { plainTitle } from "../../../runtime/api/note-links.ts";
+import type { NoteRow } from "../../../runtime/api/notes.ts";
+import { attempt } from "../../../ui/attempt.ts";
+import { isComposing } from "../../../ui/keys.ts";
+import { blockKinds } from "./block-kinds.tsx";
+import { type Completing, completingIn, fitting } from "./completing.ts";
+import { emojiCalled } from "./emoji-names.ts";
+import { Floating } from "./floating.tsx";
+import { Place } from "../editor/place.ts";
+import { tableActions } from "./table-actions.tsx";
+
+interface Entry {
+  readonly key: string;
+  readonly name: string;
+  readonly icon?: ReactNode;
+  readonly aside?: string | undefined;
+  readonly put: (editor: Editor) => void;
+}
+
+export interface CompletionsProps {
+  readonly editor: Editor;
+  /** Of members. */
+  readonly names: readonly string[];
+  readonly notes: readonly NoteRow[];
+  readonly createNote: (title: string) => Promise<DocumentId>;
+}
+
+const shownMax = 8;
+
+export function Completions({ editor, ...known }: CompletionsProps) {
+  const list = useId();
+  const [completing, stop] = useCompleting(editor);
+  const entries = useEntries(completing, known, editor.isActive("table"));
+  // Whoever types on begins at the top again.
+  const [choice, setChoice] = useState({ typed: "", index: 0 });
+  const typed = completing?.typed ?? "";
+  const chosen = choice.typed === typed ? choice.index : 0;
+  const choose = (index: number) => setChoice({ typed, index });
+  const isOpen = completing !== undefined && entries.length > 0;
+
+  const put = (entry: Entry | undefined) => {
+    if (completing === undefined || entry === undefined) return;
+    stop();
+    const { from, to } = completing;
+    editor.chain().focus().deleteRange({ from, to }).run();
+    entry.put(editor);
+  };
+
+  /** False for what the text does itself. */
+  const press = ({ key }: KeyboardEvent): boolean => {
+    const { length } = entries;
+    if (key === "ArrowDown") choose((chosen + 1) % length);
+    else if (key === "ArrowUp") choose((chosen + length - 1) % length);
+    else if (key === "Enter" || key === "Tab") put(entries[chosen]);
+    else if (key === "Escape") stop();
+    else return false;
+    return true;
+  };
+  const pressed = useRef(press);
+  useLayoutEffect(() => {
+    pressed.current = press;
+  });
+
+  // As soon as it is seen: emoji come later than the key, and so would an ordinary effect.
+  useLayoutEffect(() => {
+    const { dom } = editor.view;
+    if (!isOpen) return;
+    const hear = (event: KeyboardEvent) => {
+      const isPlain = !event.shiftKey && !event.altKey && !event.ctrlKey && !event.metaKey;
+      if (!isPlain || isComposing(event) || !pressed.current(event)) return;
+      event.preventDefault();
+      event.stopPropagation();
+    };
+    // Before the editor hears of it.
+    dom.parentElement?.addEventListener("keydown", hear, { capture: true });
+    dom.setAttribute("aria-controls", list);
+    return () => {
+      dom.parentElement?.removeEventListener("keydown", hear, { capture: true });
+      dom.removeAttribute("aria-controls");
+      dom.removeAttribute("aria-activedescendant");
+    };
+  }, [editor, isOpen, list]);
+  useEffect(() => {
+    if (!isOpen) return;
+    editor.view.dom.setAttribute("aria-activedescendant", `${list}-${chosen}`);
+    document.getElementById(`${list}-${chosen}`)?.scrollIntoView({ block: "nearest" });
+  }, [editor, isOpen, list, chosen]);
+
+  if (!isOpen) return null;
+  return (
+    <Floating editor={editor} from={completing.from} to={completing.to} side="below">
+      <div className="completions" id={list} role="listbox" aria-label={labels[completing.of]}>
+        {entries.map((entry, index) => (
+          <div
+            key={entry.key}
+            id={`${list}-${index}`}
+            className="completion"
+            role="option"
+            tabIndex={-1}
+            aria-selected={index === chosen}
+            // The text keeps the focus.
+            onPointerDown={(event) => event.preventDefault()}
+            onClick={() => put(entry)}
+          >
+            {entry.icon}
+            <span className="completion-name">{entry.name}</span>
+            {entry.aside !== undefined && <kbd className="completion-aside">{entry.aside}</kbd>}
+          </div>
+        ))}
+      </div>
+    </Floating>
+  );
+}
+
+const labels = {
+  ...{ block: "Blocks", member: "Members", note: "Notes" },
+  ...{ tag: "Tags", emoji: "Emoji" },
+} as const;
+
+/** Begins when somebody types here, and ends when the caret leaves it. */
+function useCompleting(editor: Editor): readonly [Completing | undefined, stop: () => void] {
+  const [completing, set] = useState<Completing>();
+  /** Closed by hand: it stays so while the same is written on. */
+  const left = useRef<number>(undefined);
+  const now = useRef<Completing>(undefined);
+  useEffect(() => {
+    const become = (next: Completing | undefined) => {
+      if (next === undefined) left.current = undefined;
+      now.current = next?.from === left.current ? undefined : next;
+      set(now.current);
+    };
+    const follow = ({ transaction }: { readonly transaction: Transaction }) => {
+      const isTheirs = transaction.getMeta(ySyncPluginKey) !== undefined;
+      // Words are also replaced from elsewhere, while the caret stands behind a mark.
+      const isTyped = transaction.docChanged && !isTheirs && editor.view.hasFocus();
+      if (isTyped || now.current !== undefined) become(completingIn(editor.state));
+    };
+    const leave = () => become(undefined);
+    editor.on("transaction", follow);
+    editor.on("blur", leave);
+    return () => {
+      editor.off("transaction", follow);
+      editor.off("blur", leave);
+    };
+  }, [editor]);
+  const stop = () => {
+    left.current = now.current?.from;
+    now.current = undefined;
+    set(undefined);
+  };
+  return [completing, stop];
+}
+
+function useEntries(
+  completing: Completing | undefined,
+  { names, notes, createNote }: Omit<CompletionsProps, "editor">,
+  isInTable: boolean,
+): readonly Entry[] {
+  const [emoji, setEmoji] = useState<readonly Entry[]>([]);
+  const { of, typed = "" } = completing ?? {};
+  useEffect(() => {
+    if (of !== "emoji") return;
+    let isOver = false;
+    const found = emojiCalled(typed, shownMax).then((all) => {
+      if (isOver) return;
+      setEmoji(
+        all.map(({ emoji: sign, label }) => ({
+          ...{ key: sign, name: label, icon: <span aria-hidden>{sign}</span> },
+          put: write(sign),
+        })),
+      );
+    });
+    // Without the names there is no list, and the letters stay what they are.
+    found.catch(() => {});
+    return () => {
+      isOver = true;
+    };
+  }, [of, typed]);
+  switch (of) {
+    case undefined:
+      return [];
+    case "note":
+      return noteEntries(typed, notes, createNote);
+    case "tag":
+      return tagEntries(typed, notes);
+    case "emoji":
+      return emoji;
+    case "block": {
+      const kinds = isInTable
+        ? [...tableActions.flat(), ...blockKinds.filter(({ name }) => name !== "Table")]
+        : blockKinds;
+      return fitting(kinds, typed, ({ name, words }) => `${name} ${words}`).map(
+        ({ name, icon, typed: aside, put }) => ({ key: name, name, icon, aside, put }),
+      );
+    }
+    case "member": {
+      const sought = typed.toLowerCase();
+      return [...new Set(names)]
+        .filter((name) => name.toLowerCase().startsWith(sought))
+        .slice(0, shownMax)
+        .map((name) => ({ key: name, name, put: write(`@${name} `) }));
+    }
+  }
+}
+
+/** Those of all notes; the one that stands there already comes first. */
+function tagEntries(typed: string, notes: readonly NoteRow[]): readonly Entry[] {
+  const all = [...new Set(notes.flatMap(({ tags, trashed }) => (trashed ? [] : tags)))].sort();
+  return fitting(all, typed, (tag) => tag)
+    .slice(0, shownMax)
+    .map((tag) => ({ key: tag, name: `#${tag}`, put: write(`#${tag} `) }));
+}
+
+/** The notes that are called so, and a new one if none is. */
+function noteEntries(
+  typed: string,
+  notes: readonly NoteRow[],
+  createNote: CompletionsProps["createNote"],
+): readonly Entry[] {
+  const named = notes.flatMap((note) => {
+    const title = plainTitle(note);
+    return note.trashed || title === "" ? [] : [{ id: note.id, title }];
+  });
+  const found = fitting(named, typed, ({ title }) => title).slice(0, shownMax);
+  const wanted = typed.trim();
+  const isThere = named.some(({ title }) => title.toLowerCase() === wanted.toLowerCase());
+  return [
+    ...found.map(({ id, title }) => ({
+      ...{ key: id, name: title, icon: <FileText aria-hidden /> },
+      put: (editor: Editor) => name(editor, id, title),
+    })),
+    ...(wanted === "" || isThere
+      ? []
+      : [
+          {
+            ...{ key: "new", name: `New note “${wanted}”`, icon: <FilePlus aria-hidden /> },
+            put: (editor: Editor) => {
+              const place = new Place(editor, editor.state.selection.from, -1);
+              const made = createNote(wanted)
+                .then((id) => name(editor, id, wanted, place))
+                .finally(() => place.leave());
+              attempt(made, "The note could not be made. Please try again.");
+            },
+          },
+        ]),
+  ];
+}
+
+function name(editor: Editor, note: DocumentId, title: string, place?: Place): void {
+  if (editor.isDestroyed) return;
+  const at = place?.now;
+  const link = { type: "noteLink", attrs: { note, title } };
+  const { empty, from } = editor.state.selection;
+  // Whoever is elsewhere by now stays there.
+  if (at === undefined || (empty && from === at)) editor.commands.insertContent(link);
+  else editor.commands.insertContentAt(at, link, { updateSelection: false });
+}
+
+const write = (words: string) => (editor: Editor) =>
+  void editor.commands.insertContent({ type: "text", text: words });

@@ -1,0 +1,180 @@
+/** Finds words in the note, and replaces them. What is found is painted over the text, as code-colours.ts does. */
+import { useEffect, useMemo, useRef, useState } from "react";
+import type { Editor } from "@tiptap/core";
+import type { Node as Block } from "@tiptap/pm/model";
+import { CaseSensitive, ChevronDown, ChevronUp, X } from "lucide-react";
+import { Button, IconButton } from "../../../ui/button.tsx";
+import { TextField } from "../../../ui/field.tsx";
+import { useEditorState } from "../editor/use-editor-state.ts";
+import { findIn, type Found, foundMax } from "./finding.ts";
+import { canPaint, paint, rangeIn, unpaint } from "./painting.ts";
+import { ReplaceWords } from "./replacing.ts";
+
+export interface FindBarProps {
+  readonly editor: Editor;
+  readonly readOnly: boolean;
+  /** Another number whenever somebody asks for it by keys: they want to type in it. */
+  readonly asked: number;
+  readonly onClose: () => void;
+}
+
+export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
+  const doc = useEditorState<Block>(
+    editor,
+    ({ state }) => state.doc,
+    (a, b) => a === b,
+  );
+  const [words, setWords] = useState(() => selectedWords(editor));
+  const [instead, setInstead] = useState("");
+  const [matchesCase, setMatchesCase] = useState(false);
+  const found = useMemo(() => findIn(doc, words, matchesCase), [doc, words, matchesCase]);
+  const [place, setPlace] = useState(0);
+  const at = found.length === 0 ? 0 : Math.min(place, found.length - 1);
+  const now = found[at];
+  usePainted(editor, found, now);
+
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    field.current?.focus();
+    field.current?.select();
+  }, [asked]);
+  const go = (by: 1 | -1) => {
+    if (found.length === 0) return;
+    const next = (at + by + found.length) % found.length;
+    setPlace(next);
+    show(editor, found[next]);
+  };
+  const close = () => {
+    onClose();
+    const chain = editor.chain();
+    if (now !== undefined) chain.setTextSelection(now);
+    chain.focus().run();
+  };
+  const bar = useRef<HTMLElement>(null);
+  const closing = useRef(close);
+  useEffect(() => {
+    closing.current = close;
+  });
+  useEffect(() => {
+    const { current: element } = bar;
+    const press = (event: KeyboardEvent) => {
+      if (event.key !== "Escape") return;
+      event.preventDefault();
+      event.stopPropagation();
+      closing.current();
+    };
+    element?.addEventListener("keydown", press);
+    return () => element?.removeEventListener("keydown", press);
+  }, []);
+  const replace = (all: readonly Found[]) => {
+    editor.view.dispatch(editor.state.tr.step(new ReplaceWords(all, instead)));
+    const left = findIn(editor.state.doc, words, matchesCase);
+    // Behind what was put there, which may have the words in it again.
+    const end = (all[0]?.from ?? 0) + instead.length;
+    const next = Math.max(
+      0,
+      left.findIndex(({ from }) => from >= end),
+    );
+    setPlace(next);
+    show(editor, left[next]);
+    // A button that has nothing more to do cannot keep the focus.
+    if (left.length === 0) field.current?.focus();
+  };
+  const count = found.length >= foundMax ? `${foundMax} and more` : String(found.length);
+  return (
+    <search className="find-bar" aria-label="In this note" ref={bar}>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          go(1);
+        }}
+      >
+        <TextField
+          label="Find"
+          hidesLabel
+          placeholder="Find"
+          {...{ value: words, inputRef: field }}
+          onChange={(next) => {
+            setWords(next);
+            setPlace(0);
+            show(editor, findIn(doc, next, matchesCase)[0]);
+          }}
+          startsFocused
+        />
+        <output className="find-count">
+          {words !== "" && (found.length === 0 ? "Nothing" : `${at + 1} of ${count}`)}
+        </output>
+        <IconButton
+          label="Match case"
+          isPressed={matchesCase}
+          onPress={() => setMatchesCase(!matchesCase)}
+        >
+          <CaseSensitive aria-hidden />
+        </IconButton>
+        <IconButton label="Previous" isDisabled={found.length === 0} onPress={() => go(-1)}>
+          <ChevronUp aria-hidden />
+        </IconButton>
+        <IconButton label="Next" keys="Enter" isDisabled={found.length === 0} onPress={() => go(1)}>
+          <ChevronDown aria-hidden />
+        </IconButton>
+        <IconButton label="Close" keys="Esc" onPress={close}>
+          <X aria-hidden />
+        </IconButton>
+      </form>
+      {!readOnly && (
+        <form
+          onSubmit={(event) => {
+            event.preventDefault();
+            if (now !== undefined) replace([now]);
+          }}
+        >
+          <TextField
+            label="Replace with"
+            hidesLabel
+            placeholder="Replace with"
+            value={instead}
+            onChange={setInstead}
+          />
+          <Button size="small" submits isDisabled={found.length === 0}>
+            Replace
+          </Button>
+          <Button
+            size="small"
+            isDisabled={found.length === 0}
+            onPress={() => replace(findIn(doc, words, matchesCase, Infinity))}
+          >
+            All
+          </Button>
+        </form>
+      )}
+    </search>
+  );
+}
+
+function selectedWords({ state }: Editor): string {
+  const { from, to, $from, $to } = state.selection;
+  return $from.sameParent($to) ? state.doc.textBetween(from, to) : "";
+}
+
+/** Also where it is folded away. */
+function show(editor: Editor, found: Found | undefined): void {
+  if (found === undefined) return;
+  const { startContainer } = rangeIn(editor, found);
+  const element = startContainer instanceof Element ? startContainer : startContainer.parentElement;
+  for (let at = element; at !== null && at !== editor.view.dom; at = at.parentElement) {
+    if (at instanceof HTMLElement && at.hidden) {
+      at.closest('[data-type="details"]')?.querySelector("button")?.click();
+    }
+  }
+  element?.scrollIntoView({ block: "center" });
+}
+
+function usePainted(editor: Editor, found: readonly Found[], now: Found | undefined): void {
+  useEffect(() => {
+    if (!canPaint() || editor.isDestroyed) return;
+    const rangesOf = (all: readonly Found[]) => all.map((each) => rangeIn(editor, each));
+    paint("found", rangesOf(found));
+    paint("found-now", rangesOf(now ? [now] : []), 1);
+    return () => unpaint(["found", "found-now"]);
+  }, [editor, found, now]);
+}

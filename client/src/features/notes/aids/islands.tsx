@@ -1,0 +1,47 @@
+/** Draws what the editor leaves to the app: see model/note/islands.ts. */
+import { useLayoutEffect } from "react";
+import { createPortal } from "react-dom";
+import type { Editor } from "@tiptap/core";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { NoteLink } from "../../chat/note-link.tsx";
+import type { NoteFiles } from "../../../runtime/files/note-files.ts";
+import { Failure } from "../../../ui/failure.tsx";
+import { useObservable } from "../../../ui/observable.ts";
+import { Meanwhile } from "../../../ui/later.tsx";
+import { type Island, islandsOf } from "../../../model/note/islands.ts";
+import { NoteFile } from "./note-file.tsx";
+import "../../chat/message-words.css";
+
+export interface IslandsProps {
+  readonly editor: Editor;
+  readonly attached: NoteFiles;
+  readonly readOnly: boolean;
+}
+
+export function Islands(props: IslandsProps) {
+  return useObservable(islandsOf(props.editor)).map((island) =>
+    createPortal(<Drawn island={island} {...props} />, island.dom, island.key),
+  );
+}
+
+function Drawn({ island, ...props }: IslandsProps & { readonly island: Island }) {
+  const { type, attrs } = useObservable(island.node);
+  // The words that stood there until now.
+  useLayoutEffect(() => {
+    for (const child of [...island.dom.childNodes]) if (child instanceof Text) child.remove();
+  }, [island]);
+  switch (type.name) {
+    case "noteLink":
+      return <NoteLink note={attrs["note"] as DocumentId} text={String(attrs["title"])} />;
+    case "file":
+      return (
+        <Failure what="This file">
+          <Meanwhile>
+            <NoteFile island={island} {...props} />
+          </Meanwhile>
+        </Failure>
+      );
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,319 @@
+/** A picture or another file in a note, with what can be said of it and done with it. */
+import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef, useState } from "react";
+import type { Editor } from "@tiptap/core";
+import { Captions, Maximize2, Minimize2, MoreHorizontal, Square, Trash2 } from "lucide-react";
+import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
+import { plainName } from "../../../model/files/file-words.ts";
+import { FileCard, PictureState } from "../../files/message-files.tsx";
+import { previewPixelsMax } from "../../../model/files/picture-kind.ts";
+import { usePicture } from "../../files/use-picture.ts";
+import { useSpaceFiles } from "../../files/use-space-files.ts";
+import type { SpaceFiles } from "../../../runtime/files/files.ts";
+import type { NoteFiles } from "../../../runtime/files/note-files.ts";
+import { useSpace } from "../../common/app-context.ts";
+import { BareButton } from "../../../ui/bare-button.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { Dialog } from "../../../ui/dialog.tsx";
+import { Failure } from "../../../ui/failure.tsx";
+import { TextField } from "../../../ui/field.tsx";
+import { later, Meanwhile } from "../../../ui/later.tsx";
+import { Menu } from "../../../ui/menu.tsx";
+import { useObservable } from "../../../ui/observable.ts";
+import type { Island } from "../../../model/note/islands.ts";
+import type { FileAttributes } from "../../../model/note/note-file.ts";
+
+const PictureDialog = later(
+  async () => (await import("../../files/picture-dialog.tsx")).PictureDialog,
+);
+
+/** Larger ones are fetched when somebody opens them; until then the small one is shown. */
+const unaskedBytesMax = 5_000_000;
+
+const lacks = {
+  missing: "is not in this space, or was never put there.",
+  unread: "could not be read on this device. Open the note again to try once more.",
+};
+
+export interface NoteFileProps {
+  readonly editor: Editor;
+  readonly island: Island;
+  readonly attached: NoteFiles;
+  readonly readOnly: boolean;
+}
+
+export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) {
+  const attributes = useObservable(island.node).attrs as FileAttributes;
+  const files = useSpaceFiles(useSpace());
+  const found = useAttached(attached, attributes.file);
+  const file = typeof found === "string" ? undefined : found;
+  const [isDescribing, setDescribing] = useState(false);
+  /** While somebody draws at its edge; the note hears of it once they let go. */
+  const [drawnWidth, setDrawnWidth] = useState<number>();
+  const name = plainName(attributes.name);
+
+  const change = (next: Partial<FileAttributes>) => {
+    const at = island.getPos();
+    if (at === undefined) return;
+    const { attrs } = island.node.get();
+    editor.view.dispatch(editor.state.tr.setNodeMarkup(at, undefined, { ...attrs, ...next }));
+  };
+  const remove = () => {
+    const at = island.getPos();
+    if (at !== undefined)
+      editor
+        .chain()
+        .focus()
+        .deleteRange({ from: at, to: at + 1 })
+        .run();
+  };
+
+  const isPicture = file?.preview !== undefined;
+  const widths = [
+    { label: "As wide as the text", width: 100, icon: <Maximize2 aria-hidden /> },
+    { label: "Half as wide", width: 50, icon: <Square aria-hidden /> },
+    { label: "Small", width: 25, icon: <Minimize2 aria-hidden /> },
+  ];
+  return (
+    <figure
+      className="note-file"
+      style={{ width: isPicture ? `${drawnWidth ?? widthOf(attributes.width)}%` : undefined }}
+    >
+      {typeof found === "string" && (
+        <p className="note-file-missing">
+          {name} {lacks[found]}
+        </p>
+      )}
+      {file?.preview !== undefined && (
+        <Picture {...{ files, file, preview: file.preview }} alt={attributes.alt} />
+      )}
+      {file?.preview !== undefined && !readOnly && (
+        <PictureEdge
+          {...{ name, preview: file.preview }}
+          width={drawnWidth ?? widthOf(attributes.width)}
+          onDraw={setDrawnWidth}
+          onWidth={(width) => {
+            setDrawnWidth(undefined);
+            if (width !== attributes.width) change({ width });
+          }}
+        />
+      )}
+      {file && !isPicture && <FileCard files={files} file={file} isStop />}
+      {attributes.caption !== "" && <figcaption dir="auto">{attributes.caption}</figcaption>}
+      {!readOnly && (
+        <div className="note-file-menu">
+          <Menu
+            label={name}
+            placement="bottom end"
+            groups={[
+              ...(isPicture
+                ? [
+                    widths.map(({ label, width, icon }) => ({
+                      ...{ id: label, label, icon, isCurrent: width === attributes.width },
+                      onAction: () => change({ width }),
+                    })),
+                  ]
+                : []),
+              [
+                {
+                  id: "describe",
+                  label: isPicture ? "Caption and description" : "Caption",
+                  icon: <Captions aria-hidden />,
+                  onAction: () => setDescribing(true),
+                },
+                {
+                  id: "remove",
+                  label: "Take out of the note",
+                  icon: <Trash2 aria-hidden />,
+                  isDangerous: true,
+                  onAction: remove,
+                },
+              ],
+            ]}
+          >
+            <BareButton className="icon-button" aria-label={`More about ${name}`}>
+              <MoreHorizontal aria-hidden />
+            </BareButton>
+          </Menu>
+        </div>
+      )}
+      {isDescribing && (
+        <Describe
+          {...{ name, attributes, isPicture }}
+          onDone={change}
+          onClose={() => setDescribing(false)}
+        />
+      )}
+    </figure>
+  );
+}
+
+/** In percent of the text's. */
+const [widthMin, widthMax] = [10, 100] as const;
+const widthByKey = 5;
+
+const widthOf = (width: unknown): number =>
+  typeof width === "number" && width >= widthMin && width <= widthMax ? width : widthMax;
+
+interface PictureEdgeProps {
+  readonly name: string;
+  readonly preview: Preview;
+  readonly width: number;
+  readonly onDraw: (width: number | undefined) => void;
+  readonly onWidth: (width: number) => void;
+}
+
+/** Drawn, or moved by arrow keys, it makes the picture wider or narrower. */
+function PictureEdge({ name, preview, width, onDraw, onWidth }: PictureEdgeProps) {
+  const isDrawn = useRef(false);
+  const within = (wanted: number) => Math.round(Math.min(widthMax, Math.max(widthMin, wanted)));
+  const draw = ({ currentTarget, clientX, pointerId }: PointerEvent<HTMLButtonElement>) => {
+    const figure = currentTarget.closest("figure");
+    const text = figure?.parentElement?.getBoundingClientRect();
+    if (!figure || !text || !currentTarget.hasPointerCapture(pointerId)) return;
+    isDrawn.current = true;
+    onDraw(within(((clientX - figure.getBoundingClientRect().left) / text.width) * 100));
+  };
+  const press = (event: KeyboardEvent) => {
+    const wider = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 }[event.key];
+    const end = { Home: widthMin, End: widthMax }[event.key];
+    if (wider === undefined && end === undefined) return;
+    event.preventDefault();
+    onWidth(end ?? within(width + (wider ?? 0) * widthByKey));
+  };
+  const letGo = () => {
+    if (isDrawn.current) onWidth(width);
+    isDrawn.current = false;
+  };
+  return (
+    <button
+      type="button"
+      // A range would begin where the text does, and not at the picture's edge.
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
+      role="slider"
+      className="note-picture-edge"
+      style={{ left: `min(100%, ${preview.width}px)` }}
+      aria-label={`Width of ${name}`}
+      aria-valuemin={widthMin}
+      aria-valuemax={widthMax}
+      aria-valuenow={width}
+      aria-valuetext={`${width} % of the text`}
+      // The browser would carry the whole picture away.
+      onMouseDown={(event) => event.preventDefault()}
+      onPointerDown={({ currentTarget, pointerId }) => currentTarget.setPointerCapture(pointerId)}
+      onPointerMove={draw}
+      onLostPointerCapture={letGo}
+      onKeyDown={press}
+    />
+  );
+}
+
+type Found = AttachedFile | keyof typeof lacks;
+
+/** Undefined while it is looked for. */
+function useAttached(attached: NoteFiles, name: string): Found | undefined {
+  const [found, setFound] = useState<{ readonly name: string; readonly file: Found }>();
+  useEffect(() => {
+    let isLeft = false;
+    const done = (file: Found = "missing") => {
+      if (!isLeft) setFound({ name, file });
+    };
+    attached.find(name).then(done, (error: unknown) => {
+      reportError(error);
+      done("unread");
+    });
+    return () => {
+      isLeft = true;
+    };
+  }, [attached, name]);
+  return found?.name === name ? found.file : undefined;
+}
+
+interface PictureProps {
+  readonly files: SpaceFiles;
+  readonly file: AttachedFile;
+  readonly preview: Preview;
+  readonly alt: string;
+}
+
+function Picture({ files, file, preview, alt }: PictureProps) {
+  const [isOpen, setOpen] = useState(false);
+  const small = usePicture(files, preview.object, previewPixelsMax);
+  const isLight = file.object.size <= unaskedBytesMax;
+  const whole = usePicture(files, isLight ? file.object : preview.object);
+  const sending = useObservable(useMemo(() => files.sending(file), [files, file]));
+  const shown = whole.picture ?? small.picture;
+  const name = plainName(file.name);
+  if (small.isNone) return <FileCard files={files} file={file} isStop />;
+  return (
+    <>
+      <BareButton
+        className="file-picture note-picture"
+        aria-label={`Picture: ${alt || name}`}
+        style={{
+          aspectRatio: `${preview.width}/${preview.height}`,
+          maxWidth: `max(${preview.width}px, 48px)`,
+        }}
+        onPress={() => setOpen(true)}
+      >
+        {shown !== undefined && <img src={shown} alt="" />}
+      </BareButton>
+      {sending && <PictureState transfer={sending} name={name} isStop />}
+      {isOpen && (
+        <Failure what="This picture" onClose={() => setOpen(false)}>
+          <Meanwhile>
+            <PictureDialog files={files} file={file} onClose={() => setOpen(false)} />
+          </Meanwhile>
+        </Failure>
+      )}
+    </>
+  );
+}
+
+interface DescribeProps {
+  readonly name: string;
+  readonly attributes: FileAttributes;
+  readonly isPicture: boolean;
+  readonly onDone: (change: Partial<FileAttributes>) => void;
+  readonly onClose: () => void;
+}
+
+function Describe({ name, attributes, isPicture, onDone, onClose }: DescribeProps) {
+  const [caption, setCaption] = useState(attributes.caption);
+  const [alt, setAlt] = useState(attributes.alt);
+  return (
+    <Dialog title={name} onClose={onClose}>
+      <form
+        className="dialog-content"
+        onSubmit={(event) => {
+          event.preventDefault();
+          onDone({ caption: caption.trim(), alt: alt.trim() });
+          onClose();
+        }}
+      >
+        <TextField
+          label="Caption"
+          value={caption}
+          onChange={setCaption}
+          maxLength={500}
+          spellCheck
+          startsFocused
+        />
+        {isPicture && (
+          <TextField
+            label="Description"
+            hint="What is to be seen, for those who cannot see it."
+            value={alt}
+            onChange={setAlt}
+            maxLength={1_000}
+            spellCheck
+          />
+        )}
+        <div className="dialog-actions">
+          <Button submits look="primary">
+            Save
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,130 @@
+/**
+ * HTML that has pictures in it. Those that stand in it whole become files of the note; of those on other people's
+ * servers the address stays as a link, since whoever looks at a note must not be made to fetch anything.
+ */
+import { isEmoji } from "@skein/shared/chat/amendment.ts";
+import { headBytes, pictureKind } from "../../../model/files/picture-kind.ts";
+import { parseUrl } from "../../../platform/parse-url.ts";
+import { counted } from "../../../model/text/list-words.ts";
+import { isLinkAddress } from "../../../model/note/links.ts";
+import type { FileAttributes } from "../../../model/note/note-file.ts";
+import { keepFile, type PuttingFiles } from "./put-files.ts";
+
+/** A line of HTML that nobody would read. */
+const nothing = String.raw`<p(?:\s[^<>]*)?>(?:\s|</?(?:span|a|b|i|strong|em|font)\b[^<>]*>)*</p>`;
+const besideFiles = new RegExp(
+  String.raw`(?<!<li\b[^<>]*>)${nothing}(?=<div data-file)|(<div data-file[^>]*></div>)${nothing}`,
+  "giu",
+);
+
+/** An item of a list begins with a line, if only an empty one. */
+const itemBegins = /<li\b[^<>]*>(?:\s|<(?:span|a|b|i|strong|em|font)\b[^<>]*>)*$/iu;
+
+/** What comes behind it is a line of its own. */
+const blockEnd = /<\/(?:p|h\d|[uo]l|div|table|blockquote|pre)>$/iu;
+
+/** Ends where another one begins: of thousands that are never closed each would be sought to the end of the text. */
+const pictureTag = /<img\s(?:[^<>"']|"[^"]*"|'[^']*')*>/giu;
+
+/** Answers the same HTML as a note takes it. */
+export async function keepPictures(putting: PuttingFiles, html: string): Promise<string> {
+  const { onWords } = putting;
+  const parts: string[] = [];
+  let [done, lost] = [0, 0];
+  let [isInLink, isInLine] = [false, false];
+  for (const { 0: tag, index } of html.matchAll(pictureTag)) {
+    const before = html.slice(done, index);
+    parts.push(before);
+    isInLink = isWithin("a", before, isInLink);
+    isInLine = isWithin("p", before, isInLine);
+    done = index + tag.length;
+    const [address, alt] = [attributeOf(tag, "src"), attributeOf(tag, "alt")];
+    // Some pages have pictures for emoji, and some count by invisible ones who reads them.
+    if (isEmoji(alt)) parts.push(alt);
+    else if (/\s(?:width|height)\s*=\s*["']?[01]\b/iu.test(tag)) continue;
+    else if (isLinkAddress(address)) {
+      const words = escaped(alt.trim() || nameIn(address));
+      const link = isInLink ? words : `<a href="${escaped(address)}">${words}</a>`;
+      parts.push(blockEnd.test(before.trimEnd().slice(-20)) ? `<p>${link}</p>` : link);
+    } else {
+      const file = pictureIn(address);
+      const attributes = file && (await kept(putting, file, alt));
+      if (attributes === undefined) {
+        parts.push(escaped(alt));
+        lost++;
+      } else {
+        const line = itemBegins.test(before.slice(-500)) ? "<p></p>" : "";
+        parts.push(isInLine ? `</p>${placeOf(attributes)}<p>` : line + placeOf(attributes));
+      }
+    }
+  }
+  onWords(
+    lost === 0
+      ? undefined
+      : `${counted(lost, "picture")} could not be taken over. Copied alone, or as a file, a picture comes along.`,
+  );
+  return (parts.join("") + html.slice(done)).replace(besideFiles, "$1");
+}
+
+/** Whether such an element is open behind `html`. */
+function isWithin(name: string, html: string, wasWithin: boolean): boolean {
+  const last = [...html.matchAll(new RegExp(`<(/?)${name}[\\s>]`, "giu"))].at(-1);
+  return last === undefined ? wasWithin : last[1] === "";
+}
+
+/** Undefined if it is too large, or there is no room for it. */
+async function kept(
+  { app, space, note, onWords }: PuttingFiles,
+  file: File,
+  alt: string,
+): Promise<Partial<FileAttributes> | undefined> {
+  onWords("Reading the pictures in it");
+  const attributes = await keepFile({ app, space, note }, file).catch(() => undefined);
+  return attributes && { ...attributes, alt };
+}
+
+/** Of an address that has all of it, and is what it says. */
+function pictureIn(address: string): File | undefined {
+  const base64 = /^data:image\/[^,]*;base64,/iu.exec(address)?.[0];
+  if (base64 === undefined) return undefined;
+  try {
+    const letters = atob(address.slice(base64.length));
+    const bytes = Uint8Array.from(letters, (letter) => letter.charCodeAt(0));
+    const kind = pictureKind(bytes.subarray(0, headBytes));
+    if (kind === undefined) return undefined;
+    return new File([bytes], `picture.${kind.type.slice("image/".length)}`, { type: kind.type });
+  } catch {
+    // It is no base64.
+    return undefined;
+  }
+}
+
+/** As the note itself reads it (note-file.ts). */
+const placeOf = (attributes: Partial<FileAttributes>): string =>
+  `<div ${Object.entries(attributes)
+    .map(([name, value]) => `data-${name.toLowerCase()}="${escaped(String(value))}"`)
+    .join(" ")}></div>`;
+
+function attributeOf(tag: string, name: string): string {
+  const found = new RegExp(`\\s${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)'|([^\\s>"']+))`, "iu").exec(
+    tag,
+  );
+  return (found?.[1] ?? found?.[2] ?? found?.[3] ?? "")
+    .replaceAll("&quot;", '"')
+    .replaceAll("&#39;", "'")
+    .replaceAll("&lt;", "<")
+    .replaceAll("&gt;", ">")
+    .replaceAll("&amp;", "&");
+}
+
+const escaped = (text: string): string =>
+  text
+    .replaceAll("&", "&amp;")
+    .replaceAll("<", "&lt;")
+    .replaceAll(">", "&gt;")
+    .replaceAll('"', "&quot;");
+
+const nameIn = (address: string): string =>
+  parseUrl(address)
+    ?.pathname.split("/")
+    .findLast((part) => part !== "") ?? "Picture";

@@ -1,0 +1,102 @@
+/** Puts files into a note: sealed on this device first, then named in the text, as files in messages are. */
+import type { Editor } from "@tiptap/core";
+import { type AttachedFile, fileNameOf, nameOfObject } from "@skein/shared/chat/file.ts";
+import { previewOf } from "../../../model/files/preview.ts";
+import { largestOf, largestSetting } from "../../files/sizes.ts";
+import type { App } from "../../../runtime/api/app.ts";
+import type { OpenNote } from "../../../runtime/api/notes.ts";
+import type { Space } from "../../../runtime/api/space.ts";
+import { bytesInWords, bytesOverInWords } from "../../../model/text/list-words.ts";
+import type { FileAttributes } from "../../../model/note/note-file.ts";
+import { Place } from "../editor/place.ts";
+
+export interface PuttingFiles {
+  readonly app: App;
+  readonly space: Space;
+  readonly note: OpenNote;
+  readonly editor: Editor;
+  /** What there is to say about it; undefined when it is done. */
+  readonly onWords: (words: string | undefined) => void;
+}
+
+/** @param at where they were dropped; else they come where the caret is. */
+export async function putFiles(
+  { app, space, note, editor, onWords }: PuttingFiles,
+  chosen: readonly File[],
+  at: number = editor.state.selection.to,
+): Promise<void> {
+  const bytesMax = largestOf(app.setting(largestSetting).get()) * 1e6;
+  const place = new Place(editor, at, 1);
+  let refused: string | undefined;
+  try {
+    for (const file of chosen) {
+      const name = fileNameOf(file.name);
+      if (file.size > bytesMax) {
+        refused = `“${name}” has ${bytesOverInWords(file.size, bytesMax)}; a file may have ${bytesInWords(bytesMax)}.`;
+        continue;
+      }
+      try {
+        const kept = await keep(space, file, name, (share) =>
+          onWords(`Reading “${name}”, ${Math.floor(share * 100)} %`),
+        );
+        await note.files.attach([kept]);
+        if (editor.isDestroyed) return;
+        put(editor, place.now, attributesOf(kept));
+      } catch (error) {
+        const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
+        refused = isFull
+          ? `There is no room for “${name}” on this device.`
+          : `“${name}” could not be read. Folders cannot be put into a note.`;
+      }
+    }
+  } finally {
+    place.leave();
+    onWords(refused);
+  }
+}
+
+/** For a place in the note that comes later. Rejects where there is no room, or it is larger than a file may be. */
+export async function keepFile(
+  { app, space, note }: Pick<PuttingFiles, "app" | "space" | "note">,
+  file: File,
+): Promise<Partial<FileAttributes>> {
+  if (file.size > largestOf(app.setting(largestSetting).get()) * 1e6) throw new Error("too large");
+  const kept = await keep(space, file, file.name, () => {});
+  await note.files.attach([kept]);
+  return attributesOf(kept);
+}
+
+async function keep(
+  space: Space,
+  file: File,
+  name: string,
+  onShare: (share: number) => void,
+): Promise<AttachedFile> {
+  const files = await space.files();
+  const { signal } = new AbortController();
+  const drawn = await previewOf(file);
+  const small = drawn && (await files.keep(drawn.bytes, () => {}, signal));
+  const object = await files.keep(file, (bytes) => onShare(bytes / file.size), signal);
+  const preview = small && drawn && { width: drawn.width, height: drawn.height, object: small };
+  const kept = { name, object, preview };
+  if ((await files.say([kept])).length > 0) throw new Error("gone before it was put anywhere");
+  return kept;
+}
+
+const attributesOf = ({ name, object, preview }: AttachedFile): Partial<FileAttributes> => ({
+  ...{ file: nameOfObject(object), name },
+  ...{ pictureWidth: preview?.width ?? 0, pictureHeight: preview?.height ?? 0 },
+});
+
+function put(editor: Editor, at: number, attrs: Partial<FileAttributes>): void {
+  const $at = editor.state.doc.resolve(at);
+  // The first line of what is folded away cannot be parted.
+  const isFirstLine = $at.parent.type.name === "detailsSummary";
+  const place = isFirstLine ? $at.after($at.depth - 1) : at;
+  editor.commands.insertContentAt(place, { type: "file", attrs });
+  // People write on behind it.
+  const { doc } = editor.state;
+  if (doc.lastChild?.type.name === "file") {
+    editor.commands.insertContentAt(doc.content.size, { type: "paragraph" });
+  }
+}

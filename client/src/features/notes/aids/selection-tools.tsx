@@ -1,0 +1,176 @@
+/**
+ * What can be done with selected words, beside them. Where there is no mouse the tools above the note do the
+ * same: browsers have a menu of their own there.
+ */
+import { useEffect, useState } from "react";
+import type { Editor } from "@tiptap/core";
+import { TextSelection } from "@tiptap/pm/state";
+import {
+  Bold,
+  ChevronDown,
+  Code,
+  Italic,
+  Link2,
+  MessageSquarePlus,
+  Palette,
+  Strikethrough,
+  Underline,
+} from "lucide-react";
+import { BareButton } from "../../../ui/bare-button.tsx";
+import { IconButton } from "../../../ui/button.tsx";
+import { mod } from "../../../ui/keys.ts";
+import { Menu, Panel } from "../../../ui/menu.tsx";
+import { Toolbar } from "../../../ui/toolbar.tsx";
+import { useEditorState } from "../editor/use-editor-state.ts";
+import { blockKinds } from "./block-kinds.tsx";
+import { ColourPanel } from "./colour-panel.tsx";
+import { Floating } from "./floating.tsx";
+
+const marks = [
+  { mark: "bold", label: "Bold", keys: mod("B"), Icon: Bold },
+  { mark: "italic", label: "Italic", keys: mod("I"), Icon: Italic },
+  { mark: "underline", label: "Underline", keys: mod("U"), Icon: Underline },
+  { mark: "strike", label: "Strike through", keys: mod("Shift S"), Icon: Strikethrough },
+  { mark: "code", label: "Code", keys: mod("E"), Icon: Code },
+] as const;
+
+export interface SelectionToolsProps {
+  readonly editor: Editor;
+  readonly onLink: () => void;
+  readonly onComment: () => void;
+}
+
+/** What the selected words stand in. Headings of a lower level than the menu has come with what is pasted. */
+function kindHere(editor: Editor): string {
+  const known = blockKinds.findLast(({ isHere }) => isHere?.(editor) === true);
+  const { level } = editor.getAttributes("heading") as { readonly level?: number };
+  return known?.name ?? (level === undefined ? "Text" : `Heading ${level}`);
+}
+
+export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProps) {
+  const isSelecting = useSelecting(editor);
+  const hasFocus = useFocus(editor);
+  const [isOpen, setOpen] = useState(false);
+  const shown = useEditorState(
+    editor,
+    ({ state }) => {
+      const { selection } = state;
+      // Nothing is drawn anew with every key.
+      if (selection.empty && !isOpen) return null;
+      const isWords =
+        selection instanceof TextSelection &&
+        state.doc.textBetween(selection.from, selection.to).trim() !== "" &&
+        selection.$from.parent.type.spec.code !== true;
+      return {
+        ...{ isWords, from: selection.from, to: selection.to },
+        on: ["link", ...marks.map(({ mark }) => mark)].filter((mark) => editor.isActive(mark)),
+        kind: kindHere(editor),
+      };
+    },
+    (a, b) => JSON.stringify(a) === JSON.stringify(b),
+  );
+  if (shown === null || (!isOpen && (!shown.isWords || !hasFocus || isSelecting))) return null;
+  const { from, to, on, kind } = shown;
+  const onOpenChange = (opens: boolean) => {
+    setOpen(opens);
+    // These tools go with what they opened, so the focus has no button to come back to.
+    if (!opens) editor.commands.focus();
+  };
+  return (
+    <Floating editor={editor} from={from} to={to} side="above">
+      <div className="selection-tools">
+        <Toolbar label="Selected words">
+          <Menu
+            label="Turn into"
+            onOpenChange={onOpenChange}
+            groups={[
+              blockKinds
+                .filter(({ isHere }) => isHere !== undefined)
+                .map(({ name, icon, put }) => ({
+                  ...{ id: name, label: name, icon, isCurrent: name === kind },
+                  onAction: () => {
+                    editor.commands.focus();
+                    put(editor);
+                  },
+                })),
+            ]}
+          >
+            <BareButton className="selection-kind" aria-label={`Turn into, now ${kind}`}>
+              {kind}
+              <ChevronDown aria-hidden />
+            </BareButton>
+          </Menu>
+          {marks.map(({ mark, label, keys, Icon }) => (
+            <IconButton
+              key={mark}
+              {...{ label, keys }}
+              isPressed={on.includes(mark)}
+              onPress={() => void editor.chain().focus().toggleMark(mark).run()}
+            >
+              <Icon aria-hidden />
+            </IconButton>
+          ))}
+          <Panel
+            label="Colours"
+            onOpenChange={onOpenChange}
+            content={(close) => <ColourPanel editor={editor} onLeave={close} />}
+          >
+            <IconButton label="Colours">
+              <Palette aria-hidden />
+            </IconButton>
+          </Panel>
+          <IconButton
+            label="Link"
+            keys={mod("Alt K")}
+            isPressed={on.includes("link")}
+            onPress={onLink}
+          >
+            <Link2 aria-hidden />
+          </IconButton>
+          <IconButton label="Comment" keys={mod("Alt M")} onPress={onComment}>
+            <MessageSquarePlus aria-hidden />
+          </IconButton>
+        </Toolbar>
+      </div>
+    </Floating>
+  );
+}
+
+/** With the mouse: nothing is to come up under it. */
+function useSelecting(editor: Editor): boolean {
+  const [isSelecting, set] = useState(false);
+  useEffect(() => {
+    const { dom } = editor.view;
+    const begin = () => set(true);
+    const end = () => set(false);
+    dom.addEventListener("pointerdown", begin);
+    document.addEventListener("pointerup", end);
+    document.addEventListener("pointercancel", end);
+    return () => {
+      dom.removeEventListener("pointerdown", begin);
+      document.removeEventListener("pointerup", end);
+      document.removeEventListener("pointercancel", end);
+    };
+  }, [editor]);
+  return isSelecting;
+}
+
+/** Also while it is on one of the tools: a button that is pressed takes it from the text for that moment. */
+export function useFocus(editor: Editor): boolean {
+  const [hasFocus, set] = useState(editor.isFocused);
+  useEffect(() => {
+    const around = editor.view.dom.closest<HTMLElement>(".editor");
+    const begin = () => set(true);
+    // It may have come since this was drawn, and then stays for as long as somebody writes.
+    if (editor.view.hasFocus()) begin();
+    const end = ({ relatedTarget }: FocusEvent) =>
+      set(relatedTarget instanceof Node && around?.contains(relatedTarget) === true);
+    around?.addEventListener("focusin", begin);
+    around?.addEventListener("focusout", end);
+    return () => {
+      around?.removeEventListener("focusin", begin);
+      around?.removeEventListener("focusout", end);
+    };
+  }, [editor]);
+  return hasFocus;
+}

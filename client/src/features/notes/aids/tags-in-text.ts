@@ -1,0 +1,152 @@
+/**
+ * Tags in the text of a note. They are words, painted over and followed by a click; whoever writes one gives it to
+ * the note, so that the list of notes knows it without opening any (docs/decisions/2026-12-24-tags-in-texts.md).
+ */
+import type { Editor } from "@tiptap/core";
+import type { Node } from "@tiptap/pm/model";
+import type { Transaction } from "@tiptap/pm/state";
+import { ySyncPluginKey } from "@tiptap/y-tiptap";
+import { tagsMax } from "@skein/shared/space/catalog-view.ts";
+import type { TagChange } from "@skein/shared/space/catalog.ts";
+import { writtenTags } from "../../../model/text/written-tags.ts";
+import { canPaint, keepPainted } from "./painting.ts";
+import { rangeOf, textsIn } from "./shown-text.ts";
+
+/** Of a line, with something else in place of what can have none. Positions stay the same. */
+function wordsOf(line: Node): string {
+  let words = "";
+  line.forEach((part) => {
+    const isPlain =
+      part.isText && !part.marks.some(({ type }) => /^(?:code|link)$/u.test(type.name));
+    words += isPlain ? (part.text ?? "") : "\uFFFC".repeat(part.nodeSize);
+  });
+  return words;
+}
+
+/** Blocks never change: in a long note only what was typed since is looked through. */
+const tagsByBlock = new WeakMap<Node, readonly string[]>();
+
+function tagsOfBlock(block: Node): readonly string[] {
+  const known = tagsByBlock.get(block);
+  if (known !== undefined) return known;
+  const tags: string[] = [];
+  const read = (node: Node): void => {
+    if (node.type.spec.code) return;
+    if (!node.isTextblock) node.forEach(read);
+    else for (const { tag } of writtenTags(wordsOf(node))) tags.push(tag);
+  };
+  if (block.textContent.includes("#")) read(block);
+  tagsByBlock.set(block, tags);
+  return tags;
+}
+
+const nothing: ReadonlySet<string> = new Set();
+const tagsIn = (doc: Node): ReadonlySet<string> => new Set(doc.children.flatMap(tagsOfBlock));
+
+const paintAfterMs = 200;
+
+/** Paints them, and follows the one that is clicked. Returns its own end. */
+export function showTags(editor: Editor, follow: (tag: string) => void): () => void {
+  const { dom } = editor.view;
+  const host = dom.parentElement;
+  const tagAt = ({ clientX, clientY }: MouseEvent): string | undefined => {
+    const at = editor.view.posAtCoords({ left: clientX, top: clientY })?.pos;
+    const $at = at === undefined ? undefined : editor.state.doc.resolve(at);
+    if ($at?.parent.isTextblock !== true || $at.parent.type.spec.code) return undefined;
+    const { parentOffset } = $at;
+    for (const { tag, from, to } of writtenTags(wordsOf($at.parent))) {
+      if (from < parentOffset && parentOffset < to) return tag;
+    }
+    return undefined;
+  };
+  const click = (event: MouseEvent) => {
+    const tag = editor.state.selection.empty ? tagAt(event) : undefined;
+    if (tag !== undefined) follow(tag);
+  };
+  const move = (event: MouseEvent) => {
+    const line = event.target instanceof Element && event.target !== dom ? event.target : undefined;
+    const isOver = line?.textContent.includes("#") === true && tagAt(event) !== undefined;
+    host?.classList.toggle("is-over-tag", isOver);
+  };
+  dom.addEventListener("click", click);
+  dom.addEventListener("mousemove", move);
+  const painting = canPaint()
+    ? keepPainted(editor, ["tag"], paintAfterMs, () => {
+        const ranges: Range[] = [];
+        editor.state.doc.forEach((block, at) => {
+          const shown = tagsOfBlock(block).length > 0 ? editor.view.nodeDOM(at) : null;
+          for (const text of shown === null ? [] : textsIn(shown)) {
+            if (text.parentElement?.closest("code, a")) continue;
+            for (const { from, to } of writtenTags(text.data)) {
+              const range = rangeOf([text], from, to);
+              if (range !== undefined) ranges.push(range);
+            }
+          }
+        });
+        return new Map([["tag", ranges]]);
+      })
+    : undefined;
+  painting?.now();
+  return () => {
+    dom.removeEventListener("click", click);
+    dom.removeEventListener("mousemove", move);
+    painting?.end();
+  };
+}
+
+/** Who pauses in the middle of a word has not said what it is. */
+const giveAfterMs = 3_000;
+
+export interface TagsOfNote {
+  readonly all: () => readonly string[];
+  readonly change: (change: TagChange) => void;
+}
+
+/**
+ * Gives the note what somebody writes here. What was given from here is taken back if its word goes again; any
+ * other tag stays until somebody removes it under the title. Returns its own end.
+ */
+export function giveTags(editor: Editor, { all, change }: TagsOfNote): () => void {
+  const given = new Set<string>();
+  let { doc } = editor.state;
+  let known: ReadonlySet<string> = new Set();
+  /** In blocks that were changed here: elsewhere others may be in the middle of a word. */
+  const written = new Set<string>();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const give = () => {
+    clearTimeout(timer);
+    const now = tagsIn(doc);
+    const has = all();
+    const add = [...written]
+      .filter((tag) => now.has(tag) && !known.has(tag) && !has.includes(tag))
+      .slice(0, Math.max(0, tagsMax - has.length));
+    const remove = [...given].filter((tag) => !now.has(tag));
+    written.clear();
+    known = now;
+    for (const tag of add) given.add(tag);
+    for (const tag of remove) given.delete(tag);
+    if (add.length + remove.length > 0) change({ add, remove });
+  };
+  const follow = ({ transaction }: { readonly transaction: Transaction }) => {
+    if (!transaction.docChanged) return;
+    const before = new Set(transaction.before.children);
+    ({ doc } = transaction);
+    const sync = transaction.getMeta(ySyncPluginKey) as
+      | { readonly isUndoRedoOperation?: boolean }
+      | undefined;
+    if (sync !== undefined && sync.isUndoRedoOperation !== true) return;
+    // Undo makes other blocks of lines in which somebody else may be in the middle of a word.
+    const others = sync === undefined ? nothing : tagsIn(transaction.before);
+    for (const block of doc.children) {
+      if (before.has(block)) continue;
+      for (const tag of tagsOfBlock(block)) if (!others.has(tag)) written.add(tag);
+    }
+    clearTimeout(timer);
+    timer = setTimeout(give, giveAfterMs);
+  };
+  editor.on("transaction", follow);
+  return () => {
+    editor.off("transaction", follow);
+    give();
+  };
+}

@@ -1,0 +1,211 @@
+/**
+ * Other people's carets and selections, with their names. What stands in others' awareness states is unchecked
+ * input: a relative position made of nonsense would throw in the middle of drawing. Colours come from the member's id.
+ */
+import { Extension } from "@tiptap/core";
+import { type EditorState, Plugin, PluginKey } from "@tiptap/pm/state";
+import { Decoration, DecorationSet, type EditorView } from "@tiptap/pm/view";
+import {
+  absolutePositionToRelativePosition,
+  relativePositionToAbsolutePosition,
+  ySyncPluginKey,
+} from "@tiptap/y-tiptap";
+import type { Awareness } from "y-protocols/awareness";
+import * as Y from "yjs";
+import { hueClass } from "../../../ui/hue.ts";
+
+export interface CaretsOptions {
+  readonly awareness: Awareness | undefined;
+  readonly user: { readonly member: string; readonly name: string };
+}
+
+interface SyncState {
+  readonly type: Y.XmlFragment;
+  readonly isChangeOrigin: boolean;
+  readonly binding: { readonly mapping: Map<unknown, unknown> };
+}
+
+/** What a tab tells of itself. */
+interface Told {
+  readonly user: CaretsOptions["user"];
+  readonly cursor?: { readonly anchor: unknown; readonly head: unknown } | null;
+}
+
+const nameCharsMax = 40;
+const syncIn = (state: EditorState) => ySyncPluginKey.getState(state) as SyncState;
+
+/** Says whose caret this tab's is; again when the person takes another name. */
+export function nameCaret(awareness: Awareness, user: CaretsOptions["user"]): void {
+  awareness.setLocalStateField("user", user);
+}
+
+const carets = new PluginKey<DecorationSet>("carets");
+
+export const Carets = Extension.create<CaretsOptions>({
+  name: "carets",
+  // After the binding, which knows where in the note each block is.
+  priority: 999,
+  addOptions: () => ({ awareness: undefined, user: { member: "", name: "" } }),
+  addProseMirrorPlugins() {
+    const { awareness, user } = this.options;
+    if (awareness === undefined) return [];
+    nameCaret(awareness, user);
+    const toldBefore: ToldBefore = new Map();
+    return [
+      new Plugin<DecorationSet>({
+        key: carets,
+        state: {
+          init: () => DecorationSet.empty,
+          apply: (transaction, before, _, state) =>
+            syncIn(state).isChangeOrigin || transaction.getMeta(carets) !== undefined
+              ? othersIn(state, awareness, toldBefore)
+              : before.map(transaction.mapping, transaction.doc),
+        },
+        props: { decorations: (state) => carets.getState(state) },
+        view: (view) => keepTold(view, awareness),
+      }),
+    ];
+  },
+});
+
+/** Where others were last, by client: who types tells where they are before their words are drawn here. */
+type ToldBefore = Map<number, readonly NonNullable<Told["cursor"]>[]>;
+const toldMax = 8;
+
+function othersIn(state: EditorState, awareness: Awareness, before: ToldBefore): DecorationSet {
+  const { type, binding } = syncIn(state);
+  const { doc } = type;
+  const placeOf = (told: unknown): number | null => {
+    try {
+      const position = Y.createRelativePositionFromJSON(told);
+      const at: unknown =
+        doc && relativePositionToAbsolutePosition(doc, type, position, binding.mapping as never);
+      return typeof at === "number" ? Math.min(at, state.doc.content.size) : null;
+    } catch {
+      // A place that names nothing, or what cannot be. Others' words are drawn all the same.
+      return null;
+    }
+  };
+  const drawn: Decoration[] = [];
+  for (const [client, now] of awareness.getStates()) {
+    if (client === awareness.clientID || !isPlausible(now) || !now.cursor) continue;
+    const { user, cursor } = now;
+    const told = [...new Set(before.get(client)).add(cursor)].slice(-toldMax);
+    before.set(client, told);
+    const at = told.findLast((each) => placeOf(each.head) !== null);
+    const [anchor, head] = [placeOf(at?.anchor), placeOf(at?.head)];
+    if (anchor === null || head === null) continue;
+    const key = `${client} ${user.member} ${user.name}`;
+    drawn.push(Decoration.widget(head, () => caret(user), { key, side: 10 }));
+    const [from, to] = [Math.min(anchor, head), Math.max(anchor, head)];
+    const look = { class: `caret-selection ${hueClass(user.member)}` };
+    if (from < to) drawn.push(Decoration.inline(from, to, look));
+  }
+  return DecorationSet.create(state.doc, drawn);
+}
+
+/** Tells others where this caret is, and draws theirs when they tell. */
+function keepTold(view: EditorView, awareness: Awareness) {
+  let told: { readonly anchor: Y.RelativePosition; readonly head: Y.RelativePosition } | null =
+    null;
+  const tell = () => {
+    if (!view.hasFocus()) {
+      if (told !== null) awareness.setLocalStateField("cursor", null);
+      told = null;
+      return;
+    }
+    const { type, binding } = syncIn(view.state);
+    const { anchor, head } = view.state.selection;
+    const place = (at: number): Y.RelativePosition => {
+      const position: unknown = absolutePositionToRelativePosition(
+        at,
+        type,
+        binding.mapping as never,
+      );
+      return position as Y.RelativePosition;
+    };
+    const atHead = place(head);
+    const now = { anchor: anchor === head ? atHead : place(anchor), head: atHead };
+    const isSame =
+      told !== null &&
+      Y.compareRelativePositions(told.anchor, now.anchor) &&
+      Y.compareRelativePositions(told.head, now.head);
+    // With each word of others it is somewhere else, and yet behind the same letter.
+    if (isSame) return;
+    told = now;
+    awareness.setLocalStateField("cursor", now);
+  };
+
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const hear = (changes: Readonly<Record<"added" | "updated" | "removed", readonly number[]>>) => {
+    const changed = [...changes.added, ...changes.updated, ...changes.removed];
+    if (timer !== undefined || changed.every((client) => client === awareness.clientID)) return;
+    timer = setTimeout(() => {
+      timer = undefined;
+      view.dispatch(view.state.tr.setMeta(carets, "told"));
+    });
+  };
+
+  awareness.on("change", hear);
+  view.dom.addEventListener("focusin", tell);
+  view.dom.addEventListener("focusout", tell);
+  return {
+    update: (_: EditorView, before: EditorState) => {
+      const { doc, selection } = view.state;
+      if (before.doc !== doc || !before.selection.eq(selection)) tell();
+    },
+    destroy: () => {
+      clearTimeout(timer);
+      awareness.off("change", hear);
+      view.dom.removeEventListener("focusin", tell);
+      view.dom.removeEventListener("focusout", tell);
+      awareness.setLocalStateField("cursor", null);
+    },
+  };
+}
+
+function caret({ member, name }: CaretsOptions["user"]): HTMLElement {
+  const element = document.createElement("span");
+  element.className = `caret ${hueClass(member)}`;
+  const label = document.createElement("bdi");
+  label.className = "caret-name";
+  label.textContent = name.slice(0, nameCharsMax);
+  // Without a word joiner on both sides the caret would open a place for a line break.
+  element.append("\u2060", label, "\u2060");
+  return element;
+}
+
+function isPlausible(state: unknown): state is Told {
+  if (!isRecord(state) || !isRecord(state["user"])) return false;
+  const { member, name } = state["user"];
+  if (typeof member !== "string" || typeof name !== "string" || name === "") return false;
+  const { cursor } = state;
+  if (cursor === null || cursor === undefined) return true;
+  return isRecord(cursor) && isPosition(cursor["anchor"]) && isPosition(cursor["head"]);
+}
+
+/** The JSON form of a Yjs relative position. */
+function isPosition(value: unknown): boolean {
+  if (!isRecord(value)) return false;
+  const { type, tname, item, assoc } = value;
+  return (
+    (isAbsent(type) || isId(type)) &&
+    (isAbsent(item) || isId(item)) &&
+    (isAbsent(tname) || typeof tname === "string") &&
+    (isAbsent(assoc) || typeof assoc === "number")
+  );
+}
+
+function isAbsent(value: unknown): boolean {
+  return value === null || value === undefined;
+}
+
+function isId(value: unknown): boolean {
+  return (
+    isRecord(value) && Number.isSafeInteger(value["client"]) && Number.isSafeInteger(value["clock"])
+  );
+}
+
+function isRecord(value: unknown): value is Record<string, unknown> {
+  return typeof value === "object" && value !== null;
+}

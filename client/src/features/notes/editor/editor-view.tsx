@@ -1,0 +1,149 @@
+/** The editor on the screen. A part of the app of its own, loaded with the first note that is opened. */
+import { useEffect, useRef, useState } from "react";
+import type { Editor } from "@tiptap/core";
+import { firstEdit } from "../../common/first-edit.ts";
+import type { Me } from "../../../runtime/api/app.ts";
+import type { OpenNote } from "../../../runtime/api/notes.ts";
+import { useApp, useSpace } from "../../common/app-context.ts";
+import { attempt } from "../../../ui/attempt.ts";
+import { Failure } from "../../../ui/failure.tsx";
+import { later, Meanwhile } from "../../../ui/later.tsx";
+import { plainTextOf } from "./bindable.ts";
+import { nameCaret } from "./carets.ts";
+import { noteEditor } from "./note-editor.ts";
+import type { PasteNews } from "./paste.ts";
+import { Tools } from "./tools.tsx";
+import "./editor.css";
+
+const PasteLine = later(async () => (await import("./paste-line.tsx")).PasteLine);
+const Aids = later(async () => (await import("../aids/aids.tsx")).Aids);
+
+export interface EditorViewProps {
+  readonly note: OpenNote;
+  readonly me: Me;
+  readonly readOnly: boolean;
+  /** The note turned out to be written by a newer version. */
+  readonly onStranger: () => void;
+  /** Hands out the way to put the caret into the text. */
+  readonly onReady: (focus: () => void) => void;
+  /** The caret leaves the text upwards. */
+  readonly onUp: () => void;
+}
+
+export function EditorView({ note, me, readOnly, onStranger, onReady, onUp }: EditorViewProps) {
+  const app = useApp();
+  const space = useSpace();
+  const host = useRef<HTMLDivElement>(null);
+  const [editor, setEditor] = useState<Editor>();
+  const [plain, setPlain] = useState<string>();
+  const [paste, setPaste] = useState<PasteNews>();
+  const [fileWords, setFileWords] = useState<string>();
+  const [isFinding, setFinding] = useState(false);
+  const [linking, setLinking] = useState(false);
+  // The editor lives as long as the note is open; what changes meanwhile reaches it through this.
+  const putFiles = (files: readonly File[], at: number | undefined) => {
+    if (editor === undefined) return;
+    const putting = { app, space, note, editor, onWords: setFileWords };
+    const put = import("../aids/put-files.ts").then((part) => part.putFiles(putting, files, at));
+    attempt(put, "The file could not be put into the note. Please try again.");
+  };
+  const keepPictures = async (html: string) => {
+    if (editor === undefined) return html;
+    const putting = { app, space, note, editor, onWords: setFileWords };
+    return (await import("../aids/paste-pictures.ts")).keepPictures(putting, html);
+  };
+  const now = {
+    readOnly,
+    onStranger,
+    onReady,
+    putFiles,
+    keepPictures,
+    name: me.name,
+    member: me.member,
+  };
+  const latest = useRef(now);
+  useEffect(() => {
+    latest.current = now;
+  });
+
+  useEffect(() => {
+    const element = host.current;
+    if (element === null) return;
+    const showPlain = () => {
+      setEditor(undefined);
+      setPlain(plainTextOf(note.doc.getXmlFragment(note.fragment)));
+    };
+    const { readOnly: isReadOnly, member, name } = latest.current;
+    const made = noteEditor({
+      element,
+      note,
+      user: { member, name },
+      editable: !isReadOnly,
+      onStranger: () => latest.current.onStranger(),
+      onUnbindable: showPlain,
+      onPaste: setPaste,
+      onFiles: (files, at) => latest.current.putFiles(files, at),
+      onPictures: (html) => latest.current.keepPictures(html),
+      onEdit: () => firstEdit(app),
+      onLink: () => setLinking(true),
+    });
+    if (made === undefined) {
+      showPlain();
+      return;
+    }
+    setEditor(made.editor);
+    latest.current.onReady(() => made.editor.commands.focus());
+    return () => made.destroy();
+  }, [note, app]);
+
+  useEffect(() => {
+    if (editor !== undefined) nameCaret(note.awareness, { member: me.member, name: me.name });
+  }, [editor, note, me.member, me.name]);
+
+  const pasting = paste?.kind === "pasting";
+  useEffect(() => {
+    editor?.setEditable(!readOnly && !pasting, false);
+  }, [editor, readOnly, pasting]);
+
+  return (
+    <div className="editor">
+      {editor !== undefined && (
+        <Tools
+          {...{ editor, readOnly, linking }}
+          onLinking={setLinking}
+          onFind={() => setFinding(!isFinding)}
+        />
+      )}
+      {fileWords !== undefined && <output className="editor-news">{fileWords}</output>}
+      {paste !== undefined && (
+        <Meanwhile>
+          <PasteLine news={paste} onClose={() => setPaste(undefined)} />
+        </Meanwhile>
+      )}
+      {editor !== undefined && (
+        <Failure what="What helps while you write">
+          <Meanwhile>
+            <Aids
+              {...{ editor, readOnly, isFinding }}
+              note={note}
+              onLink={() => setLinking(true)}
+              onUp={onUp}
+              onFinding={setFinding}
+            />
+          </Meanwhile>
+        </Failure>
+      )}
+      {plain === undefined ? (
+        <div ref={host} className="editor-host" />
+      ) : (
+        <>
+          <p className="editor-news">
+            A member’s app put something into this note that this version cannot show. Here is its
+            text; nothing is lost.
+          </p>
+          <pre className="editor-plain">{plain}</pre>
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,48 @@
+/** The editor of a note: what a note is made of, and what helps people to write it together. */
+import type { Extensions } from "@tiptap/core";
+import Collaboration from "@tiptap/extension-collaboration";
+import type * as Y from "yjs";
+import type { Awareness } from "y-protocols/awareness";
+import { Carets, type CaretsOptions } from "./carets.ts";
+import { EmptyNote } from "./empty-note.ts";
+import { Enter } from "./enter.ts";
+import { LinkKeys } from "../../../model/note/links.ts";
+import { noteKit } from "../../../model/note/note-kit.ts";
+import { LargePastes, type PasteNews, type PasteOptions } from "./paste.ts";
+import { Stranger, StrangerMark } from "./patient-schema.ts";
+import { QuietBinding } from "./quiet-binding.ts";
+import { SettledCaret } from "./settled-caret.ts";
+
+export interface NoteParts {
+  readonly fragment: Y.XmlFragment;
+  readonly awareness: Awareness;
+  readonly user: CaretsOptions["user"];
+  readonly onPaste: (news: PasteNews) => void;
+  readonly onFiles: PasteOptions["onFiles"];
+  readonly onPictures: PasteOptions["onPictures"];
+  readonly onLink: () => void;
+}
+
+export function noteExtensions({
+  fragment,
+  awareness,
+  user,
+  onPaste,
+  onFiles,
+  onPictures,
+  onLink,
+}: NoteParts): Extensions {
+  return [
+    ...noteKit,
+    EmptyNote,
+    Stranger,
+    StrangerMark,
+    Enter,
+    LinkKeys.configure({ onLink }),
+    LargePastes.configure({ onNews: onPaste, onFiles, onPictures }),
+    Collaboration.configure({ fragment }),
+    Carets.configure({ awareness, user }),
+    QuietBinding,
+    SettledCaret.configure({ doc: fragment.doc }),
+  ];
+}

@@ -1,0 +1,188 @@
+/**
+ * Puts in what cannot come at once: Markdown and pictures once they are read, and what is long in slices, one
+ * transaction each, with the page free to paint between them. It comes where it was pasted, whatever people select or
+ * write meanwhile. Loaded with the first such paste.
+ */
+import type { Editor } from "@tiptap/core";
+import { Fragment, type Node, type Schema, Slice } from "@tiptap/pm/model";
+import { Selection, TextSelection, type Transaction } from "@tiptap/pm/state";
+import type { EditorView } from "@tiptap/pm/view";
+import {
+  pasteCharsDirect,
+  pasteHtmlCharsMax,
+  pasteSlices,
+} from "../../../model/note/paste-slices.ts";
+import type { PasteOptions } from "./paste.ts";
+import { Place, placeInEditor } from "./place.ts";
+
+export type Pasted =
+  | { readonly markdown: string }
+  | { readonly blocks: Fragment }
+  | {
+      readonly text: string;
+      readonly html: string;
+      /** Else the HTML is too much, and the text comes. */
+      readonly hasPictures: boolean;
+      readonly isDropped: boolean;
+    };
+
+/** What was selected at that moment, and the same by the letters of the note. */
+interface Meant {
+  readonly selection: Selection;
+  readonly inNote: { readonly anchor: unknown; readonly head: unknown };
+}
+
+export async function putPasted(
+  editor: Editor,
+  meant: Meant,
+  pasted: Pasted,
+  { onNews, onPictures }: PasteOptions,
+): Promise<void> {
+  if (editor.isDestroyed) return;
+  const { schema, view } = editor;
+  const putParts = (parts: readonly (Fragment | string)[], plain = false) =>
+    inPlaceOf(editor, meant, () => insertInParts(editor, parts, plain, onNews));
+  if ("blocks" in pasted) return putParts(partsOf(pasted.blocks));
+  if ("markdown" in pasted) {
+    const { readMarkdown } = await import("../../../model/export/read-markdown.ts");
+    const { content } = schema.nodeFromJSON(readMarkdown(pasted.markdown).toJSON());
+    const read = new Slice(content, 0, 0);
+    const cleaned = view.someProp("transformPasted", (clean) => clean(read, view, false));
+    return putParts(partsOf((cleaned ?? read).content));
+  }
+  const { text, html, hasPictures, isDropped } = pasted;
+  const rest = hasPictures ? await onPictures?.(html) : undefined;
+  // What looked like a picture may have been none.
+  if (rest !== undefined && rest.length <= pasteHtmlCharsMax) {
+    return inPlaceOf(editor, meant, async () => {
+      if (isDropped) beginLine(view);
+      view.pasteHTML(rest);
+    });
+  }
+  if (text === "") return onNews({ kind: "refused", chars: html.length });
+  const slices = pasteSlices(text);
+  const parts =
+    meant.selection.$from.parent.type.spec.code === true
+      ? slices.map((lines, index) => (index === 0 ? "" : "\n") + lines.join("\n"))
+      : slices.map((lines) => paragraphs(schema, lines));
+  return putParts(parts, html !== "");
+}
+
+/** Has `put` find that selected when it begins. Whoever is elsewhere by now stays there. */
+async function inPlaceOf(
+  editor: Editor,
+  { selection, inNote }: Meant,
+  put: () => Promise<void>,
+): Promise<void> {
+  if (editor.isDestroyed) return;
+  const { doc, selection: now } = editor.state;
+  if (doc === selection.$from.doc && now.eq(selection)) return put();
+  const ends = [inNote.anchor, inNote.head].map((end) => placeInEditor(editor, end) ?? now.to);
+  const to = Math.min(Math.max(...ends), doc.content.size);
+  const begin = Math.min(...ends, to);
+  // What somebody has written there meanwhile is not what was to be replaced.
+  const isSame =
+    doc.textBetween(begin, to) === selection.$from.doc.textBetween(selection.from, selection.to);
+  const from = isSame ? begin : to;
+  if (now.from === from && now.to === to) return put();
+  const elsewhere = [new Place(editor, now.anchor, 1), new Place(editor, now.head, 1)] as const;
+  select(editor, from, to);
+  const done = put();
+  for (const place of elsewhere) place.leave();
+  select(editor, elsewhere[0].now, elsewhere[1].now);
+  return done;
+}
+
+function select({ state: { doc, tr }, view }: Editor, anchor: number, head: number): void {
+  view.dispatch(tr.setSelection(TextSelection.between(doc.resolve(anchor), doc.resolve(head))));
+}
+
+/** Below what stands there: blocks that come into a line become part of it. */
+function beginLine(view: EditorView): void {
+  const { state } = view;
+  const { $from } = state.selection;
+  const paragraph = state.schema.nodes["paragraph"]?.create();
+  if (!paragraph || $from.depth === 0 || $from.parent.content.size === 0) return;
+  const [holder, index] = [$from.node(-1), $from.indexAfter(-1)];
+  if (!holder.canReplaceWith(index, index, paragraph.type)) return;
+  const tr = state.tr.insert($from.after(), paragraph);
+  view.dispatch(tr.setSelection(TextSelection.near(tr.doc.resolve($from.after() + 1))));
+}
+
+function paragraphs(schema: Schema, lines: readonly string[]): Fragment {
+  const type = schema.nodes["paragraph"];
+  if (type === undefined) return Fragment.empty;
+  return Fragment.from(
+    lines.map((line) => type.create(null, line === "" ? null : schema.text(line))),
+  );
+}
+
+/** Groups whole blocks, so that each part is about the size of a slice of plain text. */
+function partsOf(content: Fragment): Fragment[] {
+  const parts: Fragment[] = [];
+  let nodes: Node[] = [];
+  let size = 0;
+  content.forEach((node) => {
+    if (size > 0 && size + node.nodeSize > pasteCharsDirect) {
+      parts.push(Fragment.from(nodes));
+      nodes = [];
+      size = 0;
+    }
+    nodes.push(node);
+    size += node.nodeSize;
+  });
+  if (nodes.length > 0) parts.push(Fragment.from(nodes));
+  return parts;
+}
+
+/** The first in place of what is selected, and each of the others where the one before it ends by then. */
+async function insertInParts(
+  editor: Editor,
+  parts: readonly (Fragment | string)[],
+  plain: boolean,
+  onNews: PasteOptions["onNews"],
+): Promise<void> {
+  const { view, schema } = editor;
+  let end: number | undefined;
+  for (const [index, part] of parts.entries()) {
+    const { tr } = view.state;
+    const slice =
+      typeof part === "string"
+        ? new Slice(Fragment.from(part === "" ? null : schema.text(part)), 0, 0)
+        : joining(schema, part, parts[index - 1]);
+    if (end === undefined) tr.replaceSelection(slice);
+    else tr.replaceRange(end, end, slice);
+    const last = endOfChange(tr) ?? end ?? tr.selection.to;
+    if (end !== undefined) tr.setSelection(Selection.near(tr.doc.resolve(last), -1));
+    view.dispatch(tr.setMeta("paste", true));
+    if (parts.length > 1) onNews({ kind: "pasting", share: (index + 1) / parts.length });
+    const place = new Place(editor, last, -1);
+    await nextFrame();
+    place.leave();
+    if (editor.isDestroyed) return;
+    end = place.now;
+  }
+  view.dispatch(view.state.tr.scrollIntoView());
+  onNews({ kind: "done", plain });
+}
+
+/** Behind what was put in. */
+function endOfChange({ mapping }: Transaction): number | undefined {
+  let end: number | undefined;
+  mapping.maps.at(-1)?.forEach((_from, _to, _newFrom, newTo) => (end ??= newTo));
+  return end;
+}
+
+/** Open at both ends, so that it joins the paragraph of the caret; but not that with which the part before it ends. */
+function joining(schema: Schema, content: Fragment, before: Fragment | string | undefined): Slice {
+  const opens = (node: Node | null) => (node?.type.name === "paragraph" ? 1 : 0);
+  const paragraph = schema.nodes["paragraph"]?.create();
+  const isInLine = before instanceof Fragment && opens(before.lastChild) === 1;
+  const whole = isInLine && paragraph !== undefined ? content.addToStart(paragraph) : content;
+  return new Slice(whole, opens(whole.firstChild), opens(whole.lastChild));
+}
+
+function nextFrame(): Promise<void> {
+  // Not requestAnimationFrame: a page in the background would never finish.
+  return new Promise((resolve) => setTimeout(resolve, 12));
+}

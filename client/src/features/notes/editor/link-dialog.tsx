@@ -1,0 +1,78 @@
+/** Where a link in a note leads: set, changed or taken away. */
+import { useState } from "react";
+import type { Editor } from "@tiptap/core";
+import { Button } from "../../../ui/button.tsx";
+import { Dialog } from "../../../ui/dialog.tsx";
+import { TextField } from "../../../ui/field.tsx";
+import { isLinkAddress } from "../../../model/note/links.ts";
+
+export function LinkDialog({
+  editor,
+  onClose,
+}: {
+  readonly editor: Editor;
+  readonly onClose: () => void;
+}) {
+  const before = editor.getAttributes("link")["href"] as unknown;
+  const [address, setAddress] = useState(typeof before === "string" ? before : "");
+  const [problem, setProblem] = useState<string>();
+  const apply = () => {
+    const typed = address.trim();
+    const href = /^[a-z][a-z\d+.-]*:/iu.test(typed) ? typed : `https://${typed}`;
+    if (typed === "" || !isLinkAddress(href)) {
+      setProblem("A link leads to a web address or, with mailto:, to a mail address.");
+      return;
+    }
+    const chain = editor.chain().focus().extendMarkRange("link");
+    if (editor.state.selection.empty && !editor.isActive("link")) {
+      chain.insertContent({
+        type: "text",
+        text: typed,
+        marks: [{ type: "link", attrs: { href } }],
+      });
+    } else {
+      chain.setLink({ href });
+    }
+    chain.run();
+    onClose();
+  };
+  return (
+    <Dialog title="Link" onClose={onClose}>
+      <form
+        className="dialog-content"
+        onSubmit={(event) => {
+          event.preventDefault();
+          apply();
+        }}
+      >
+        <TextField
+          label="Address"
+          value={address}
+          onChange={(next) => {
+            setAddress(next);
+            setProblem(undefined);
+          }}
+          placeholder="https://…"
+          problem={problem}
+          startsFocused
+        />
+        <div className="dialog-actions">
+          {typeof before === "string" && (
+            <Button
+              look="danger"
+              onPress={() => {
+                editor.chain().focus().extendMarkRange("link").unsetLink().run();
+                onClose();
+              }}
+            >
+              Remove link
+            </Button>
+          )}
+          <Button submits look="primary">
+            Set link
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,257 @@
+/**
+ * What becomes of pastes and drops. Those that are too large for one go, or have Markdown or pictures to be read, are
+ * put in by late-paste.ts; those that are larger than a note should ever take are explained. Everything else is left
+ * to ProseMirror, and cleaned.
+ */
+import { type Editor, Extension } from "@tiptap/core";
+import { DOMParser, Fragment, Slice, type Node, type ParseOptions } from "@tiptap/pm/model";
+import { Plugin, TextSelection } from "@tiptap/pm/state";
+import type { EditorView } from "@tiptap/pm/view";
+import { getRelativeSelection, ySyncPluginKey } from "@tiptap/y-tiptap";
+import { attempt } from "../../../ui/attempt.ts";
+import {
+  pasteCellsMax,
+  pasteCharsDirect,
+  pasteCharsMax,
+  pasteHtmlCharsMax,
+} from "../../../model/note/paste-slices.ts";
+import { gapsOf, isTaken } from "../../../model/note/attributes.ts";
+import type { Pasted } from "./late-paste.ts";
+import { gapsAmong } from "../../../model/note/table.ts";
+
+export type PasteNews =
+  | { readonly kind: "pasting"; readonly share: number }
+  | { readonly kind: "done"; readonly plain: boolean }
+  | { readonly kind: "refused"; readonly chars: number };
+
+export interface PasteOptions {
+  readonly onNews: (news: PasteNews) => void;
+  /** Files were pasted, dropped or chosen; `at` is where they were dropped. */
+  readonly onFiles: (files: readonly File[], at: number | undefined) => void;
+  /** HTML with pictures was pasted or dropped; answers what to put in for it. Without it they are left out. */
+  readonly onPictures?: ((html: string) => Promise<string>) | undefined;
+}
+
+declare module "@tiptap/core" {
+  interface Commands<ReturnType> {
+    largePastes: { putFiles: (files: readonly File[]) => ReturnType };
+  }
+}
+
+export const LargePastes = Extension.create<PasteOptions>({
+  name: "largePastes",
+  addOptions: () => ({ onNews: () => {}, onFiles: () => {} }),
+  addCommands() {
+    return {
+      putFiles: (files) => () => {
+        this.options.onFiles(files, undefined);
+        return true;
+      },
+    };
+  },
+  addProseMirrorPlugins() {
+    const { editor, options } = this;
+    let isPlain = false;
+    return [
+      new Plugin({
+        filterTransaction: (transaction) =>
+          !transaction.docChanged ||
+          transaction.getMeta(ySyncPluginKey) !== undefined ||
+          transaction.selection.$from.depth <= depthMax,
+        props: {
+          transformPastedHTML: carryStyles,
+          transformPasted: (slice) => flattened(cleaned(slice)),
+          clipboardParser: new StyleBearingParser(
+            editor.schema,
+            DOMParser.fromSchema(editor.schema).rules,
+          ),
+          handleDOMEvents: {
+            keydown: (_, { key, shiftKey }) => {
+              // Ctrl+Shift+V: the letters as they are.
+              if (key.toLowerCase() === "v") isPlain = shiftKey;
+            },
+            paste: (_, event) =>
+              (!isPlain && takeMarkdown(editor, event, options)) ||
+              take(editor, event.clipboardData, event, {
+                ...options,
+                ...(isPlain && { onPictures: undefined }),
+              }),
+            drop: (view, event) => {
+              // Moving text inside the note is ProseMirror's business.
+              if (view.dragging !== null) return false;
+              const at = view.posAtCoords({ left: event.clientX, top: event.clientY });
+              return take(editor, event.dataTransfer, event, options, at?.pos);
+            },
+          },
+          handlePaste: (view, _event, slice) => {
+            if (!view.editable || slice.content.size <= pasteCharsDirect) return false;
+            attempt(pasteLate(editor, { blocks: slice.content }, options), pasteFailed);
+            return true;
+          },
+        },
+      }),
+    ];
+  },
+});
+
+/**
+ * Formatting that a paste carries in style attributes (bold in Google Docs, for one) and that the content
+ * security policy takes away when the HTML is parsed: carried over under another name, and set again
+ * on the parsed elements, which the policy allows.
+ */
+const carried = "data-carried-style";
+
+function carryStyles(html: string): string {
+  return html.replace(/<[a-z][^<>]*>/giu, (tag) =>
+    tag
+      .replace(/\son[a-z]+\s*=\s*(?:"[^"]*"|'[^']*'|[^\s>]+)/giu, "")
+      .replace(/\sstyle\s*=/giu, ` ${carried}=`),
+  );
+}
+
+class StyleBearingParser extends DOMParser {
+  override parseSlice(dom: globalThis.Node, options?: ParseOptions): Slice {
+    if (dom instanceof Element) {
+      for (const element of dom.querySelectorAll<HTMLElement>(`[${carried}]`)) {
+        element.style.cssText = element.getAttribute(carried) ?? "";
+        element.removeAttribute(carried);
+      }
+    }
+    return super.parseSlice(dom, options);
+  }
+}
+
+/** With the attributes that others' editors take from the note, and no others. */
+function cleaned({ content, openStart, openEnd }: Slice): Slice {
+  const clean = (node: Node): Node => {
+    const { type, attrs, children, marks } = node;
+    const taken = Object.entries(attrs).filter(([name, value]) =>
+      isTaken(name, value, type.spec.attrs ?? {}),
+    );
+    const inside = children.map(clean);
+    // A block that is dragged is known again by being the very same (write-blocks.ts).
+    const isClean =
+      taken.length === Object.keys(attrs).length &&
+      inside.every((each, at) => each === children[at]);
+    return isClean ? node : type.create(Object.fromEntries(taken), inside, marks);
+  };
+  return new Slice(Fragment.from(content.content.map(clean)), openStart, openEnd);
+}
+
+/** Deeper than that nobody nests on purpose; a note that is too deep cannot be shown (bindable.ts). */
+const pasteDepthMax = 16;
+const depthMax = 40;
+
+/** Of blocks that are nested too deeply only the lines stay, and so of tables that would be filled up without end. */
+function flattened(slice: Slice): Slice {
+  const { content: blocks } = slice.content;
+  const isGrid = gapsIn(blocks) > pasteCellsMax;
+  const isFlat = (node: Node): boolean =>
+    depthOf(node) > pasteDepthMax ||
+    (isGrid && (node.type.spec["tableRole"] !== undefined || gapsIn([node]) > 0));
+  if (!blocks.some(isFlat)) return slice;
+  const nodes = blocks.flatMap((node) => (isFlat(node) ? linesIn(node) : [node]));
+  return Slice.maxOpen(Fragment.from(nodes));
+}
+
+/** Of all tables in these, which may themselves be rows, or the cells of one. */
+function gapsIn(nodes: readonly Node[]): number {
+  const isCell = (node: Node) => "colspan" in node.attrs;
+  const within = (node: Node): number =>
+    node.children.reduce((sum, child) => sum + within(child), gapsAmong(node.children));
+  const own = nodes.some(isCell) ? gapsOf([nodes.map(({ attrs }) => attrs)]) : gapsAmong(nodes);
+  return nodes.reduce((sum, node) => sum + within(node), own);
+}
+
+function depthOf(node: Node): number {
+  return node.isTextblock ? 1 : 1 + Math.max(0, ...node.children.map(depthOf));
+}
+
+function linesIn(node: Node): Node[] {
+  const paragraph = node.type.schema.nodes["paragraph"];
+  const lines: Node[] = [];
+  node.descendants((child) => {
+    if (child.isTextblock && paragraph) lines.push(paragraph.create(null, child.content));
+    return !child.isTextblock;
+  });
+  return lines;
+}
+
+/** What only who writes Markdown begins a line with, or has in one. */
+const marks =
+  /^(?:#{1,6} \S|[ \t]*(?:[-*+]|\d+[.)]) \S|```|> \S|\|.+\|[ \t]*$)|\*\*\S.*\*\*|\]\((?:https?:|note:)/mu;
+
+/** Text that says by its marks what it is becomes that; what reads it is loaded with the first. */
+function takeMarkdown(editor: Editor, event: ClipboardEvent, options: PasteOptions): boolean {
+  const { view } = editor;
+  const { clipboardData: data } = event;
+  const text = data?.getData("text/plain") ?? "";
+  const isCode = view.state.selection.$from.parent.type.spec.code === true;
+  const isRich = data?.types.includes("text/html") === true;
+  if (!view.editable || isCode || isRich || text.length > pasteHtmlCharsMax || !marks.test(text)) {
+    return false;
+  }
+  event.preventDefault();
+  // Without a connection it comes as it stands there.
+  pasteLate(editor, { markdown: text }, options).catch(
+    () => void (!view.isDestroyed && view.pasteText(text)),
+  );
+  return true;
+}
+
+/** In place of what is selected now. */
+async function pasteLate(editor: Editor, pasted: Pasted, options: PasteOptions): Promise<void> {
+  const { state } = editor;
+  const { binding } = ySyncPluginKey.getState(state) as { readonly binding: never };
+  const meant = { selection: state.selection, inNote: getRelativeSelection(binding, state) };
+  await (await import("./late-paste.ts")).putPasted(editor, meant, pasted, options);
+}
+
+const pasteFailed = "That could not be pasted. Please try again.";
+
+/** Whether it was taken care of, before ProseMirror would have parsed it. */
+function take(
+  editor: Editor,
+  data: DataTransfer | null,
+  event: Event,
+  options: PasteOptions,
+  at?: number,
+): boolean {
+  const { onNews, onFiles, onPictures } = options;
+  const { view } = editor;
+  if (data === null || !view.editable) return false;
+  const text = data.getData("text/plain");
+  const html = data.getData("text/html");
+  // A picture that is copied from a page comes with HTML that only names it.
+  if (text === "" && data.files.length > 0) {
+    event.preventDefault();
+    onFiles([...data.files], at);
+    return true;
+  }
+  if (text.length > pasteCharsMax || (text === "" && html.length > pasteCharsMax)) {
+    event.preventDefault();
+    onNews({ kind: "refused", chars: Math.max(text.length, html.length) });
+    return true;
+  }
+  const isGrid = (html.match(/<t[dh][\s>]/giu)?.length ?? 0) > pasteCellsMax;
+  const inCode = view.state.selection.$from.parent.type.spec.code === true;
+  const hasPictures = onPictures !== undefined && !inCode && /<img\s/iu.test(html);
+  // Pictures that stand in it are long, and taken out before it is parsed.
+  const markup = hasPictures ? html.replaceAll(/"data:[^"<>]*"/gu, "") : html;
+  const isLong = markup.length > pasteHtmlCharsMax;
+  const isRich = html !== "" && !isLong && !isGrid;
+  const isDirect = isRich ? !hasPictures : text.length <= pasteCharsDirect && !isGrid && !isLong;
+  if (isDirect) return false;
+  event.preventDefault();
+  selectPlace(view, at);
+  const pasted = { text, html, hasPictures: isRich, isDropped: at !== undefined };
+  attempt(pasteLate(editor, pasted, options), pasteFailed);
+  return true;
+}
+
+/** Where something was dropped. */
+function selectPlace(view: EditorView, at: number | undefined): void {
+  if (at === undefined) return;
+  const place = TextSelection.near(view.state.doc.resolve(at));
+  view.dispatch(view.state.tr.setSelection(place));
+}

@@ -1,0 +1,263 @@
+/** The tools above a note. Everything they do can be typed as Markdown or by shortcut as well. */
+import type { ReactNode } from "react";
+import type { Editor } from "@tiptap/core";
+import { yUndoPluginKey } from "@tiptap/y-tiptap";
+import type * as Y from "yjs";
+import {
+  Bold,
+  Code,
+  Heading1,
+  Heading2,
+  Heading3,
+  Italic,
+  Link2,
+  List,
+  ListChecks,
+  ListOrdered,
+  Palette,
+  Paperclip,
+  Redo2,
+  Search,
+  SquareCode,
+  Strikethrough,
+  TableOfContents,
+  TextQuote,
+  Underline,
+  Undo2,
+} from "lucide-react";
+import { IconButton } from "../../../ui/button.tsx";
+import { later, Meanwhile } from "../../../ui/later.tsx";
+import { Panel } from "../../../ui/menu.tsx";
+import { mod } from "../../../ui/keys.ts";
+import { Toolbar } from "../../../ui/toolbar.tsx";
+import { chooseFiles } from "./choose-files.ts";
+import { useEditorState } from "./use-editor-state.ts";
+
+interface Tool {
+  readonly label: string;
+  readonly keys?: string;
+  readonly icon: ReactNode;
+  readonly isOn: (editor: Editor) => boolean;
+  readonly run: (editor: Editor) => void;
+}
+
+const tools: readonly (readonly Tool[])[] = [
+  ([1, 2, 3] as const).map((level): Tool => {
+    const Icon = [Heading1, Heading2, Heading3][level - 1] ?? Heading1;
+    return {
+      label: `Heading ${level}`,
+      keys: mod(`Alt ${level}`),
+      icon: <Icon aria-hidden />,
+      isOn: (editor) => editor.isActive("heading", { level }),
+      run: (editor) => editor.chain().focus().toggleHeading({ level }).run(),
+    };
+  }),
+  [
+    {
+      label: "Bold",
+      keys: mod("B"),
+      icon: <Bold aria-hidden />,
+      isOn: (editor) => editor.isActive("bold"),
+      run: (editor) => editor.chain().focus().toggleBold().run(),
+    },
+    {
+      label: "Italic",
+      keys: mod("I"),
+      icon: <Italic aria-hidden />,
+      isOn: (editor) => editor.isActive("italic"),
+      run: (editor) => editor.chain().focus().toggleItalic().run(),
+    },
+    {
+      label: "Underline",
+      keys: mod("U"),
+      icon: <Underline aria-hidden />,
+      isOn: (editor) => editor.isActive("underline"),
+      run: (editor) => editor.chain().focus().toggleMark("underline").run(),
+    },
+    {
+      label: "Strike through",
+      keys: mod("Shift S"),
+      icon: <Strikethrough aria-hidden />,
+      isOn: (editor) => editor.isActive("strike"),
+      run: (editor) => editor.chain().focus().toggleStrike().run(),
+    },
+    {
+      label: "Code",
+      keys: mod("E"),
+      icon: <Code aria-hidden />,
+      isOn: (editor) => editor.isActive("code"),
+      run: (editor) => editor.chain().focus().toggleCode().run(),
+    },
+  ],
+  [
+    {
+      label: "List",
+      keys: mod("Shift 8"),
+      icon: <List aria-hidden />,
+      isOn: (editor) => editor.isActive("bulletList"),
+      run: (editor) => editor.chain().focus().toggleBulletList().run(),
+    },
+    {
+      label: "Numbered list",
+      keys: mod("Shift 7"),
+      icon: <ListOrdered aria-hidden />,
+      isOn: (editor) => editor.isActive("orderedList"),
+      run: (editor) => editor.chain().focus().toggleOrderedList().run(),
+    },
+    {
+      label: "Tasks",
+      keys: mod("Shift 9"),
+      icon: <ListChecks aria-hidden />,
+      isOn: (editor) => editor.isActive("taskList"),
+      run: (editor) => editor.chain().focus().toggleTaskList().run(),
+    },
+    {
+      label: "Quote",
+      keys: mod("Shift B"),
+      icon: <TextQuote aria-hidden />,
+      isOn: (editor) => editor.isActive("blockquote"),
+      run: (editor) => editor.chain().focus().toggleBlockquote().run(),
+    },
+    {
+      label: "Code block",
+      keys: mod("Alt C"),
+      icon: <SquareCode aria-hidden />,
+      isOn: (editor) => editor.isActive("codeBlock"),
+      run: (editor) => editor.chain().focus().toggleCodeBlock().run(),
+    },
+  ],
+];
+
+/** Whether there is something to undo and to redo. The editor would build all its commands to say so, with every key. */
+function stepsOf({ state }: Editor): { readonly undo: boolean; readonly redo: boolean } {
+  const { undoManager } = yUndoPluginKey.getState(state) as { undoManager: Y.UndoManager };
+  return { undo: undoManager.undoStack.length > 0, redo: undoManager.redoStack.length > 0 };
+}
+
+const LinkDialog = later(async () => (await import("./link-dialog.tsx")).LinkDialog);
+
+const ColourPanel = later(async () => (await import("../aids/colour-panel.tsx")).ColourPanel);
+const BlockMenu = later(async () => (await import("../aids/block-handle.tsx")).BlockMenu);
+const Outline = later(async () => (await import("../aids/outline.tsx")).Outline);
+
+export interface ToolsProps {
+  readonly editor: Editor;
+  /** Then there is only what helps to read. */
+  readonly readOnly: boolean;
+  readonly linking: boolean;
+  readonly onLinking: (open: boolean) => void;
+  readonly onFind: () => void;
+}
+
+export function Tools({ editor, readOnly, linking, onLinking, onFind }: ToolsProps) {
+  const on = useEditorState(
+    editor,
+    () => ({
+      tools: tools.map((group) => group.map((tool) => tool.isOn(editor))),
+      link: editor.isActive("link"),
+      ...stepsOf(editor),
+    }),
+    (a, b) => JSON.stringify(a) === JSON.stringify(b),
+  );
+  const reading = (
+    <div className="tools-group">
+      <Panel
+        label="Outline"
+        content={(close) => (
+          <Meanwhile>
+            <Outline editor={editor} onLeave={close} />
+          </Meanwhile>
+        )}
+      >
+        <IconButton label="Outline and length">
+          <TableOfContents aria-hidden />
+        </IconButton>
+      </Panel>
+      <IconButton label="Find and replace" keys={mod("F")} onPress={onFind}>
+        <Search aria-hidden />
+      </IconButton>
+    </div>
+  );
+  if (readOnly) {
+    return (
+      <Toolbar className="tools" label="This note">
+        {reading}
+      </Toolbar>
+    );
+  }
+  return (
+    <Toolbar className="tools" label="Formatting">
+      {matchMedia("(any-pointer: coarse)").matches && (
+        <div className="tools-group">
+          <Meanwhile>
+            <BlockMenu editor={editor} />
+          </Meanwhile>
+        </div>
+      )}
+      {tools.map((group, index) => (
+        <div key={group[0]?.label} className="tools-group">
+          {group.map((tool, position) => (
+            <IconButton
+              key={tool.label}
+              label={tool.label}
+              isPressed={on.tools[index]?.[position] ?? false}
+              onPress={() => tool.run(editor)}
+              {...(tool.keys !== undefined && { keys: tool.keys })}
+            >
+              {tool.icon}
+            </IconButton>
+          ))}
+        </div>
+      ))}
+      <div className="tools-group">
+        <Panel
+          label="Colours"
+          content={(close) => (
+            <Meanwhile>
+              <ColourPanel editor={editor} onLeave={close} />
+            </Meanwhile>
+          )}
+        >
+          <IconButton label="Colours">
+            <Palette aria-hidden />
+          </IconButton>
+        </Panel>
+        <IconButton
+          label="Link"
+          keys={mod("Alt K")}
+          isPressed={on.link}
+          onPress={() => onLinking(true)}
+        >
+          <Link2 aria-hidden />
+        </IconButton>
+        <IconButton label="Picture or file" onPress={() => chooseFiles(editor)}>
+          <Paperclip aria-hidden />
+        </IconButton>
+      </div>
+      <div className="tools-group">
+        <IconButton
+          label="Undo"
+          keys={mod("Z")}
+          isDisabled={!on.undo}
+          onPress={() => editor.chain().focus().undo().run()}
+        >
+          <Undo2 aria-hidden />
+        </IconButton>
+        <IconButton
+          label="Redo"
+          keys={mod("Shift Z")}
+          isDisabled={!on.redo}
+          onPress={() => editor.chain().focus().redo().run()}
+        >
+          <Redo2 aria-hidden />
+        </IconButton>
+      </div>
+      {reading}
+      {linking && (
+        <Meanwhile>
+          <LinkDialog editor={editor} onClose={() => onLinking(false)} />
+        </Meanwhile>
+      )}
+    </Toolbar>
+  );
+}

@@ -1,0 +1,46 @@
+import { expect, it } from "vitest";
+import type { MemberId } from "@skein/shared/id/id.ts";
+import type { NoteLevel } from "../../runtime/api/notes.ts";
+import { type Steady, steady } from "../common/steady.ts";
+import { levelRules, levelWords } from "./level-words.ts";
+
+const ana = "a" as MemberId;
+const ben = "b" as MemberId;
+const gone = "c" as MemberId;
+const nameOf = (member: MemberId) => ({ a: "Ana", b: "Ben" })[member as string];
+
+it.each<[NoteLevel["level"], number, MemberId[], string | undefined]>([
+  ["none", 0, [], undefined],
+  ["saving", 0, [], "Saving on this device"],
+  ["waiting", 0, [], "Saved on this device"],
+  ["sent", 0, [], "Sent: safe to close"],
+  ["does not count", 0, [], "Others may not see your last changes: you may only read now"],
+  ["delivered", 1, [], "On 1 other device"],
+  ["delivered", 2, [], "On 2 other devices"],
+  ["read", 2, [ana, ben], "Seen by Ana and Ben"],
+  ["read", 2, [gone], "Seen by a former member"],
+])("a change that is %s (%i, %j) reads %s", (level, otherDevices, seenBy, words) => {
+  expect(levelWords({ level, otherDevices, seenBy }, nameOf)?.words).toBe(words);
+});
+
+it("says “Saving” at once, and for as long as somebody types on", () => {
+  const shown = (...moments: readonly (readonly [atMs: number, level: NoteLevel["level"]])[]) => {
+    let state: Steady<NoteLevel> | undefined;
+    return moments.map(([atMs, level]) => {
+      state = steady(state, { level, otherDevices: 0, seenBy: [] }, atMs, levelRules);
+      return state.shown.level;
+    });
+  };
+  expect(
+    shown(
+      [0, "read"],
+      [1, "saving"],
+      [10, "waiting"],
+      [30, "sent"],
+      [120, "saving"],
+      [410, "waiting"],
+      [710, "sent"],
+      [711, "delivered"],
+    ),
+  ).toEqual(["read", "saving", "saving", "saving", "saving", "saving", "sent", "delivered"]);
+});

@@ -1,0 +1,534 @@
+/** A note: how far my newest change has come, who else is in it, its title and its text. */
+import { useCallback, useEffect, useMemo, useRef, useState } from "react";
+import {
+  BookOpen,
+  ChevronLeft,
+  Download,
+  FolderInput,
+  Globe,
+  History,
+  Link2,
+  MessageSquareText,
+  MoreHorizontal,
+  PenLine,
+  Signature,
+  Trash2,
+  Users,
+  X,
+} from "lucide-react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { NoteRow, OpenNote, PublishedNote } from "../../runtime/api/notes.ts";
+import { takeFresh } from "./tree/new-note.ts";
+import { troubleWords } from "../../runtime/api/trouble-words.ts";
+import { heldSteady } from "../common/held-steady.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { attention } from "../../ui/attention.ts";
+import { Avatar } from "../../ui/avatar.tsx";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { isComposing } from "../../ui/keys.ts";
+import { useMayWrite } from "../common/may-write.ts";
+import { useGrowing } from "../../ui/growing.ts";
+import { useMembers } from "../common/members.ts";
+import { usePhone } from "../../ui/media.ts";
+import { namesInWords } from "../../model/text/list-words.ts";
+import { tell } from "../../ui/notices.tsx";
+import { useLate, useObservable } from "../../ui/observable.ts";
+import { Menu } from "../../ui/menu.tsx";
+import { later, Meanwhile } from "../../ui/later.tsx";
+import { Shape } from "../../ui/shape.tsx";
+import { useOpen } from "../../ui/use-open.ts";
+import { levelRules, levelWords } from "./level-words.ts";
+import { publishingWords, trashedWords } from "./publish-words.ts";
+import { authorsShownIn, justRead, readOnlyHere } from "./reading.ts";
+import "./note-view.css";
+import "./print.css";
+
+const NoteTags = later(async () => (await import("./note-tags.tsx")).NoteTags);
+const EditorView = later(async () => (await import("./editor/editor-view.tsx")).EditorView);
+
+export function NoteView({ id }: { readonly id: DocumentId }) {
+  const space = useSpace();
+  const { app } = useWays();
+  const me = useObservable(app.me);
+  const row = useObservable(space.notes).find((note) => note.id === id);
+  const mayWrite = useMayWrite();
+  // oxlint-disable-next-line react/exhaustive-deps -- who may write from now on edits another document
+  const open = useCallback(() => space.openNote(id), [space, id, mayWrite]);
+  const opening = useOpen(open, close);
+  const note = opening.kind === "open" ? opening.value : undefined;
+  const isLooking = useObservable(attention);
+  useEffect(() => (isLooking ? undefined : note?.cover()), [note, isLooking]);
+  if (opening.kind === "failed") throw opening.error;
+  return (
+    <>
+      <NoteBar id={id} row={row} note={note} />
+      <div className="note-scroll">
+        <div className="note">
+          {note !== undefined && me !== undefined ? (
+            <Opened note={note} row={row} me={me} />
+          ) : (
+            <>
+              <OnItsWay />
+              <Skeleton />
+            </>
+          )}
+        </div>
+      </div>
+    </>
+  );
+}
+
+/** By itself: a note that is open has no need to be drawn anew whenever something is sent. */
+function OnItsWay() {
+  const { coming } = useObservable(useSpace().sync);
+  const late = useLate(1_500);
+  if (!late || coming === 0) return null;
+  return (
+    <p className="note-news">
+      This note is on its way to this device. It opens as soon as it is here; that takes a
+      connection.
+    </p>
+  );
+}
+
+const trashFailed = "The note could not be moved. Please try again.";
+
+function close(note: OpenNote): void {
+  attempt(note.close(), "The last change of a note could not be saved yet; it is tried again.");
+}
+
+interface NoteBarProps {
+  readonly id: DocumentId;
+  readonly row: NoteRow | undefined;
+  readonly note: OpenNote | undefined;
+}
+
+function NoteBar({ id, row, note }: NoteBarProps) {
+  const space = useSpace();
+  const { go, show, side, setSide } = useWays();
+  const phone = usePhone();
+  const mayWrite = useMayWrite();
+  const members = useMembers();
+  const here = members.filter(
+    ({ where, isMe, presence }) => where === id && !isMe && presence !== "offline",
+  );
+  const name = row === undefined || row.title.trim() === "" ? "Untitled" : row.title;
+  useEffect(() => {
+    // What stands beside a note is about it.
+    if (side === undefined || !("note" in side) || side.note === id) return;
+    const { kind } = side;
+    setSide(kind === "history" ? { kind, note: id, isAway: false } : { kind, note: id });
+  }, [side, id, setSide]);
+  const newComments = useObservable(useMemo(() => space.newComments(id), [space, id]));
+  const commentWords = newComments === 0 ? "Comments" : `Comments (${newComments} new)`;
+  const showsAuthors = useObservable(authorsShownIn) === id;
+  const isJustRead = useObservable(justRead).has(id);
+  const showComments = () => setSide({ kind: "comments", note: id });
+  const changes = [
+    [
+      {
+        id: "read",
+        label: isJustRead ? "Write in it" : "Just read it",
+        icon: <BookOpen aria-hidden />,
+        onAction: () => readOnlyHere(id, !isJustRead),
+      },
+      {
+        id: "move",
+        label: "Move to a folder",
+        icon: <FolderInput aria-hidden />,
+        onAction: () => show({ kind: "move note", note: id }),
+      },
+      {
+        id: "publish",
+        label:
+          row?.published === undefined ? "Publish for any Yjs editor" : "Open to any Yjs editor",
+        icon: <Globe aria-hidden />,
+        onAction: () => show({ kind: "publish", note: id }),
+      },
+    ],
+    [
+      {
+        id: "trash",
+        label: "Move to trash",
+        icon: <Trash2 aria-hidden />,
+        isDangerous: true,
+        onAction: () => {
+          attempt(space.trashNote(id, true), trashFailed);
+          go({ kind: "space", space: space.tag, list: "notes" });
+          tell(trashedWords(`“${name}”`, row?.published), {
+            label: "Undo",
+            run: () => attempt(space.trashNote(id, false), trashFailed),
+          });
+        },
+      },
+    ],
+  ];
+  return (
+    <header className="bar">
+      {phone && (
+        <BareButton
+          className="icon-button bar-back"
+          aria-label="Back to notes"
+          onPress={() => go({ kind: "space", space: space.tag, list: "notes" })}
+        >
+          <ChevronLeft aria-hidden />
+        </BareButton>
+      )}
+      <h1 className="visually-hidden">{name}</h1>
+      {note !== undefined && <LevelLine note={note} mayWrite={mayWrite} />}
+      <span className="bar-space" />
+      {isJustRead && mayWrite && <WriteAgain note={id} />}
+      {row?.published !== undefined && <OpenToOthers note={id} published={row.published} />}
+      {here.length > 0 && (
+        <span className="note-here">
+          <span className="visually-hidden">
+            {namesInWords(here.map((member) => member.name))} in this note
+          </span>
+          {here.slice(0, 4).map((member) => (
+            <Avatar key={member.id} id={member.id} name={member.name} size={24} />
+          ))}
+        </span>
+      )}
+      {!phone && (
+        <IconButton
+          label={commentWords}
+          className={newComments > 0 ? "has-news" : ""}
+          isPressed={side?.kind === "comments"}
+          onPress={() => (side?.kind === "comments" ? setSide(undefined) : showComments())}
+        >
+          <MessageSquareText aria-hidden />
+        </IconButton>
+      )}
+      <IconButton
+        label={`Members (${members.length})`}
+        isPressed={side?.kind === "members"}
+        onPress={() => setSide(side?.kind === "members" ? undefined : { kind: "members" })}
+      >
+        <Users aria-hidden />
+      </IconButton>
+      <Menu
+        label="This note"
+        placement="bottom end"
+        groups={[
+          [
+            {
+              id: "comments",
+              label: commentWords,
+              icon: <MessageSquareText aria-hidden />,
+              onAction: showComments,
+            },
+            {
+              id: "history",
+              label: "History",
+              icon: <History aria-hidden />,
+              onAction: () => setSide({ kind: "history", note: id, isAway: false }),
+            },
+            {
+              id: "authors",
+              label: showsAuthors ? "Hide who wrote what" : "Show who wrote what",
+              icon: <Signature aria-hidden />,
+              onAction: () => authorsShownIn.set(showsAuthors ? undefined : id),
+            },
+            {
+              id: "mentions",
+              label: "Links to this note",
+              icon: <Link2 aria-hidden />,
+              onAction: () => setSide({ kind: "mentions", note: id }),
+            },
+            {
+              id: "save",
+              label: "Save, copy or print",
+              icon: <Download aria-hidden />,
+              onAction: () => show({ kind: "save note", note: id, isShown: true }),
+            },
+          ],
+          ...(mayWrite ? changes : []),
+        ]}
+      >
+        <BareButton className="icon-button" aria-label="More about this note">
+          <MoreHorizontal aria-hidden />
+        </BareButton>
+      </Menu>
+    </header>
+  );
+}
+
+/** Who just reads sees why keys do nothing, wherever they are in the note. */
+function WriteAgain({ note }: { readonly note: DocumentId }) {
+  const phone = usePhone();
+  const write = () => readOnlyHere(note, false);
+  const icon = <PenLine aria-hidden />;
+  return phone ? (
+    <IconButton label="Write in it" onPress={write}>
+      {icon}
+    </IconButton>
+  ) : (
+    <Button size="small" icon={icon} onPress={write}>
+      Write in it
+    </Button>
+  );
+}
+
+/** Whoever writes here is to know that others read it, too. */
+function OpenToOthers({
+  note,
+  published,
+}: {
+  readonly note: DocumentId;
+  readonly published: PublishedNote;
+}) {
+  const space = useSpace();
+  const { show } = useWays();
+  const phone = usePhone();
+  const carrier = useObservable(space.publishing.carriers).get(note);
+  const { needsPerson } = publishingWords(published, carrier, useObservable(space.members));
+  const words = needsPerson ? "Copy stands still" : "Not encrypted";
+  const icon = needsPerson ? <Shape of="alert" /> : <Globe aria-hidden />;
+  const open = () => show({ kind: "publish", note });
+  return phone ? (
+    <IconButton label={`Open to any Yjs editor: ${words}`} onPress={open}>
+      {icon}
+    </IconButton>
+  ) : (
+    <Button size="small" look="quiet" icon={icon} onPress={open}>
+      {words}
+    </Button>
+  );
+}
+
+function LevelLine({ note, mayWrite }: { readonly note: OpenNote; readonly mayWrite: boolean }) {
+  const members = useMembers();
+  const level = useObservable(useMemo(() => heldSteady(note.level, levelRules), [note]));
+  if (!mayWrite && level.level !== "does not count") {
+    return <p className="note-level">You can read this note, and not change it.</p>;
+  }
+  const shown = levelWords(level, (member) => members.find(({ id }) => id === member)?.name);
+  return (
+    <output className="note-level" data-testid="note-level">
+      {shown !== undefined && (
+        <>
+          <Shape of={shown.glyph} />
+          <span className="note-level-words">{shown.words}</span>
+        </>
+      )}
+    </output>
+  );
+}
+
+interface OpenedProps {
+  readonly note: OpenNote;
+  readonly row: NoteRow | undefined;
+  readonly me: React.ComponentProps<typeof EditorView>["me"];
+}
+
+function Opened({ note, row, me }: OpenedProps) {
+  const space = useSpace();
+  const newer = useObservable(note.readOnly);
+  const trouble = useObservable(note.trouble);
+  const mayWrite = useMayWrite();
+  const [strange, setStrange] = useState(false);
+  const focusText = useRef<() => void>(undefined);
+  const focusTitle = useRef<() => void>(undefined);
+  /** Enter was pressed in the title before the editor was there. */
+  const wantsText = useRef(false);
+  const trashed = row?.trashed === true;
+  const isJustRead = useObservable(justRead).has(note.id);
+  const readOnly = newer || strange || trashed || !mayWrite || isJustRead;
+  const onStranger = useCallback(() => setStrange(true), []);
+  const onReady = useCallback((focus: () => void) => {
+    focusText.current = focus;
+    if (wantsText.current) focus();
+    wantsText.current = false;
+  }, []);
+  const onTitle = useCallback((focus: () => void) => {
+    focusTitle.current = focus;
+  }, []);
+  return (
+    <>
+      {trashed && (
+        <div className="note-news">
+          <span>{trashedWords("This note", row?.published)}</span>
+          {mayWrite && (
+            <Button
+              size="small"
+              onPress={() => attempt(space.trashNote(note.id, false), trashFailed)}
+            >
+              Restore
+            </Button>
+          )}
+        </div>
+      )}
+      {(newer || strange) && (
+        <p className="note-news">
+          A newer version of Skein wrote parts of this note. It is shown read-only here, and nothing
+          of it is lost.
+        </p>
+      )}
+      <Away note={note} />
+      {trouble !== undefined && (
+        <p className="note-news note-news-serious" role="alert">
+          <span>
+            <b>{troubleWords(trouble, undefined).title}.</b>{" "}
+            {troubleWords(trouble, undefined).advice}
+          </span>
+        </p>
+      )}
+      <Title
+        onReady={onTitle}
+        note={note.id}
+        title={row?.title ?? ""}
+        readOnly={readOnly}
+        onEnter={() => {
+          if (focusText.current === undefined) wantsText.current = true;
+          else focusText.current();
+        }}
+        onLeave={() => {
+          wantsText.current = false;
+        }}
+      />
+      <Meanwhile fallback={<Skeleton />}>
+        <NoteTags note={note.id} readOnly={readOnly} />
+        <EditorView
+          key={note.id}
+          note={note}
+          me={me}
+          readOnly={readOnly}
+          onStranger={onStranger}
+          onReady={onReady}
+          onUp={() => focusTitle.current?.()}
+        />
+      </Meanwhile>
+    </>
+  );
+}
+
+/** What others changed since this person last looked is shown when they ask for it. */
+function Away({ note }: Pick<OpenedProps, "note">) {
+  const { setSide } = useWays();
+  const members = useMembers();
+  const [isDone, setDone] = useState(false);
+  const names = note.changedBy.flatMap((id) => members.find((each) => each.id === id)?.name ?? []);
+  if (isDone || names.length === 0) return null;
+  return (
+    <div className="note-news">
+      <span>
+        While you were away, <bdi>{namesInWords(names)}</bdi> changed this note.
+      </span>
+      <span className="note-news-acts">
+        <Button
+          size="small"
+          onPress={() => {
+            setDone(true);
+            setSide({ kind: "history", note: note.id, isAway: true });
+          }}
+        >
+          Show changes
+        </Button>
+        <IconButton label="Dismiss" onPress={() => setDone(true)}>
+          <X aria-hidden />
+        </IconButton>
+      </span>
+    </div>
+  );
+}
+
+interface TitleProps {
+  /** Hands out the way to put the caret into it. */
+  readonly onReady: (focus: () => void) => void;
+  readonly note: DocumentId;
+  readonly title: string;
+  readonly readOnly: boolean;
+  readonly onEnter: () => void;
+  /** The title is typed in again, or left for something else. */
+  readonly onLeave: () => void;
+}
+
+/** A pause in typing after which the new title is saved; leaving the field saves at once. */
+const saveAfterMs = 700;
+
+function Title({ onReady, note, title, readOnly, onEnter, onLeave }: TitleProps) {
+  const space = useSpace();
+  const field = useRef<HTMLTextAreaElement>(null);
+  useEffect(() => onReady(() => field.current?.focus()), [onReady]);
+  /** What is being typed; undefined while the title is as everybody has it. */
+  const [typed, setTyped] = useState<string>();
+  const pending = useRef<string>(undefined);
+  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const saved = useRef<string>(undefined);
+  const shown = typed ?? title;
+
+  const save = useCallback(() => {
+    clearTimeout(timer.current);
+    const name = pending.current;
+    pending.current = undefined;
+    if (name === undefined) return;
+    saved.current = name.trim();
+    attempt(
+      space.renameNote(note, saved.current),
+      "The title could not be saved. Please try again.",
+    );
+  }, [space, note]);
+  useEffect(() => save, [save]);
+  // A title that arrives replaces what was typed; for somebody who may still be typing, when they leave the field.
+  const hasArrived = useRef(false);
+  useEffect(() => {
+    hasArrived.current = title !== saved.current;
+    if (document.activeElement !== field.current) setTyped(undefined);
+  }, [title]);
+
+  useEffect(() => {
+    if (takeFresh(note)) field.current?.focus();
+  }, [note]);
+  useGrowing(field, shown);
+
+  return (
+    <textarea
+      ref={field}
+      className="note-title"
+      rows={1}
+      dir="auto"
+      aria-label="Title of the note"
+      placeholder="Untitled"
+      maxLength={200}
+      readOnly={readOnly}
+      value={shown}
+      onChange={(event) => {
+        const next = event.target.value.replace(/[\r\n]+/gu, " ");
+        setTyped(next);
+        onLeave();
+        pending.current = next;
+        hasArrived.current = false;
+        clearTimeout(timer.current);
+        timer.current = setTimeout(save, saveAfterMs);
+      }}
+      onBlur={() => {
+        if (hasArrived.current) setTyped(undefined);
+        save();
+        onLeave();
+      }}
+      onKeyDown={(event) => {
+        const { key, currentTarget } = event;
+        const isAtEnd = currentTarget.selectionStart === currentTarget.value.length;
+        if (key !== "Enter" && !(key === "ArrowDown" && isAtEnd)) return;
+        if (isComposing(event.nativeEvent)) return;
+        event.preventDefault();
+        save();
+        onEnter();
+      }}
+    />
+  );
+}
+
+function Skeleton() {
+  const late = useLate();
+  return (
+    <div className="note-skeleton" aria-busy="true" aria-label="Opening the note">
+      {late &&
+        ["45%", "92%", "86%", "60%"].map((width) => (
+          <span key={width} style={{ width }} aria-hidden="true" />
+        ))}
+    </div>
+  );
+}

@@ -1,0 +1,372 @@
+/**
+ * A note for any Yjs editor: what that means, and is said before anything leaves the space; then the address
+ * to hand on, who keeps the copy up to date, and how to end it.
+ */
+import { useCallback, useState } from "react";
+import { Copy, Globe } from "lucide-react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { PublishedNote, RoomAddress, RoomOffer } from "../../runtime/api/notes.ts";
+import { useSpace } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import { copyText } from "../../ui/clipboard.ts";
+import { TextField } from "../../ui/field.tsx";
+import { useMayWrite } from "../common/may-write.ts";
+import { tell } from "../../ui/notices.tsx";
+import { useLate, useObservable } from "../../ui/observable.ts";
+import { Dialog } from "../../ui/dialog.tsx";
+import { Shape } from "../../ui/shape.tsx";
+import { useOpen } from "../../ui/use-open.ts";
+import { howToWords, publishingWords } from "./publish-words.ts";
+import "./publish-dialog.css";
+
+export interface PublishDialogProps {
+  readonly note: DocumentId;
+  readonly onClose: () => void;
+}
+
+const notSaved = "That could not be saved. Please try again.";
+
+export function PublishDialog({ note, onClose }: PublishDialogProps) {
+  const published = useObservable(useSpace().notes).find(({ id }) => id === note)?.published;
+  /** Of a copy that was left on the relay a moment ago. */
+  const [left, setLeft] = useState<RoomAddress>();
+  const [stopping, setStopping] = useState(false);
+  if (left !== undefined && published === undefined) {
+    return (
+      <Dialog title="Published no longer" size="wide" onClose={onClose}>
+        <Left address={left} onClose={onClose} />
+      </Dialog>
+    );
+  }
+  if (published === undefined) {
+    return (
+      <Dialog title="Publish for any Yjs editor" size="wide" onClose={onClose}>
+        <Offer note={note} />
+      </Dialog>
+    );
+  }
+  return stopping ? (
+    <Dialog title="Stop publishing" size="wide" onClose={onClose}>
+      <Stop
+        note={note}
+        address={published.address}
+        onBack={() => setStopping(false)}
+        onLeft={setLeft}
+      />
+    </Dialog>
+  ) : (
+    <Dialog title="Open to any Yjs editor" size="wide" onClose={onClose}>
+      <Published note={note} published={published} onStop={() => setStopping(true)} />
+    </Dialog>
+  );
+}
+
+// Before
+
+const keep = () => {};
+
+function Offer({ note }: { readonly note: DocumentId }) {
+  const { publishing } = useSpace();
+  const [asked, setAsked] = useState(0);
+  // oxlint-disable-next-line react/exhaustive-deps -- `asked` is what asks again
+  const ask = useCallback(() => publishing.offer(), [publishing, asked]);
+  const answer = useOpen<RoomOffer>(ask, keep);
+  const late = useLate();
+  const offer = answer.kind === "open" ? answer.value : undefined;
+  switch (offer) {
+    case undefined:
+      return <p className="dialog-content publish-wait">{late && "Asking the relay …"}</p>;
+    case "off":
+      return (
+        <div className="dialog-content">
+          <p>This relay has no rooms for other editors, so this note cannot be published there.</p>
+          <p className="publish-aside">
+            Whoever runs the relay can open them by starting it with <code>SKEIN_YJS=token</code>,
+            for those who have its token, or <code>SKEIN_YJS=open</code>, for everybody.
+          </p>
+        </div>
+      );
+    case "unreachable":
+      return (
+        <div className="dialog-content">
+          <p>The relay would keep the published copy, and it cannot be reached now.</p>
+          <div className="dialog-actions">
+            <Button look="primary" startsFocused onPress={() => setAsked((count) => count + 1)}>
+              Try again
+            </Button>
+          </div>
+        </div>
+      );
+    case "token":
+    case "open":
+      return <Consent note={note} needsToken={offer === "token"} />;
+  }
+}
+
+function Consent({
+  note,
+  needsToken,
+}: {
+  readonly note: DocumentId;
+  readonly needsToken: boolean;
+}) {
+  const { publishing } = useSpace();
+  const [token, setToken] = useState("");
+  const [busy, setBusy] = useState(false);
+  const isReady = !needsToken || token.trim() !== "";
+  return (
+    <form
+      className="dialog-content"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (!isReady || busy) return;
+        setBusy(true);
+        const publish = publishing.publish(note, needsToken ? token.trim() : undefined);
+        attempt(
+          publish.finally(() => setBusy(false)),
+          notSaved,
+        );
+      }}
+    >
+      <div className="publish-warning">
+        <p>
+          <b>The published copy is not encrypted.</b> The relay can read it, and so can whoever gets
+          the address.
+        </p>
+        <p>
+          They need not be in this space, and they can write, too: what they change there changes
+          this note, for everybody.
+        </p>
+        <p>
+          Everybody in this space sees the address, now and later: so those who may only read here
+          can write in this note that way.
+        </p>
+      </div>
+      <p className="publish-aside">
+        The title, the other notes, what is in files, and the channels of this space stay encrypted.
+      </p>
+      {needsToken && (
+        <TextField
+          label="Token of the relay"
+          value={token}
+          onChange={setToken}
+          maxLength={500}
+          startsFocused
+          hint="Whoever runs the relay has it. It opens all rooms there, not only this one, and everybody in this space will see it."
+        />
+      )}
+      <div className="dialog-actions">
+        <Button
+          submits
+          look="primary"
+          icon={<Globe aria-hidden />}
+          isDisabled={!isReady}
+          isBusy={busy}
+          startsFocused={!needsToken}
+        >
+          Publish without encryption
+        </Button>
+      </div>
+    </form>
+  );
+}
+
+// Meanwhile
+
+interface PublishedProps {
+  readonly note: DocumentId;
+  readonly published: PublishedNote;
+  readonly onStop: () => void;
+}
+
+function Published({ note, published, onStop }: PublishedProps) {
+  const space = useSpace();
+  const { publishing } = space;
+  const mayWrite = useMayWrite();
+  const members = useObservable(space.members);
+  const carrier = useObservable(publishing.carriers).get(note);
+  const { glyph, words, needsPerson } = publishingWords(published, carrier, members);
+  const isOurs = members.some(({ devices }) =>
+    devices.some(({ replica, isThis }) => isThis && replica === published.by),
+  );
+  const { address } = published;
+  const howTo = howToWords(address);
+  const copy = (text: string, what: string) =>
+    void copyText(text).then((copied) =>
+      tell(copied ? `${what} is on the clipboard.` : "Copy it from the field, please."),
+    );
+  return (
+    <div className="dialog-content">
+      <output className="publish-state">
+        <Shape of={glyph} />
+        {words}
+      </output>
+      {mayWrite && carrier?.kind === "asking" && (
+        <div className="publish-warning">
+          <p>
+            An editor that does not know task lists, tables or links throws them away when it opens
+            the copy; or somebody meant it. Until you say which, nothing is taken over in either
+            direction.
+          </p>
+          <div className="publish-actions">
+            <Button look="primary" onPress={() => publishing.settle(note, "put back")}>
+              Put it back into the copy
+            </Button>
+            <Button onPress={() => publishing.settle(note, "take out")}>
+              Take it out of the note, too
+            </Button>
+          </div>
+        </div>
+      )}
+      {mayWrite && needsPerson && !isOurs && (
+        <div>
+          <Button onPress={() => attempt(publishing.takeOver(note), notSaved)}>
+            Go on from this device
+          </Button>
+        </div>
+      )}
+      <dl className="publish-address">
+        <Part name="Server" value={address.server} />
+        <Part name="Room" value={address.room} />
+        {address.token !== undefined && <Part name="Token" value={address.token} />}
+        <Part name="Field" value="default" />
+      </dl>
+      <p className="publish-aside">
+        <b>Not encrypted.</b> Whoever has this address can read this note and write in it.
+      </p>
+      <details className="publish-how">
+        <summary>For y-websocket, in a few lines</summary>
+        <pre>{howTo}</pre>
+        <Button size="small" icon={<Copy aria-hidden />} onPress={() => copy(howTo, "The code")}>
+          Copy the code
+        </Button>
+      </details>
+      <div className="dialog-actions">
+        {mayWrite && (
+          <Button look="danger" onPress={onStop}>
+            Stop publishing
+          </Button>
+        )}
+        <Button
+          look={carrier?.kind === "asking" ? "plain" : "primary"}
+          startsFocused
+          icon={<Copy aria-hidden />}
+          onPress={() => copy(addressWords(address), "The address")}
+        >
+          Copy the address
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+function Part({ name, value }: { readonly name: string; readonly value: string }) {
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd>{value}</dd>
+    </div>
+  );
+}
+
+const addressWords = ({ server, room, token }: RoomAddress): string =>
+  [
+    `Server: ${server}`,
+    `Room: ${room}`,
+    ...(token === undefined ? [] : [`Token: ${token}`]),
+    "Field: default",
+  ].join("\n");
+
+// After
+
+interface StopProps {
+  readonly note: DocumentId;
+  readonly address: RoomAddress;
+  readonly onBack: () => void;
+  readonly onLeft: (address: RoomAddress) => void;
+}
+
+function Stop({ note, address, onBack, onLeft }: StopProps) {
+  const { publishing } = useSpace();
+  return (
+    <div className="dialog-content">
+      <p>
+        The note stays as it is, for the members of this space. Nothing is carried to the copy or
+        back any more.
+      </p>
+      <p>
+        The copy stays on the relay until whoever runs it deletes it. You can empty it in the next
+        step.
+      </p>
+      <div className="dialog-actions">
+        <Button look="quiet" onPress={onBack}>
+          Back
+        </Button>
+        <Button
+          look="danger"
+          startsFocused
+          onPress={() => {
+            onLeft(address);
+            attempt(publishing.stop(note), notSaved);
+          }}
+        >
+          Stop publishing
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+interface LeftProps {
+  readonly address: RoomAddress;
+  readonly onClose: () => void;
+}
+
+function Left({ address, onClose }: LeftProps) {
+  const { publishing } = useSpace();
+  const [state, setState] = useState<"there" | "emptying" | "emptied" | "failed">("there");
+  const empty = () => {
+    setState("emptying");
+    publishing.empty(address).then(
+      (isEmpty) => setState(isEmpty ? "emptied" : "failed"),
+      () => setState("failed"),
+    );
+  };
+  if (state === "emptied") {
+    return (
+      <div className="dialog-content">
+        <output>
+          The copy on the relay is empty. Its backups, and whoever has read it, may still have what
+          stood there.
+        </output>
+        <div className="dialog-actions">
+          <Button look="primary" startsFocused onPress={onClose}>
+            Done
+          </Button>
+        </div>
+      </div>
+    );
+  }
+  return (
+    <div className="dialog-content">
+      <p>
+        A copy is still on the relay. Whoever has the address can go on reading and writing there;
+        this note does not change with it any more.
+      </p>
+      {state === "failed" && (
+        <p className="field-problem" role="alert">
+          The relay could not be reached, and the copy is still there.
+        </p>
+      )}
+      <div className="dialog-actions">
+        <Button look="quiet" onPress={onClose}>
+          Leave it there
+        </Button>
+        <Button look="primary" startsFocused isBusy={state === "emptying"} onPress={empty}>
+          {state === "emptying" ? "Emptying …" : "Empty the copy"}
+        </Button>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,98 @@
+/** What is said of a note that is open to any Yjs editor, and how such an editor gets there. */
+import type { MemberRow } from "../../runtime/api/members.ts";
+import type { CarrierState, PublishedNote, RoomAddress } from "../../runtime/api/notes.ts";
+import type { ShapeName } from "../../ui/shape.tsx";
+
+export interface PublishingWords {
+  readonly glyph: ShapeName;
+  readonly words: string;
+  /** Nothing is carried until somebody does something. */
+  readonly needsPerson: boolean;
+}
+
+/** Who publishes it, and whether what people write gets there and back now. */
+export function publishingWords(
+  { by }: PublishedNote,
+  carrier: CarrierState | undefined,
+  members: readonly MemberRow[],
+): PublishingWords {
+  const owner = members.find(({ devices }) => devices.some(({ replica }) => replica === by));
+  const device = owner?.devices.find(({ replica }) => replica === by);
+  if (device === undefined || owner === undefined || owner.role === "reader") {
+    return {
+      glyph: "alert",
+      words: "No device keeps the copy up to date.",
+      needsPerson: true,
+    };
+  }
+  if (device.isThis) return ownWords(carrier);
+  const whose = owner.isMe ? "another device of yours" : `${owner.name}’s device`;
+  if (device.presence === "offline") {
+    return {
+      glyph: "offline",
+      words: `Published by ${whose}, which is offline: the copy waits for it.`,
+      needsPerson: true,
+    };
+  }
+  return { glyph: "online", words: `Published by ${whose}.`, needsPerson: false };
+}
+
+function ownWords(carrier: CarrierState | undefined): PublishingWords {
+  const said = (glyph: ShapeName, words: string, needsPerson = false) => ({
+    glyph,
+    words,
+    needsPerson,
+  });
+  switch (carrier?.kind) {
+    case "carrying":
+      return said("online", "Published by this device, and kept up to date.");
+    case undefined:
+    case "connecting":
+      return said("syncing", "Published by this device. Waiting for the relay.");
+    case "taking over":
+      return said("syncing", "This device takes over from another one.");
+    case "asking":
+      return said("alert", "Much of this note was taken out of the copy.", true);
+    case "left":
+      return said("syncing", "Another tab or device keeps the copy just now.");
+    case "emptied":
+      return said("alert", "Somebody has emptied the copy for good.", true);
+    case "refused":
+      return said("alert", refusedWords[carrier.reason], true);
+  }
+}
+
+const refusedWords = {
+  token: "The relay does not take the token any more.",
+  relay: "The relay does not take the copy: it may be too large.",
+  "too large":
+    "Somebody has put more into the copy than a note can take. Shorten it there, then reload here.",
+  "newer version": "A newer version of Skein wrote in this note. Reload to publish it further.",
+  bug: "The copy could not be kept up to date. Reload to try again.",
+} as const;
+
+/** Who throws a note away may think that nobody can read it any more. */
+export const trashedWords = (what: string, published: PublishedNote | undefined): string =>
+  published === undefined
+    ? `${what} is in the trash.`
+    : `${what} is in the trash. Its published copy stays open on the relay until somebody empties it.`;
+
+/** For somebody who builds an editor, or configures one. */
+export function howToWords({ server, room, token }: RoomAddress): string {
+  const options = token === undefined ? "" : `\n  { params: { token: ${JSON.stringify(token)} } },`;
+  return `import * as Y from "yjs";
+import { WebsocketProvider } from "y-websocket";
+
+const doc = new Y.Doc();
+new WebsocketProvider(
+  "${server}",
+  "${room}",
+  doc,${options}
+);
+
+// In Tiptap: StarterKit 3, TaskList, TaskItem, and
+// Collaboration.configure({ document: doc });
+// for notes with tables or colours also TableKit,
+// Highlight.configure({ multicolor: true }), TextStyle and Color
+`;
+}

@@ -1,0 +1,76 @@
+/** What people did to the tree of notes, newest first, and the way back from it. */
+import { useEffect, useState } from "react";
+import type { NoteActivity } from "../../../runtime/catalog/note-activity.ts";
+import { useSpace } from "../../common/app-context.ts";
+import { Button } from "../../../ui/button.tsx";
+import { Dialog } from "../../../ui/dialog.tsx";
+import { useMayWrite } from "../../common/may-write.ts";
+import { tell } from "../../../ui/notices.tsx";
+import { useNow, useObservable } from "../../../ui/observable.ts";
+import { momentWords } from "../../../ui/time-words.ts";
+import { activityWords } from "./activity-words.ts";
+import "./activity-dialog.css";
+
+const atOnce = 100;
+
+export function ActivityDialog({ onClose }: { readonly onClose: () => void }) {
+  const space = useSpace();
+  const tree = useObservable(space.tree);
+  const members = useObservable(space.members);
+  const mayWrite = useMayWrite();
+  const nowMs = useNow(60_000);
+  const [countMax, setCountMax] = useState(atOnce);
+  const [activity, setActivity] = useState<readonly NoteActivity[] | "failed">();
+  useEffect(() => {
+    let isOpen = true;
+    space.noteActivity(countMax).then(
+      (read) => isOpen && setActivity(read),
+      () => isOpen && setActivity("failed"),
+    );
+    return () => {
+      isOpen = false;
+    };
+  }, [space, tree, countMax]);
+  const undo = ({ hash }: NoteActivity) => {
+    space.takeBackActivity(hash).then(
+      (isDone) => tell(isDone ? "Taken back, for everybody." : "It has been changed again since."),
+      () => tell("It could not be taken back. Please try again."),
+    );
+  };
+  const nameOf = (by: NoteActivity["by"]) =>
+    members.find(({ id }) => id === by)?.name ?? "Somebody";
+  return (
+    <Dialog title="What was changed in the list" size="wide" onClose={onClose}>
+      <div className="dialog-content">
+        {activity === "failed" && (
+          <p role="alert">This could not be read from the device. Please close it and try again.</p>
+        )}
+        {activity !== undefined && activity !== "failed" && (
+          <>
+            {activity.length === 0 && <p className="panel-quiet">Nothing yet.</p>}
+            <ol className="activity">
+              {activity.map((each) => (
+                <li key={each.hash}>
+                  <span className="activity-words">
+                    <bdi>{nameOf(each.by)}</bdi> <bdi>{activityWords(each, tree)}</bdi>
+                  </span>
+                  <span className="activity-time">{momentWords(each.timeMs, nowMs)}</span>
+                  {mayWrite && (
+                    <Button size="small" look="quiet" onPress={() => undo(each)}>
+                      Undo
+                    </Button>
+                  )}
+                </li>
+              ))}
+            </ol>
+            {activity.length >= countMax && (
+              <Button look="quiet" onPress={() => setCountMax(countMax + atOnce)}>
+                Show earlier
+              </Button>
+            )}
+          </>
+        )}
+      </div>
+    </Dialog>
+  );
+}

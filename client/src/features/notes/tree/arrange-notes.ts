@@ -1,0 +1,130 @@
+/** Dragging notes and folders in the list, and moving them by keys. Listens on the list for all in it. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { Space } from "../../../runtime/api/space.ts";
+import { announce } from "../../../ui/announce.tsx";
+import { hasMod } from "../../../ui/keys.ts";
+import { tell } from "../../../ui/notices.tsx";
+import { placeBeside, placeByKey, type NotePlace, type Side } from "./note-places.ts";
+import { setOpen } from "./open-folders.ts";
+import "./arrange-notes.css";
+
+/** Held over a closed folder for so long, it opens. */
+const opensAfterMs = 700;
+
+interface Over {
+  readonly item: HTMLElement;
+  readonly side: Side;
+  readonly to: NotePlace;
+}
+
+export function arrangeNotes(list: HTMLElement, space: Space, signal: AbortSignal): void {
+  let dragged: DocumentId | undefined;
+  let over: Over | undefined;
+  let opens: ReturnType<typeof setTimeout> | undefined;
+
+  const on = <Type extends keyof HTMLElementEventMap>(
+    type: Type,
+    listener: (event: HTMLElementEventMap[Type]) => void,
+  ) => list.addEventListener(type, listener, { signal });
+
+  const show = (next: Over | undefined) => {
+    if (next?.item === over?.item && next?.side === over?.side) return;
+    clearTimeout(opens);
+    delete over?.item.dataset["drop"];
+    over = next;
+    if (next === undefined) return;
+    next.item.dataset["drop"] = next.side;
+    const { parent } = next.to;
+    if (next.side === "in" && parent !== undefined) {
+      opens = setTimeout(() => setOpen(space.tag, parent, true), opensAfterMs);
+    }
+  };
+
+  const placeUnder = (event: DragEvent): Over | undefined => {
+    const item = itemOf(event.target);
+    const row = item?.firstElementChild?.getBoundingClientRect();
+    if (item === undefined || row === undefined || dragged === undefined) return undefined;
+    const part = (event.clientY - row.top) / row.height;
+    const edge = item.dataset["folder"] === undefined ? 0.5 : 0.25;
+    // Below its row there is only what is in it.
+    const side = part < edge ? "before" : part <= 1 && part > 1 - edge ? "after" : "in";
+    if (side === "in" && item.dataset["folder"] === undefined) return undefined;
+    const to = placeBeside(space.tree.get(), dragged, side, noteOf(item));
+    return to && { item, side, to };
+  };
+
+  on("pointerdown", ({ target }) => {
+    // Links can be dragged by themselves, folders only if they are told to be.
+    const row = itemOf(target)?.firstElementChild;
+    if (row instanceof HTMLElement) row.draggable = true;
+  });
+  on("dragstart", (event) => {
+    const item = itemOf(event.target);
+    dragged = item && noteOf(item);
+  });
+  on("dragover", (event) => {
+    show(placeUnder(event));
+    if (over === undefined) return;
+    event.preventDefault();
+    if (event.dataTransfer !== null) event.dataTransfer.dropEffect = "move";
+  });
+  on("dragleave", ({ relatedTarget }) => {
+    if (!(relatedTarget instanceof Node && list.contains(relatedTarget))) show(undefined);
+  });
+  on("drop", (event) => {
+    const to = placeUnder(event)?.to;
+    show(undefined);
+    if (to === undefined || dragged === undefined) return;
+    event.preventDefault();
+    void move(space, dragged, to);
+  });
+  on("dragend", () => {
+    show(undefined);
+    dragged = undefined;
+  });
+
+  on("keydown", (event) => {
+    const item = itemOf(event.target);
+    if (item === undefined || !hasMod(event) || !event.shiftKey) return;
+    if (event.target instanceof HTMLInputElement || !event.key.startsWith("Arrow")) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const note = noteOf(item);
+    const to = placeByKey(space.tree.get(), note, event.key);
+    if (to === undefined) return announce("It cannot go further that way.");
+    void move(space, note, to).then((isMoved) => {
+      if (isMoved) focus(list, note);
+    });
+  });
+}
+
+async function move(space: Space, note: DocumentId, to: NotePlace): Promise<boolean> {
+  try {
+    await space.moveNote(note, to.parent, to.place);
+  } catch {
+    tell("The note could not be moved. Please try again.");
+    return false;
+  }
+  if (to.parent !== undefined) setOpen(space.tag, to.parent, true);
+  const titleOf = (id: DocumentId) => space.tree.get().get(id)?.title.trim() || "Untitled";
+  const folder = to.parent === undefined ? "the list" : `“${titleOf(to.parent)}”`;
+  const where = typeof to.place === "object" ? `after “${titleOf(to.place.after)}”` : to.place;
+  announce(`“${titleOf(note)}” is now in ${folder}, ${where}.`);
+  return true;
+}
+
+/** Once it is drawn at its new place. */
+function focus(list: HTMLElement, note: DocumentId): void {
+  requestAnimationFrame(() =>
+    requestAnimationFrame(() => {
+      list.querySelector<HTMLElement>(`[data-note="${note}"] > .row > .row-link`)?.focus();
+    }),
+  );
+}
+
+function itemOf(target: EventTarget | null): HTMLElement | undefined {
+  const element = target instanceof Element ? target : undefined;
+  return element?.closest<HTMLElement>("[data-note]") ?? undefined;
+}
+
+const noteOf = (item: HTMLElement) => item.dataset["note"] as DocumentId;

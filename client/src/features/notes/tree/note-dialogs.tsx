@@ -1,0 +1,187 @@
+/** A new folder, and where else a note may go. */
+import { useState } from "react";
+import { CornerLeftUp, Folder } from "lucide-react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import { useSpace } from "../../common/app-context.ts";
+import { attempt } from "../../../ui/attempt.ts";
+import { BareButton } from "../../../ui/bare-button.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { Dialog } from "../../../ui/dialog.tsx";
+import { TextField } from "../../../ui/field.tsx";
+import { tell } from "../../../ui/notices.tsx";
+import { useObservable } from "../../../ui/observable.ts";
+import { placeOfNote } from "./note-places.ts";
+import { later, Meanwhile } from "../../../ui/later.tsx";
+import { setOpen } from "./open-folders.ts";
+import { findIn } from "../../../model/search/palette-search.ts";
+import "./note-dialogs.css";
+
+const Picker = later(async () => (await import("../../chat/emoji-picker.tsx")).Picker);
+
+interface Closes {
+  readonly onClose: () => void;
+}
+
+export function NewFolderDialog({
+  parent,
+  onClose,
+}: Closes & { readonly parent: DocumentId | undefined }) {
+  const space = useSpace();
+  const [name, setName] = useState("");
+  const [busy, setBusy] = useState(false);
+  const create = async () => {
+    setBusy(true);
+    try {
+      const folder = await space.createFolder(name.trim(), parent);
+      for (const each of [parent, folder]) if (each) setOpen(space.tag, each, true);
+      onClose();
+    } catch {
+      setBusy(false);
+      tell("The folder could not be made. Please try again.");
+    }
+  };
+  return (
+    <Dialog title="New folder" onClose={onClose}>
+      <form
+        className="dialog-content"
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (name.trim() !== "" && !busy) void create();
+        }}
+      >
+        <TextField label="Name" value={name} onChange={setName} maxLength={200} startsFocused />
+        <div className="dialog-actions">
+          <Button look="primary" submits isDisabled={name.trim() === ""} isBusy={busy}>
+            Create folder
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+/** For everybody, as the title is. */
+export function NoteIconDialog({ note, onClose }: Closes & { readonly note: DocumentId }) {
+  const space = useSpace();
+  const { title, icon } = useObservable(space.tree).get(note) ?? {};
+  const choose = (chosen: string | undefined) => {
+    attempt(space.setNoteIcon(note, chosen), "The icon could not be changed. Please try again.");
+    onClose();
+  };
+  return (
+    <Dialog title={`Icon of “${title?.trim() || "Untitled"}”`} onClose={onClose}>
+      <div className="dialog-content">
+        <Meanwhile fallback={<div className="emoji-picker" />}>
+          <Picker onPick={choose} />
+        </Meanwhile>
+        {icon !== undefined && (
+          <div className="dialog-actions">
+            <Button onPress={() => choose(undefined)}>No icon</Button>
+          </div>
+        )}
+      </div>
+    </Dialog>
+  );
+}
+
+interface Target {
+  readonly folder: DocumentId | undefined;
+  readonly label: string;
+  readonly depth: number;
+}
+
+/** Fewer are looked over at once. */
+const soughtMin = 9;
+const shownMax = 200;
+
+export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: DocumentId }) {
+  const space = useSpace();
+  const tree = useObservable(space.tree);
+  const [typed, setTyped] = useState("");
+  const title = tree.get(note)?.title.trim() || "Untitled";
+  const here = tree.parentOf(note);
+  const targets = targetsFor(tree, note);
+  const found = findIn(targets, typed);
+  const isLong = targets.length >= soughtMin;
+  const move = ({ folder, label }: Target) => {
+    const before = placeOfNote(tree, note);
+    const failed = "The note could not be moved. Please try again.";
+    attempt(
+      space.moveNote(note, folder, "last").then(() => {
+        if (folder !== undefined) setOpen(space.tag, folder, true);
+        tell(`“${title}” is ${folder === undefined ? "in no folder now" : `in “${label}” now`}.`, {
+          label: "Undo",
+          run: () => attempt(space.moveNote(note, before.parent, before.place), failed),
+        });
+      }),
+      failed,
+    );
+    onClose();
+  };
+  return (
+    <Dialog title={`Move “${title}”`} onClose={onClose}>
+      <div className="dialog-content">
+        {targets.length === 1 && (
+          <p className="panel-quiet">There is no folder yet. Make one beside the title “Notes”.</p>
+        )}
+        {isLong && (
+          <TextField
+            label="Find a folder"
+            hidesLabel
+            placeholder="Find by name"
+            value={typed}
+            onChange={setTyped}
+            startsFocused
+          />
+        )}
+        <ul className="folders" aria-label="Folders">
+          {found.slice(0, shownMax).map((target) => (
+            <li key={target.folder ?? ""}>
+              <BareButton
+                className="folders-one"
+                isDisabled={target.folder === here}
+                style={{
+                  paddingInlineStart: 12 + (typed === "" ? 16 * Math.min(target.depth, 8) : 0),
+                }}
+                onPress={() => move(target)}
+              >
+                {target.folder === undefined ? (
+                  <CornerLeftUp aria-hidden />
+                ) : (
+                  <Folder aria-hidden />
+                )}
+                <bdi className="row-label">{target.label}</bdi>
+                {target.folder === here && <span className="folders-here">here now</span>}
+              </BareButton>
+            </li>
+          ))}
+          {found.length === 0 && <li className="panel-quiet">No folder is called that.</li>}
+        </ul>
+        {found.length > shownMax && (
+          <p className="panel-quiet">There are more. Type a name to find the others.</p>
+        )}
+      </div>
+    </Dialog>
+  );
+}
+
+/** All folders that it can go to, in the order of the list. */
+function targetsFor(tree: NoteTree, note: DocumentId): Target[] {
+  const targets: Target[] = [{ folder: undefined, label: "In no folder", depth: 0 }];
+  const open = tree
+    .childrenOf(undefined)
+    .toReversed()
+    .map((each) => ({ each, depth: 0 }));
+  for (let next = open.pop(); next !== undefined; next = open.pop()) {
+    const { each, depth } = next;
+    if (each.id === note || !tree.isListed(each.id)) continue;
+    if (each.kind === "folder") {
+      targets.push({ folder: each.id, label: each.title.trim() || "Untitled", depth });
+    }
+    for (const child of tree.childrenOf(each.id).toReversed()) {
+      open.push({ each: child, depth: depth + 1 });
+    }
+  }
+  return targets;
+}

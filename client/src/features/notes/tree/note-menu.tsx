@@ -1,0 +1,203 @@
+/** What can be done with a note or a folder in the list, and its menu. */
+import { useEffect, useRef, useState } from "react";
+import {
+  Archive,
+  Copy,
+  Download,
+  FilePlus2,
+  FolderInput,
+  FolderPlus,
+  MoreHorizontal,
+  Pencil,
+  Plus,
+  Smile,
+  Star,
+  StarOff,
+  Trash2,
+} from "lucide-react";
+import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
+import { trashedWords } from "../publish-words.ts";
+import { useSpace, useWays } from "../../common/app-context.ts";
+import { attempt } from "../../../ui/attempt.ts";
+import { BareButton } from "../../../ui/bare-button.tsx";
+import { isComposing } from "../../../ui/keys.ts";
+import { Menu, type MenuEntry } from "../../../ui/menu.tsx";
+import { useMayWrite } from "../../common/may-write.ts";
+import { tell } from "../../../ui/notices.tsx";
+import { useObservable } from "../../../ui/observable.ts";
+import { useNewNote } from "./new-note.ts";
+import { documentOf, placeOf } from "../../../model/places/place.ts";
+
+export interface NoteGestures {
+  /** As people see it. */
+  readonly name: string;
+  /** Undefined: left as it was. */
+  readonly rename: (title: string | undefined) => void;
+  readonly duplicate: () => void;
+  readonly archive: () => void;
+  readonly trash: () => void;
+}
+
+export function useNoteGestures({ id, title, kind }: CatalogNote): NoteGestures {
+  const space = useSpace();
+  const { go } = useWays();
+  const name = title.trim() || "Untitled";
+  const failed = "The note could not be moved. Please try again.";
+  const put = (trashed: boolean) => attempt(space.trashNote(id, trashed), failed);
+  const archive = (archived: boolean) => attempt(space.archiveNote(id, archived), failed);
+  return {
+    name,
+    rename(to) {
+      if (to === undefined || to === title) return;
+      attempt(space.renameNote(id, to), "The note could not be renamed.");
+    },
+    duplicate() {
+      const copied = space.duplicateNote(id, `${name} (copy)`).then((copy) => {
+        if (copy !== undefined) return go({ kind: "note", space: space.tag, note: copy });
+        return tell(`A newer version of Skein wrote “${name}”. Update this app to duplicate it.`);
+      });
+      attempt(copied, "The note could not be duplicated. Please try again.");
+    },
+    archive() {
+      archive(true);
+      tell(`“${name}” is archived for everybody.`, { label: "Undo", run: () => archive(false) });
+    },
+    trash() {
+      const read = documentOf(placeOf(location.hash.slice(1)));
+      if (read !== undefined && space.tree.get().isWithin(read, id)) {
+        go({ kind: "space", space: space.tag, list: "notes" });
+      }
+      put(true);
+      const published = space.notes.get().find((note) => note.id === id)?.published;
+      tell(
+        kind === "folder"
+          ? `“${name}” is in the trash, with all that is in it.`
+          : trashedWords(`“${name}”`, published),
+        { label: "Undo", run: () => put(false) },
+      );
+    },
+  };
+}
+
+export function NoteMenu({
+  note: { id, kind, template },
+  gestures: { name, duplicate, archive, trash },
+  onRename,
+}: {
+  readonly note: CatalogNote;
+  readonly gestures: NoteGestures;
+  readonly onRename: () => void;
+}) {
+  const { show } = useWays();
+  const space = useSpace();
+  const { makeIn } = useNewNote();
+  const mayWrite = useMayWrite();
+  const isFavourite = useObservable(space.favourites).includes(id);
+  const StarIcon = isFavourite ? StarOff : Star;
+  const entry = (label: string, icon: MenuEntry["icon"], onAction: () => void): MenuEntry => ({
+    ...{ id: label, label, icon, onAction },
+  });
+  const favourite = entry(
+    isFavourite ? "Remove from favourites" : "Add to favourites",
+    <StarIcon aria-hidden />,
+    () =>
+      attempt(
+        space.setFavourite(id, !isFavourite),
+        "The favourites could not be changed. Please try again.",
+      ),
+  );
+  const asTemplate = entry(
+    template ? "No template any more" : "Use as a template",
+    <FilePlus2 aria-hidden />,
+    () => {
+      const failed = "The note could not be changed. Please try again.";
+      attempt(space.makeTemplate(id, !template), failed);
+      if (!template)
+        tell(`“${name}” is a template now: the menu above the notes makes new ones of it.`);
+    },
+  );
+  const save = entry("Save or copy", <Download aria-hidden />, () => {
+    const isShown = documentOf(placeOf(location.hash.slice(1))) === id;
+    show({ kind: "save note", note: id, isShown });
+  });
+  if (!mayWrite && kind === "folder") return null;
+  return (
+    <Menu
+      label={`${name}: what to do`}
+      placement="bottom end"
+      groups={
+        !mayWrite
+          ? [[favourite, save]]
+          : [
+              ...(kind === "folder"
+                ? [
+                    [
+                      entry("New note in it", <Plus aria-hidden />, () => makeIn(id)),
+                      entry("New folder in it", <FolderPlus aria-hidden />, () =>
+                        show({ kind: "new folder", parent: id }),
+                      ),
+                    ],
+                  ]
+                : []),
+              [
+                entry("Rename", <Pencil aria-hidden />, onRename),
+                entry("Icon", <Smile aria-hidden />, () => show({ kind: "note icon", note: id })),
+                ...(kind === "folder"
+                  ? []
+                  : [
+                      favourite,
+                      entry("Duplicate", <Copy aria-hidden />, duplicate),
+                      asTemplate,
+                      save,
+                    ]),
+                entry("Move to a folder", <FolderInput aria-hidden />, () =>
+                  show({ kind: "move note", note: id }),
+                ),
+              ],
+              [
+                entry("Archive", <Archive aria-hidden />, archive),
+                { ...entry("Move to trash", <Trash2 aria-hidden />, trash), isDangerous: true },
+              ],
+            ]
+      }
+    >
+      <BareButton className="icon-button row-menu" aria-label={`More about ${name}`}>
+        <MoreHorizontal aria-hidden />
+      </BareButton>
+    </Menu>
+  );
+}
+
+interface RenameInputProps {
+  readonly value: string;
+  /** Undefined: left as it was. */
+  readonly onDone: (value: string | undefined) => void;
+  /** By Enter or Escape, and not by going somewhere else. */
+  readonly onKeyedOut: () => void;
+}
+
+export function RenameInput({ value, onDone, onKeyedOut }: RenameInputProps) {
+  const [text, setText] = useState(value);
+  const field = useRef<HTMLInputElement>(null);
+  // `autoFocus` comes too early: the page is inert until the effects of the menu that led here are cleaned up.
+  useEffect(() => field.current?.focus(), []);
+  return (
+    <input
+      ref={field}
+      className="row-input"
+      aria-label="Name of the note"
+      dir="auto"
+      value={text}
+      maxLength={200}
+      onFocus={(event) => event.target.select()}
+      onChange={(event) => setText(event.target.value)}
+      onBlur={() => onDone(text.trim())}
+      onKeyDown={(event) => {
+        const { key, nativeEvent } = event;
+        if (isComposing(nativeEvent) || (key !== "Enter" && key !== "Escape")) return;
+        onDone(key === "Enter" ? text.trim() : undefined);
+        onKeyedOut();
+      }}
+    />
+  );
+}

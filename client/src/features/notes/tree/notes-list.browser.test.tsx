@@ -1,0 +1,132 @@
+/** Notes and folders are moved by keys and by the mouse, where they stand on the page. */
+import { createRoot } from "react-dom/client";
+import { expect, it, onTestFinished } from "vitest";
+import { page, server, userEvent } from "vitest/browser";
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
+import type { Place } from "@skein/shared/space/catalog.ts";
+import { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { App } from "../../../runtime/api/app.ts";
+import type { Space } from "../../../runtime/api/space.ts";
+import { Cell } from "../../../platform/observable.ts";
+import { Announcer } from "../../../ui/announce.tsx";
+import { SpaceContext, type Ways, WaysContext } from "../../common/app-context.ts";
+import { NotesList } from "./notes-list.tsx";
+
+const noteOf = (title: string, kind: CatalogNote["kind"] = "page"): CatalogNote => ({
+  ...{ id: title as DocumentId, kind, title, icon: undefined, parent: undefined, order: "" },
+  ...{ createdMs: 0, createdBy: undefined, archived: false, trashed: false, template: false },
+  ...{ tags: [], published: undefined },
+});
+
+/** A space that has notes alone, and puts them where it is told to. */
+function spaceWith(notes: readonly CatalogNote[]): Space {
+  const tree = new Cell(new NoteTree(notes));
+  const moveNote = async (id: DocumentId, parent: DocumentId | undefined, place: Place) => {
+    const { notes: before } = tree.get();
+    const moved = before.find((note) => note.id === id);
+    if (moved === undefined) throw new Error(`no note ${id}`);
+    const others = before.filter((note) => note !== moved);
+    const above = typeof place === "object" ? place.after : undefined;
+    const at = others.findIndex((note) => note.id === above) + 1;
+    tree.set(
+      new NoteTree(
+        others.toSpliced(place === "last" ? others.length : at, 0, { ...moved, parent }),
+      ),
+    );
+  };
+  const renameNote = async (id: DocumentId, title: string) =>
+    tree.set(new NoteTree(tree.get().notes.map((at) => (at.id === id ? { ...at, title } : at))));
+  return {
+    ...{ tag: "garden" as SpaceTag, tree, notes: new Cell([]), favourites: new Cell([]) },
+    ...{ noteSort: new Cell("hand"), myRole: new Cell("editor"), moveNote, renameNote },
+  } as unknown as Space;
+}
+
+/** The list of these notes, as it is drawn. */
+function show(notes: readonly CatalogNote[]): () => readonly (string | undefined)[] {
+  document.body.innerHTML = '<div id="here"></div>';
+  const root = createRoot(document.querySelector("#here") ?? document.body);
+  onTestFinished(() => root.unmount());
+  const space = spaceWith(notes);
+  const app = { shown: Promise.resolve() } as unknown as App;
+  root.render(
+    <WaysContext value={{ app } as Ways}>
+      <SpaceContext value={space}>
+        <NotesList place={{ kind: "space", space: space.tag, list: "notes" }} />
+        <Announcer />
+      </SpaceContext>
+    </WaysContext>,
+  );
+  return () =>
+    [...document.querySelectorAll<HTMLElement>("[data-note]")].map((item) => {
+      const inside = item.parentElement?.closest<HTMLElement>("[data-note]")?.dataset["note"];
+      return inside === undefined ? item.dataset["note"] : `${inside}/${item.dataset["note"]}`;
+    });
+}
+
+it("Ctrl+Shift and an arrow move a note among others, into a folder and out of it, and say where it is", async () => {
+  const rows = show([noteOf("Beds", "folder"), noteOf("Bees"), noteOf("Wax")]);
+  const wax = page.getByRole("link", { name: "Wax" });
+  await expect.element(wax).toBeVisible();
+  const said = () => document.querySelector("[data-announcer]")?.textContent;
+  const press = async (arrow: string) => {
+    await expect.poll(() => document.activeElement?.textContent).toBe("Wax");
+    await userEvent.keyboard(`{Control>}{Shift>}{${arrow}}{/Shift}{/Control}`);
+  };
+  (wax.element() as HTMLElement).focus();
+  // What moves them is loaded after the first paint.
+  await expect
+    .poll(async () => {
+      if (rows()[1] === "Bees") await press("ArrowUp");
+      return rows();
+    })
+    .toEqual(["Beds", "Wax", "Bees"]);
+  await expect.poll(said).toBe("“Wax” is now in the list, after “Beds”.");
+  await press("ArrowRight");
+  await expect.poll(rows).toEqual(["Beds", "Beds/Wax", "Bees"]);
+  await press("ArrowUp");
+  await expect.poll(said).toBe("It cannot go further that way.");
+  await press("ArrowLeft");
+  await expect.poll(rows).toEqual(["Beds", "Wax", "Bees"]);
+  await press("ArrowDown");
+  await expect.poll(rows).toEqual(["Beds", "Bees", "Wax"]);
+});
+
+// WebDriver begins no drag in Firefox.
+it.skipIf(server.browser === "firefox")(
+  "notes are dragged into a folder and to another place among others",
+  async () => {
+    const rows = show([noteOf("Hives", "folder"), noteOf("Honey"), noteOf("Combs")]);
+    const row = (name: string) => page.getByRole("link", { name });
+    const folder = page.getByRole("button", { name: "Hives", exact: true });
+    await expect.element(folder).toBeVisible();
+    // What moves them is loaded after the first paint.
+    await expect
+      .poll(
+        async () => {
+          if (rows()[1] === "Honey") await userEvent.dragAndDrop(row("Honey"), folder);
+          return rows();
+        },
+        { timeout: 10_000 },
+      )
+      .toEqual(["Hives", "Hives/Honey", "Combs"]);
+    await userEvent.dragAndDrop(row("Combs"), folder, { targetPosition: { x: 20, y: 2 } });
+    await expect.poll(rows).toEqual(["Combs", "Hives", "Hives/Honey"]);
+    expect(document.querySelector("[data-drop]")).toBeNull();
+  },
+);
+
+it("Rename in the menu of a row leads into its name, and Enter and Escape lead back to the row", async () => {
+  show([noteOf("Bees")]);
+  const rename = async (keys: string) => {
+    await page.getByRole("button", { name: "More about Bees" }).click();
+    await page.getByRole("menuitem", { name: "Rename" }).click();
+    await expect.element(page.getByRole("textbox", { name: "Name of the note" })).toHaveFocus();
+    await userEvent.keyboard(keys);
+  };
+  await rename("Wasps{Escape}");
+  await expect.element(page.getByRole("link", { name: "Bees" })).toHaveFocus();
+  await rename("Wax{Enter}");
+  await expect.element(page.getByRole("link", { name: "Wax" })).toHaveFocus();
+});

@@ -1,0 +1,278 @@
+/** The notes of a space in their folders: open, make, and what the menu of each offers. */
+import { memo, useEffect, useRef, useState, type ReactNode, type RefObject } from "react";
+import { Archive, FileText, Folder, FolderOpen, FolderPlus, Plus, Trash2 } from "lucide-react";
+import { isEmoji } from "@skein/shared/chat/amendment.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
+import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import { Cell } from "../../../platform/observable.ts";
+import { useSpace, useWays } from "../../common/app-context.ts";
+import { BareButton } from "../../../ui/bare-button.tsx";
+import { IconButton } from "../../../ui/button.tsx";
+import { focusWhenFree } from "../../../ui/focus-when-free.ts";
+import { useMayWrite } from "../../common/may-write.ts";
+import { useObservable } from "../../../ui/observable.ts";
+import { useNewNote } from "./new-note.ts";
+import { NoteMenu, RenameInput, useNoteGestures } from "./note-menu.tsx";
+import { type NoteSort, sorted } from "../../../model/note/note-sort.ts";
+import { NotesMore } from "./notes-more.tsx";
+import { openFolders, setOpen } from "./open-folders.ts";
+import { pathOf, type Place } from "../../../model/places/place.ts";
+
+const noTimes = new Cell<ReadonlyMap<DocumentId, number>>(new Map());
+
+export interface ListProps {
+  readonly place: Place;
+  /** On phones the list is a page and its title the page's heading. */
+  readonly heading?: boolean;
+}
+
+interface Shown {
+  readonly tree: NoteTree;
+  readonly current: DocumentId | undefined;
+  readonly open: ReadonlySet<string>;
+  readonly sort: NoteSort;
+  /** When they were written in last, if they are sorted by it. */
+  readonly changed: ReadonlyMap<DocumentId, number>;
+}
+
+export function NotesList({ place, heading = false }: ListProps) {
+  const space = useSpace();
+  const { show } = useWays();
+  const tree = useObservable(space.tree);
+  const { make, busy } = useNewNote();
+  const current = place.kind === "note" ? place.note : undefined;
+  const open = useObservable(openFolders(space.tag));
+  const mayWrite = useMayWrite();
+  const sort = useObservable(space.noteSort);
+  const changed = useObservable(sort === "changed" ? space.noteTimes : noTimes);
+  const shown: Shown = { tree, current, open, sort, changed };
+  // By hand there is an order only where it shows.
+  const list = useArranging(mayWrite && sort === "hand");
+  useEffect(() => {
+    // Whoever comes to a note sees where it stands.
+    let above = current && space.tree.get().parentOf(current);
+    for (; above !== undefined; above = space.tree.get().parentOf(above)) {
+      setOpen(space.tag, above, true);
+    }
+  }, [space, current]);
+  const favourites = useObservable(space.favourites)
+    .flatMap((id) => tree.get(id) ?? [])
+    .filter(({ id, kind }) => kind === "page" && tree.isListed(id))
+    .toSorted((a, b) => a.title.localeCompare(b.title));
+  const isEmpty = !tree.notes.some(({ id }) => tree.isListed(id));
+  const Title = heading ? "h1" : "h2";
+  return (
+    <section aria-label="Notes">
+      {favourites.length > 0 && (
+        <>
+          <div className="list-head">
+            <Title className="list-title">Favourites</Title>
+          </div>
+          <ul className="row-favourites">
+            {favourites.map((note) => (
+              <NoteItem key={note.id} note={note} shown={shown} />
+            ))}
+          </ul>
+        </>
+      )}
+      <div className="list-head">
+        <Title className="list-title">Notes</Title>
+        <span>
+          <NotesMore />
+          {mayWrite && (
+            <>
+              <IconButton
+                label="New folder"
+                onPress={() => show({ kind: "new folder", parent: undefined })}
+              >
+                <FolderPlus aria-hidden />
+              </IconButton>
+              <IconButton label="New note" onPress={make} isDisabled={busy}>
+                <Plus aria-hidden />
+              </IconButton>
+            </>
+          )}
+        </span>
+      </div>
+      {isEmpty && <p className="list-empty">No notes yet.{mayWrite && " Make one with +."}</p>}
+      <ul ref={list}>
+        <Notes parent={undefined} shown={shown} />
+        {tree.notes.some(({ id, archived }) => archived && !tree.is("trashed", id)) && (
+          <PageLink place={place} list="archive" icon={<Archive aria-hidden />} label="Archived" />
+        )}
+        {tree.notes.some(({ trashed }) => trashed) && (
+          <PageLink place={place} list="trash" icon={<Trash2 aria-hidden />} label="Trash" />
+        )}
+      </ul>
+    </section>
+  );
+}
+
+interface PageLinkProps {
+  readonly place: Place;
+  readonly list: "archive" | "trash";
+  readonly icon: ReactNode;
+  readonly label: string;
+}
+
+function PageLink({ place, list, icon, label }: PageLinkProps) {
+  const { tag } = useSpace();
+  const isCurrent = place.kind === "space" && place.list === list;
+  return (
+    <li className="row">
+      <a
+        className="row-link"
+        href={`#${pathOf({ kind: "space", space: tag, list })}`}
+        {...(isCurrent && { "aria-current": "page" as const })}
+      >
+        {icon}
+        <span className="row-label">{label}</span>
+      </a>
+    </li>
+  );
+}
+
+/** By dragging and by keys: nothing that the first paint waits for. Without it the menus move notes. */
+function useArranging(mayWrite: boolean): RefObject<HTMLUListElement | null> {
+  const list = useRef<HTMLUListElement>(null);
+  const space = useSpace();
+  const { app } = useWays();
+  useEffect(() => {
+    if (!mayWrite) return undefined;
+    const over = new AbortController();
+    void app.shown
+      .then(() => import("./arrange-notes.ts"))
+      .then(({ arrangeNotes }) => {
+        if (list.current !== null) arrangeNotes(list.current, space, over.signal);
+      })
+      .catch(() => {});
+    return () => over.abort();
+  }, [app, space, mayWrite]);
+  return list;
+}
+
+/** More are drawn when somebody asks: thousands at once would hold up everything else. */
+const notesAtOnce = 100;
+
+function Notes({
+  parent,
+  shown,
+}: {
+  readonly parent: DocumentId | undefined;
+  readonly shown: Shown;
+}) {
+  const { tree, current, sort, changed } = shown;
+  const [countMax, setCountMax] = useState(notesAtOnce);
+  const listed = tree.childrenOf(parent).filter(({ id }) => tree.isListed(id));
+  const notes = sorted(listed, sort, changed);
+  const drawn = notes.slice(0, countMax);
+  // What is open is in the list, however long that is.
+  const read = notes.slice(countMax).find(({ id }) => current && tree.isWithin(current, id));
+  if (read !== undefined) drawn.push(read);
+  return (
+    <>
+      {drawn.map((note) => (
+        <NoteItem key={note.id} note={note} shown={shown} />
+      ))}
+      {notes.length > drawn.length && (
+        <li className="row">
+          <BareButton className="row-link" onPress={() => setCountMax(countMax + notesAtOnce)}>
+            Show more ({notes.length - drawn.length})
+          </BareButton>
+        </li>
+      )}
+    </>
+  );
+}
+
+function NoteItem({ note, shown }: { readonly note: CatalogNote; readonly shown: Shown }) {
+  const { id, title, kind } = note;
+  const { tree, current, open } = shown;
+  const isFolder = kind === "folder";
+  // Notes under a page are nothing that this version makes; where they are, they are seen.
+  const isExpanded = isFolder ? open.has(id) : tree.childrenOf(id).length > 0;
+  return (
+    <li data-note={id} data-folder={isFolder || undefined}>
+      <NoteRow note={note} isCurrent={current === id} isExpanded={isExpanded} />
+      {isExpanded && (
+        <ul className="row-inner" aria-label={title.trim() || "Untitled"}>
+          {!tree.childrenOf(id).some((child) => tree.isListed(child.id)) ? (
+            <li className="list-empty">Nothing in here yet.</li>
+          ) : (
+            <Notes parent={id} shown={shown} />
+          )}
+        </ul>
+      )}
+    </li>
+  );
+}
+
+interface NoteRowProps {
+  readonly note: CatalogNote;
+  readonly isCurrent: boolean;
+  readonly isExpanded: boolean;
+}
+
+/** Drawn anew only where something of it has changed: there may be hundreds. */
+const NoteRow = memo(function NoteRow({ note, isCurrent, isExpanded }: NoteRowProps) {
+  const space = useSpace();
+  const mayWrite = useMayWrite();
+  const [renames, setRenames] = useState(false);
+  const gestures = useNoteGestures(note);
+  const { id, title, kind } = note;
+  const row = useRef<HTMLDivElement>(null);
+  if (renames) {
+    return (
+      <div className="row" ref={row}>
+        <RenameInput
+          value={title}
+          onDone={(name) => {
+            setRenames(false);
+            gestures.rename(name);
+          }}
+          onKeyedOut={() => focusWhenFree(() => row.current?.querySelector(".row-link") ?? null)}
+        />
+      </div>
+    );
+  }
+  const icon = note.icon !== undefined && isEmoji(note.icon) && (
+    <span className="row-icon" aria-hidden>
+      {note.icon}
+    </span>
+  );
+  const label = (
+    <bdi className={`row-label${title.trim() === "" ? " row-untitled" : ""}`}>{gestures.name}</bdi>
+  );
+  const onKeyDown = ({ key }: React.KeyboardEvent) => {
+    if (!mayWrite) return;
+    if (key === "F2") setRenames(true);
+    else if (key === "Delete") gestures.trash();
+  };
+  return (
+    <div className="row" ref={row}>
+      {kind === "folder" ? (
+        <BareButton
+          className="row-link"
+          aria-expanded={isExpanded}
+          onPress={() => setOpen(space.tag, id, !isExpanded)}
+          onKeyDown={onKeyDown}
+        >
+          {icon || (isExpanded ? <FolderOpen aria-hidden /> : <Folder aria-hidden />)}
+          {label}
+        </BareButton>
+      ) : (
+        <a
+          className="row-link"
+          href={`#${pathOf({ kind: "note", space: space.tag, note: id })}`}
+          {...(isCurrent && { "aria-current": "page" as const })}
+          onKeyDown={onKeyDown}
+        >
+          {icon || <FileText aria-hidden />}
+          {label}
+        </a>
+      )}
+      <NoteMenu note={note} gestures={gestures} onRename={() => setRenames(true)} />
+    </div>
+  );
+});

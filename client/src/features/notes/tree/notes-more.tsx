@@ -1,0 +1,62 @@
+/** What concerns the whole list of notes: their order, templates, and what was done to them. */
+import { ArrowDownWideNarrow, FilePlus2, FolderInput, History, MoreHorizontal } from "lucide-react";
+import { useSpace, useWays } from "../../common/app-context.ts";
+import { attempt } from "../../../ui/attempt.ts";
+import { BareButton } from "../../../ui/bare-button.tsx";
+import { useMayWrite } from "../../common/may-write.ts";
+import { Menu, type MenuEntry } from "../../../ui/menu.tsx";
+import { useObservable } from "../../../ui/observable.ts";
+import { useNewNote } from "./new-note.ts";
+import { noteSorts, sortWords } from "../../../model/note/note-sort.ts";
+
+export function NotesMore() {
+  const space = useSpace();
+  const { show } = useWays();
+  const mayWrite = useMayWrite();
+  const tree = useObservable(space.tree);
+  const sort = useObservable(space.noteSort);
+  const { makeFrom } = useNewNote();
+  const templates = tree.notes.filter(({ id, template }) => template && tree.isListed(id));
+  const sorts = noteSorts.map((each): MenuEntry => ({
+    id: each,
+    label: sortWords[each],
+    icon: <ArrowDownWideNarrow aria-hidden />,
+    isCurrent: each === sort,
+    onAction: () => attempt(space.sortNotes(each), "The order could not be saved."),
+  }));
+  const others: MenuEntry[] = [
+    {
+      id: "activity",
+      label: "What was changed",
+      icon: <History aria-hidden />,
+      onAction: () => show({ kind: "activity" }),
+    },
+  ];
+  if (mayWrite) {
+    others.push({
+      id: "import",
+      label: "Import notes",
+      icon: <FolderInput aria-hidden />,
+      onAction: () => show({ kind: "import" }),
+    });
+  }
+  const made = mayWrite
+    ? templates.map(({ id, title }): MenuEntry => ({
+        id,
+        label: `New from “${title.trim() || "Untitled"}”`,
+        icon: <FilePlus2 aria-hidden />,
+        onAction: () => makeFrom(id),
+      }))
+    : [];
+  return (
+    <Menu
+      label="All notes"
+      placement="bottom end"
+      groups={[...(made.length > 0 ? [made] : []), sorts, others]}
+    >
+      <BareButton className="icon-button" aria-label="More about the notes">
+        <MoreHorizontal aria-hidden />
+      </BareButton>
+    </Menu>
+  );
+}

@@ -1,0 +1,73 @@
+/** What was put in the trash: nothing is gone, each note and folder can come back. */
+import { useState } from "react";
+import { FileText, Folder, RotateCcw, Trash2 } from "lucide-react";
+import { useSpace, useWays } from "../../common/app-context.ts";
+import { attempt } from "../../../ui/attempt.ts";
+import { Button } from "../../../ui/button.tsx";
+import { useMayWrite } from "../../common/may-write.ts";
+import { useObservable } from "../../../ui/observable.ts";
+import { rowsAway } from "./rows-away.ts";
+import "./trash-view.css";
+
+const rowsAtOnce = 200;
+
+export function TrashView() {
+  const space = useSpace();
+  const { go } = useWays();
+  const mayWrite = useMayWrite();
+  const [countMax, setCountMax] = useState(rowsAtOnce);
+  const rows = rowsAway(useObservable(space.tree), "trashed");
+  return (
+    <>
+      <header className="bar">
+        <Trash2 className="bar-icon" aria-hidden />
+        <h1 className="bar-title">Trash</h1>
+      </header>
+      <div className="trash">
+        {rows.length === 0 ? (
+          <p className="panel-quiet">
+            Nothing here. Notes that are moved to the trash can come back.
+          </p>
+        ) : (
+          <ul>
+            {rows.slice(0, countMax).map(({ note: { id, kind, title }, depth }) => {
+              const name = title.trim() || "Untitled";
+              return (
+                <li
+                  key={id}
+                  className="trash-row"
+                  style={{ paddingInlineStart: 24 * Math.min(depth, 6) }}
+                >
+                  {kind === "folder" ? (
+                    <Folder className="bar-icon" aria-hidden />
+                  ) : (
+                    <FileText className="bar-icon" aria-hidden />
+                  )}
+                  <bdi className="row-label">{name}</bdi>
+                  {mayWrite && (
+                    <Button
+                      size="small"
+                      icon={<RotateCcw aria-hidden />}
+                      label={`Restore ${name}`}
+                      onPress={() => {
+                        attempt(space.trashNote(id, false), "The note could not be restored.");
+                        if (kind === "page") go({ kind: "note", space: space.tag, note: id });
+                      }}
+                    >
+                      Restore
+                    </Button>
+                  )}
+                </li>
+              );
+            })}
+          </ul>
+        )}
+        {rows.length > countMax && (
+          <Button look="quiet" onPress={() => setCountMax(countMax + rowsAtOnce)}>
+            Show more ({rows.length - countMax})
+          </Button>
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,78 @@
+/** Who asks to come in, for owners: they let them in or decline. */
+import { useState } from "react";
+import type { AskerRow } from "../../runtime/api/invites.ts";
+import { useSpace } from "../common/app-context.ts";
+import { Avatar } from "../../ui/avatar.tsx";
+import { Button } from "../../ui/button.tsx";
+import { tell } from "../../ui/notices.tsx";
+import { useNow, useObservable } from "../../ui/observable.ts";
+import { agoWords } from "../../ui/time-words.ts";
+
+export function Askers() {
+  const askers = useObservable(useSpace().askers);
+  const nowMs = useNow(30_000);
+  return (
+    <section className="panel-section" aria-label="Asking to join">
+      <h3 className="panel-heading">Asking to join</h3>
+      <ul className="members">
+        {askers.map((asker) => (
+          <Asker key={asker.id} asker={asker} nowMs={nowMs} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Asker({ asker, nowMs }: { readonly asker: AskerRow; readonly nowMs: number }) {
+  const space = useSpace();
+  const [busy, setBusy] = useState<"in" | "out">();
+  const { id, member, name, role, atMs, wasHere } = asker;
+  const answer = (letsIn: boolean) => {
+    setBusy(letsIn ? "in" : "out");
+    const failed = () => tell("The relay does not answer. Try again when you are connected.");
+    space
+      .answerAsker(id, letsIn)
+      .then((isTold) => {
+        if (!isTold) failed();
+        else tell(letsIn ? `${name} can come in now.` : `${name} is told that you declined.`);
+      }, failed)
+      .finally(() => setBusy(undefined));
+  };
+  return (
+    <li className="member">
+      <Avatar id={member} name={name} size={32} />
+      <div className="member-words">
+        <bdi className="member-name">{name}</bdi>
+        <span className="member-aside">
+          {role === "reader" ? "to read along" : `as an ${role}`}, {agoWords(atMs, nowMs)}
+        </span>
+        {wasHere !== undefined && (
+          <span className="member-aside">
+            {wasHere === "removed" ? "Was removed from this space" : "Was in this space before"}
+          </span>
+        )}
+      </div>
+      <div className="member-answers">
+        <Button
+          size="small"
+          label={`Let in ${name}`}
+          isBusy={busy === "in"}
+          isDisabled={busy !== undefined}
+          onPress={() => answer(true)}
+        >
+          Let in
+        </Button>
+        <Button
+          size="small"
+          look="quiet"
+          label={`Decline ${name}`}
+          isBusy={busy === "out"}
+          isDisabled={busy !== undefined}
+          onPress={() => answer(false)}
+        >
+          Decline
+        </Button>
+      </div>
+    </li>
+  );
+}

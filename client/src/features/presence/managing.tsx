@@ -1,0 +1,139 @@
+/** What an owner can do about other members: what is offered in their menu, and being asked before they go. */
+import { UserMinus } from "lucide-react";
+import { useState } from "react";
+import type { MemberId } from "@skein/shared/id/id.ts";
+import type { MemberRow, Role } from "../../runtime/api/members.ts";
+import { roleWords } from "../common/role-words.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import type { MenuEntry } from "../../ui/menu.tsx";
+import { tell } from "../../ui/notices.tsx";
+import { useObservable } from "../../ui/observable.ts";
+
+const roles: readonly Role[] = ["owner", "editor", "reader"];
+
+const notSaved = "That could not be saved on this device. Please try again.";
+
+/** Groups of a member's menu; none for who is no owner, and in a direct conversation, where nobody is one. */
+export function useManaging({ id, name, role }: MemberRow): readonly (readonly MenuEntry[])[] {
+  const { show } = useWays();
+  const space = useSpace();
+  const conversation = useObservable(space.conversation);
+  const isOwner = useObservable(space.myRole) === "owner";
+  if (!isOwner || conversation?.kind === "direct") return [];
+  const make = async (given: Role) => {
+    await space.setRole(id, given);
+    tell(`${name} is ${given === "reader" ? "a reader" : `an ${given}`} now.`);
+  };
+  const others = roles.filter((each) => each !== role);
+  const remove: MenuEntry = {
+    id: "remove",
+    label: conversation === undefined ? "Remove from the space…" : "Remove from this channel…",
+    icon: <UserMinus aria-hidden />,
+    isDangerous: true,
+    onAction: () => show({ kind: "remove member", space: space.tag, member: id }),
+  };
+  if (conversation !== undefined) return [[remove]];
+  return [
+    others.map((given) => ({
+      id: `make ${given}`,
+      label: `Make ${roleWords(given).toLowerCase()}`,
+      onAction: () => attempt(make(given), notSaved),
+    })),
+    [remove],
+  ];
+}
+
+/** Whom owners have removed, in case it was a mistake. */
+export function RemovedMembers() {
+  const space = useSpace();
+  const removed = useObservable(space.removedMembers);
+  if (removed.length === 0) return null;
+  const letIn = async (id: MemberId, name: string) => {
+    await space.setRole(id, "editor");
+    tell(`${name} is a member again. Their devices are let in when they open Skein next.`);
+  };
+  return (
+    <section className="panel-section" aria-label="Removed">
+      <h3 className="panel-heading">Removed</h3>
+      <ul className="members">
+        {removed.map(({ id, name, by }) => (
+          <li key={id} className="member">
+            <div className="member-words">
+              <bdi className="member-name">{name}</bdi>
+              <span className="member-aside">
+                by <bdi>{by}</bdi>
+              </span>
+            </div>
+            <Button
+              size="small"
+              label={`Let ${name} in again`}
+              onPress={() => attempt(letIn(id, name), notSaved)}
+            >
+              Let in again
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+export function RemoveMemberDialog({
+  member,
+  onClose,
+}: {
+  readonly member: MemberId;
+  readonly onClose: () => void;
+}) {
+  const space = useSpace();
+  const conversation = useObservable(space.conversation);
+  const spaceName = useObservable(space.name);
+  const [busy, setBusy] = useState(false);
+  const [failed, setFailed] = useState(false);
+  // As they are called now: they are gone from the list before the dialog is.
+  const [name] = useState(() => space.members.get().find(({ id }) => id === member)?.name ?? "");
+  const where = conversation === undefined ? spaceName : conversation.name;
+  return (
+    <Dialog title={`Remove ${name} from ${where}?`} onClose={onClose}>
+      <div className="dialog-content">
+        <p>
+          {name} can read nothing that is written here from now on, and write nothing. What they
+          have seen already stays with them, and so does what they have copied. What they wrote
+          stays here. Links by which they came in stop working.
+        </p>
+        {conversation === undefined && (
+          <p>
+            They are removed from private channels of this space as well. Who has a conversation
+            with them alone can go on with it.
+          </p>
+        )}
+        {failed && <p className="field-problem">{notSaved}</p>}
+        <div className="dialog-actions">
+          <Button onPress={onClose}>Cancel</Button>
+          <Button
+            look="danger"
+            isBusy={busy}
+            onPress={() => {
+              setBusy(true);
+              space.removeMember(member).then(
+                () => {
+                  onClose();
+                  tell(`${name} was removed.`);
+                },
+                () => {
+                  setBusy(false);
+                  setFailed(true);
+                },
+              );
+            }}
+          >
+            Remove
+          </Button>
+        </div>
+      </div>
+    </Dialog>
+  );
+}

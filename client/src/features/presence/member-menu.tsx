@@ -1,0 +1,34 @@
+/** What can be done about a member. */
+import { MoreHorizontal, ShieldCheck } from "lucide-react";
+import type { MemberRow } from "../../runtime/api/members.ts";
+import { useWays } from "../common/app-context.ts";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { Menu } from "../../ui/menu.tsx";
+import { useManaging } from "./managing.tsx";
+
+export function MemberMenu({ member }: { readonly member: MemberRow }) {
+  const { show } = useWays();
+  const managing = useManaging(member);
+  const { id, name } = member;
+  return (
+    <Menu
+      label={`${name}: what to do`}
+      placement="bottom end"
+      groups={[
+        [
+          {
+            id: "compare",
+            label: "Compare safety number",
+            icon: <ShieldCheck aria-hidden />,
+            onAction: () => show({ kind: "compare", member: id }),
+          },
+        ],
+        ...managing,
+      ]}
+    >
+      <BareButton className="icon-button" aria-label={`More about ${name}`}>
+        <MoreHorizontal aria-hidden />
+      </BareButton>
+    </Menu>
+  );
+}

@@ -1,0 +1,62 @@
+/** The short list of members in the sidebar, without what only the panel has (members-panel.tsx). */
+import { toldApart } from "../../runtime/members/safety.ts";
+import { useWays } from "../common/app-context.ts";
+import { Avatar } from "../../ui/avatar.tsx";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { type ShownMember, useMembers } from "../common/members.ts";
+import { useNow } from "../../ui/observable.ts";
+import { AskersRow } from "./askers-row.tsx";
+import { presenceWords } from "./presence-words.ts";
+import "./members-list.css";
+
+/** How many stand in the sidebar before the rest is left to the panel. */
+const listedMax = 8;
+
+/** The short list of the sidebar; on phones a page of its own. */
+export function MembersList({ heading = false }: { readonly heading?: boolean }) {
+  const { setSide } = useWays();
+  const members = inOrder(useMembers());
+  const nowMs = useNow(30_000);
+  const listed = heading ? members : members.slice(0, listedMax);
+  const Title = heading ? "h1" : "h2";
+  return (
+    <section aria-label="Members">
+      <div className="list-head">
+        <Title className="list-title">Members</Title>
+      </div>
+      <ul>
+        <AskersRow />
+        {listed.map((member) => (
+          <li key={member.id} className="row">
+            <BareButton className="row-link" onPress={() => setSide({ kind: "members" })}>
+              <Avatar id={member.id} name={member.name} size={24} presence={member.presence} />
+              <bdi className="row-label">{toldApart(member)}</bdi>
+              <span className={heading ? "member-aside" : "visually-hidden"}>
+                {presenceWords(member, nowMs)}
+              </span>
+            </BareButton>
+          </li>
+        ))}
+        {members.length > listed.length && (
+          <li className="row">
+            <BareButton className="row-link" onPress={() => setSide({ kind: "members" })}>
+              <span className="row-label">{members.length - listed.length} more</span>
+            </BareButton>
+          </li>
+        )}
+      </ul>
+    </section>
+  );
+}
+
+const rank = { online: 0, away: 1, offline: 2 } as const;
+
+/** Me first, then who is there, then by name. */
+export function inOrder<T extends ShownMember>(members: readonly T[]): T[] {
+  return members.toSorted(
+    (a, b) =>
+      Number(b.isMe) - Number(a.isMe) ||
+      rank[a.presence] - rank[b.presence] ||
+      a.name.localeCompare(b.name),
+  );
+}

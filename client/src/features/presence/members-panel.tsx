@@ -1,0 +1,162 @@
+/** Who is in the space, who is there now, and on which devices. */
+import { MessageSquare, ShieldCheck, X } from "lucide-react";
+import type { ConversationRow } from "../../runtime/api/chat.ts";
+import type { MemberRow } from "../../runtime/api/members.ts";
+import { InviteButton } from "../invites/invite-button.tsx";
+import { roleWords } from "../common/role-words.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Avatar } from "../../ui/avatar.tsx";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { later, Meanwhile } from "../../ui/later.tsx";
+import { useMayWrite } from "../common/may-write.ts";
+import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
+import { namesakeWords } from "../safety/safety-words.ts";
+import { RemovedMembers } from "./managing.tsx";
+import { MemberMenu } from "./member-menu.tsx";
+import { inOrder } from "./members-list.tsx";
+import { pathWords, presenceWords } from "./presence-words.ts";
+import "./members-panel.css";
+
+const Askers = later(async () => (await import("./askers.tsx")).Askers);
+
+export function MembersPanel() {
+  const space = useSpace();
+  const { setSide, show } = useWays();
+  const role = useObservable(space.myRole);
+  const members = inOrder(useObservable(space.members));
+  const notes = useObservable(space.notes);
+  const channels = useObservable(space.channels);
+  const conversation = useObservable(space.conversation);
+  const askers = useObservable(space.askers);
+  const nowMs = useNow(15_000);
+  const whereWords = ({ where, isMe, presence }: MemberRow): string | undefined => {
+    if (where === undefined || isMe || presence === "offline") return undefined;
+    const note = notes.find(({ id }) => id === where);
+    if (note !== undefined) return note.title.trim() || "Untitled";
+    const channel = channels.find(({ id }) => id === where);
+    return channel === undefined ? undefined : `#${channel.name}`;
+  };
+  return (
+    <>
+      <div className="panel-head">
+        <h2 className="panel-title">Members</h2>
+        <IconButton label="Close members" onPress={() => setSide(undefined)}>
+          <X aria-hidden />
+        </IconButton>
+      </div>
+      <div className="panel-body">
+        {conversation === undefined ? <InviteButton /> : <OnlyThese row={conversation} />}
+        {askers.length > 0 && (
+          <Meanwhile>
+            <Askers />
+          </Meanwhile>
+        )}
+        <ul className="members">
+          {members.map((member) => {
+            const where = whereWords(member);
+            return (
+              <li key={member.id} className="member">
+                <Avatar id={member.id} name={member.name} size={32} presence={member.presence} />
+                <div className="member-words">
+                  <span className="member-line">
+                    <bdi className="member-name">{member.name}</bdi>
+                    {member.isVerified && (
+                      <ShieldCheck
+                        className="member-verified"
+                        aria-label="Safety number compared"
+                      />
+                    )}
+                    {member.role !== "editor" && conversation === undefined && (
+                      <span className="member-role">{roleWords(member.role)}</span>
+                    )}
+                  </span>
+                  <span className="member-aside">
+                    {presenceWords(member, nowMs)}
+                    {where !== undefined && (
+                      <>
+                        {" "}
+                        in <bdi>{where}</bdi>
+                      </>
+                    )}
+                    {!member.isMe && withComma(pathWords(member.devices))}
+                    {member.devices.length > 1 && `, ${member.devices.length} devices`}
+                  </span>
+                </div>
+                {!member.isMe && <TalkButton member={member} />}
+                {!member.isMe && <MemberMenu member={member} />}
+                <Namesake member={member} />
+              </li>
+            );
+          })}
+        </ul>
+        {role === "owner" && conversation === undefined && <RemovedMembers />}
+        {role === "owner" && members.length > 1 && (
+          <Button
+            look="quiet"
+            size="small"
+            onPress={() => show({ kind: "compare", member: undefined })}
+          >
+            Safety number of all members
+          </Button>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** Somebody may have come back, or may want to be taken for somebody. */
+function Namesake({ member }: { readonly member: MemberRow }) {
+  const { show } = useWays();
+  const words = namesakeWords(member);
+  if (words === undefined) return null;
+  return (
+    <p className="member-namesake">
+      <bdi>{words}</bdi>
+      <Button size="small" onPress={() => show({ kind: "compare", member: member.id })}>
+        Compare
+      </Button>
+    </p>
+  );
+}
+
+function OnlyThese({ row }: { readonly row: ConversationRow }) {
+  const { show } = useWays();
+  const mayWrite = useMayWrite();
+  return (
+    <>
+      <p className="panel-quiet">Only these members can read this.</p>
+      {row.kind === "private" && mayWrite && (
+        <Button onPress={() => show({ kind: "converse", conversation: row.space })}>
+          Add members
+        </Button>
+      )}
+    </>
+  );
+}
+
+function TalkButton({ member: { id, name } }: { readonly member: MemberRow }) {
+  const { app, go } = useWays();
+  const space = useSpace();
+  const isRemoved = useMaybeObservable(app.space(space.within ?? space.tag)?.isRemoved);
+  if (isRemoved === true) return null;
+  const talk = async () => {
+    const others = [id];
+    const tag = await app.converse(space.within ?? space.tag, { kind: "direct", others });
+    const channel = app
+      .space(tag)
+      ?.channels.get()
+      .find(({ general }) => general)?.id;
+    if (channel !== undefined) go({ kind: "channel", space: tag, channel });
+  };
+  return (
+    <IconButton
+      label={`Talk with ${name} alone`}
+      onPress={() => attempt(talk(), "The conversation could not be opened. Please try again.")}
+    >
+      <MessageSquare aria-hidden />
+    </IconButton>
+  );
+}
+
+const withComma = (words: string): string => (words === "" ? "" : `, ${words}`);

@@ -1,0 +1,43 @@
+/** Whether somebody is there, in words. */
+import type { DeviceRow, MemberRow } from "../../runtime/api/members.ts";
+import { agoWords } from "../../ui/time-words.ts";
+import { counted } from "../../model/text/list-words.ts";
+
+export function presenceWords(
+  { presence, lastSeen, isMe }: Pick<MemberRow, "presence" | "lastSeen" | "isMe">,
+  nowMs: number,
+): string {
+  if (isMe) return "You";
+  if (presence === "online") return "Online";
+  if (presence === "away") return "Away";
+  if (lastSeen === undefined) return "Not seen yet";
+  const via = lastSeen.via === undefined ? "" : ` via ${lastSeen.via}`;
+  return `Last seen ${agoWords(lastSeen.atMs, nowMs)}${via}`;
+}
+
+/** The same in the middle of a sentence; names keep their letters. */
+export const inSentence = (words: string): string => words.charAt(0).toLowerCase() + words.slice(1);
+
+const wordsOfPath = {
+  direct: "directly connected",
+  relay: "through the relay",
+  "other devices": "through other devices",
+} as const;
+
+/** How each of these devices is reached, one word for each way; empty if none is there. */
+export function pathWords(devices: readonly Pick<DeviceRow, "path">[]): string {
+  const paths = new Set(devices.flatMap(({ path }) => path ?? []));
+  return [...paths].map((path) => wordsOfPath[path]).join(" and ");
+}
+
+/** What a device has of what is known here, and no more than it has told. */
+export function behindWords({ behind, isThis }: Pick<DeviceRow, "behind" | "isThis">): string {
+  if (isThis) return "This device";
+  if (behind === undefined) return "Not heard from yet";
+  const { count, of } = behind;
+  if (of === "everybody")
+    return count === 0 ? "Has everything" : `${counted(count, "change")} behind`;
+  return count === 0
+    ? "Has all that you wrote here"
+    : `Lacks ${counted(count, "change")} that you made here`;
+}

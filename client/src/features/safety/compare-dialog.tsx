@@ -1,0 +1,222 @@
+/**
+ * Comparing keys with somebody: the same digits on both screens, or a code that one scans with the other's
+ * camera, which opens Skein there and compares by itself.
+ */
+import { useCallback, useState } from "react";
+import { ShieldCheck } from "lucide-react";
+import type { MemberId } from "@skein/shared/id/id.ts";
+import type { MemberRow } from "../../runtime/api/members.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { QrCode } from "../../ui/qr-code.tsx";
+import { useApp, useSpace } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { Shape } from "../../ui/shape.tsx";
+import { useOpen } from "../../ui/use-open.ts";
+import { compareLink, type Compared, comparedWith } from "./compare-link.ts";
+import { namesakeWords } from "./safety-words.ts";
+import "./compare-dialog.css";
+
+interface Closes {
+  readonly onClose: () => void;
+}
+
+const keep = () => {};
+
+/** @param member undefined: the list of all of them. */
+export function CompareDialog({
+  member,
+  onClose,
+}: Closes & { readonly member: MemberId | undefined }) {
+  const space = useSpace();
+  const row = useObservable(space.members).find(({ id }) => id === member);
+  const ask = useCallback(() => space.safetyNumber(member), [space, member]);
+  const asked = useOpen(ask, keep);
+  if (asked.kind === "failed") throw asked.error;
+  const digits = asked.kind === "open" ? asked.value : undefined;
+  if (member === undefined) {
+    return (
+      <Dialog title="Safety number of all members" size="wide" onClose={onClose}>
+        <div className="dialog-content">
+          <p>
+            Read it to each other. Whoever has the same number sees the same members as you, with
+            the same keys and roles.
+          </p>
+          <Digits digits={digits} />
+          <p className="panel-quiet">
+            It changes whenever somebody comes, goes or gets another role.
+          </p>
+        </div>
+      </Dialog>
+    );
+  }
+  if (row === undefined) return null;
+  const isKnown = asked.kind !== "open" || digits !== undefined;
+  return (
+    <Dialog title={`Safety number with ${row.name}`} size="wide" onClose={onClose}>
+      <div className="dialog-content">
+        {isKnown ? (
+          <>
+            <Namesake member={row} />
+            <p>
+              Meet <bdi>{row.name}</bdi>, or call them. If both of you see this number, the member
+              here is who you are speaking with, and nobody stands between you.
+            </p>
+            <div className="safety">
+              <Digits digits={digits} />
+              {digits !== undefined && <Code digits={digits} />}
+            </div>
+            <Verdict space={space} member={row} />
+          </>
+        ) : (
+          <p>
+            <bdi>{row.name}</bdi> has not been here yet. The number is there once they have.
+          </p>
+        )}
+      </div>
+    </Dialog>
+  );
+}
+
+function Code({ digits }: { readonly digits: string }) {
+  const me = useObservable(useApp().me);
+  if (me === undefined) return null;
+  const link = compareLink(location.origin, me.member, digits);
+  return (
+    <figure className="safety-code">
+      <QrCode text={link} label="QR code of this safety number" />
+      <figcaption>Or let them scan this with their phone’s camera.</figcaption>
+    </figure>
+  );
+}
+
+function Namesake({ member }: { readonly member: MemberRow }) {
+  const words = namesakeWords(member);
+  return (
+    words && (
+      <p className="safety-notice">
+        <Shape of="alert" />
+        <bdi>{words}</bdi>
+      </p>
+    )
+  );
+}
+
+/** In groups of five, as people read them. */
+function Digits({ digits }: { readonly digits: string | undefined }) {
+  const groups = digits?.match(/\d{5}/gu) ?? [];
+  return (
+    <p className="safety-digits" aria-busy={digits === undefined} data-testid="safety-number">
+      {groups.map((group, at) => (
+        // Two of them may be the same.
+        <span key={at}>{group} </span>
+      ))}
+    </p>
+  );
+}
+
+function Verdict({ space, member }: { readonly space: Space; readonly member: MemberRow }) {
+  const { id, name, isVerified } = member;
+  const set = (to: boolean) =>
+    attempt(space.setVerified(id, to), "That could not be saved. Please try again.");
+  return (
+    <>
+      {isVerified && (
+        <p className="safety-same">
+          <ShieldCheck aria-hidden />
+          <span>
+            You have compared it with <bdi>{name}</bdi>. All your devices know.
+          </span>
+        </p>
+      )}
+      <div className="dialog-actions">
+        {isVerified ? (
+          <Button onPress={() => set(false)}>Not compared after all</Button>
+        ) : (
+          <Button look="primary" startsFocused onPress={() => set(true)}>
+            It is the same
+          </Button>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** Somebody's code was scanned, and their keys are compared with those that are known here. */
+export function ComparedDialog({ link, onClose }: Closes & { readonly link: string }) {
+  const app = useApp();
+  const ask = useCallback(() => comparedWith(app, link), [app, link]);
+  const asked = useOpen<Compared>(ask, keep);
+  if (asked.kind === "failed") throw asked.error;
+  if (asked.kind === "opening") return null;
+  return (
+    <Dialog title="Safety number" onClose={onClose}>
+      <div className="dialog-content">
+        <Outcome compared={asked.value} onClose={onClose} />
+      </div>
+    </Dialog>
+  );
+}
+
+function Outcome({ compared, onClose }: Closes & { readonly compared: Compared }) {
+  const [isKept, setKept] = useState(false);
+  switch (compared.kind) {
+    case "same": {
+      const { space, member } = compared;
+      return (
+        <>
+          <p className="safety-same">
+            <ShieldCheck aria-hidden />
+            <span>
+              The numbers are the same. If <bdi>{member.name}</bdi> showed you this code, nobody
+              stands between you.
+            </span>
+          </p>
+          <div className="dialog-actions">
+            {isKept ? (
+              <Button look="primary" startsFocused onPress={onClose}>
+                Done
+              </Button>
+            ) : (
+              <Button
+                look="primary"
+                startsFocused
+                onPress={() => {
+                  const keeping = space.setVerified(member.id, true).then(() => setKept(true));
+                  attempt(keeping, "That could not be saved. Please try again.");
+                }}
+              >
+                Remember that
+              </Button>
+            )}
+          </div>
+        </>
+      );
+    }
+    case "other":
+      return (
+        <p className="safety-notice" role="alert">
+          <Shape of="alert" />
+          <span>
+            The numbers are <b>not</b> the same. <bdi>{compared.member.name}</bdi> has other keys
+            for you than yours: somebody may stand between you. Write nothing here that only they
+            should read, and tell an owner of the space.
+          </span>
+        </p>
+      );
+    case "nobody":
+      return (
+        <p className="safety-notice" role="alert">
+          <Shape of="alert" />
+          <span>
+            Nobody in your spaces has the keys of this code. Whoever showed it to you is not the
+            member you take them for, or is there from a device that they have not linked.
+          </span>
+        </p>
+      );
+    case "no code":
+      return <p>This code is damaged. Scan it once more.</p>;
+  }
+}

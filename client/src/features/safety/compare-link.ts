@@ -1,0 +1,31 @@
+/**
+ * A safety number as a link: who scans it with a camera opens Skein on their device, where it is compared
+ * with what that device knows. It names whose keys are meant, and holds no secret.
+ */
+import type { MemberId } from "@skein/shared/id/id.ts";
+import type { App } from "../../runtime/api/app.ts";
+import type { MemberRow } from "../../runtime/api/members.ts";
+import type { Space } from "../../runtime/api/space.ts";
+
+export const compareLink = (origin: string, me: MemberId, digits: string): string =>
+  `${origin}/#/compare/${me}.${digits}`;
+
+export type Compared =
+  | { readonly kind: "same" | "other"; readonly space: Space; readonly member: MemberRow }
+  /** Nobody whom this person shares a space with has these keys. */
+  | { readonly kind: "nobody" }
+  | { readonly kind: "no code" };
+
+export async function comparedWith(app: App, link: string): Promise<Compared> {
+  const [, shown, digits] = /\/compare\/([0-9a-f]{32})\.(\d{60})$/u.exec(link) ?? [];
+  if (shown === undefined) return { kind: "no code" };
+  for (const { tag } of app.spaces.get()) {
+    const space = app.space(tag);
+    // Whoever scans it may have opened the page for that: who the members are is read first.
+    const known = await space?.safetyNumber(shown as MemberId);
+    const member = space?.members.get().find(({ id, isMe }) => id === shown && !isMe);
+    if (space === undefined || member === undefined || known === undefined) continue;
+    return { kind: known === digits ? "same" : "other", space, member };
+  }
+  return { kind: "nobody" };
+}

@@ -1,0 +1,42 @@
+/** Whether others learn what I have read, space by space, all in one place to be looked through. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { useApp } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Switch } from "../../ui/field.tsx";
+import { useObservable } from "../../ui/observable.ts";
+
+export function ReadReceipts() {
+  const spaces = useObservable(useApp().spaces);
+  if (spaces.length === 0) return null;
+  return (
+    <fieldset className="field read-receipts">
+      <legend className="field-label">Tell others what I have read</legend>
+      {spaces.map(({ tag, name }) => (
+        <InSpace key={tag} tag={tag} name={name} />
+      ))}
+      <p className="field-hint">
+        Where this is off, nobody sees what you read from then on, and you do not see what they have
+        read. When you turn it on again they see how far you have read by then. A device of yours
+        that is offline follows when it connects.
+      </p>
+    </fieldset>
+  );
+}
+
+function InSpace({ tag, name }: { readonly tag: SpaceTag; readonly name: string }) {
+  const space = useApp().space(tag);
+  return space === undefined ? null : <SpaceSwitch space={space} name={name} />;
+}
+
+function SpaceSwitch({ space, name }: { readonly space: Space; readonly name: string }) {
+  const shares = useObservable(space.sharesReads);
+  return (
+    <Switch
+      isOn={shares}
+      onChange={(on) => attempt(space.setSharesReads(on), "The switch could not be saved.")}
+    >
+      <bdi>{name}</bdi>
+    </Switch>
+  );
+}

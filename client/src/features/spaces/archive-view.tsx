@@ -1,0 +1,136 @@
+/** Notes, channels and conversations that were archived, and channels that this person has left: each can still be read, written in and brought back. */
+import { useState } from "react";
+import { Archive, ArchiveRestore, FileText, Folder } from "lucide-react";
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import type { NotifyLevel } from "../../runtime/unread/notify-settings.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import { useMayWrite } from "../common/may-write.ts";
+import { useObservable } from "../../ui/observable.ts";
+import { isAway } from "../common/away.ts";
+import { bringBack } from "../common/bring-back.ts";
+import { pathOf, type Place } from "../../model/places/place.ts";
+import { type AwayRow, rowsAway } from "../notes/tree/rows-away.ts";
+import { Unread } from "../unread/unread.tsx";
+import "../notes/tree/trash-view.css";
+
+const notesAtOnce = 200;
+
+export function ArchiveView() {
+  const channels = useObservable(useSpace().channels).filter(isAway);
+  const notes = rowsAway(useObservable(useSpace().tree), "archived");
+  const [countMax, setCountMax] = useState(notesAtOnce);
+  const conversations = useObservable(useSpace().conversations).filter(({ archived }) => archived);
+  return (
+    <>
+      <header className="bar">
+        <Archive className="bar-icon" aria-hidden />
+        <h1 className="bar-title">Archived</h1>
+      </header>
+      <div className="trash">
+        {notes.length + channels.length + conversations.length === 0 ? (
+          <p className="panel-quiet">
+            Nothing here. What is archived leaves the list, and can come back.
+          </p>
+        ) : (
+          <ul>
+            {notes.slice(0, countMax).map((row) => (
+              <ArchivedNote key={row.note.id} {...row} />
+            ))}
+            {notes.length > countMax && (
+              <li>
+                <Button look="quiet" onPress={() => setCountMax(countMax + notesAtOnce)}>
+                  Show more ({notes.length - countMax})
+                </Button>
+              </li>
+            )}
+            {channels.map(({ id, name, ...row }) => (
+              <ArchivedRow key={id} {...row} channel={id} name={`#${name}`} />
+            ))}
+            {conversations.map((row) => (
+              <ArchivedRow key={row.space} {...row} />
+            ))}
+          </ul>
+        )}
+      </div>
+    </>
+  );
+}
+
+function ArchivedNote({ note: { id, kind, title }, depth }: AwayRow) {
+  const space = useSpace();
+  const mayWrite = useMayWrite();
+  const name = title.trim() || "Untitled";
+  const place: Place = { kind: "note", space: space.tag, note: id };
+  const label = <bdi className="row-label">{name}</bdi>;
+  return (
+    <li className="trash-row" style={{ paddingInlineStart: 24 * Math.min(depth, 6) }}>
+      {kind === "folder" ? (
+        <span className="row-link">
+          <Folder aria-hidden />
+          {label}
+        </span>
+      ) : (
+        <a className="row-link" href={`#${pathOf(place)}`}>
+          <FileText aria-hidden />
+          {label}
+        </a>
+      )}
+      {mayWrite && (
+        <Button
+          size="small"
+          icon={<ArchiveRestore aria-hidden />}
+          label={`Bring back ${name}`}
+          onPress={() =>
+            attempt(space.archiveNote(id, false), "The note could not be brought back. Try again.")
+          }
+        >
+          Bring back
+        </Button>
+      )}
+    </li>
+  );
+}
+
+interface ArchivedRowProps {
+  /** Of a conversation: its own. */
+  readonly space?: SpaceTag;
+  readonly channel: DocumentId;
+  readonly name: string;
+  readonly unread: number;
+  readonly wanted: number;
+  readonly notify?: NotifyLevel;
+}
+
+function ArchivedRow(row: ArchivedRowProps) {
+  const { space: conversation, channel, name, unread, wanted } = row;
+  const isLeft = row.notify === "left";
+  const space = useSpace();
+  const { app, go } = useWays();
+  const mayWrite = useMayWrite();
+  const place: Place = { kind: "channel", space: conversation ?? space.tag, channel };
+  return (
+    <li className="trash-row">
+      <a className="row-link" href={`#${pathOf(place)}`}>
+        <bdi className={`row-label${wanted > 0 ? " row-unread" : ""}`}>{name}</bdi>
+        {isLeft && <span className="trash-about">left by you</span>}
+        <Unread count={unread} isQuiet={wanted === 0} />
+      </a>
+      {(mayWrite || isLeft || conversation !== undefined) && (
+        <Button
+          size="small"
+          icon={<ArchiveRestore aria-hidden />}
+          label={`Bring back ${name}`}
+          onPress={() => {
+            const its = app.space(place.space) ?? space;
+            attempt(bringBack(app, its, channel), "The channel could not be brought back.");
+            go(place);
+          }}
+        >
+          Bring back
+        </Button>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,60 @@
+/** A space with nothing open: what is new in it, and what to do next. */
+import { FileText, Hash } from "lucide-react";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { Button } from "../../ui/button.tsx";
+import { Failure } from "../../ui/failure.tsx";
+import { mod } from "../../ui/keys.ts";
+import { later, Meanwhile } from "../../ui/later.tsx";
+import { useMayWrite } from "../common/may-write.ts";
+import { useObservable } from "../../ui/observable.ts";
+import { isAway } from "../common/away.ts";
+import { useNewNote } from "../notes/tree/new-note.ts";
+import "./home.css";
+
+const WhileAway = later(async () => (await import("../unread/while-away.tsx")).WhileAway);
+
+export function Home() {
+  const space = useSpace();
+  const { go } = useWays();
+  const name = useObservable(space.name);
+  const channels = useObservable(space.channels);
+  const news = useObservable(space.news);
+  const waiting = useObservable(space.waitingForFirst);
+  const { make, busy } = useNewNote();
+  const mayWrite = useMayWrite();
+  const first = channels.find((each) => !isAway(each));
+  return (
+    <div className="home">
+      <h1 className="home-title">
+        <bdi>{name}</bdi>
+      </h1>
+      {news.length > 0 && (
+        <Failure what="What is new">
+          <Meanwhile>
+            <WhileAway />
+          </Meanwhile>
+        </Failure>
+      )}
+      <p className="home-lead">
+        {waiting
+          ? `Notes and channels appear here as soon as they arrive.${mayWrite ? " You can write already." : ""}`
+          : `Choose a note or a channel on the left, or find one with ${mod("K")}.`}
+      </p>
+      <div className="home-actions">
+        {mayWrite && (
+          <Button icon={<FileText aria-hidden />} onPress={make} isBusy={busy}>
+            New note
+          </Button>
+        )}
+        {first !== undefined && (
+          <Button
+            icon={<Hash aria-hidden />}
+            onPress={() => go({ kind: "channel", space: space.tag, channel: first.id })}
+          >
+            Open {first.name}
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}

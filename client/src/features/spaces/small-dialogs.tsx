@@ -1,0 +1,91 @@
+/** The small dialogs: a new space, joining another, and the list of shortcuts. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { useWays } from "../common/app-context.ts";
+import { shortcuts } from "../../ui/keys.ts";
+import { LinkDevice } from "../devices/link-device.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { JoinForm } from "../invites/join-form.tsx";
+import { SpaceForm } from "./space-form.tsx";
+import "./small-dialogs.css";
+
+interface Closes {
+  readonly onClose: () => void;
+}
+
+export function NewSpaceDialog({ onClose }: Closes) {
+  const { go } = useWays();
+  return (
+    <Dialog title="New space" onClose={onClose}>
+      <div className="dialog-content">
+        <SpaceForm
+          onFounded={({ space, welcome }) => {
+            onClose();
+            go(
+              welcome === undefined
+                ? { kind: "space", space, list: undefined }
+                : { kind: "note", space, note: welcome },
+            );
+          }}
+        />
+      </div>
+    </Dialog>
+  );
+}
+
+export function JoinDialog({ onClose, link }: Closes & { readonly link: string | undefined }) {
+  const { go } = useWays();
+  return (
+    <Dialog title="Join a space" onClose={onClose}>
+      <div className="dialog-content">
+        <JoinForm
+          link={link}
+          startsFocused={link === undefined}
+          onCancel={onClose}
+          onJoined={(space: SpaceTag) => {
+            onClose();
+            go({ kind: "space", space, list: undefined });
+          }}
+        />
+      </div>
+    </Dialog>
+  );
+}
+
+export function LinkDeviceDialog({
+  onClose,
+  link,
+}: Closes & { readonly link: string | undefined }) {
+  return (
+    <Dialog title="Link a device" onClose={onClose}>
+      <div className="dialog-content">
+        <LinkDevice link={link} onClose={onClose} />
+      </div>
+    </Dialog>
+  );
+}
+
+export function ShortcutsDialog({ onClose }: Closes) {
+  return (
+    <Dialog title="Keyboard shortcuts" size="wide" onClose={onClose}>
+      <div className="dialog-content shortcuts">
+        {shortcuts.map(({ title, rows }) => (
+          <section key={title} aria-label={title}>
+            <h3 className="panel-heading">{title}</h3>
+            <dl>
+              {rows.map(([keys, what]) => (
+                <div key={keys} className="shortcut">
+                  <dt>{what}</dt>
+                  <dd>
+                    {keys.split(" ").map((key) => (
+                      <kbd key={key}>{key}</kbd>
+                    ))}
+                  </dd>
+                </div>
+              ))}
+            </dl>
+          </section>
+        ))}
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,133 @@
+/** Which space this is, and the way to the others. */
+import {
+  Check,
+  ChevronsUpDown,
+  Download,
+  FlaskConical,
+  FolderInput,
+  Link2,
+  LogOut,
+  Plus,
+  Users,
+} from "lucide-react";
+import type { SpacePutAway } from "../../runtime/api/app.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { hueClass } from "../../ui/hue.ts";
+import { initials } from "../../ui/initials.ts";
+import { useObservable } from "../../ui/observable.ts";
+import { Menu, type MenuEntry } from "../../ui/menu.tsx";
+import { tell } from "../../ui/notices.tsx";
+import "./space-switcher.css";
+
+export function SpaceSwitcher() {
+  const { app, go, show } = useWays();
+  const space = useSpace();
+  const name = useObservable(space.name);
+  const role = useObservable(space.myRole);
+  const spaces = useObservable(app.spaces);
+  const away = useObservable(app.away);
+  const unreadElsewhere = spaces.some(({ tag, unread }) => tag !== space.tag && unread > 0);
+  const entries = spaces.map((entry): MenuEntry => ({
+    id: entry.tag,
+    label: entry.name,
+    icon: <SpaceSign tag={entry.tag} name={entry.name} />,
+    isCurrent: entry.tag === space.tag,
+    aside:
+      entry.tag === space.tag ? (
+        <Check aria-hidden />
+      ) : entry.unread > 0 ? (
+        <span className="row-count">
+          {entry.unread}
+          <span className="visually-hidden"> unread</span>
+        </span>
+      ) : undefined,
+    onAction: () => go({ kind: "space", space: entry.tag, list: undefined }),
+  }));
+  const bringBack = async ({ tag }: SpacePutAway) => {
+    if (await app.bringBack(tag)) go({ kind: "space", space: tag, list: undefined });
+    else tell("You have left that space on another device.");
+  };
+  for (const put of away) {
+    entries.push({
+      id: put.tag,
+      label: put.name,
+      icon: <SpaceSign tag={put.tag} name={put.name} />,
+      aside: "not on this device",
+      onAction: () => attempt(bringBack(put), "It could not be opened. Please try again."),
+    });
+  }
+  const more: MenuEntry[] = [
+    {
+      id: "new",
+      label: "New space",
+      icon: <Plus aria-hidden />,
+      onAction: () => show({ kind: "new space" }),
+    },
+    {
+      id: "join",
+      label: "Join with a link",
+      icon: <Link2 aria-hidden />,
+      onAction: () => show({ kind: "join", link: undefined }),
+    },
+    {
+      id: "export",
+      label: "Export this space",
+      icon: <Download aria-hidden />,
+      onAction: () => show({ kind: "export" }),
+    },
+    {
+      id: "part",
+      label: "Leave or delete this space",
+      icon: <LogOut aria-hidden />,
+      onAction: () => show({ kind: "part" }),
+    },
+    {
+      id: "lab",
+      label: "Convergence lab",
+      icon: <FlaskConical aria-hidden />,
+      onAction: () => location.assign("#/lab"),
+    },
+  ];
+  if (role !== "reader") {
+    more.splice(2, 0, {
+      id: "import",
+      label: "Import notes",
+      icon: <FolderInput aria-hidden />,
+      onAction: () => show({ kind: "import" }),
+    });
+  }
+  if (role === "owner") {
+    more.push({
+      id: "history",
+      label: "Who came and went",
+      icon: <Users aria-hidden />,
+      onAction: () => show({ kind: "member history" }),
+    });
+  }
+  return (
+    <Menu label="Spaces" groups={[entries, more]}>
+      <BareButton className="switcher">
+        <SpaceSign tag={space.tag} name={name} />
+        <bdi className="switcher-name">{name}</bdi>
+        {unreadElsewhere && (
+          <>
+            <span className="switcher-dot" aria-hidden="true" />
+            <span className="visually-hidden">, unread in other spaces</span>
+          </>
+        )}
+        <ChevronsUpDown aria-hidden />
+        <span className="visually-hidden">, switch space</span>
+      </BareButton>
+    </Menu>
+  );
+}
+
+function SpaceSign({ tag, name }: { readonly tag: string; readonly name: string }) {
+  return (
+    <span className={`space-sign ${hueClass(tag)}`} aria-hidden="true">
+      {initials(name)}
+    </span>
+  );
+}

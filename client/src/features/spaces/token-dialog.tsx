@@ -1,0 +1,70 @@
+/** Where a person enters the token of a relay's operator, so that the relay takes their new spaces. */
+import { useState } from "react";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { TokenAnswer } from "../../runtime/api/app.ts";
+import { announce } from "../../ui/announce.tsx";
+import { useApp } from "../common/app-context.ts";
+import { Button } from "../../ui/button.tsx";
+import { TextField } from "../../ui/field.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+
+export interface TokenDialogProps {
+  readonly space: SpaceTag;
+  readonly relay: string;
+  readonly onClose: () => void;
+}
+
+export function TokenDialog({ space, relay, onClose }: TokenDialogProps) {
+  const app = useApp();
+  const [token, setToken] = useState("");
+  const [busy, setBusy] = useState(false);
+  const [problem, setProblem] = useState<string>();
+  const trimmed = token.trim();
+  return (
+    <Dialog title="The relay’s token" onClose={onClose}>
+      <form
+        className="dialog-content"
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (trimmed === "" || busy) return;
+          setBusy(true);
+          app
+            .enterToken(space, trimmed)
+            .catch((): TokenAnswer => "relay unreachable")
+            .then((answer) => {
+              setBusy(false);
+              setProblem(problems[answer]);
+              if (answer !== "taken") return;
+              announce("The relay has taken the space.");
+              onClose();
+            })
+            .catch(() => {});
+        }}
+      >
+        <TextField
+          label={`Token for new spaces at ${relay}`}
+          value={token}
+          onChange={(text) => {
+            setToken(text);
+            setProblem(undefined);
+          }}
+          hint="Whoever runs the relay has it. This device remembers it; people you invite need none."
+          problem={problem}
+          startsFocused
+        />
+        <div className="dialog-actions">
+          <Button submits look="primary" isDisabled={trimmed === ""} isBusy={busy}>
+            Use token
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+const problems: Readonly<Record<TokenAnswer, string | undefined>> = {
+  taken: undefined,
+  "wrong token": "That is not the relay’s token. Check that all of it was copied.",
+  "too fast": "Too many tries. Wait a minute and try again.",
+  "relay unreachable": "The relay does not answer. Nothing is lost; try again in a moment.",
+};

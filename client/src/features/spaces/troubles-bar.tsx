@@ -1,0 +1,223 @@
+/** What is wrong or worth knowing for the whole tab, above what is open. Never a pop-up. */
+import { useEffect, useState, type ReactNode } from "react";
+import { MonitorSmartphone, X } from "lucide-react";
+import type { Trouble } from "../../runtime/api/app.ts";
+import { Cell } from "../../platform/observable.ts";
+import { useApp, useSpace, useWays } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { isElsewhere } from "../../ui/attention.ts";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { later, Meanwhile } from "../../ui/later.tsx";
+import { useNow, useObservable, useShown } from "../../ui/observable.ts";
+import { dayWords, sameDay } from "../../ui/time-words.ts";
+import { Shape } from "../../ui/shape.tsx";
+import { waitingUpdate } from "../common/updates.ts";
+import { BarLine } from "../common/bar-line.tsx";
+import {
+  furtherDevicesWords,
+  storageCaution,
+  troubleWords,
+} from "../../runtime/api/trouble-words.ts";
+import "./troubles-bar.css";
+
+/** Newest of each kind; more than two at a time nobody reads. */
+const shownMax = 2;
+
+/** In a space, where the side can show details. */
+export function TroublesBar({ isTalking }: { readonly isTalking: boolean }) {
+  const waiting = useObservable(useSpace().waitingForFirst);
+  return (
+    <Troubles hasDetails>
+      <EndingLine />
+      {isTalking && <FurtherDevicesLine />}
+      {waiting && (
+        <p className="trouble trouble-calm">
+          <Shape of="clock" />
+          <span className="trouble-words">
+            You’re in. Waiting for a member’s device; you can write now.
+          </span>
+        </p>
+      )}
+      <MissedLine />
+    </Troubles>
+  );
+}
+
+// Where it cannot be loaded the settings still have the switch.
+const NotifyOffer = later(() =>
+  import("../unread/notify-offer.tsx").then(
+    (part) => part.NotifyOffer,
+    () => () => null,
+  ),
+);
+const hasMissed = new Cell(false);
+
+/** It comes while the person is elsewhere, so nothing moves under their hand. */
+function MissedLine() {
+  const unread = useShown(useApp().spaces, (all) => all.reduce((sum, one) => sum + one.unread, 0));
+  useEffect(() => {
+    if (unread > 0 && isElsewhere()) hasMissed.set(true);
+  }, [unread]);
+  if (!useObservable(hasMissed)) return null;
+  return (
+    <Meanwhile>
+      <NotifyOffer />
+    </Meanwhile>
+  );
+}
+
+/** Stays until it is over or stopped: nobody is to find out by the space being gone. */
+function EndingLine() {
+  const { show } = useWays();
+  const space = useSpace();
+  const ending = useObservable(space.ending);
+  const role = useObservable(space.myRole);
+  const nowMs = useNow(60_000);
+  if (ending === undefined) return null;
+  return (
+    <BarLine weight="serious">
+      <Shape of="alert" />
+      <span className="trouble-words">
+        <b>
+          <bdi>{ending.by || "An owner"}</bdi> deletes this space for everybody.
+        </b>{" "}
+        It goes from your devices {onDay(ending.atMs, nowMs)}. Export what you want to keep.
+      </span>
+      <Button size="small" onPress={() => show({ kind: "export" })}>
+        Export
+      </Button>
+      {role === "owner" && (
+        <Button
+          size="small"
+          onPress={() => attempt(space.setEnding(false), "That could not be saved.")}
+        >
+          Keep the space
+        </Button>
+      )}
+    </BarLine>
+  );
+}
+
+/** Above every channel and conversation of the space, until it is closed: who only reads along writes in none. */
+function FurtherDevicesLine() {
+  const { show } = useWays();
+  const space = useSpace();
+  const members = useObservable(space.furtherDevices);
+  if (members.length === 0) return null;
+  const { title, advice } = furtherDevicesWords(members);
+  return (
+    <BarLine>
+      <MonitorSmartphone size={16} aria-hidden />
+      <span className="trouble-words">
+        <b>{title}</b> {advice}
+      </span>
+      {members.some(({ isMe }) => isMe) && (
+        <Button size="small" onPress={() => show({ kind: "settings" })}>
+          My devices
+        </Button>
+      )}
+      <IconButton
+        label="Close"
+        onPress={() => attempt(space.knowDevices(), "That could not be saved.")}
+      >
+        <X aria-hidden />
+      </IconButton>
+    </BarLine>
+  );
+}
+
+const onDay = (atMs: number, nowMs: number): string =>
+  atMs <= nowMs || sameDay(atMs, nowMs) ? "today" : `on ${dayWords(atMs, nowMs)}`;
+
+export interface TroublesProps {
+  readonly hasDetails: boolean;
+  /** What else is worth knowing here, before the rest. */
+  readonly children?: ReactNode;
+}
+
+export function Troubles({ hasDetails, children }: TroublesProps) {
+  const { app } = useWays();
+  const update = useObservable(waitingUpdate);
+  const troubles = useObservable(app.troubles);
+  const storage = useObservable(app.storage);
+  const [closed, setClosed] = useState<ReadonlySet<string>>(new Set());
+  const close = (key: string) => setClosed(new Set([...closed, key]));
+
+  const newestByKind = new Map<string, Trouble>();
+  for (const trouble of troubles) newestByKind.set(trouble.kind, trouble);
+  if (update !== undefined) newestByKind.set(update.kind, update);
+  const shown = [...newestByKind.values()]
+    .filter((trouble) => !closed.has(keyOf(trouble)))
+    .toReversed()
+    .slice(0, shownMax);
+  const isPrivate = storage.isPrivate && !closed.has("private");
+
+  return (
+    <output className="troubles">
+      {children}
+      {shown.map((trouble) => (
+        <TroubleLine
+          key={keyOf(trouble)}
+          trouble={trouble}
+          hasDetails={hasDetails}
+          onClose={() => close(keyOf(trouble))}
+        />
+      ))}
+      {isPrivate && (
+        <BarLine>
+          <Shape of="alert" />
+          <span className="trouble-words">{storageCaution(storage)}</span>
+          <IconButton label="Close" onPress={() => close("private")}>
+            <X aria-hidden />
+          </IconButton>
+        </BarLine>
+      )}
+    </output>
+  );
+}
+
+function TroubleLine({
+  trouble,
+  hasDetails,
+  onClose,
+}: {
+  readonly trouble: Trouble;
+  readonly hasDetails: boolean;
+  readonly onClose: () => void;
+}) {
+  const { app, setSide, show } = useWays();
+  const spaces = useObservable(app.spaces);
+  const about =
+    "space" in trouble ? (app.space(trouble.space)?.within ?? trouble.space) : undefined;
+  const named = spaces.find(({ tag }) => tag === about)?.name;
+  const isOfConversation = "space" in trouble && trouble.space !== about;
+  const { title, advice, weight, action } = troubleWords(trouble, named, isOfConversation);
+  return (
+    <BarLine weight={weight}>
+      <Shape of={weight === "calm" ? "syncing" : "alert"} />
+      <span className="trouble-words">
+        <b>{title}</b> {advice}
+      </span>
+      {action !== undefined && (hasDetails || action.does !== "open sync") && (
+        <Button
+          size="small"
+          onPress={() => {
+            if (action.does === "open sync") setSide({ kind: "sync" });
+            else if (trouble.kind === "token needed") show({ ...trouble, kind: "token" });
+            else if (trouble.kind === "update ready") trouble.reload();
+            else location.reload();
+          }}
+        >
+          {action.label}
+        </Button>
+      )}
+      <IconButton label="Close" onPress={onClose}>
+        <X aria-hidden />
+      </IconButton>
+    </BarLine>
+  );
+}
+
+function keyOf(trouble: Trouble): string {
+  return `${trouble.kind} ${"space" in trouble ? trouble.space : ""} ${trouble.atMs}`;
+}

@@ -1,0 +1,159 @@
+/**
+ * The picture of who is connected with whom, as arithmetic: the relay and every device stand on one circle,
+ * so no line between two of them runs through a third.
+ */
+import type { ReplicaId } from "@skein/shared/id/id.ts";
+import type { MemberRow } from "../../runtime/api/members.ts";
+import type { DeviceConnections } from "../../runtime/api/sync.ts";
+import { toldApart } from "../../runtime/members/safety.ts";
+import { namesInWords } from "../../model/text/list-words.ts";
+
+/** From the upper left corner, in px. */
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface GraphDevice extends Point {
+  readonly replica: ReplicaId;
+  readonly member: MemberRow;
+  readonly presence: MemberRow["presence"];
+  readonly isThis: boolean;
+  /** Counts the devices of a member who has several, from 1. */
+  readonly number: number | undefined;
+  /** What the lines that end here say. */
+  readonly words: string;
+}
+
+export interface GraphLine {
+  /** Of both ends, or of the device that is connected with the relay. */
+  readonly id: string;
+  readonly way: "direct" | "relay";
+  readonly from: Point;
+  readonly to: Point;
+  /** Grows with every change that goes this way. */
+  readonly passed: number;
+}
+
+export interface Graph {
+  readonly width: number;
+  readonly height: number;
+  /** What a name may take up. */
+  readonly nameWidth: number;
+  readonly relay: Point;
+  readonly devices: readonly GraphDevice[];
+  readonly lines: readonly GraphLine[];
+}
+
+const devicesMax = 12;
+/** What the panel has beside its margins at 320 px. */
+const width = 280;
+/** With twelve devices. */
+const nameWidthMin = 52;
+/** Of an avatar's middle from what else there is: half of it with its ring, or with the name below. */
+const [above, below] = [20, 36] as const;
+/** Between neighbours on the circle, where there is room. */
+const apart = 72;
+const radiusMin = 56;
+const radiusMax = (width - nameWidthMin) / 2;
+
+/** Devices in the order of the members' list, this one first. Those whose member is not known are left out. */
+export function connectionGraph(
+  members: readonly MemberRow[],
+  connections: readonly DeviceConnections[],
+): Graph {
+  const saidBy = new Map(connections.map((each) => [each.replica, each.connections] as const));
+  const shown = members
+    .flatMap((member) => member.devices.map((device, index) => ({ member, device, index })))
+    .filter(({ device }) => saidBy.has(device.replica))
+    .sort((a, b) => Number(b.device.isThis) - Number(a.device.isThis));
+  const count = shown.length + 1;
+  const radius = Math.min(radiusMax, Math.max(radiusMin, (apart * count) / (2 * Math.PI)));
+  const [relay = center(radius), ...places] = circle(count, radius);
+  const placeOf = new Map(shown.map(({ device }, at) => [device.replica, places[at] ?? relay]));
+
+  const self = shown.find(({ device }) => device.isThis)?.device.replica;
+  const lines = new Map<string, GraphLine>();
+  for (const [replica, said] of saidBy) {
+    const from = placeOf.get(replica);
+    if (from === undefined || said === undefined) continue;
+    if (said.relay !== undefined) {
+      lines.set(replica, { id: replica, way: "relay", from, to: relay, passed: said.relay });
+    }
+    for (const { replica: peer, passed } of said.peers) {
+      const to = placeOf.get(peer);
+      // What this device is connected with it knows itself.
+      if (to === undefined || peer === replica || peer === self) continue;
+      const id = idOf(replica, peer);
+      const known = lines.get(id);
+      // Both ends count the same: whoever was asked later knows of more.
+      const most = Math.max(passed, known?.passed ?? 0);
+      lines.set(id, { id, way: "direct", from, to, passed: most });
+    }
+  }
+
+  const nameOf = new Map(
+    shown.map(({ member, device, index }) => [device.replica, nameInSentence(member, index)]),
+  );
+  const devices = shown.map(({ member, device, index }): GraphDevice => {
+    const { replica, isThis, presence } = device;
+    const neighbours = [...nameOf]
+      .filter(([other]) => lines.has(idOf(replica, other)))
+      .map(([, name]) => name);
+    const hasSaid = saidBy.get(replica) !== undefined;
+    return {
+      ...(placeOf.get(replica) ?? relay),
+      ...{ replica, member, presence, isThis },
+      number: member.devices.length > 1 ? index + 1 : undefined,
+      words: wordsOf(lines.has(replica), neighbours, hasSaid),
+    };
+  });
+  const height = 2 * radius + above + below;
+  // Up to the margin, and to the next name where two stand side by side.
+  const between = 2 * radius * Math.sin(Math.PI / count);
+  const nameWidth = Math.floor(Math.min(between, width - 2 * radius));
+  return { width, height, nameWidth, relay, devices, lines: [...lines.values()] };
+}
+
+/** Devices that are probably in the picture, before anything is known of their connections. */
+export function expected(members: readonly MemberRow[]): readonly DeviceConnections[] {
+  return members
+    .flatMap(({ devices }) => devices)
+    .filter(({ isThis, presence }) => isThis || presence !== "offline")
+    .sort((a, b) => Number(b.isThis) - Number(a.isThis))
+    .slice(0, devicesMax)
+    .map(({ replica }) => ({ replica, connections: undefined }));
+}
+
+/** "You", "Ben, device 2". */
+export function nameOfDevice(member: MemberRow, index: number): string {
+  const { isMe, devices } = member;
+  const whose = isMe ? "You" : toldApart(member);
+  return devices.length > 1 ? `${whose}, device ${index + 1}` : whose;
+}
+
+function nameInSentence(member: MemberRow, index: number): string {
+  const [{ isMe, devices }, name] = [member, toldApart(member)];
+  if (devices.length === 1) return isMe ? "you" : name;
+  return `${isMe ? "your" : `${name}’s`} device ${index + 1}`;
+}
+
+function wordsOf(hasRelay: boolean, neighbours: readonly string[], hasSaid: boolean): string {
+  const ways = hasRelay ? ["with the relay"] : [];
+  if (neighbours.length > 0) ways.push(`directly with ${namesInWords(neighbours, 12)}`);
+  if (ways.length > 0) return `connected ${ways.join(", and ")}`;
+  return hasSaid ? "connected with nobody shown here" : "has not said yet how it is connected";
+}
+
+const idOf = (...ends: readonly [ReplicaId, ReplicaId]): string => ends.toSorted().join(" ");
+
+const center = (radius: number): Point => ({ x: width / 2, y: radius + above });
+
+/** Points at equal distances, clockwise from the top. */
+function circle(count: number, radius: number): Point[] {
+  const { x, y } = center(radius);
+  return Array.from({ length: count }, (_, at) => {
+    const angle = (2 * Math.PI * at) / count;
+    return { x: x + radius * Math.sin(angle), y: y - radius * Math.cos(angle) };
+  });
+}

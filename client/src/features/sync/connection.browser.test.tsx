@@ -1,0 +1,47 @@
+/** How a space is connected, as the sync panel says it. */
+import { createRoot, type Root } from "react-dom/client";
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { page } from "vitest/browser";
+import type { App } from "../../runtime/api/app.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import type { Network } from "../../runtime/api/sync.ts";
+import { Cell } from "../../platform/observable.ts";
+import { SpaceContext, type Ways, WaysContext } from "../common/app-context.ts";
+import { Connection } from "./connection.tsx";
+
+let root: Root;
+beforeEach(() => {
+  document.body.innerHTML = '<div id="here"></div>';
+  root = createRoot(document.querySelector("#here") ?? document.body);
+});
+afterEach(() => root.unmount());
+
+function draw(ofDevice: Network, ofSpace: Network): void {
+  const sync = new Cell({ network: ofSpace, coming: 0, devicesDirect: 0 });
+  const app = { network: new Cell(ofDevice), relayOnly: new Cell(false) } as unknown as App;
+  root.render(
+    <WaysContext value={{ app } as Ways}>
+      <SpaceContext value={{ sync } as unknown as Space}>
+        <Connection />
+      </SpaceContext>
+    </WaysContext>,
+  );
+}
+
+const connected: Network = { kind: "connected", relay: "relay.test" };
+const refused: Network = { kind: "refused", relay: "relay.test", code: 1, reason: "no room" };
+const byHand = page.getByRole("button", { name: "Connect without a relay" });
+
+it("a space that its relay refuses is not called connected because another one is", async () => {
+  draw(connected, refused);
+  await expect.element(byHand).toBeVisible();
+  expect(document.body.textContent).toContain("Refused: no room");
+  await expect.element(page.getByRole("switch")).not.toBeChecked();
+});
+
+it("who works offline is told that, whatever was true of the space before", async () => {
+  draw({ kind: "off" }, connected);
+  await expect.element(page.getByRole("switch")).toBeChecked();
+  expect(document.body.textContent).toContain("Working offline, by your choice");
+  expect(byHand.query()).toBeNull();
+});

@@ -1,0 +1,100 @@
+/** How this device is connected in a space: with its relay, and directly; and the switch that ends both. */
+import { parseUrl } from "../../platform/parse-url.ts";
+import type { Network } from "../../runtime/api/sync.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import { Switch } from "../../ui/field.tsx";
+import { counted } from "../../model/text/list-words.ts";
+import { useNow, useObservable } from "../../ui/observable.ts";
+import { Shape } from "../../ui/shape.tsx";
+import { untilWords } from "../../ui/time-words.ts";
+
+export function Connection() {
+  const { app, show } = useWays();
+  const space = useSpace();
+  const ofDevice = useObservable(app.network);
+  const relayOnly = useObservable(app.relayOnly);
+  const { network: ofSpace, coming, devicesDirect } = useObservable(space.sync);
+  const isOff = ofDevice.kind === "off";
+  // Other spaces may be connected where the relay refuses this one.
+  const network = isOff ? ofDevice : ofSpace;
+  const nowMs = useNow(network.kind === "waiting" ? 500 : 60_000);
+  return (
+    <section className="panel-section" aria-label="Connection">
+      <h3 className="panel-heading">Relay</h3>
+      <p className="sync-line">
+        <Shape of={shapeOf(network)} />
+        <span className="sync-words">
+          {networkWords(network, nowMs)}
+          {"relay" in network && <bdi className="sync-aside">{hostOf(network.relay)}</bdi>}
+        </span>
+        {network.kind === "waiting" && (
+          <Button size="small" onPress={() => app.connectNow()}>
+            Now
+          </Button>
+        )}
+      </p>
+      <p className="panel-quiet">
+        {devicesDirect > 0
+          ? `Directly connected with ${counted(devicesDirect, "device")}: that goes on without a relay.`
+          : relayOnly
+            ? "This device reaches others through relays only. You can change that in the settings."
+            : "No direct connection with another device now."}
+      </p>
+      {coming > 0 && (
+        <p className="panel-quiet">
+          {counted(coming, "part")} of this space’s history {coming === 1 ? "is" : "are"} still on
+          the way to this device. You can use everything that is here.
+        </p>
+      )}
+      <Switch
+        isOn={isOff}
+        onChange={(off) => attempt(app.setOffline(off), "The switch could not be saved.")}
+      >
+        Work offline
+      </Switch>
+      <Button
+        size="small"
+        isDisabled={isOff}
+        onPress={() => {
+          app.connectNow();
+          space.syncNow();
+        }}
+      >
+        Sync now
+      </Button>
+      {network.kind !== "connected" && network.kind !== "off" && (
+        <Button size="small" onPress={() => show({ kind: "by hand", space: space.tag })}>
+          Connect without a relay
+        </Button>
+      )}
+    </section>
+  );
+}
+
+/** The relay's name comes as an address or as a bare host, which parses as an address without one. */
+function hostOf(relay: string): string {
+  return parseUrl(relay)?.host || relay;
+}
+
+function shapeOf(network: Network): "equal" | "saving" | "alert" | "offline" {
+  if (network.kind === "connected") return "equal";
+  if (network.kind === "refused") return "alert";
+  return network.kind === "off" ? "offline" : "saving";
+}
+
+function networkWords(network: Network, nowMs: number): string {
+  switch (network.kind) {
+    case "off":
+      return "Working offline, by your choice";
+    case "connecting":
+      return "Connecting";
+    case "connected":
+      return "Connected";
+    case "waiting":
+      return `Not reachable, next try in ${untilWords(network.retryAtMs, nowMs)}`;
+    case "refused":
+      return `Refused: ${network.reason || `code ${network.code}`}`;
+  }
+}

@@ -1,0 +1,24 @@
+/** The devices of a space, as the sync panel lists them. */
+import { renderToStaticMarkup } from "react-dom/server";
+import { expect, it } from "vitest";
+import type { App } from "../../runtime/api/app.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { Cell } from "../../platform/observable.ts";
+import { SpaceContext, type Ways, WaysContext } from "../common/app-context.ts";
+import { Devices } from "./sync-panel.tsx";
+
+function drawn(unknownDevices: number): string {
+  const space = { members: new Cell([]), sync: new Cell({ unknownDevices }) };
+  return renderToStaticMarkup(
+    <WaysContext value={{ app: {} as App } as Ways}>
+      <SpaceContext value={space as unknown as Space}>
+        <Devices />
+      </SpaceContext>
+    </WaysContext>,
+  );
+}
+
+it("say so when there is one of which nobody knows whose it is", () => {
+  expect(drawn(0)).not.toContain("unknown");
+  expect(drawn(1)).toContain("1 unknown device: what they wrote is kept, and shown once");
+});

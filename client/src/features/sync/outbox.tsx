@@ -1,0 +1,227 @@
+/**
+ * What exists only on this device, by conversation and note, oldest first: why it is still here, when it is
+ * tried again, and taking back what nobody can have yet.
+ */
+import { type RefObject, useRef } from "react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { Standstill } from "@skein/shared/device/file-transfers.ts";
+import { standstillWords } from "../../model/files/file-words.ts";
+import { useTryNow } from "../files/use-try-now.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import type { OutboxItem, TakenBack } from "../../runtime/api/sync.ts";
+import { faultWords, storageCaution } from "../../runtime/api/trouble-words.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import { Fleeting } from "../../ui/fleeting.tsx";
+import { tell } from "../../ui/notices.tsx";
+import { useNow, useObservable } from "../../ui/observable.ts";
+import { Shape } from "../../ui/shape.tsx";
+import { useTitles } from "../common/titles.ts";
+import {
+  asideOf,
+  groupsOf,
+  labelOf,
+  type Line,
+  linesOf,
+  reasonWords,
+  waitingWords,
+} from "./outbox-words.ts";
+import { useStandingFiles } from "./use-standing-files.ts";
+import "./outbox.css";
+
+/** More than this nobody reads; the count is in the heading. */
+const shownMax = 50;
+/** As long as the notice with *Undo* stands, and a little more. */
+const undoForMs = 8_500;
+
+type Taken = Extract<TakenBack, { kind: "taken back" }>;
+
+export function Outbox() {
+  const { app } = useWays();
+  const space = useSpace();
+  const outbox = useObservable(space.outbox);
+  const { sendsFiles, filesStand, waiting } = useObservable(space.sync);
+  const storage = useObservable(app.storage);
+  const caution = storageCaution(storage);
+  const titleOf = useTitles(space);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const shown = linesOf(outbox).slice(0, shownMax);
+  // More may wait than is listed. While nothing is, that is only what arrives at once.
+  const count = outbox.length === 0 ? Number(sendsFiles) : Math.max(outbox.length, waiting);
+  const more = shown.reduce((rest, line) => rest - line.count, count);
+  return (
+    <section className="panel-section" aria-label="Only on this device">
+      <h3 ref={heading} className="panel-heading" tabIndex={-1}>
+        Only on this device ({count})
+      </h3>
+      {outbox.length === 0 ? (
+        <p className="panel-quiet">
+          {sendsFiles
+            ? "What you wrote is held by somebody else, too. Files of it are not yet."
+            : "Nothing: everything you wrote is held by somebody else, too."}
+        </p>
+      ) : (
+        <>
+          <Reason heading={heading} />
+          {caution !== undefined && <p className="panel-quiet">{caution}</p>}
+          {groupsOf(shown).map(({ document, items }) => (
+            <section key={document} className="outbox-group" aria-label={titleOf(document)}>
+              <h4 className="outbox-title">
+                <bdi>{titleOf(document)}</bdi>
+              </h4>
+              <ul className="sync-list">
+                {items.map((item) => (
+                  <Item
+                    key={item.key}
+                    item={item}
+                    space={(item.conversation && app.space(item.conversation)) ?? space}
+                    // Its button goes with it.
+                    onGoing={() => heading.current?.focus({ preventScroll: true })}
+                  />
+                ))}
+              </ul>
+            </section>
+          ))}
+          {more > 0 && <p className="panel-quiet">and {more} more</p>}
+        </>
+      )}
+      {/* Without a connection the reason above is theirs, too. */}
+      {filesStand && (filesStand !== "offline" || outbox.length === 0) && (
+        <FileReason stands={filesStand} heading={heading} />
+      )}
+    </section>
+  );
+}
+
+interface ReasonProps {
+  /** Where the focus goes when the button does. */
+  readonly heading: RefObject<HTMLElement | null>;
+}
+
+function FileReason({ stands, heading }: ReasonProps & { readonly stands: Standstill }) {
+  const tryNow = useTryNow(stands);
+  const names = useStandingFiles(stands);
+  return (
+    <p className="sync-line">
+      <span className="sync-words">
+        {waitingWords(names)} {standstillWords(stands, "out")}.
+      </span>
+      {tryNow && (
+        <Fleeting heir={heading}>
+          <Button size="small" label="Try now to send files" onPress={tryNow}>
+            Try now
+          </Button>
+        </Fleeting>
+      )}
+    </p>
+  );
+}
+
+/** Why nothing has left, and what can be done about it now. */
+function Reason({ heading }: ReasonProps) {
+  const { app } = useWays();
+  const space = useSpace();
+  const { network, mayOnlyRead } = useObservable(space.sync);
+  const nowMs = useNow(network.kind === "waiting" ? 500 : 60_000);
+  return (
+    <p className="sync-line">
+      <span className="sync-words">
+        {mayOnlyRead && network.kind !== "refused"
+          ? faultWords({ kind: "read only" })
+          : reasonWords(network, nowMs)}
+      </span>
+      {network.kind === "waiting" && (
+        <Fleeting heir={heading}>
+          <Button
+            size="small"
+            onPress={() => {
+              app.connectNow();
+              space.syncNow();
+            }}
+          >
+            Try now
+          </Button>
+        </Fleeting>
+      )}
+    </p>
+  );
+}
+
+interface ItemProps {
+  readonly item: Line;
+  readonly space: Space;
+  readonly onGoing: () => void;
+}
+
+function Item({ item, space, onGoing }: ItemProps) {
+  const nowMs = useNow(5_000);
+  const label = item.count > 1 ? `${item.count} changes of this note` : labelOf(item);
+  return (
+    <li className="sync-line">
+      <Shape of={item.kind === "unreadable" ? "alert" : "clock"} />
+      <span className="sync-words">
+        <bdi className="sync-label">{label}</bdi>
+        <span className="sync-aside">{asideOf(item, nowMs)}</span>
+      </span>
+      {item.canTakeBack && (
+        <Button
+          size="small"
+          look="quiet"
+          label={`Do not send “${label}”`}
+          onPress={() => {
+            onGoing();
+            void takeBack(space, item);
+          }}
+        >
+          Cancel
+        </Button>
+      )}
+    </li>
+  );
+}
+
+async function takeBack(space: Space, { key, document }: OutboxItem): Promise<void> {
+  try {
+    const taken = await space.takeBack(key);
+    if (taken.kind === "too late") {
+      return tell("It may have reached somebody already. You can still delete it for everybody.");
+    }
+    if (taken.text === undefined) return tell("Taken back. Nobody has seen it.");
+    const forgetting =
+      taken.files.length > 0
+        ? setTimeout(() => void forget(space, document, taken), undoForMs)
+        : undefined;
+    tell("Taken back. Nobody has seen it.", {
+      label: "Undo",
+      run: () => {
+        // It may be cancelled once more, and has its full time then.
+        clearTimeout(forgetting);
+        attempt(writeAgain(space, document, taken), "It could not be brought back.");
+      },
+    });
+  } catch {
+    tell("That could not be saved. It is still to be sent.");
+  }
+}
+
+/** A message stands at the end then: what stands in its place does nothing any more. */
+async function writeAgain(
+  space: Space,
+  document: DocumentId,
+  { text = "", edits, isReplaced, answers, files }: Taken,
+): Promise<void> {
+  if (await isReplaced?.()) return tell("The message has been edited since, and stays as it is.");
+  const lost = files.length > 0 ? await (await space.files()).say(files) : [];
+  if (lost.length > 0) throw new Error("files are not here any more");
+  const channel = await space.openChannel(document);
+  const writing =
+    edits === undefined ? channel.post(text, answers, files) : channel.edit(edits, text);
+  await writing.finally(() => channel.close());
+}
+
+/** Its files are kept while it can be undone. Where this tab does not live so long they go a day later. */
+async function forget(space: Space, document: DocumentId, { files }: Taken): Promise<void> {
+  const kept = await space.files();
+  for (const file of files) await kept.discard(document, file).catch(() => {});
+}

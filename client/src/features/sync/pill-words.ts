@@ -1,0 +1,152 @@
+/**
+ * From the facts of replication to the few words that are always on the screen. The states and their
+ * words are those of the table in docs (sync pill); which one holds is decided here and nowhere else.
+ */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { codes } from "@skein/shared/protocol/codes.ts";
+import type { Trouble } from "../../runtime/api/app.ts";
+import type { Network, SyncState } from "../../runtime/api/sync.ts";
+import { counted } from "../../model/text/list-words.ts";
+import { untilWords } from "../../ui/time-words.ts";
+import type { SteadyRules } from "../common/steady.ts";
+
+export type PillState =
+  | { readonly kind: "trouble"; readonly what: string }
+  | { readonly kind: "offline"; readonly waiting: number; readonly byChoice: boolean }
+  | { readonly kind: "retrying"; readonly retryAtMs: number | undefined; readonly waiting: number }
+  | { readonly kind: "syncing"; readonly left: number; readonly devices: number }
+  | { readonly kind: "equal"; readonly devices: number }
+  | { readonly kind: "alone" };
+
+export function pillState(
+  sync: Pick<
+    SyncState,
+    "network" | "waiting" | "missing" | "equal" | "devicesOnline" | "devicesDirect" | "coming"
+  > &
+    Partial<Pick<SyncState, "filesStand" | "mayOnlyRead">>,
+  troubles: readonly Trouble[],
+  /** What the browser says of the machine's network. */
+  online: boolean,
+): PillState {
+  const what = troubleWords(troubles, sync.network);
+  if (what !== undefined) return { kind: "trouble", what };
+  const { network, waiting } = sync;
+  if (network.kind === "off") return { kind: "offline", waiting, byChoice: true };
+  // Others are there all the same if they are reached directly. What is not kept by any of them for good, as
+  // in private windows, waits for the relay.
+  const hasToWait = waiting > 0 && sync.missing + sync.coming === 0;
+  if (network.kind !== "connected" && (sync.devicesDirect === 0 || hasToWait)) {
+    if (!online) return { kind: "offline", waiting, byChoice: false };
+    const retryAtMs = network.kind === "waiting" ? network.retryAtMs : undefined;
+    return { kind: "retrying", retryAtMs, waiting };
+  }
+  if (sync.mayOnlyRead === true) return { kind: "trouble", what: "changes cannot be sent" };
+  // It is not "syncing" while a file stands, unless that is only for want of a connection.
+  if (sync.filesStand !== undefined && sync.filesStand !== "offline") {
+    return { kind: "trouble", what: "a file cannot be sent" };
+  }
+  const [left, devices] = [waiting + sync.missing, sync.devicesOnline];
+  if (left > 0 || sync.coming > 0 || !sync.equal) return { kind: "syncing", left, devices };
+  return devices > 0 ? { kind: "equal", devices } : { kind: "alone" };
+}
+
+/** Those that concern a space: the device's own, and no other space's. */
+export const troublesOf = (space: SpaceTag, troubles: readonly Trouble[]): readonly Trouble[] =>
+  troubles.filter((trouble) => !("space" in trouble) || trouble.space === space);
+
+/** What stands in the pill. */
+export function pillWords(state: PillState, nowMs: number): string {
+  switch (state.kind) {
+    case "trouble":
+      return `Needs attention: ${state.what}`;
+    case "offline":
+      return state.waiting === 0 ? "Offline, nothing waiting" : `Offline, ${kept(state.waiting)}`;
+    case "retrying":
+      return state.retryAtMs === undefined
+        ? "Connecting"
+        : `Reconnecting, next try in ${untilWords(state.retryAtMs, nowMs)}`;
+    case "syncing":
+      return state.left === 0 ? "Syncing" : `Syncing, ${state.left.toLocaleString("en-GB")} left`;
+    case "equal":
+      return `Up to date with ${counted(state.devices, "device")}`;
+    case "alone":
+      return "Connected, nobody else online";
+  }
+}
+
+/** A second line where the first one does not tell what exists only here. */
+export function pillAside(state: PillState): string | undefined {
+  return state.kind === "retrying" && state.waiting > 0 ? kept(state.waiting) : undefined;
+}
+
+function kept(count: number): string {
+  return `${counted(count, "change")} saved on this device`;
+}
+
+/**
+ * Two seconds before another kind of state shows; trouble and one's own switch show at once. So does whether
+ * anybody else is there: the list of members beside it does not wait. A few more or less to sync wait as
+ * long: where several people type that changes with every entry.
+ */
+export const pillRules: SteadyRules<PillState> = {
+  same: (a, b) => a.kind === b.kind,
+  near: differByFew,
+  urgent: (state, shown) =>
+    state.kind === "trouble" ||
+    (state.kind === "offline" && state.byChoice) ||
+    isBelied(shown, state),
+  holdMs: 2_000,
+};
+
+function differByFew(a: PillState, b: PillState): boolean {
+  const by = a.kind === "syncing" && b.kind === "syncing" ? Math.abs(a.left - b.left) : 0;
+  return by > 0 && by < 10;
+}
+
+/** It says that others are there, or that nobody is, and that is not so any more. */
+function isBelied(shown: PillState, state: PillState): boolean {
+  if (state.kind !== "syncing" && state.kind !== "equal" && state.kind !== "alone") return false;
+  const isAnybody = state.kind !== "alone" && state.devices > 0;
+  return (shown.kind === "alone" && isAnybody) || (shown.kind === "equal" && !isAnybody);
+}
+
+function troubleWords(troubles: readonly Trouble[], network: Network): string | undefined {
+  for (const trouble of troubles.toReversed()) {
+    const words = blocksOwn(trouble) ? "changes cannot be sent" : wordsByTrouble[trouble.kind];
+    if (words !== undefined) return words;
+  }
+  if (network.kind !== "refused") return undefined;
+  return wordsByCode.get(network.code) ?? "the relay refuses this device";
+}
+
+/** What this device writes in a space does not reach the others, however long it tries. */
+function blocksOwn(trouble: Trouble): boolean {
+  if (trouble.kind === "damaged") return trouble.author === undefined && !trouble.sent;
+  return trouble.kind === "fork" && trouble.author === undefined && !trouble.healed;
+}
+
+/** Undefined where people are told elsewhere and nothing is wrong with replication. */
+const wordsByTrouble: Readonly<Record<Trouble["kind"], string | undefined>> = {
+  "storage full": "storage full",
+  "storage failed": "storage failed",
+  "storage evicted": "data was erased",
+  "signed out": undefined,
+  "update needed": "update needed",
+  "update ready": undefined,
+  "left out": undefined,
+  "access ended": "access ended",
+  "token needed": "the relay wants its token",
+  fork: undefined,
+  "snapshot disputed": undefined,
+  damaged: undefined,
+  "note damaged": undefined,
+  "not opened": undefined,
+};
+
+const wordsByCode: ReadonlyMap<number, string> = new Map([
+  [codes.noCommonVersion, "update needed"],
+  [codes.unproven, "access ended"],
+  [codes.forbidden, "access ended"],
+  [codes.unknownSpace, "the relay does not know this space"],
+  [codes.quota, "the relay is full"],
+]);

@@ -1,0 +1,119 @@
+/** Whether every device that is here shows the same, when somebody asks; and a report of it to hand on. */
+import { useEffect, useRef } from "react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { ComparedDevice, Comparison } from "../../runtime/api/sync.ts";
+import { useSpace } from "../common/app-context.ts";
+import { Button } from "../../ui/button.tsx";
+import { copyText } from "../../ui/clipboard.ts";
+import { namesInWords } from "../../model/text/list-words.ts";
+import { tell } from "../../ui/notices.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { Shape, type ShapeName } from "../../ui/shape.tsx";
+import { comparisonReport, verdictWords } from "./comparison-words.ts";
+import { nameOfDevice } from "./connection-graph.ts";
+
+const shapes: Readonly<Record<ComparedDevice["verdict"], ShapeName>> = {
+  asked: "saving",
+  moving: "syncing",
+  same: "equal",
+  different: "alert",
+  silent: "offline",
+};
+
+export function StateComparison() {
+  const space = useSpace();
+  const comparison = useObservable(space.comparison);
+  const members = useObservable(space.members);
+  const titleOf = useTitles();
+  const stop = useRef<() => void>(undefined);
+  useEffect(() => () => stop.current?.(), []);
+  const isRunning = comparison?.isOver === false;
+  useEffect(() => {
+    // Whoever sees it run keeps it running: the tab that began it may be gone.
+    if (!isRunning) return;
+    stop.current?.();
+    stop.current = space.compareStates(false);
+  }, [isRunning, space]);
+  const names = new Map(
+    members.flatMap((member) =>
+      member.devices.map(({ replica }, at) => [replica, nameOfDevice(member, at)] as const),
+    ),
+  );
+  return (
+    <>
+      <p className="panel-quiet">
+        Every device that is here tells a hash of each note and channel as it shows it. Equal hashes
+        are equal contents, and say nothing of what these are.
+      </p>
+      {comparison !== undefined && (
+        <>
+          <output className="sync-line">{verdictWords(comparison)}</output>
+          <ul className="sync-list">
+            {comparison.devices.map((device) => (
+              <li key={device.replica} className="sync-line">
+                <Shape of={shapes[device.verdict]} />
+                <span className="sync-words">
+                  <bdi className="sync-label">{names.get(device.replica) ?? "Unknown device"}</bdi>
+                  <span className="sync-aside">{deviceWords(device, titleOf)}</span>
+                </span>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      <Button
+        size="small"
+        isBusy={isRunning}
+        onPress={() => {
+          stop.current?.();
+          stop.current = space.compareStates();
+        }}
+      >
+        Verify convergence
+      </Button>
+      {comparison?.isOver === true && comparison.devices.length > 0 && (
+        <Button size="small" onPress={() => void copyReport(comparison)}>
+          Copy report
+        </Button>
+      )}
+    </>
+  );
+}
+
+function deviceWords(
+  { verdict, different }: ComparedDevice,
+  titleOf: (document: DocumentId) => string,
+): string {
+  switch (verdict) {
+    case "asked":
+      return "Comparing";
+    case "same":
+      return "Shows the same";
+    case "moving":
+      return "Has other changes than this device. Try again when they have come through.";
+    case "silent":
+      return "No answer. It may be busy, or have an older version.";
+    case "different":
+      return `Differs in ${namesInWords(different.map(({ document }) => titleOf(document)))}`;
+  }
+}
+
+async function copyReport(comparison: Comparison): Promise<void> {
+  const isCopied = await copyText(comparisonReport(comparison));
+  tell(isCopied ? "The report is on the clipboard." : "The browser refused to copy.");
+}
+
+function useTitles(): (document: DocumentId) => string {
+  const space = useSpace();
+  const channels = useObservable(space.channels);
+  const notes = useObservable(space.notes);
+  return (document) => {
+    const channel = channels.find(({ id }) => id === document);
+    if (channel !== undefined) return `#${channel.name}`;
+    const commented = space.noteCommentedIn(document);
+    if (commented !== undefined) return `Comments on ${commented.title || "Untitled"}`;
+    const note = notes.find(({ id }) => id === document);
+    // The list of notes, and the members.
+    return note === undefined ? "what belongs to the space itself" : note.title || "Untitled";
+  };
+}

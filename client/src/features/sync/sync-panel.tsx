@@ -1,0 +1,174 @@
+/**
+ * Everything behind the pill: the connection, who is connected with whom, every device of the space,
+ * what exists only here and for how long, and how safe this device's storage is.
+ */
+import { useEffect, useState } from "react";
+import { X } from "lucide-react";
+import { install } from "../common/install.ts";
+import { behindWords, inSentence, pathWords, presenceWords } from "../presence/presence-words.ts";
+import { storageCaution } from "../../runtime/api/trouble-words.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { Avatar } from "../../ui/avatar.tsx";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { copyText } from "../../ui/clipboard.ts";
+import { bytesInWords, counted } from "../../model/text/list-words.ts";
+import { later, Meanwhile } from "../../ui/later.tsx";
+import { tell } from "../../ui/notices.tsx";
+import { useNow, useObservable } from "../../ui/observable.ts";
+import { Connection } from "./connection.tsx";
+import { nameOfDevice } from "./connection-graph.ts";
+import { ConnectionPicture } from "./connection-picture.tsx";
+import { Outbox } from "./outbox.tsx";
+import "./sync-panel.css";
+
+const StateComparison = later(async () => (await import("./state-comparison.tsx")).StateComparison);
+
+export function SyncPanel() {
+  const { setSide } = useWays();
+  return (
+    <>
+      <div className="panel-head">
+        <h2 className="panel-title">Sync</h2>
+        <IconButton label="Close sync" onPress={() => setSide(undefined)}>
+          <X aria-hidden />
+        </IconButton>
+      </div>
+      <div className="panel-body">
+        <Connection />
+        <ConnectionPicture />
+        <Outbox />
+        <Devices />
+        <section className="panel-section" aria-label="Convergence">
+          <h3 className="panel-heading">Does everybody see the same?</h3>
+          <Meanwhile>
+            <StateComparison />
+          </Meanwhile>
+        </section>
+        <Storage />
+        <Diagnostics />
+      </div>
+    </>
+  );
+}
+
+export function Devices() {
+  const space = useSpace();
+  const members = useObservable(space.members);
+  const sync = useObservable(space.sync);
+  const nowMs = useNow(15_000);
+  const tabs = useTabs();
+  return (
+    <section className="panel-section" aria-label="Devices">
+      <h3 className="panel-heading">Devices</h3>
+      <ul className="sync-list">
+        {members.flatMap((member) =>
+          member.devices.map((device, index) => (
+            <li key={device.replica} className="sync-line">
+              <Avatar id={member.id} name={member.name} size={24} presence={device.presence} />
+              <span className="sync-words">
+                <bdi className="sync-label">{nameOfDevice(member, index)}</bdi>
+                <span className="sync-aside">
+                  {behindWords(device)}
+                  {device.isThis && tabs > 1 && `, ${tabs} tabs`}
+                  {!device.isThis &&
+                    `, ${inSentence(presenceWords({ ...device, isMe: false }, nowMs))}`}
+                  {device.path !== undefined && `, ${pathWords([device])}`}
+                </span>
+              </span>
+            </li>
+          )),
+        )}
+      </ul>
+      {sync.unknownDevices > 0 && (
+        <p className="panel-quiet">
+          {counted(sync.unknownDevices, "unknown device")}: what they wrote is kept, and shown once
+          it is known whose they are.
+        </p>
+      )}
+    </section>
+  );
+}
+
+/** How many are open of this device: no tab is told when another one goes. */
+function useTabs(): number {
+  const { app } = useWays();
+  const nowMs = useNow(2_000);
+  const [tabs, setTabs] = useState(1);
+  useEffect(() => {
+    app.countTabs().then(setTabs, () => {});
+  }, [app, nowMs]);
+  return tabs;
+}
+
+function Storage() {
+  const { app, show } = useWays();
+  const { usedBytes, quotaBytes, persistent, isPrivate } = useObservable(app.storage);
+  const installs = useObservable(install);
+  const [refused, setRefused] = useState(false);
+  return (
+    <section className="panel-section" aria-label="Storage">
+      <h3 className="panel-heading">Storage on this device</h3>
+      <p className="panel-quiet">
+        {usedBytes === undefined
+          ? "The browser does not tell how much is used"
+          : bytesInWords(usedBytes)}
+        {usedBytes !== undefined && " used"}
+        {quotaBytes !== undefined && ` of at most ${bytesInWords(quotaBytes)}`}
+        {persistent ? ". The browser will not erase it." : "."}
+      </p>
+      {!persistent && (
+        <>
+          <p className="panel-quiet">{storageCaution({ isPrivate, persistent })}</p>
+          {refused && (
+            <p className="panel-quiet">
+              The browser did not agree. Installing the app or bookmarking it often helps.
+            </p>
+          )}
+          {!isPrivate && (
+            <Button
+              size="small"
+              onPress={() => {
+                app.askToPersist().then(
+                  (agreed) => setRefused(!agreed),
+                  () => setRefused(true),
+                );
+              }}
+            >
+              Make storage persistent
+            </Button>
+          )}
+        </>
+      )}
+      <Button size="small" onPress={() => show({ kind: "storage" })}>
+        Files on this device
+      </Button>
+      {installs !== undefined && (
+        <Button size="small" onPress={() => void installs()}>
+          Install Skein
+        </Button>
+      )}
+    </section>
+  );
+}
+
+function Diagnostics() {
+  const { app } = useWays();
+  return (
+    <section className="panel-section" aria-label="Diagnostics">
+      <h3 className="panel-heading">When something is wrong</h3>
+      <p className="panel-quiet">Versions, counts and states, without content, names or keys.</p>
+      <Button
+        size="small"
+        onPress={() => {
+          copyText(app.diagnostics()).then(
+            (copied) =>
+              tell(copied ? "Diagnostics are on the clipboard." : "The browser refused to copy."),
+            () => tell("The diagnostics could not be made."),
+          );
+        }}
+      >
+        Copy diagnostics
+      </Button>
+    </section>
+  );
+}

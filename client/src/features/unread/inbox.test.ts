@@ -1,0 +1,31 @@
+import { expect, it } from "vitest";
+import type { MemberId } from "@skein/shared/id/id.ts";
+import type { ChannelNews } from "../../runtime/api/chat.ts";
+import { mentionsInOrder, whereWords } from "./inbox.ts";
+
+/** Of channels, each with the times of its mentions in its own order. */
+const timesInOrder = (...channels: readonly number[][]) =>
+  mentionsInOrder(
+    channels.map(
+      (times) => ({ mentions: times.map((atMs) => ({ atMs })) }) as unknown as ChannelNews,
+    ),
+  ).map(({ atMs }) => atMs);
+
+it("mentions of all channels stand oldest first", () => {
+  expect(timesInOrder([2, 5], [1, 3], [4])).toEqual([1, 2, 3, 4, 5]);
+});
+
+it("within a channel none stands above an earlier one, though a clock was set back", () => {
+  expect(timesInOrder([4, 2, 6], [3, 5])).toEqual([3, 4, 2, 5, 6]);
+});
+
+it("nobody is said to have written in themselves", () => {
+  const other = (name: string) => ({ id: name as MemberId, name, called: name });
+  const ofTwo = { kind: "direct", others: [other("Ben")], gone: [] } as const;
+  expect(whereWords("Ben", ofTwo)).toBe("to you");
+  expect(whereWords("Ben, Cleo", { ...ofTwo, others: [other("Ben"), other("Cleo")] })).toBe(
+    "in your talk with Ben, Cleo",
+  );
+  expect(whereWords("Jam", { ...ofTwo, kind: "private" })).toBe("in Jam");
+  expect(whereWords("#general", undefined)).toBe("in #general");
+});

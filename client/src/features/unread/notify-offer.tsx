@@ -1,0 +1,71 @@
+/**
+ * Offers notifications to somebody who has missed a message: once, and only where the browser was never asked.
+ * Its own question comes when they say yes.
+ */
+import { useEffect } from "react";
+import { Bell, X } from "lucide-react";
+import { oncePerDevice } from "../../platform/once.ts";
+import { deviceKey, deviceValue } from "../../runtime/unread/notify-settings.ts";
+import { Cell } from "../../platform/observable.ts";
+import { useWays } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { attention } from "../../ui/attention.ts";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { tell } from "../../ui/notices.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { BarLine } from "../common/bar-line.tsx";
+
+const offering = oncePerDevice("skein.notify-offered");
+/** Once it was seen it stands in this tab until it is answered, in whichever space. */
+const offer = new Cell<"none" | "unseen" | "seen" | "over">("none");
+
+export function NotifyOffer() {
+  const { app, show } = useWays();
+  const state = useObservable(offer);
+  const isLooking = useObservable(attention);
+  // Anew when they are back: they may have answered in another tab, or in the settings.
+  useEffect(() => {
+    void app.notifyPermission(false).then(
+      (permission) => {
+        const before = offer.get();
+        if (before === "over") return;
+        if (permission !== "default" || (before !== "seen" && offering.isDone())) offer.set("over");
+        else if (isLooking) see();
+        else if (before === "none") offer.set("unseen");
+      },
+      () => offer.set("over"),
+    );
+  }, [app, isLooking]);
+  if (state === "none" || state === "over") return null;
+
+  const switchOn = async () => {
+    offer.set("over");
+    const me = app.me.get();
+    const isOn = (await app.notifyPermission(true)) === "granted" && me !== undefined;
+    if (isOn) await app.setSetting(deviceKey(me.device), deviceValue("text"));
+    tell(isOn ? "Notifications are on for this device." : "Notifications stay off.", {
+      label: "Settings",
+      run: () => show({ kind: "settings" }),
+    });
+  };
+  return (
+    <BarLine>
+      <Bell size={16} aria-hidden />
+      <span className="trouble-words">
+        <b>A message came while you were not looking.</b> Skein can notify you, as long as it is
+        open in a tab.
+      </span>
+      <Button size="small" onPress={() => attempt(switchOn(), "That could not be saved.")}>
+        Notify me
+      </Button>
+      <IconButton label="No notifications" onPress={() => offer.set("over")}>
+        <X aria-hidden />
+      </IconButton>
+    </BarLine>
+  );
+}
+
+function see(): void {
+  offer.set("seen");
+  offering.setDone();
+}

@@ -1,0 +1,30 @@
+/** The way to what is unread, with how often this person is mentioned there. */
+import { Inbox } from "lucide-react";
+import { useSpace } from "../common/app-context.ts";
+import { useObservable } from "../../ui/observable.ts";
+import { pathOf, type Place } from "../../model/places/place.ts";
+
+export function UnreadLink({ place }: { readonly place: Place }) {
+  const space = useSpace();
+  const news = useObservable(space.news);
+  const mentions = news.reduce((sum, each) => sum + each.mentions.length, 0);
+  const isCurrent = place.kind === "space" && place.list === "unread";
+  return (
+    <div className="row">
+      <a
+        className="row-link"
+        href={`#${pathOf({ kind: "space", space: space.tag, list: "unread" })}`}
+        {...(isCurrent && { "aria-current": "page" as const })}
+      >
+        <Inbox aria-hidden />
+        <span className={`row-label${news.length > 0 ? " row-unread" : ""}`}>Unread</span>
+        {mentions > 0 && (
+          <span className="row-count">
+            @{mentions > 99 ? "99+" : mentions}
+            <span className="visually-hidden"> mentions of you</span>
+          </span>
+        )}
+      </a>
+    </div>
+  );
+}

@@ -1,0 +1,27 @@
+/** The page of what is unread in a space, wherever it stands. */
+import { Inbox } from "lucide-react";
+import { useSpace } from "../common/app-context.ts";
+import { useObservable } from "../../ui/observable.ts";
+import { WhileAway } from "./while-away.tsx";
+
+export function UnreadView() {
+  const news = useObservable(useSpace().news);
+  return (
+    <>
+      <header className="bar">
+        <Inbox className="bar-icon" aria-hidden />
+        <h1 className="bar-title">Unread</h1>
+      </header>
+      <div className="away-page">
+        {news.length === 0 ? (
+          <p className="panel-quiet">
+            You have seen everything. What others write while you are away is listed here, and what
+            mentions you comes first.
+          </p>
+        ) : (
+          <WhileAway />
+        )}
+      </div>
+    </>
+  );
+}

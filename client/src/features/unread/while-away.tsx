@@ -1,0 +1,144 @@
+/**
+ * What others said while this person did not look, over all channels of a space: what names them first, then
+ * channel by channel how much it is and by whom. Each line leads to the message where it begins.
+ */
+import { useEffect, type ReactNode } from "react";
+import { Hash, MessageSquare } from "lucide-react";
+import type { MemberId } from "@skein/shared/id/id.ts";
+import { threadInList } from "../common/between.ts";
+import { soughtMessage } from "../common/sought-message.ts";
+import type { ChannelNews } from "../../runtime/api/chat.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { Avatar } from "../../ui/avatar.tsx";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { counted, namesInWords } from "../../model/text/list-words.ts";
+import { useNow, useObservable } from "../../ui/observable.ts";
+import { agoWords } from "../../ui/time-words.ts";
+import { mentionsInOrder, whereWords } from "./inbox.ts";
+import "./while-away.css";
+
+/** The oldest; who has more than this to catch up with reads the channels. */
+const mentionsMax = 50;
+
+type Place = Pick<ChannelNews, "channel" | "conversation" | "note">;
+
+export function WhileAway() {
+  const space = useSpace();
+  const news = useObservable(space.news);
+  const channels = useObservable(space.channels);
+  const members = useObservable(space.members);
+  const nowMs = useNow(60_000);
+  useEffect(() => space.watchNews(), [space]);
+  const conversations = useObservable(space.conversations);
+  const conversationOf = ({ conversation }: Place) =>
+    conversations.find((row) => row.space === conversation);
+  const channelName = (place: Place) => {
+    const { channel, conversation, note } = place;
+    if (note !== undefined)
+      return `comments on ${space.noteCommentedIn(channel)?.title || "Untitled"}`;
+    return conversation === undefined
+      ? `#${channels.find(({ id }) => id === channel)?.name ?? ""}`
+      : (conversationOf(place)?.name ?? "");
+  };
+  const memberName = (member: MemberId | undefined) =>
+    members.find(({ id }) => id === member)?.name ?? "somebody";
+  const mentions = mentionsInOrder(news);
+  return (
+    <div className="away">
+      {mentions.length > 0 && (
+        <section aria-labelledby="away-mentions">
+          <h2 id="away-mentions" className="away-title">
+            Mentions of you
+          </h2>
+          <ul>
+            {mentions.slice(0, mentionsMax).map(({ message, author, atMs, excerpt, of }) => (
+              <Line
+                key={`${of.channel} ${message}`}
+                sign={<Avatar id={author} name={memberName(author)} size={24} />}
+                of={of}
+                message={message}
+              >
+                <span className="away-head">
+                  <bdi className="away-name">{memberName(author)}</bdi>{" "}
+                  <bdi>{whereWords(channelName(of), conversationOf(of))}</bdi>,{" "}
+                  {agoWords(atMs, nowMs)}
+                </span>
+                <bdi className="away-excerpt">{excerpt}</bdi>
+              </Line>
+            ))}
+          </ul>
+          {mentions.length > mentionsMax && (
+            <p className="away-more">
+              {counted(mentions.length - mentionsMax, "more")} since, in the channels below.
+            </p>
+          )}
+        </section>
+      )}
+      <section aria-labelledby="away-channels">
+        <h2 id="away-channels" className="away-title">
+          While you were away
+        </h2>
+        <ul>
+          {news.map((each) => (
+            <Line
+              key={each.channel}
+              sign={
+                each.conversation === undefined && each.note === undefined ? (
+                  <Hash aria-hidden />
+                ) : (
+                  <MessageSquare aria-hidden />
+                )
+              }
+              of={each}
+              message={each.first}
+            >
+              <bdi className="away-name">{channelName(each).replace(/^#/u, "")}</bdi>
+              <span className="away-head">
+                {amount(each)} {each.authors.length > 0 && "by "}
+                <bdi>{namesInWords(each.authors.map(({ member }) => memberName(member)))}</bdi>
+              </span>
+            </Line>
+          ))}
+        </ul>
+      </section>
+    </div>
+  );
+}
+
+function amount({ count, isMore, authors }: ChannelNews): string {
+  if (authors.length === 0) return `${counted(count, "message")}, on the way to this device`;
+  return `${isMore ? "More than " : ""}${counted(count, "message")}`;
+}
+
+interface LineProps {
+  readonly sign: ReactNode;
+  readonly of: ChannelNews;
+  /** Where it leads; undefined for the channel as it opens. */
+  readonly message: string | undefined;
+  readonly children: ReactNode;
+}
+
+function Line({ sign, of, message, children }: LineProps) {
+  const { channel, conversation, note } = of;
+  const space = useSpace();
+  const { go, setSide } = useWays();
+  return (
+    <li>
+      <BareButton
+        className="away-line"
+        onPress={() => {
+          if (note !== undefined) {
+            threadInList.set(message === undefined ? undefined : { note, name: message });
+            go({ kind: "note", space: space.tag, note });
+            return setSide({ kind: "comments", note });
+          }
+          if (message !== undefined) soughtMessage.set({ channel, message });
+          go({ kind: "channel", space: conversation ?? space.tag, channel });
+        }}
+      >
+        {sign}
+        <span className="away-words">{children}</span>
+      </BareButton>
+    </li>
+  );
+}

@@ -1,4 +1,0 @@
-/** Where no link to a note can stand: what these are in the schema of notes (notes/editor/note-kit.ts). */
-
-export const linklessBlocks: ReadonlySet<string> = new Set(["codeBlock", "detailsSummary"]);
-export const linklessMarks: readonly string[] = ["link", "code"];

@@ -1,0 +1,45 @@
+/** Keys of a device's rows under its passphrase, which costs as much to guess as that of a backup. */
+import { Reader } from "@skein/shared/bytes/reader.ts";
+import { Writer } from "@skein/shared/bytes/writer.ts";
+import { RowSeal } from "@skein/shared/device/sealed-kv.ts";
+import type { Random } from "@skein/shared/env.ts";
+import { type Cost, secretOf, usualCost } from "./sealed-file.ts";
+
+export interface KeysUnderPassphrase {
+  /** Cost and salt: memory in KiB u32, passes u8, lanes u8, salt 16. */
+  readonly head: Uint8Array;
+  /** As a row that only the passphrase opens. */
+  readonly row: unknown;
+}
+
+const saltBytes = 16;
+const place = ["meta", "lock"] as const;
+
+export async function sealKeys(
+  random: Random,
+  passphrase: string,
+  keys: readonly Uint8Array[],
+  cost: Cost = usualCost,
+): Promise<KeysUnderPassphrase> {
+  const salt = random.bytes(saltBytes);
+  const { memoryKib, passes, lanes } = cost;
+  const head = new Writer().u32(memoryKib).u8(passes).u8(lanes).raw(salt).finish();
+  const seal = new RowSeal([await secretOf(passphrase, salt, cost)], random);
+  return { head, row: seal.seal(...place, keys) };
+}
+
+/** Undefined for another passphrase. */
+export async function openKeys(
+  random: Random,
+  { head, row }: KeysUnderPassphrase,
+  passphrase: string,
+): Promise<readonly Uint8Array[] | undefined> {
+  const reader = new Reader(head);
+  const cost: Cost = { memoryKib: reader.u32(), passes: reader.u8(), lanes: reader.u8() };
+  const seal = new RowSeal([await secretOf(passphrase, reader.rest(), cost)], random);
+  try {
+    return seal.open(...place, row) as readonly Uint8Array[];
+  } catch {
+    return undefined;
+  }
+}

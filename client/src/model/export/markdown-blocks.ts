@@ -1,0 +1,261 @@
+/** Makes of markdown-it's blocks those of a note: tasks, callouts, what is folded away. Pure, from tokens to tokens. */
+import type { Token } from "markdown-it";
+import { titleTokens } from "./markdown-html.ts";
+import { type TableTag, tableTags } from "./markdown-table.ts";
+import { type CalloutKind, isCalloutKind } from "../note/callout.ts";
+
+export type NewToken = (type: string, nesting: -1 | 0 | 1) => Token;
+
+/** A token, or all from one that opens something to the one that closes it. */
+interface Piece {
+  readonly open: Token;
+  readonly inside: readonly Piece[];
+  readonly close: Token | undefined;
+}
+
+interface Cell {
+  readonly tag: TableTag & { readonly kind: "cell" };
+  readonly inside: Piece[];
+}
+
+/** @param isForeign boxes have titles and kinds of their own, as other programs write them. */
+export function noteBlocks(
+  tokens: readonly Token[],
+  newToken: NewToken,
+  isForeign: boolean,
+): Token[] {
+  const writer = new Writer(newToken, isForeign);
+  return flat(writer.blocks(piecesOf(tokens)));
+}
+
+function piecesOf(tokens: readonly Token[]): readonly Piece[] {
+  const root: Piece[] = [];
+  const open: { readonly token: Token; readonly inside: Piece[] }[] = [];
+  for (const token of tokens) {
+    const siblings = open.at(-1)?.inside ?? root;
+    if (token.nesting === 1) open.push({ token, inside: [] });
+    else if (token.nesting === 0) siblings.push({ open: token, inside: [], close: undefined });
+    else {
+      const closed = open.pop();
+      if (closed === undefined) throw new Error(`${token.type} closes nothing`);
+      const piece = { open: closed.token, inside: closed.inside, close: token };
+      (open.at(-1)?.inside ?? root).push(piece);
+    }
+  }
+  return root;
+}
+
+const flat = (pieces: readonly Piece[]): Token[] =>
+  pieces.flatMap(({ open, inside, close }) => [open, ...flat(inside), ...(close ? [close] : [])]);
+
+/** `[!tip]` on a line of its own, and the box that a task has. */
+const alert = /^\[!([a-z]+)\][^\S\n]*(?:\n|$)/iu;
+const box = /^\[([ x])\](?:\s|$)/iu;
+
+/** `[!faq]- Title`, as Obsidian has it. */
+const titledAlert = /^\[!([a-z-]{1,40})\][+-]?[^\S\n]*([^\n]*)(?:\n|$)/iu;
+const foreignKinds: ReadonlyMap<string, CalloutKind> = new Map([
+  ...["hint", "success", "check", "done", "question", "help", "faq"].map(
+    (kind) => [kind, "tip"] as const,
+  ),
+  ["attention", "warning"],
+  ...["failure", "missing", "danger", "error", "bug"].map((kind) => [kind, "caution"] as const),
+]);
+
+const begunDetails = /^<details>\s*<summary>([^\n]*)<\/summary>\s*$/u;
+
+/** Of a block whose first line this is: what stands there in Markdown. */
+const firstLine = ({ inside }: Piece): Token | undefined =>
+  inside[0]?.open.type === "paragraph_open" ? inside[0].inside[0]?.open : undefined;
+
+/** Nobody nests deeper on purpose; what does stays as words. */
+const htmlDepthMax = 30;
+
+class Writer {
+  readonly #newToken: NewToken;
+  readonly #isForeign: boolean;
+  #htmlDepth = 0;
+
+  constructor(newToken: NewToken, isForeign: boolean) {
+    this.#newToken = newToken;
+    this.#isForeign = isForeign;
+  }
+
+  blocks(pieces: readonly Piece[]): readonly Piece[] {
+    const written: Piece[] = [];
+    const ends = endsOf(pieces);
+    for (let at = 0; at < pieces.length; at++) {
+      const piece = pieces[at];
+      if (piece === undefined) break;
+      const end = ends.get(at);
+      const whole = end === undefined ? undefined : this.#html(pieces.slice(at, end + 1));
+      written.push(...(whole === undefined ? this.#block(piece) : [whole]));
+      if (whole !== undefined && end !== undefined) at = end;
+    }
+    return written;
+  }
+
+  #block(piece: Piece): readonly Piece[] {
+    const { open, inside } = piece;
+    switch (open.type) {
+      case "html_block":
+        return [this.#wrapped("paragraph", [this.#words(open.content.trim())])];
+      case "table_open":
+        return [{ ...piece, inside: this.blocks(withoutEmptyHeader(inside)) }];
+      case "th_open":
+      case "td_open":
+        return [{ ...piece, inside: [this.#wrapped("paragraph", inside)] }];
+      case "blockquote_open":
+        return [this.#quote(piece)];
+      case "bullet_list_open":
+        return this.#lists(piece);
+      default:
+        return [{ ...piece, inside: this.blocks(inside) }];
+    }
+  }
+
+  #quote(piece: Piece): Piece {
+    const line = firstLine(piece);
+    const form = this.#isForeign ? titledAlert : alert;
+    const [begin = "", named = "", title = ""] = form.exec(line?.content ?? "") ?? [];
+    const said = named.toLowerCase();
+    const foreign = this.#isForeign && said !== "" ? (foreignKinds.get(said) ?? "note") : undefined;
+    const kind = isCalloutKind(said) ? said : foreign;
+    if (line === undefined || kind === undefined) {
+      return { ...piece, inside: this.blocks(piece.inside) };
+    }
+    line.content = line.content.slice(begin.length);
+    const inside = line.content === "" ? piece.inside.slice(1) : piece.inside;
+    const head = title.trim() === "" ? [] : [this.#wrapped("paragraph", [this.#words(title)])];
+    const blocks = [...head, ...this.blocks(inside)];
+    return this.#wrapped("callout", blocks, kind);
+  }
+
+  /** Tasks and other items stand in lists of their own. */
+  #lists({ inside }: Piece): readonly Piece[] {
+    const lists: { readonly isTasks: boolean; readonly items: Piece[] }[] = [];
+    for (const item of inside) {
+      const line = firstLine(item);
+      const mark = box.exec(line?.content ?? "")?.[1];
+      const isTasks = mark !== undefined;
+      if (line !== undefined && isTasks) line.content = line.content.replace(box, "");
+      const content = this.blocks(item.inside);
+      const written = isTasks
+        ? this.#wrapped("task_item", content, mark !== " ")
+        : { ...item, inside: content };
+      const last = lists.at(-1);
+      if (last?.isTasks === isTasks) last.items.push(written);
+      else lists.push({ isTasks, items: [written] });
+    }
+    return lists.map(({ isTasks, items }) =>
+      this.#wrapped(isTasks ? "task_list" : "bullet_list", items),
+    );
+  }
+
+  /** What several pieces of HTML make with all that is between them; undefined if it is nothing that a note has. */
+  #html(pieces: readonly Piece[]): Piece | undefined {
+    if (this.#htmlDepth === htmlDepthMax) return undefined;
+    this.#htmlDepth++;
+    const summary = begunDetails.exec(htmlOf(pieces[0]))?.[1];
+    const whole =
+      summary === undefined ? this.#table(pieces) : this.#details(summary, pieces.slice(1, -1));
+    this.#htmlDepth--;
+    return whole;
+  }
+
+  /** Only what is whole is looked into: tables that stand in each other would otherwise be gone through again and again. */
+  #table(pieces: readonly Piece[]): Piece | undefined {
+    const rows: Cell[][] = [];
+    let cell: Cell | undefined;
+    /** Within tables that stand in a cell of this one. */
+    let depth = 0;
+    for (const [at, piece] of pieces.entries()) {
+      const html = htmlOf(piece);
+      const isWithin = at > 0 && html.startsWith(tableBegin);
+      if (isWithin) depth++;
+      const tags = depth === 0 ? tableTags(html) : undefined;
+      if (tags === undefined) {
+        if (cell === undefined) return undefined;
+        cell.inside.push(piece);
+      }
+      for (const tag of tags ?? []) {
+        const row = rows.at(-1);
+        if (tag.kind === "end of cell") {
+          if (cell === undefined) return undefined;
+          row?.push(cell);
+          cell = undefined;
+        } else if (cell !== undefined) return undefined;
+        else if (tag.kind === "row") rows.push([]);
+        else if (row === undefined) return undefined;
+        else cell = { tag, inside: [] };
+      }
+      if (depth > 0 && html.endsWith(tableEnd)) depth--;
+    }
+    const filled = rows.filter((row) => row.length > 0);
+    if (cell !== undefined || filled.length === 0) return undefined;
+    const written = filled.map((row) =>
+      this.#wrapped(
+        "tr",
+        row.map((each) => this.#cell(each)),
+      ),
+    );
+    return this.#wrapped("table", written);
+  }
+
+  #cell({ tag, inside }: Cell): Piece {
+    const blocks = this.blocks(inside);
+    const content = blocks.length > 0 ? blocks : [this.#wrapped("paragraph", [this.#words("")])];
+    return this.#wrapped(tag.name, content, tag.attributes);
+  }
+
+  #details(summary: string, inside: readonly Piece[]): Piece {
+    const words = this.#words("");
+    words.open.children = titleTokens(summary, this.#newToken);
+    return this.#wrapped("details", [
+      this.#wrapped("summary", [words]),
+      this.#wrapped("details_content", this.blocks(inside)),
+    ]);
+  }
+
+  #words(content: string): Piece {
+    const open = this.#newToken("inline", 0);
+    open.content = content;
+    open.children = [];
+    return { open, inside: [], close: undefined };
+  }
+
+  #wrapped(type: string, inside: readonly Piece[], meta?: unknown): Piece {
+    const open = this.#newToken(`${type}_open`, 1);
+    open.meta = meta;
+    return { open, inside, close: this.#newToken(`${type}_close`, -1) };
+  }
+}
+
+const htmlOf = (piece: Piece | undefined): string =>
+  piece?.open.type === "html_block" ? piece.open.content.trim() : "";
+
+const tableBegin = "<table>";
+const tableEnd = "</table>";
+
+/** Of what is HTML with Markdown in it: by where it begins where it ends. */
+function endsOf(pieces: readonly Piece[]): ReadonlyMap<number, number> {
+  const ends = new Map<number, number>();
+  const [details, tables]: [number[], number[]] = [[], []];
+  for (const [at, piece] of pieces.entries()) {
+    const html = htmlOf(piece);
+    if (begunDetails.test(html)) details.push(at);
+    if (html.startsWith(tableBegin)) tables.push(at);
+    const isEnd = html === "</details>" || html.endsWith(tableEnd);
+    const from = isEnd ? (html === "</details>" ? details : tables).pop() : undefined;
+    if (from !== undefined) ends.set(from, at);
+  }
+  return ends;
+}
+
+/** A table there cannot do without a header. */
+function withoutEmptyHeader(inside: readonly Piece[]): readonly Piece[] {
+  const [header, ...others] = inside;
+  const cells = header?.inside.flatMap((row) => row.inside) ?? [];
+  const isEmpty = cells.every((cell) => cell.inside.every(({ open }) => open.content === ""));
+  return isEmpty && others.length > 0 ? others : inside;
+}

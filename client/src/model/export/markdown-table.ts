@@ -1,0 +1,107 @@
+/**
+ * Tables that Markdown's own cannot be: with merged cells, or with lists and other blocks in them. They are HTML with
+ * Markdown in each cell, between empty lines, as CommonMark has it.
+ */
+import type { Attrs } from "@tiptap/pm/model";
+import type { Token } from "markdown-it";
+import { gapsOf, type Spans } from "../note/attributes.ts";
+import { pasteCellsMax } from "../note/paste-slices.ts";
+import type { NewToken } from "./markdown-blocks.ts";
+
+type CellName = "th" | "td";
+
+export interface CellAttributes {
+  readonly colspan: number;
+  readonly rowspan: number;
+  readonly align: string | null;
+}
+
+export function cellTag(name: CellName, attributes: Attrs): string {
+  const { colspan, rowspan, align } = attributes as CellAttributes;
+  const said = [
+    ...(colspan > 1 ? [` colspan="${colspan}"`] : []),
+    ...(rowspan > 1 ? [` rowspan="${rowspan}"`] : []),
+    ...(align ? [` align="${align}"`] : []),
+  ];
+  return `<${name}${said.join("")}>`;
+}
+
+export type TableTag =
+  | { readonly kind: "row" }
+  | { readonly kind: "cell"; readonly name: CellName; readonly attributes: CellAttributes }
+  | { readonly kind: "end of cell" };
+
+const attribute = '(?:(?:col|row)span="(?:100|[1-9][0-9]?)"|align="(?:left|center|right)")';
+const tag = `</?(?:table|tr|t[hd](?: ${attribute})*)>`;
+const onlyTags = new RegExp(`^(?:${tag}\\s*)+$`, "u");
+
+/** Undefined for HTML that has anything else in it. */
+export function tableTags(html: string): readonly TableTag[] | undefined {
+  if (!onlyTags.test(html)) return undefined;
+  return [...html.matchAll(/<(\/?)(tr|t[hd])([^>]*)>/gu)].flatMap(
+    ([, end, name, said = ""]): readonly TableTag[] => {
+      if (name === "tr") return end === "" ? [{ kind: "row" }] : [];
+      if (end !== "") return [{ kind: "end of cell" }];
+      const valueOf = (key: string) => said.split(` ${key}="`)[1]?.split('"')[0];
+      const attributes = {
+        colspan: Number(valueOf("colspan") ?? 1),
+        rowspan: Number(valueOf("rowspan") ?? 1),
+        align: valueOf("align") ?? null,
+      };
+      return [{ kind: "cell", name: name as CellName, attributes }];
+    },
+  );
+}
+
+/** A browser lays out all cells of a table with every key: of more than anybody works with, rows come as lines. */
+export function gridsAsLines(tokens: readonly Token[], newToken: NewToken): Token[] {
+  const kept: Token[] = [];
+  let gapsLeft = pasteCellsMax;
+  for (let at = 0; at < tokens.length; at++) {
+    const token = tokens[at] as Token;
+    const end = token.type === "table_open" ? endOfTable(tokens, at) : at;
+    const table = tokens.slice(at, end + 1);
+    const cells = table.filter(({ type }) => type === "th_open" || type === "td_open").length;
+    const gaps = gapsOf(rowsOf(table));
+    if (cells <= pasteCellsMax && gaps <= gapsLeft) {
+      gapsLeft -= gaps;
+      kept.push(token);
+      continue;
+    }
+    let row: string[] = [];
+    for (const { type, content, children } of table) {
+      const isWords = type === "inline" || type === "fence" || type === "code_block";
+      const said = content || (children ?? []).map((child) => child.content).join("");
+      if (isWords) row.push(said.trim().replaceAll("\n", " "));
+      if (type !== "tr_close" || row.length === 0) continue;
+      const words = newToken("inline", 0);
+      words.content = row.join(" | ");
+      words.children = [];
+      kept.push(newToken("paragraph_open", 1), words, newToken("paragraph_close", -1));
+      row = [];
+    }
+    at = end;
+  }
+  return kept;
+}
+
+/** Without those of tables in its cells. */
+function rowsOf(table: readonly Token[]): readonly (readonly Spans[])[] {
+  const rows: Spans[][] = [];
+  for (let at = 1; at < table.length; at++) {
+    const { type, meta } = table[at] as { readonly type: string; readonly meta: unknown };
+    if (type === "table_open") at = endOfTable(table, at);
+    else if (type === "tr_open") rows.push([]);
+    else if (type === "th_open" || type === "td_open") rows.at(-1)?.push((meta ?? {}) as Spans);
+  }
+  return rows;
+}
+
+function endOfTable(tokens: readonly Token[], start: number): number {
+  let depth = 0;
+  for (let at = start; at < tokens.length; at++) {
+    if (tokens[at]?.type === "table_open") depth++;
+    if (tokens[at]?.type === "table_close" && --depth === 0) return at;
+  }
+  return tokens.length - 1;
+}

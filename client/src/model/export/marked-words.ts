@@ -1,0 +1,29 @@
+/** `==words==`, as Obsidian and others mark them. */
+import type { ParserInline } from "markdown-it";
+import { plainMarker } from "../note/colour-marks.ts";
+import type { Environment } from "./surroundings.ts";
+
+const sign = "==";
+const form = /==(?=[^\s=])((?:[^\n=]|=(?!=))+)==/uy;
+
+type Rule = Parameters<ParserInline["ruler"]["before"]>[2];
+
+/** Only in texts that come with their surroundings: elsewhere somebody may compare two numbers. */
+export const readMarkedWords: Rule = (state, silent) => {
+  if ((state.env as Environment).surroundings === undefined) return false;
+  const { pos: begin, posMax } = state;
+  form.lastIndex = begin;
+  const words = form.exec(state.src)?.[1] ?? "";
+  const end = begin + sign.length + words.length;
+  if (words.trimEnd() !== words || words === "" || end + sign.length > posMax) return false;
+  if (!silent) {
+    state.push("marker_open", "", 1).meta = plainMarker;
+    state.pos = begin + sign.length;
+    state.posMax = end;
+    state.md.inline.tokenize(state);
+    state.posMax = posMax;
+    state.push("marker_close", "", -1);
+  }
+  state.pos = end + sign.length;
+  return true;
+};

@@ -1,0 +1,50 @@
+/** Makes a link out of the first words of a text that name a note. Pure. */
+import {
+  type Content,
+  Element,
+  lettersIn,
+  normalized,
+  type Piece,
+  type Run,
+  sliced,
+  Text,
+} from "../content/content.ts";
+import { linklessBlocks, linklessMarks } from "./linkless.ts";
+
+/** The same content where there are none. */
+export function linkWords(content: Content, said: RegExp, link: Element): Content {
+  let isDone = false;
+  const within = (pieces: Content): Content =>
+    normalized(
+      pieces.flatMap((piece): readonly Piece[] => {
+        if (isDone) return [piece];
+        if (piece instanceof Text) {
+          const place = placeIn(piece.runs, said);
+          if (place === undefined) return [piece];
+          isDone = true;
+          const { runs } = piece;
+          const after = sliced(runs, place.to, lettersIn(runs).length);
+          return [new Text(sliced(runs, 0, place.from)), link, new Text(after)];
+        }
+        if (linklessBlocks.has(piece.name)) return [piece];
+        const children = within(piece.children);
+        return [isDone ? new Element(piece.name, piece.attributes, children) : piece];
+      }),
+    );
+  const linked = within(content);
+  return isDone ? linked : content;
+}
+
+function placeIn(
+  runs: readonly Run[],
+  said: RegExp,
+): { readonly from: number; readonly to: number } | undefined {
+  for (const { index: from, 0: match } of lettersIn(runs).matchAll(said)) {
+    const to = from + match.length;
+    const isFree = sliced(runs, from, to).every(
+      ({ marks }) => !linklessMarks.some((mark) => mark in marks),
+    );
+    if (isFree) return { from, to };
+  }
+  return undefined;
+}

@@ -1,0 +1,114 @@
+/**
+ * Links, in the form in which Tiptap's own extension stores them. That one always loads a finder of
+ * addresses, with all top-level domains there are, to answer what model/text/linkify.ts does as well.
+ */
+import { Mark, mergeAttributes, PasteRule } from "@tiptap/core";
+import { Plugin } from "@tiptap/pm/state";
+import { segmentsOf } from "../text/linkify.ts";
+import { isLinkAddress, openLink } from "./links.ts";
+
+declare module "@tiptap/core" {
+  interface Commands<ReturnType> {
+    link: {
+      setLink: (attributes: { readonly href: string }) => ReturnType;
+      unsetLink: () => ReturnType;
+    };
+  }
+}
+
+const rel = "noopener noreferrer nofollow";
+
+export const Link = Mark.create({
+  name: "link",
+  priority: 1_000,
+  keepOnSplit: false,
+  exitable: true,
+  inclusive: false,
+
+  addAttributes: () => ({
+    href: { default: null },
+    target: { default: "_blank" },
+    rel: { default: rel },
+    class: { default: null },
+    title: { default: null },
+  }),
+  parseHTML: () => [
+    {
+      tag: "a[href]",
+      // How it opens is ours to say.
+      getAttrs: (element) => {
+        const href = element.getAttribute("href");
+        return isLinkAddress(href) ? { target: "_blank", rel, class: null } : false;
+      },
+    },
+  ],
+  renderHTML({ HTMLAttributes }) {
+    const { href } = HTMLAttributes as { readonly href?: string };
+    return ["a", mergeAttributes(HTMLAttributes, isLinkAddress(href) ? {} : { href: "" }), 0];
+  },
+
+  addCommands() {
+    return {
+      setLink:
+        ({ href }) =>
+        ({ commands }) =>
+          isLinkAddress(href) && commands.setMark(this.name, { href }),
+      unsetLink:
+        () =>
+        ({ commands }) =>
+          commands.unsetMark(this.name, { extendEmptyMarkRange: true }),
+    };
+  },
+
+  /** Addresses in what is pasted; those that lead somewhere already stay as they are. */
+  addPasteRules() {
+    return [
+      new PasteRule({
+        find: (text) => {
+          let next = 0;
+          return segmentsOf(text).flatMap(({ text: shown, href }) => {
+            const index = next;
+            next += shown.length;
+            return href === undefined ? [] : [{ text: shown, index, data: { href } }];
+          });
+        },
+        handler: ({ state: { doc, tr }, range: { from, to }, match }) => {
+          const { href } = match.data ?? {};
+          if (doc.rangeHasMark(from, to, this.type) || typeof href !== "string") return null;
+          tr.addMark(from, to, this.type.create({ href }));
+          return undefined;
+        },
+      }),
+    ];
+  },
+
+  addProseMirrorPlugins() {
+    return [
+      new Plugin({
+        props: {
+          // In text that can be edited the browser follows no link by itself, and a mere click puts the caret there.
+          handleClick: (view, _, event) => {
+            const link = event.target instanceof Element && event.target.closest("a[href]");
+            const isMeant = event.button === 0 && (event.ctrlKey || event.metaKey);
+            if (!isMeant || !view.editable || !link || !view.dom.contains(link)) return false;
+            openLink(link.getAttribute("href") ?? "");
+            return true;
+          },
+          /** An address over selected words becomes where they lead. */
+          handlePaste: (view, event) => {
+            const address = event.clipboardData?.getData("text/plain").trim() ?? "";
+            const { selection, tr } = view.state;
+            const [link, ...others] = segmentsOf(address);
+            const isOne = link?.href !== undefined && others.length === 0;
+            if (!isOne || selection.empty || !selection.$from.sameParent(selection.$to))
+              return false;
+            const { from, to, $from } = selection;
+            if (!$from.parent.type.allowsMarkType(this.type)) return false;
+            view.dispatch(tr.addMark(from, to, this.type.create({ href: link.href })));
+            return true;
+          },
+        },
+      }),
+    ];
+  },
+});

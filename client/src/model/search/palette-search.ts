@@ -1,0 +1,58 @@
+/** Ranks what the switcher offers against a few typed letters: whole beginnings, then words, then letters. */
+import { folded } from "../text/words.ts";
+
+export interface Findable {
+  readonly label: string;
+  /** Other words it answers to. */
+  readonly words?: string;
+}
+
+/** Best first, those that do not match left out; in the given order where they match alike or nothing is typed. */
+export function findIn<T extends Findable>(entries: readonly T[], typed: string): T[] {
+  const { close, loose } = foundApart(entries, typed);
+  return [...close, ...loose];
+}
+
+/** The same in two parts. `loose` have only the letters, in order: far less likely meant than a text with the word. */
+export function foundApart<T extends Findable>(
+  entries: readonly T[],
+  typed: string,
+): { readonly close: readonly T[]; readonly loose: readonly T[] } {
+  const query = folded(typed).trim();
+  if (query === "") return { close: entries, loose: [] };
+  const scored = entries.map((entry) => ({ entry, score: scoreOf(entry, query) }));
+  return {
+    close: scored
+      .filter(({ score }) => score > 0)
+      .toSorted((a, b) => b.score - a.score)
+      .map(({ entry }) => entry),
+    loose: scored
+      .filter(({ entry, score }) => score === 0 && hasInOrder(folded(entry.label), query))
+      .map(({ entry }) => entry),
+  };
+}
+
+function scoreOf(entry: Findable, query: string): number {
+  const label = folded(entry.label).trim();
+  // As channels and members are written elsewhere.
+  const own = Math.max(score(label, query), score(label, query.replace(/^[#@](?=\S)/u, "")));
+  return own > 0 ? own : score(folded(entry.words ?? ""), query) / 2;
+}
+
+function score(text: string, query: string): number {
+  if (text === query) return 5;
+  if (text.startsWith(query)) return 4;
+  const words = text.split(/[^\p{L}\p{M}\p{N}]+/u);
+  const isBegun = (part: string) => words.some((word) => word.startsWith(part));
+  if (query.split(/\s+/u).every(isBegun)) return 3;
+  return text.includes(query) ? 2 : 0;
+}
+
+function hasInOrder(text: string, query: string): boolean {
+  let at = -1;
+  for (const letter of query.replaceAll(" ", "")) {
+    at = text.indexOf(letter, at + 1);
+    if (at < 0) return false;
+  }
+  return true;
+}

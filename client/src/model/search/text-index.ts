@@ -1,0 +1,102 @@
+/**
+ * The index of everything that is written in a space: which texts have words that begin with those that somebody
+ * types. Runs in a worker (worker/search-worker.ts).
+ */
+import MiniSearch from "minisearch";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import {
+  MessageScan,
+  type MessageWords,
+  type SaidMessage,
+  type Stretch,
+  wordsOf,
+} from "./message-scan.ts";
+import { foundMax, isWhereSought, saysLink, saysTag, type TextQuery } from "./text-query.ts";
+import { indexedTermsOf, naming, spellingsOf, termsOf } from "../text/words.ts";
+
+export interface IndexedNote {
+  readonly id: DocumentId;
+  readonly text: string;
+  /** Where its links lead. */
+  readonly addresses?: string;
+}
+
+export class TextIndex {
+  readonly #messages = new MessageScan();
+  /** MiniSearch removes a note only by its words. */
+  readonly #notes = new Map<string, IndexedNote>();
+  readonly #index = new MiniSearch<IndexedNote>({
+    fields: ["text", "addresses"],
+    tokenize: indexedTermsOf,
+    // They come folded.
+    processTerm: (term) => term,
+    searchOptions: { tokenize: termsOf, prefix: true, combineWith: "AND" },
+  });
+
+  /** In place of what they said before. */
+  putNotes(notes: readonly IndexedNote[]): void {
+    for (const note of notes) {
+      const before = this.#notes.get(note.id);
+      if (before?.text === note.text && before.addresses === note.addresses) continue;
+      if (before !== undefined) this.#index.remove(before);
+      this.#index.add(note);
+      this.#notes.set(note.id, note);
+    }
+  }
+
+  /** What takes the time, for `putStretch` and for the disk. */
+  wordsOf(messages: readonly SaidMessage[]): MessageWords {
+    return wordsOf(messages);
+  }
+
+  putStretch(stretch: Stretch): void {
+    this.#messages.put(stretch);
+  }
+
+  dropStretch(channel: DocumentId, to: number): void {
+    this.#messages.drop(channel, to);
+  }
+
+  /** Ids of notes that are meant, then messages as the scan names them. None if there is nothing to go by. */
+  find(query: TextQuery): string[] {
+    const { words, without: _, ...filters } = query;
+    const hasWords = termsOf(words).length > 0;
+    const isFiltered = Object.values(filters).some((each) => each !== undefined && each !== false);
+    if (!hasWords && !isFiltered) return [];
+    const queries = spellingsOf(words).map((each) => ({
+      combineWith: "AND" as const,
+      queries: [each],
+    }));
+    const notes = hasWords
+      ? this.#index
+          .search({ combineWith: "OR", queries })
+          .flatMap(({ id }) => this.#notes.get(id as string) ?? [])
+      : [...this.#notes.values()];
+    const ranked = notes.filter((note) => isMeant(note, query)).slice(0, foundMax.note);
+    return [...ranked.map(({ id }) => id), ...this.#messages.find(query)];
+  }
+
+  /** Ids of notes that say a title, the best match first. */
+  notesNaming(title: string): DocumentId[] {
+    const said = naming(title);
+    const found: DocumentId[] = [];
+    for (const { id } of said === undefined ? [] : this.#index.search(title, { prefix: false })) {
+      const note = this.#notes.get(id as string);
+      if (note !== undefined && said !== undefined && note.text.search(said) >= 0)
+        found.push(note.id);
+      if (found.length === namingMax) break;
+    }
+    return found;
+  }
+}
+
+/** By the query's filters, whatever its words. Authors, times and files are what messages have. */
+function isMeant({ id, text, addresses = "" }: IndexedNote, query: TextQuery): boolean {
+  if (query.from !== undefined || query.beforeMs !== undefined || query.hasFile) return false;
+  if (!isWhereSought(id, query)) return false;
+  const isTagged = query.tags?.every(({ tag, notes }) => notes.includes(id) || saysTag(text, tag));
+  return isTagged !== false && (!query.hasLink || addresses !== "" || saysLink(text));
+}
+
+/** Whoever asks reads all of these. */
+const namingMax = 500;

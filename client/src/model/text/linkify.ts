@@ -1,0 +1,139 @@
+/**
+ * Finds web addresses in plain text. The text itself is never changed and never becomes HTML: the view
+ * draws each segment as a text node, links inside an anchor whose address passed `safeAddress`.
+ */
+import { parseUrl } from "../../platform/parse-url.ts";
+import { isWordBefore, unspaced } from "./word-edges.ts";
+
+export interface Segment {
+  readonly text: string;
+  /** Where it leads; undefined for plain text. */
+  readonly href: string | undefined;
+}
+
+const beginning = /https?:\/\/|mailto:|www\./giu;
+const candidate = /(?:https?:\/\/|mailto:|www\.)[^\s<>"“”«»]+/iuy;
+/** More than any host has. Only the host can make an address none. */
+const headMax = 400;
+const protocols: ReadonlySet<string> = new Set(["http:", "https:", "mailto:"]);
+const brackets: Readonly<Record<string, string>> = { ")": "(", "]": "[", "}": "{" };
+
+/** The address if it is a web or mail address and nothing else; undefined for scripts, data and the like. */
+export function safeAddress(address: string): string | undefined {
+  const url = parseUrl(/^www\./iu.test(address) ? `https://${address}` : address);
+  if (url === null || !protocols.has(url.protocol)) return undefined;
+  return url.protocol !== "mailto:" && url.hostname === "" ? undefined : url.href;
+}
+
+/** Covers the whole text, in order. */
+export function segmentsOf(text: string): Segment[] {
+  const segments: Segment[] = [];
+  let done = 0;
+  for (const { index } of text.matchAll(beginning)) {
+    const link = index < done ? undefined : linkAt(text, index);
+    if (link === undefined) continue;
+    if (index > done) segments.push(plain(text.slice(done, index)));
+    segments.push(link);
+    done = index + link.text.length;
+  }
+  if (done < text.length) segments.push(plain(text.slice(done)));
+  return segments;
+}
+
+/**
+ * The address that begins at `at`, if one does.
+ * @param isUnderscored an underscore behind it closes an emphasis; otherwise it is the last of a key.
+ */
+export function linkAt(
+  text: string,
+  at: number,
+  isUnderscored = false,
+): { readonly text: string; readonly href: string } | undefined {
+  // A word that merely contains the letters, like "awww.".
+  if (isWordBefore(text, at)) return undefined;
+  // In Japanese that is laughter.
+  if (/^\p{L}www\.\P{ASCII}/iu.test(text.slice(Math.max(0, at - 1), at + 5))) return undefined;
+  if (!hasHost(text.slice(at, at + headMax))) return undefined;
+  candidate.lastIndex = at;
+  const match = candidate.exec(text);
+  if (match === null) return undefined;
+  const address = withoutTail(withoutSentence(match[0]), isUnderscored);
+  const href = safeAddress(address);
+  if (href === undefined || /^(?:www\.|mailto:|https?:\/\/)$/iu.test(address)) return undefined;
+  return { text: address, href };
+}
+
+/** Asked first: a text can have thousands of beginnings that are none, and each would be read to its end. */
+function hasHost(head: string): boolean {
+  candidate.lastIndex = 0;
+  const [begun = ""] = candidate.exec(head) ?? [];
+  const isEndless =
+    begun.length === headMax && !/^(?:https?:\/\/|www\.)[^/?#]+[/?#]|^mailto:/iu.test(begun);
+  return !isEndless && safeAddress(withoutTail(withoutSentence(begun), true)) !== undefined;
+}
+
+/**
+ * What a link says. Where that looks like an address, and is not its own, its host stands beside it: a finger cannot
+ * hover. Nothing in it turns letters around.
+ */
+export function linkWords(text: string, href: string): string {
+  const words = text.replaceAll(/\p{Bidi_Control}/gu, "");
+  const seen = words.normalize("NFKC").replaceAll(unseen, "").trim();
+  if (!/[\p{L}\p{N}]\.\p{L}{2}|:\/\//u.test(seen) || isOwnAddress(seen, new URL(href)))
+    return words;
+  return withHost(words, href);
+}
+
+const unseen = /[\p{Cf}\p{Default_Ignorable_Code_Point}]/gu;
+
+function isOwnAddress(seen: string, { href, hostname, pathname }: URL): boolean {
+  if (hostname === "") return seen === pathname || seen === href;
+  // Letters of other scripts can look like those of any host.
+  if (hostname.includes("xn--") && !seen.includes(hostname)) return false;
+  const claimed = parseUrl(/^(?:https?|mailto):/iu.test(seen) ? seen : `https://${seen}`);
+  return claimed?.hostname === hostname && claimed.username === "";
+}
+
+/** Once, also where it is asked for twice. */
+export function withHost(words: string, href: string): string {
+  const { hostname, pathname } = new URL(href);
+  const host = ` (${hostname || pathname || "mail"})`;
+  return words.endsWith(host) ? words : words + host;
+}
+
+function plain(text: string): Segment {
+  return { text, href: undefined };
+}
+
+const unspacedPart = new RegExp(`[${unspaced}]|([，。、；！？（）「」])`, "u");
+
+/** Up to its last, Latin ending, where what follows is in no such host: "'s", a dash, an emoji, a Korean particle. */
+const hostBeforeSentence =
+  /^(?:https?:\/\/|www\.)[^/?#]{0,253}?(?<!www)\.[a-z]{2,63}(?::\d{1,5})?(?=[',\p{sc=Hangul}]|[^\p{ASCII}\p{L}\p{M}\p{N}])(?![\p{sc=Hangul}·][\p{L}\p{N}·-]{0,63}\.[a-z]{2})/iu;
+
+/** Where no space ends it: at such a script's punctuation, or where its letters follow a host of Latin ones. */
+function withoutSentence(address: string): string {
+  const [host] = hostBeforeSentence.exec(address) ?? [];
+  if (host !== undefined) return host;
+  const found = unspacedPart.exec(address);
+  const before = address.slice(0, found?.index);
+  const endsHost = /^(?:https?:\/\/|www\.)[^/?#]*\w$/iu.test(before);
+  return found?.[1] !== undefined || endsHost ? before : address;
+}
+
+/** Without the punctuation of the sentence around it; a bracket stays if it was opened inside. */
+function withoutTail(address: string, isUnderscored: boolean): string {
+  /** By closing bracket: how many more of it there are than were opened. */
+  const unopened = new Map<string, number>();
+  let end = address.length;
+  for (; end > 0; end--) {
+    const last = address.charAt(end - 1);
+    if (/[.,;:!?'’…*~]/u.test(last) || (last === "_" && isUnderscored)) continue;
+    const opening = brackets[last];
+    if (opening === undefined) break;
+    const count = unopened.get(last) ?? address.split(last).length - address.split(opening).length;
+    if (count <= 0) break;
+    unopened.set(last, count - 1);
+  }
+  return address.slice(0, end);
+}

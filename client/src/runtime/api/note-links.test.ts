@@ -1,0 +1,74 @@
+import { expect, it } from "vitest";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { NoteRow } from "./notes.ts";
+import type { Space } from "./space.ts";
+import {
+  movedNotes,
+  noteAt,
+  saidNotes,
+  titlesOf,
+  withoutNoteLinks,
+  writtenNotes,
+} from "./note-links.ts";
+
+const note = (id: string, title: string, trashed = false) =>
+  ({ id: id.repeat(16), title, trashed }) as NoteRow;
+const notes = [
+  note("1", "Plans"),
+  note("2", "Beds [new]"),
+  note("3", "Plans"),
+  note("4", "Old", true),
+];
+
+it.each([
+  ["See [[Plans]]!", "See [Plans](note:1111111111111111)!"],
+  ["[[beds new]]", "[Beds new](note:2222222222222222)"],
+  ["[[Old]]", "[Old](note:4444444444444444)"],
+  ["[x](note:0000000000000000) `[[Old]]`", "[x](note:0000000000000000) `[[Old]]`"],
+  ["[[a`b]] [[Old]] `", "[[a`b]] [[Old]] `"],
+  ["`[[Plans]]` ``[[Plans]]``\n```\n[[Plans]]", "`[[Plans]]` ``[[Plans]]``\n```\n[[Plans]]"],
+  ["` [[Old]]", "` [Old](note:4444444444444444)"],
+  // Code ends with its paragraph or item, and a fence is a line of its own.
+  ["- `a\n- [[Old]] b`", "- `a\n- [Old](note:4444444444444444) b`"],
+  ["```a b\n[[Old]]", "```a b\n[Old](note:4444444444444444)"],
+  ["```\n```js\n[[Old]]\n```", "```\n```js\n[[Old]]\n```"],
+  ["[`](https://a.b) [[Old]] `", "[`](https://a.b) [Old](note:4444444444444444) `"],
+  ["> *[[Old]] `[[Old]]`*", "> *[Old](note:4444444444444444) `[[Old]]`*"],
+  ["[[Nothing]] and [[", "[[Nothing]] and [["],
+])("%j says %j", (text, said) => {
+  expect(saidNotes(text, notes)).toBe(said);
+});
+
+it("who edits sees links in code as they were written", () => {
+  const link = "[Old](note:4444444444444444)";
+  expect(writtenNotes(`- \`${link}\` \`\n- ${link} \``, notes)).toBe(
+    `- \`${link}\` \`\n- [[Old]] \``,
+  );
+});
+
+it("who edits sees titles again, as they are now", () => {
+  const text = "[Beds](note:2222222222222222) [gone](note:9999999999999999)";
+  expect(writtenNotes(text, notes)).toBe("[[Beds new]] [gone](note:9999999999999999)");
+  // It would lead to the other one.
+  const second = "[Plans](note:3333333333333333)";
+  expect(writtenNotes(second, notes)).toBe(second);
+});
+
+it("words can stand without their links, and links lead to where notes have moved", () => {
+  const text = "[A](note:1111111111111111), [B](note:2222222222222222)";
+  expect(withoutNoteLinks(text)).toBe("A, B");
+  const ids = new Map([["1".repeat(16), "3".repeat(16) as DocumentId]]);
+  expect(movedNotes(text, ids)).toBe("[A](note:3333333333333333), [B](note:2222222222222222)");
+});
+
+it("offers titles once, and none of the bin", () => {
+  expect(titlesOf(notes)).toEqual(["Plans", "Beds new"]);
+});
+
+it("an address leads to a note of its own space alone", () => {
+  const tag = "a".repeat(32);
+  const address = `https://host/?replica=b#/s/${tag}/n/${"1".repeat(16)}`;
+  expect(noteAt(address, { tag } as Space)).toBe("1".repeat(16));
+  expect(noteAt(address, { tag: "b".repeat(32) } as Space)).toBeUndefined();
+  expect(noteAt("https://host/", { tag } as Space)).toBeUndefined();
+});

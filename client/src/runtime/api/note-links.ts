@@ -1,0 +1,92 @@
+/**
+ * Notes in messages. Who writes sees `[[Title]]`; the message says `[Title](note:id)`, so that it leads to the
+ * note whatever that is called later, and shows the title that it has then.
+ */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { parseUrl } from "../../platform/parse-url.ts";
+import type { App } from "./app.ts";
+import type { NoteRow } from "./notes.ts";
+import type { Space } from "./space.ts";
+import { placeOf } from "../../model/places/place.ts";
+import { notesIn } from "../../model/chat/markdown.ts";
+
+/** Conversations have none of their own: those of the space that they belong to are meant. */
+export const spaceOfNotes = (app: App, space: Space): Space =>
+  (space.within && app.space(space.within)) ?? space;
+
+/** Without what would end the link. */
+export const plainTitle = ({ title }: NoteRow): string =>
+  title
+    .replaceAll(/[[\]\s]+/gu, " ")
+    .trim()
+    .slice(0, 200)
+    .toWellFormed();
+
+export const titlesOf = (notes: readonly NoteRow[]): string[] => [
+  ...new Set(notes.flatMap((note) => (note.trashed ? [] : plainTitle(note) || []))),
+];
+
+const written = /\[\[([^\][\n]{1,200})\]\]/gu;
+const said = /\[([^\][\n]{1,500})\]\(note:([0-9a-f]{16})\)/gu;
+
+/**
+ * Changes what `pattern` finds where a link would be read as one: code stays as it is written. The reader of
+ * messages is asked, once, with a numbered link in each place that is to change.
+ * @param pattern has the title as its first group.
+ */
+function whereLinksAre(
+  text: string,
+  pattern: RegExp,
+  change: (whole: string, title: string, id: string) => string,
+): string {
+  const changes = Array.from(text.matchAll(pattern), ([whole, title = "", id = ""]) => {
+    const changed = change(whole, title, id);
+    return changed === whole ? undefined : changed;
+  });
+  if (changes.every((changed) => changed === undefined)) return text;
+  // The numbers are none that the text has itself.
+  const own = new Set<string>(text.match(/(?<=note:)[0-9a-f]{16}/gu));
+  const ids: string[] = [];
+  for (let number = 0; ids.length < changes.length; number++) {
+    const id = number.toString(16).padStart(16, "0");
+    if (!own.has(id)) ids.push(id);
+  }
+  const replaced = (by: (at: number, title: string) => string | undefined): string => {
+    let at = 0;
+    return text.replaceAll(pattern, (whole, title: string) => by(at++, title) ?? whole);
+  };
+  const numbered = replaced((at, title) => changes[at] && `[${title}](note:${ids[at]})`);
+  const read = new Set<string | undefined>(notesIn(numbered));
+  return replaced((at) => (read.has(ids[at]) ? changes[at] : undefined));
+}
+
+/** What is no title stays as it is written. */
+export const saidNotes = (text: string, notes: readonly NoteRow[]): string =>
+  whereLinksAre(text, written, (whole, title) => {
+    const isMeant = (note: NoteRow) => plainTitle(note).toLowerCase() === title.toLowerCase();
+    const note = notes.find((each) => !each.trashed && isMeant(each)) ?? notes.find(isMeant);
+    return note === undefined ? whole : `[${plainTitle(note)}](note:${note.id})`;
+  });
+
+/** For who edits the message. A title that several notes have would lead to another one: that link stays. */
+export const writtenNotes = (text: string, notes: readonly NoteRow[]): string =>
+  whereLinksAre(text, said, (whole, _title, id) => {
+    const note = notes.find((each) => each.id === id);
+    const title = note && `[[${plainTitle(note)}]]`;
+    return title !== undefined && saidNotes(title, notes).endsWith(`(note:${id})`) ? title : whole;
+  });
+
+/** With titles alone, as they were when it was written. */
+export const withoutNoteLinks = (text: string): string => text.replaceAll(said, "$1");
+
+/** In another space, where notes have other ids. What is not in `ids` stays. */
+export const movedNotes = (text: string, ids: ReadonlyMap<string, DocumentId>): string =>
+  text.replaceAll(said, (whole, _title, id: string) =>
+    whole.replace(`(note:${id})`, `(note:${ids.get(id) ?? id})`),
+  );
+
+/** Of an address that was copied from the app: the note of this space that it leads to. */
+export function noteAt(href: string, { tag }: Space): DocumentId | undefined {
+  const place = placeOf(parseUrl(href)?.hash.slice(1) ?? "");
+  return place.kind === "note" && place.space === tag ? place.note : undefined;
+}

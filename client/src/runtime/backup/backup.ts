@@ -1,0 +1,261 @@
+/**
+ * Everything that a device has of its person, in one file (docs/protocol.md section 14): keys of all spaces, and
+ * the rows of the database that are about them. What is brought back is a new device of the same person, so it
+ * matters to nobody whether the old one lives on: what belongs to one device alone, its secrets and the head of
+ * its log, is not in it.
+ */
+import { Reader } from "@skein/shared/bytes/reader.ts";
+import { Writer } from "@skein/shared/bytes/writer.ts";
+import { countAsHanded } from "@skein/shared/device/hollowing.ts";
+import { beginningWith } from "@skein/shared/device/key.ts";
+import type { Key, Kv, Reading, Writing } from "@skein/shared/device/kv.ts";
+import { deviceStores, stores } from "@skein/shared/device/stores.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { decodeKeys, encodeKeys } from "@skein/shared/space/invite-bundle.ts";
+import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
+import { isLetGo } from "@skein/shared/space/parting.ts";
+import { newPerson } from "../devices/beginnings.ts";
+import type { Device } from "../core/device.ts";
+import { identityRecords, type OwnIdentity, restoreIdentity } from "../core/identity.ts";
+import { keysOf, openedBy } from "../devices/own-spaces.ts";
+import { newReplica, type SpaceRecord, spaceRecords } from "../core/space-records.ts";
+import { migrations } from "../../storage/schema.ts";
+import { isWholeOrMended, type Mender } from "../../model/backup/holes.ts";
+import {
+  CannotOpen,
+  type Cost,
+  openSealedFile,
+  SealingFile,
+} from "../../model/backup/sealed-file.ts";
+import { readValue, writeValue } from "@skein/shared/device/value-bytes.ts";
+
+/** Of this device alone, or told or made anew by it. */
+const own: readonly string[] = [
+  ...[stores.meta, stores.spaces, stores.leadership, stores.writers, stores.spares],
+  ...[stores.receipts, stores.words],
+];
+/** Named by their hash, so that they need not be read in one go with the rest. */
+const large: readonly string[] = [stores.pieces, stores.blobs];
+const spaceStores = deviceStores.filter((store) => !own.includes(store));
+
+const pieceBytes = 1_048_576;
+const rowsAtOnce = 500;
+const databaseVersion = Math.max(...migrations.map(({ version }) => version));
+
+interface SpaceHead {
+  readonly tag: SpaceTag;
+  readonly kind: SpaceKind;
+  readonly name: string;
+  readonly sinceMs: number;
+  readonly within: SpaceTag | undefined;
+  readonly keys: Uint8Array;
+}
+
+/** The first value in the file; each further one is a row: store, key, value. */
+interface Head {
+  /** Of the database: rows change their form with it. */
+  readonly database: number;
+  readonly madeAtMs: number;
+  readonly name: string;
+  readonly seed: Uint8Array<ArrayBuffer>;
+  readonly spaces: readonly SpaceHead[];
+}
+
+export interface BackupOptions {
+  readonly passphrase: string;
+  readonly cost?: Cost;
+  /** Told with each space that is written or brought back. */
+  readonly onSpace?: (name: string) => void;
+}
+
+export interface Backup {
+  readonly file: Blob;
+  /** Spaces and conversations of whose logs a part is damaged here, and so in the file: nobody gave it back in time. */
+  readonly damaged: readonly Pick<SpaceHead, "kind" | "name">[];
+}
+
+export async function makeBackup(
+  device: Device,
+  { name, seed }: OwnIdentity,
+  { passphrase, cost, onSpace = () => {} }: BackupOptions,
+  mender: Mender,
+): Promise<Backup> {
+  if (seed === undefined) throw new Error("a backup of somebody without a seed");
+  const { kv, suite, env } = device;
+  const records = await spaceRecords(kv).all();
+  // What is being left or put away may hold words that are nowhere else.
+  const kept = records.filter(({ value }) => !isLetGo(value));
+  const file = await SealingFile.begin(suite, env.random, passphrase, cost);
+  const head: Head = {
+    ...{ database: databaseVersion, madeAtMs: env.clock.now(), name, seed },
+    spaces: kept.map(({ key, value }) => {
+      const { kind, name: called, sinceMs, within } = value;
+      return { tag: key, kind, name: called, sinceMs, within, keys: encodeKeys(keysOf(value)) };
+    }),
+  };
+  await file.add(bytesOf([head]));
+  const damaged: Backup["damaged"][number][] = [];
+  for (const { key: tag, value } of kept) {
+    if (value.kind !== "personal") onSpace(value.name);
+    const isWhole = await isWholeOrMended(device.store, tag, mender);
+    if (!isWhole) damaged.push({ kind: value.kind, name: value.name });
+    const pieces = await rowsOf(kv, tag);
+    // The device that is made of it sends what waits here. But who makes one because the disk is full is to get it.
+    await countAsHanded(kv, tag).catch(() => {});
+    for (const piece of pieces) {
+      await file.add(new Uint8Array(await piece.arrayBuffer()));
+    }
+    for (const store of large) {
+      let from: Key | undefined = beginningWith(tag).from;
+      while (from !== undefined) {
+        const read: Page = await kv.read([store], (tx) => page(tx, store, tag, from as Key, 16));
+        if (read.rows.length > 0) await file.add(bytesOf(read.rows));
+        from = read.next;
+      }
+    }
+  }
+  return { file: await file.finish(), damaged };
+}
+
+/** As they are at one moment: what one row says of another holds. */
+function rowsOf(kv: Kv, tag: SpaceTag): Promise<readonly Blob[]> {
+  const scope = spaceStores.filter((store) => !large.includes(store));
+  return kv.read(scope, async (tx) => {
+    const pieces: Blob[] = [];
+    let writer = new Writer(pieceBytes);
+    const flush = () => {
+      if (writer.length > 0) pieces.push(new Blob([writer.finish()]));
+      writer = new Writer(pieceBytes);
+    };
+    for (const store of scope) {
+      const single = await tx.get(store, tag);
+      if (single !== undefined) writeValue(writer, [store, tag, single]);
+      let from: Key | undefined = beginningWith(tag).from;
+      while (from !== undefined) {
+        const read: Page = await page(tx, store, tag, from, rowsAtOnce);
+        for (const row of read.rows) {
+          writeValue(writer, row);
+          if (writer.length >= pieceBytes) flush();
+        }
+        from = read.next;
+      }
+    }
+    flush();
+    return pieces;
+  });
+}
+
+type Row = readonly [store: string, key: Key, value: unknown];
+interface Page {
+  readonly rows: readonly Row[];
+  readonly next: Key | undefined;
+}
+
+async function page(
+  tx: Reading,
+  store: string,
+  tag: SpaceTag,
+  from: Key,
+  limit: number,
+): Promise<Page> {
+  const found = await tx.range(store, { from, before: beginningWith(tag).before, limit });
+  const last = found.at(-1)?.key;
+  const isAll = found.length < limit || typeof last !== "object";
+  return {
+    rows: found.map(({ key, value }) => [store, key, value]),
+    // Nothing stands between a key and the same with the least part behind it.
+    next: isAll ? undefined : [...last, Number.NEGATIVE_INFINITY],
+  };
+}
+
+function bytesOf(values: readonly unknown[]): Uint8Array {
+  const writer = new Writer();
+  for (const value of values) writeValue(writer, value);
+  return writer.finish();
+}
+
+function* valuesIn(bytes: Uint8Array): Generator {
+  const reader = new Reader(bytes);
+  while (reader.remaining > 0) yield readValue(reader);
+}
+
+/**
+ * Brings everything back on a device that nobody uses yet. Nobody is on it before all is there: where it ends in
+ * the middle it begins anew. Rejects with `CannotOpen`.
+ */
+export async function restoreBackup(
+  device: Device,
+  file: Blob,
+  { passphrase, onSpace = () => {} }: BackupOptions,
+): Promise<void> {
+  const { kv } = device;
+  let head: Head | undefined;
+  const names = new Map<unknown, string>();
+  for await (const piece of openSealedFile(device.suite, file, passphrase)) {
+    const values = [...valuesIn(piece)];
+    if (head === undefined) {
+      head = values.shift() as Head;
+      if (head.database > databaseVersion) throw new CannotOpen("newer version");
+      for (const { tag, name, kind } of head.spaces) if (kind !== "personal") names.set(tag, name);
+      await clear(kv);
+    }
+    const rows = (values as Row[]).filter(([store]) => spaceStores.includes(store));
+    const [, key] = rows[0] ?? [];
+    const tag = typeof key === "object" ? key[0] : key;
+    const name = names.get(tag);
+    if (name !== undefined && names.delete(tag)) onSpace(name);
+    const scope = [...new Set(rows.map(([store]) => store))];
+    if (scope.length === 0) continue;
+    await writeForNobody(kv, scope, (tx) => {
+      for (const [store, rowKey, value] of rows) tx.put(store, rowKey, value);
+    });
+  }
+  if (head === undefined) throw new CannotOpen("damaged");
+  await moveIn(device, head);
+}
+
+/** What an earlier try has left. */
+const clear = (kv: Kv): Promise<void> =>
+  writeForNobody(kv, spaceStores, (tx) => {
+    for (const store of spaceStores) {
+      tx.deleteRange(store, Number.NEGATIVE_INFINITY, ["\uffff"]);
+    }
+  });
+
+/** Somebody may begin in another tab at any moment, and what they have is theirs. */
+const writeForNobody = (
+  kv: Kv,
+  scope: readonly string[],
+  change: (tx: Writing) => void,
+): Promise<void> =>
+  kv.write([stores.meta, ...scope], "strict", async (tx) => {
+    if ((await identityRecords(kv).read(tx, "identity")) !== undefined) {
+      throw new Error("somebody has given a name here meanwhile");
+    }
+    change(tx);
+  });
+
+/** The person, on a device of its own in every space. */
+async function moveIn(device: Device, { name, seed, spaces }: Head): Promise<void> {
+  const { kv, suite } = device;
+  const stored = { ...(await newPerson(device, name, seed)), isFurther: true };
+  const identity = await restoreIdentity(suite, stored);
+  const records: (readonly [SpaceTag, SpaceRecord])[] = [];
+  for (const { tag, kind, name: called, sinceMs, within, keys } of spaces) {
+    const opens = decodeKeys(keys);
+    if (typeof opens === "string") throw new CannotOpen("newer version");
+    const record: SpaceRecord = {
+      ...{ kind, name: called, sinceMs, ...openedBy(device, opens) },
+      replica: await newReplica(suite, identity, tag),
+      admission: { kind: "named" },
+      links: [],
+      ...(within !== undefined && { within }),
+    };
+    records.push([tag, record]);
+  }
+  const [people, kept] = [identityRecords(kv), spaceRecords(kv)];
+  await writeForNobody(kv, [stores.spaces], (tx) => {
+    people.put(tx, "identity", stored);
+    for (const [tag, record] of records) kept.put(tx, tag, record);
+  });
+}

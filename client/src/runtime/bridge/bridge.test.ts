@@ -1,0 +1,466 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { getSchema } from "@tiptap/core";
+import { TaskItem, TaskList } from "@tiptap/extension-list";
+import StarterKit from "@tiptap/starter-kit";
+import { ySyncPluginKey, yXmlFragmentToProseMirrorRootNode } from "@tiptap/y-tiptap";
+import * as Y from "yjs";
+import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
+import { defineNote } from "@skein/shared/note/note-schema.ts";
+import { Author, type Edit, edit, sorted, wordsIn } from "../../model/content/author.contract.ts";
+import { Bridge } from "./bridge.ts";
+import {
+  type Attributes,
+  Element,
+  keyOf,
+  normalized,
+  type Piece,
+  plainText,
+  Text,
+} from "../../model/content/content.ts";
+import { LiveContent } from "../../model/content/live-content.ts";
+import { contentOf } from "./room.ts";
+
+/** Two documents that hear of each other after a while, each in the order in which the other spoke. */
+class Line {
+  readonly #ways: readonly { readonly to: Y.Doc; readonly updates: Uint8Array[] }[];
+  /** Is told what `b` is about to take in. */
+  readonly #hears: (update: Uint8Array) => void;
+
+  constructor(a: Y.Doc, b: Y.Doc, hears: (update: Uint8Array) => void = () => {}) {
+    this.#hears = hears;
+    this.#ways = [this.#way(a, b), this.#way(b, a)];
+  }
+
+  #way(from: Y.Doc, to: Y.Doc) {
+    const updates: Uint8Array[] = [];
+    from.on("update", (update: Uint8Array, origin: unknown) => {
+      if (origin !== this) updates.push(update);
+    });
+    return { to, updates };
+  }
+
+  /** One update one way; false if none is on its way. */
+  pass(way: 0 | 1): boolean {
+    const queue = this.#ways[way];
+    const update = queue?.updates.shift();
+    if (queue === undefined || update === undefined) return false;
+    if (way === 0) this.#hears(update);
+    Y.applyUpdate(queue.to, update, this);
+    return true;
+  }
+}
+
+/** An editor of somebody, with whatever schema. */
+class Editor {
+  readonly author: Author;
+  readonly live: LiveContent;
+
+  constructor(name: "a" | "f", fragment: Y.XmlFragment) {
+    this.author = new Author(name);
+    this.live = new LiveContent(fragment);
+  }
+
+  edit(edits: readonly Edit[]): void {
+    for (const each of edits) {
+      this.live.put(this.author.edited(this.live.content, [each]), "typed");
+    }
+  }
+}
+
+/** Ana writes in a note, Fred in the room to which her device carries it. */
+class World {
+  readonly editors: readonly Editor[];
+  readonly bridge: Bridge;
+  readonly #line: Line;
+
+  constructor() {
+    const [note, room, freds] = [newDocument(), newDocument(), new Y.Doc()];
+    defineNote(note);
+    const fragment = note.getXmlFragment("content");
+    this.bridge = new Bridge(fragment, room);
+    this.#line = new Line(freds, room, (update) => this.bridge.hear(update));
+    this.editors = [new Editor("a", fragment), new Editor("f", contentOf(freds))];
+  }
+
+  step({ who, edits }: Step): void {
+    if (who < 2) this.editors[who]?.edit(edits);
+    else if (who < 4) this.join();
+    else this.#line.pass(who === 4 ? 0 : 1);
+  }
+
+  /** Ana answers that what is gone is meant to be gone. */
+  join(): void {
+    if (this.bridge.join() !== "joined") this.bridge.settle("take out");
+  }
+
+  /** Everything arrives, and is joined, until nothing changes any more. */
+  settle(): void {
+    for (let round = 0; round < 10; round++) {
+      this.join();
+      if (!this.#line.pass(0) && !this.#line.pass(1)) return;
+      while (this.#line.pass(0) || this.#line.pass(1));
+    }
+    throw new Error("it never comes to rest");
+  }
+
+  get texts(): readonly string[] {
+    return this.editors.map(({ live }) => keyOf(live.content));
+  }
+}
+
+interface Step {
+  readonly who: number;
+  readonly edits: readonly Edit[];
+}
+
+const stepsWithout = (...excluded: readonly Edit["what"][]) =>
+  fc.array(
+    fc.record<Step>({
+      who: fc.nat(5),
+      edits: fc.array(
+        edit.filter(({ what }) => !excluded.includes(what)),
+        { minLength: 1, maxLength: 3 },
+      ),
+    }),
+    { maxLength: 60 },
+  );
+
+/** Plays a history to its end: what is there then, and what nobody has taken away of all that was written. */
+function outcomeOf(history: readonly Step[]) {
+  const world = new World();
+  for (const step of history) world.step(step);
+  world.settle();
+  expect(new Set(world.texts).size).toBe(1);
+  const [ana, fred] = world.editors.map(({ author }) => author);
+  const leftOf = (author: Author | undefined) =>
+    [...(author?.written ?? [])].filter((word) => !ana?.taken.has(word) && !fred?.taken.has(word));
+  return {
+    found: wordsIn(world.editors[0]?.live.content ?? []),
+    anas: leftOf(ana),
+    freds: leftOf(fred),
+  };
+}
+
+describe("a note and a room that people write in at once", () => {
+  const runs = { numRuns: 200 };
+
+  it("end alike, with every word once", () => {
+    fc.assert(
+      fc.property(stepsWithout("turn", "drop", "join"), (history) => {
+        const { found, anas, freds } = outcomeOf(history);
+        const left = [...anas, ...freds];
+        expect(sorted(found.filter((word) => left.includes(word)))).toEqual(sorted(left));
+      }),
+      runs,
+    );
+  });
+
+  // As in any Yjs document, what Fred writes in a line goes with it, if it goes before he is heard.
+  it("end alike when lines go, with every word of the note once", () => {
+    fc.assert(
+      fc.property(stepsWithout("turn"), (history) => {
+        const { found, anas } = outcomeOf(history);
+        expect(sorted(found.filter((word) => anas.includes(word)))).toEqual(sorted(anas));
+      }),
+      runs,
+    );
+  });
+
+  // As in any Yjs document, a line that two make another kind of line at once is there twice.
+  it("end alike when paragraphs become headings, with every word of the note", () => {
+    fc.assert(
+      fc.property(stepsWithout(), (history) => {
+        const { found, anas } = outcomeOf(history);
+        expect(found).toEqual(expect.arrayContaining(anas));
+      }),
+      runs,
+    );
+  });
+});
+
+const text = (words: string, marks: Attributes = {}) => new Text([{ text: words, marks }]);
+const p = (...children: (Piece | string)[]) => block("paragraph", {}, ...children);
+const block = (name: string, attributes: Attributes, ...children: (Piece | string)[]) =>
+  new Element(
+    name,
+    attributes,
+    children.map((child) => (typeof child === "string" ? text(child) : child)),
+  );
+
+/** As a document has it: runs that stand side by side are one text. */
+const joined = (piece: Element): Element =>
+  new Element(piece.name, piece.attributes, normalized(piece.children));
+
+/** A note and its room, without a network: both sides are written as content. */
+function pair(...content: Piece[]) {
+  const [note, room] = [newDocument(), newDocument()];
+  defineNote(note);
+  const [here, there] = [note.getXmlFragment("content"), contentOf(room)];
+  const [inNote, inRoom] = [new LiveContent(here), new LiveContent(there)];
+  const bridge = new Bridge(here, room);
+  inNote.put(content, "typed");
+  bridge.join();
+  return { note, room, inNote, inRoom, bridge };
+}
+
+describe("what a note cannot hold", () => {
+  it("stays in the room, whatever happens around it, and never enters the note", () => {
+    const { inNote, inRoom, bridge } = pair(p("one"), p("two"));
+    const table = block("table", { width: 3 }, block("row", {}, p("a cell")));
+    const [image, mention] = [block("image", { src: "x" }), block("mention", { id: "ben" })];
+    const marked = p("two ", mention, text("bright", { glow: { strength: 2 }, bold: {} }));
+    inRoom.put([p("one"), table, image, marked, text("loose"), block("bulletList", {})], "typed");
+    bridge.join();
+    expect(inNote.content).toEqual([
+      p("one"),
+      p(new Text([...text("two ").runs, ...text("bright", { bold: {} }).runs])),
+    ]);
+    inNote.put([p("one, changed"), ...inNote.content.slice(1)], "typed");
+    bridge.join();
+    expect(inRoom.content).toEqual([
+      p("one, changed"),
+      ...[table, image, marked, text("loose"), block("bulletList", {})],
+    ]);
+  });
+
+  it("takes nothing out of the note that still stands in it", () => {
+    const list = (...items: Element[]) =>
+      block("bulletList", {}, ...items.map((item) => block("listItem", {}, item)));
+    const { inNote, inRoom, bridge } = pair(p("one"), p("two"), list(p("milk"), p("bread")));
+    const hint = block("hint", { icon: "!" }, p("two"));
+    const heading = block("heading", { level: 2 }, "milk");
+    inRoom.put([block("title", {}, "one"), hint, list(heading, p("bread"))], "typed");
+    for (const _ of ["once", "again"]) {
+      bridge.join();
+      expect(inNote.content).toEqual([p("one"), p("two"), list(p("milk"), p("bread"))]);
+    }
+    expect(inRoom.content).toEqual([block("title", {}, "one"), hint, list(heading, p("bread"))]);
+    inNote.put([p("one more"), p("two"), list(p("oat milk"), p("bread"))], "typed");
+    bridge.join();
+    expect(inNote.content).toEqual([p("one more"), p("two"), list(p("oat milk"), p("bread"))]);
+    expect(inRoom.content[0]).toEqual(block("title", {}, "one more"));
+  });
+
+  it("is also what decides how the page looks", () => {
+    const { inNote, inRoom, bridge } = pair(p("one"));
+    const link = (attributes: Attributes) => p(text("here", { link: attributes }));
+    const href = "https://a.example";
+    inRoom.put([link({ href, class: "overlay", target: "_self" })], "typed");
+    bridge.join();
+    expect(inNote.content).toEqual([link({ href })]);
+  });
+
+  it("goes from neither if it stood in the note before", () => {
+    const newer = block("whiteboard", { form: 2 });
+    const { inNote, inRoom, bridge } = pair(p("one"), newer, block("bulletList", {}));
+    inRoom.put([p("one, changed"), ...inRoom.content.slice(1)], "typed");
+    bridge.join();
+    expect(inNote.content).toEqual([p("one, changed"), newer, block("bulletList", {})]);
+  });
+});
+
+it("tables stand in both as Tiptap's own extension has them, and cells are merged one by one", () => {
+  const cell = (words: string) => block("tableCell", { colspan: 1, rowspan: 1 }, p(words));
+  const table = (...rows: Element[][]) =>
+    block("table", {}, ...rows.map((cells) => block("tableRow", {}, ...cells)));
+  const { inNote, inRoom, bridge } = pair(table([cell("peas"), cell("3")]), p("end"));
+  inNote.put([table([cell("peas"), cell("4")]), p("end")], "typed");
+  inRoom.put(
+    [table([cell("sweet peas"), cell("3")], [cell("leeks"), cell("1")]), p("end")],
+    "typed",
+  );
+  bridge.join();
+  const both = table([cell("sweet peas"), cell("4")], [cell("leeks"), cell("1")]);
+  expect(inNote.content).toEqual([both, p("end")]);
+  expect(inRoom.content).toEqual(inNote.content);
+});
+
+it("what merging makes of two changes is nothing that an editor throws away", () => {
+  const { room, inNote, inRoom, bridge } = pair(p("let x"), p("end"));
+  inNote.put([block("codeBlock", {}, "let x"), p("end")], "typed");
+  inRoom.put([joined(p("let ", text("x", { bold: {} }))), p("end")], "typed");
+  bridge.join();
+  yXmlFragmentToProseMirrorRootNode(contentOf(room), getSchema([StarterKit]));
+  bridge.join();
+  expect(plainText(inNote.content)).toBe("let x\nend");
+  expect(inRoom.content).toEqual(inNote.content);
+});
+
+it("what merging leaves of a list's item is made whole, with its text", () => {
+  const item = (...children: Element[]) => block("listItem", {}, ...children);
+  const list = (...items: Element[]) => block("bulletList", {}, ...items);
+  const inner = list(item(p("bread")), item(p("eggs")));
+  const { room, inNote, inRoom, bridge } = pair(list(item(p("buy"), p("bread"), p("eggs"))));
+  inNote.put([list(item(p("bread"), p("eggs")))], "typed");
+  inRoom.put([list(item(p("buy"), inner))], "typed");
+  bridge.join();
+  yXmlFragmentToProseMirrorRootNode(contentOf(room), getSchema([StarterKit]));
+  bridge.join();
+  expect(inNote.content).toEqual([list(item(p(), inner))]);
+  expect(inRoom.content).toEqual(inNote.content);
+});
+
+describe("what is gone from the room at once", () => {
+  const tasks = block("taskList", {}, block("taskItem", { checked: false }, p("feed the cat")));
+
+  it.each(["table", "details", "callout"])("is asked about where an editor lacks %s", (name) => {
+    const { inRoom, bridge } = pair(p("today"), block(name, {}, p("in it")), p("end"));
+    inRoom.put([p("today"), p("end")], "typed");
+    expect(bridge.join()).toBe("great loss");
+  });
+
+  it("waits for a person, and is put back with what was written meanwhile", () => {
+    const { inNote, inRoom, bridge } = pair(p("today"), tasks, p("end"));
+    // As an editor does that does not know tasks.
+    inRoom.put([p("today"), p("end"), p("from Fred")], "typed");
+    expect(bridge.join()).toBe("great loss");
+    inNote.put([p("today, Monday"), tasks, p("end")], "typed");
+    expect(bridge.join()).toBe("great loss");
+    expect(inNote.content).toContainEqual(tasks);
+    bridge.settle("put back");
+    const both = [p("today, Monday"), tasks, p("end"), p("from Fred")];
+    expect(inNote.content).toEqual(both);
+    expect(inRoom.content).toEqual(both);
+    expect(bridge.join()).toBe("joined");
+  });
+
+  it.each([
+    ["tasks", getSchema([StarterKit])],
+    ["links", getSchema([StarterKit.configure({ link: false }), TaskList, TaskItem])],
+  ])("may be all that an editor deletes by opening it, which knows no %s", (_, schema) => {
+    const linked = (words: string) =>
+      p(`${words} `, text("here", { link: { href: "https://a.a" } }));
+    const content = [linked("one"), tasks, linked("two"), block("heading", { level: 1 }, "end")];
+    const { room, inNote, inRoom, bridge } = pair(...content.map(joined));
+    yXmlFragmentToProseMirrorRootNode(contentOf(room), schema);
+    expect(keyOf(inRoom.content)).not.toBe(keyOf(inNote.content));
+    expect(bridge.join()).toBe("great loss");
+    bridge.settle("put back");
+    expect(inNote.content).toEqual(content.map(joined));
+    expect(inRoom.content).toEqual(inNote.content);
+  });
+
+  it("may be a line that an editor deletes for a colour in it", () => {
+    const line = p("not ", text("today", { highlight: { color: "yellow" } }), text("!"));
+    const content = [p("one"), joined(line), p("end")];
+    const { room, inNote, inRoom, bridge } = pair(...content);
+    inRoom.put([p("one"), p("not today!"), p("end")], "typed");
+    expect(bridge.join()).toBe("joined");
+    inNote.put(content, "typed");
+    expect(bridge.join()).toBe("joined");
+    yXmlFragmentToProseMirrorRootNode(contentOf(room), getSchema([StarterKit]));
+    expect(bridge.join()).toBe("great loss");
+    bridge.settle("put back");
+    expect(inRoom.content).toEqual(content);
+  });
+
+  it("goes from the note, too, if that is meant", () => {
+    const { inNote, inRoom, bridge } = pair(p("a long text ".repeat(20)), tasks);
+    inRoom.put([], "typed");
+    expect(bridge.join()).toBe("great loss");
+    bridge.settle("take out");
+    expect(inNote.content).toEqual([]);
+    expect(bridge.join()).toBe("joined");
+  });
+
+  it("is still asked about by whoever carries on", () => {
+    const { note, room, inRoom, inNote, bridge } = pair(p("today"), tasks);
+    inRoom.put([p("today")], "typed");
+    bridge.join();
+    bridge.close();
+    const next = new Bridge(note.getXmlFragment("content"), room);
+    inRoom.put([p("today"), tasks, p("another")], "typed");
+    expect(next.join()).toBe("great loss");
+    expect(inNote.content).toEqual([p("today"), tasks]);
+  });
+});
+
+it("what the bridge writes is in nobody's history of undoing", () => {
+  const { note, inNote, inRoom, bridge } = pair(p("one"));
+  const undo = new Y.UndoManager(note.getXmlFragment("content"), {
+    trackedOrigins: new Set([ySyncPluginKey, "typed"]),
+    captureTimeout: 0,
+  });
+  inNote.put([p("one"), p("two")], "typed");
+  inRoom.put([p("one"), p("from Fred")], "typed");
+  bridge.join();
+  undo.undo();
+  expect(inNote.content).toEqual([p("one"), p("from Fred")]);
+  expect(undo.canUndo()).toBe(false);
+});
+
+it("what would be a burden to everybody stays in the room", () => {
+  const { inNote, inRoom, bridge } = pair(p("one"));
+  inRoom.put([p("one"), p("x".repeat(5_000_000))], "typed");
+  expect(bridge.join()).toBe("too large");
+  expect(inNote.content).toEqual([p("one")]);
+});
+
+it("what is changed in several places of a line leaves alone what others write between them", () => {
+  const { room, inNote, inRoom, bridge } = pair(p("the cat sat"));
+  const [freds, mark] = [new Y.Doc(), Y.encodeStateVector(room)];
+  Y.applyUpdate(freds, Y.encodeStateAsUpdate(room));
+  new LiveContent(contentOf(freds)).put([p("the old cat sat")], "typed");
+  inNote.put([p("now the cat sat down")], "typed");
+  bridge.join();
+  Y.applyUpdate(room, Y.encodeStateAsUpdate(freds, mark));
+  expect(inRoom.content).toEqual([p("now the old cat sat down")]);
+});
+
+it("what somebody deleted unread comes back from several places of a line", () => {
+  const { room, inNote, bridge } = pair(p("the cat sat"));
+  const [freds, mark] = [new Y.Doc(), Y.encodeStateVector(room)];
+  Y.applyUpdate(freds, Y.encodeStateAsUpdate(room));
+  contentOf(freds).delete(0, 1);
+  inNote.put([p(""), p("now the cat sat down")], "typed");
+  bridge.join();
+  const update = Y.encodeStateAsUpdate(freds, mark);
+  bridge.hear(update);
+  Y.applyUpdate(room, update);
+  bridge.join();
+  expect(plainText(inNote.content)).toMatch(/now .* down/u);
+});
+
+it("much that somebody deleted unread comes back as fast as little", () => {
+  const items = (name: string, count: number) =>
+    Array.from({ length: count }, (_, at) =>
+      block(
+        "listItem",
+        {},
+        p(Array.from({ length: 20 }, (_word, k) => `${name}${at}x${k}`).join(" ")),
+      ),
+    );
+  const { room, inNote, bridge } = pair(p("one"), block("bulletList", {}, ...items("known", 3)));
+  const [freds, mark] = [new Y.Doc(), Y.encodeStateVector(room)];
+  Y.applyUpdate(freds, Y.encodeStateAsUpdate(room));
+  contentOf(freds).delete(1, 1);
+  const unread = items("new", 4_000);
+  inNote.put([p("one"), block("bulletList", {}, ...items("known", 3), ...unread)], "typed");
+  bridge.join();
+  const update = Y.encodeStateAsUpdate(freds, mark);
+  bridge.hear(update);
+  Y.applyUpdate(room, update);
+  bridge.join();
+  expect(plainText(inNote.content)).toContain(plainText(unread));
+});
+
+it("a very long line that both write in is merged like others", () => {
+  const long = Array.from({ length: 20_000 }, (_, at) => `w${at}`).join(" ");
+  const { inNote, inRoom, bridge } = pair(p(long));
+  inNote.put([p(`from Ana ${long}`)], "typed");
+  inRoom.put([p(`${long} from Fred`)], "typed");
+  bridge.join();
+  expect(plainText(inNote.content)).toBe(`from Ana ${long} from Fred`);
+});
+
+it("a paste of a megabyte reaches the other side", () => {
+  const { inNote, inRoom, bridge } = pair(p("one"));
+  const pasted = Array.from({ length: 1_000 }, (_, at) => p(`${at} ${"words ".repeat(160)}`));
+  inNote.put([p("one"), ...pasted], "typed");
+  bridge.join();
+  expect(inRoom.content).toHaveLength(1_001);
+  inRoom.put([p("one, changed"), ...inRoom.content.slice(1)], "typed");
+  bridge.join();
+  expect(keyOf(inNote.content)).toBe(keyOf(inRoom.content));
+});

@@ -1,0 +1,51 @@
+/** Takes a published copy off the relay again, as far as the y-websocket protocol goes. */
+import type * as Y from "yjs";
+import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
+import type { RoomAddress } from "../api/notes.ts";
+import { bridgesOf, carrierKey, commonOf, connectRoom, contentOf, nobody } from "./room.ts";
+
+const answerWithinMs = 10_000;
+
+/**
+ * Empties a room, and leaves word there that no bridge fills it again. True once the relay says that it is
+ * empty; false if it cannot be reached, or refuses.
+ */
+export async function emptyRoom(
+  address: RoomAddress,
+  newSocket: (address: string) => WebSocket,
+): Promise<boolean> {
+  const fragments = (room: Y.Doc) => [contentOf(room), commonOf(room)];
+  const isReached = await visit(address, newSocket, (room) => {
+    room.transact(() => {
+      bridgesOf(room).set(carrierKey, nobody);
+      for (const fragment of fragments(room)) fragment.delete(0, fragment.length);
+    });
+    return true;
+  });
+  // By a connection of its own, which knows only what has arrived.
+  return (
+    isReached &&
+    (await visit(address, newSocket, (room) => fragments(room).every(({ length }) => length === 0)))
+  );
+}
+
+async function visit(
+  address: RoomAddress,
+  newSocket: (address: string) => WebSocket,
+  task: (room: Y.Doc) => boolean,
+): Promise<boolean> {
+  const room = newDocument();
+  const provider = connectRoom(address, room, newSocket);
+  const isSynced = new Promise<boolean>((done) => {
+    provider.on("sync", done);
+    provider.on("closed", () => done(false));
+    setTimeout(() => done(false), answerWithinMs);
+  });
+  provider.connect();
+  try {
+    return (await isSynced) && task(room);
+  } finally {
+    provider.destroy();
+    room.destroy();
+  }
+}

@@ -1,0 +1,21 @@
+import { expect, it } from "vitest";
+import type { Draft } from "../api/chat.ts";
+import { Cell } from "../../platform/observable.ts";
+import { CommentDrafts, draftName } from "./comment-drafts.ts";
+
+it("what another tab has begun or sent in one field stays so when somebody writes in another", () => {
+  const draft = new Cell<Draft>({ text: "" });
+  const channel = {
+    draft,
+    changeDraft: (change: Partial<Draft>) => draft.set({ ...draft.get(), ...change }),
+  };
+  const [here, there] = [new CommentDrafts(channel), new CommentDrafts(channel)];
+  const answer = draftName.answer("1");
+  const kept = () => [draftName.note, answer].map((name) => new CommentDrafts(channel).of(name));
+  there.keep(draftName.note, "Plums");
+  here.keep(answer, "Pe");
+  expect(kept()).toEqual(["Plums", "Pe"]);
+  there.forget(draftName.note, "Plums");
+  here.keep(answer, "Pears");
+  expect(kept()).toEqual(["", "Pears"]);
+});

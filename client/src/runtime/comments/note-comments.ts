@@ -1,0 +1,142 @@
+/**
+ * The comments on one note, as long as somebody looks at them: threads of a channel that belongs to the note, and
+ * the words they are about.
+ */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import {
+  type CommentMark,
+  commentMarks,
+  type CommentPlace,
+  forgetComment,
+  placeComment,
+  resolveComment,
+  watchComments,
+} from "@skein/shared/note/comment-places.ts";
+import type { Message, OpenChannel, PostResult } from "../api/chat.ts";
+import type { OpenNote } from "../api/notes.ts";
+import { Cell, derived, type Observable } from "../../platform/observable.ts";
+import { CommentDrafts, type DraftName, draftName } from "./comment-drafts.ts";
+
+export interface CommentThread {
+  /** By which others name it; that of a comment which is not committed yet is its key. */
+  readonly name: string;
+  readonly mark: CommentMark;
+  /** Oldest first; those without anything that is left to read are no threads. */
+  readonly messages: readonly Message[];
+}
+
+/** Nobody has looked at the note itself for that. */
+export type CommentedNote = Pick<OpenNote, "id" | "doc" | "close">;
+
+const unmarked: CommentMark = { place: undefined, isResolved: false };
+
+export class NoteComments {
+  /** In the order in which they began. */
+  readonly threads: Observable<readonly CommentThread[]>;
+  readonly note: DocumentId;
+  readonly channel: OpenChannel;
+  readonly drafts: CommentDrafts;
+  readonly #note: CommentedNote;
+  readonly #marks: Cell<ReadonlyMap<string, CommentMark>>;
+  readonly #undo: () => void;
+
+  constructor(note: CommentedNote, channel: OpenChannel) {
+    this.note = note.id;
+    this.channel = channel;
+    this.drafts = new CommentDrafts(channel);
+    this.#note = note;
+    this.#marks = new Cell(commentMarks(note.doc));
+    this.#undo = watchComments(note.doc, () => this.#marks.set(commentMarks(note.doc)));
+    this.threads = derived([channel.messages, this.#marks], (messages, marks) =>
+      threadsOf(messages, marks, (key) => channel.nameOf(key)),
+    );
+  }
+
+  /** Begins a thread, about some words or (undefined) the whole note. */
+  async add(text: string, place: CommentPlace | undefined): Promise<PostResult> {
+    const posted = await this.channel.post(text);
+    if (place === undefined) return this.#said(posted, draftName.note, text);
+    const name = posted.kind === "posted" ? await this.#nameOf(posted.message) : undefined;
+    if (name !== undefined) placeComment(this.#note.doc, name, place);
+    return this.#said(posted, draftName.words(place), text);
+  }
+
+  async answer({ name }: CommentThread, text: string): Promise<PostResult> {
+    return this.#said(await this.channel.post(text, name), draftName.answer(name), text);
+  }
+
+  /** An own comment, by its key. */
+  async edit(key: string, text: string): Promise<PostResult> {
+    const name = this.channel.nameOf(key) ?? key;
+    return this.#said(await this.channel.edit(key, text), draftName.edit(name), text);
+  }
+
+  resolve({ name }: CommentThread, isResolved: boolean): void {
+    resolveComment(this.#note.doc, name, isResolved);
+  }
+
+  /** An own comment. Returns how to take that back, for some seconds; false when it is too late. */
+  remove({ name, mark, messages }: CommentThread, key: string): () => boolean {
+    const takeBack = this.channel.remove(key);
+    const isLast = messages.every((message) => message.key === key || message.isDeleted);
+    if (isLast) forgetComment(this.#note.doc, name);
+    return () => {
+      const isBack = takeBack();
+      if (isBack && isLast && mark.place !== undefined) {
+        placeComment(this.#note.doc, name, mark.place);
+      }
+      return isBack;
+    };
+  }
+
+  close(): void {
+    this.#undo();
+    this.channel.close();
+    void this.#note.close();
+  }
+
+  /** What was sent stays a draft until it is committed: a crash in between loses nothing. */
+  #said(result: PostResult, draft: DraftName, text: string): PostResult {
+    if (result.kind === "posted") {
+      void this.#nameOf(result.message).then(() => this.drafts.forget(draft, text));
+    }
+    return result;
+  }
+
+  /** A comment has its name once it is committed. */
+  #nameOf(key: string): Promise<string | undefined> {
+    const { messages } = this.channel;
+    return new Promise((resolve) => {
+      const look = () => {
+        const name = this.channel.nameOf(key);
+        if (name === undefined) return;
+        undo();
+        resolve(name);
+      };
+      const undo = messages.subscribe(look);
+      look();
+    });
+  }
+}
+
+/** Answers to answers belong to what began it all. */
+function threadsOf(
+  messages: readonly Message[],
+  marks: ReadonlyMap<string, CommentMark>,
+  nameOf: (key: string) => string | undefined,
+): readonly CommentThread[] {
+  const threads = new Map<string, Message[]>();
+  const beginnings = new Map<string, string>();
+  for (const message of messages) {
+    const name = nameOf(message.key) ?? message.key;
+    const above = message.answers?.message;
+    const beginning = above === undefined ? name : (beginnings.get(above) ?? above);
+    beginnings.set(name, beginning);
+    const thread = threads.get(beginning);
+    if (thread === undefined) threads.set(beginning, [message]);
+    else thread.push(message);
+  }
+  return [...threads]
+    .filter(([, thread]) => thread.some(({ isDeleted }) => !isDeleted))
+    .map(([name, thread]) => ({ name, mark: marks.get(name) ?? unmarked, messages: thread }));
+}

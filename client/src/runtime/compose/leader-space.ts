@@ -1,0 +1,825 @@
+/**
+ * One space in the leading tab: the replica that receives, applies and answers, the registers that go
+ * out, and what is known of relays and others here. Lives as long as this tab leads; everything it
+ * learns goes to the `SpaceCore` beside it and to the other tabs.
+ */
+import { postKind } from "@skein/shared/chat/post.ts";
+import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
+import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { Answer, RelayRequest, SpaceAccess } from "@skein/shared/device/link.ts";
+import { type RegisterTopic, topicName } from "@skein/shared/device/register-board.ts";
+import { FileShelf, lendingFiles } from "@skein/shared/device/file-shelf.ts";
+import { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import { type Doubt, readDoubt } from "@skein/shared/device/hollowing.ts";
+import type { Installation } from "@skein/shared/device/snapshot/install.ts";
+import { lendingShelf } from "@skein/shared/device/snapshot/keeper.ts";
+import { SnapshotShelf } from "@skein/shared/device/snapshot/shelf.ts";
+import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
+import { dominates, type VersionVector } from "@skein/shared/clock/version-vector.ts";
+import {
+  encodeWhisperContent,
+  type KeyContent,
+  type Plea,
+} from "@skein/shared/gossip/whisper-content.ts";
+import type {
+  DocumentId,
+  EpochId,
+  MemberId,
+  RegisterName,
+  ReplicaId,
+  SpaceTag,
+} from "@skein/shared/id/id.ts";
+import type { LogHead, Split, StoredRegister } from "@skein/shared/log/store.ts";
+import type { Mode } from "@skein/shared/protocol/messages.ts";
+import type { Signal } from "@skein/shared/protocol/signal.ts";
+import { readReplicaBase, Replica, type ReplicaHost } from "@skein/shared/replica.ts";
+import { Effects } from "@skein/shared/sync/effects.ts";
+import type { Listed } from "@skein/shared/sync/comparison.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import type { Member } from "@skein/shared/space/membership.ts";
+import type { Handover } from "@skein/shared/space/handover.ts";
+import { PassingOn } from "@skein/shared/sync/passing-on.ts";
+import type { Sleeper } from "../../transport/alarm.ts";
+import type { PeerSpace } from "../../transport/peer-mesh.ts";
+import type { Network } from "../api/sync.ts";
+import { CarriedSignals } from "../conversations/carried-signals.ts";
+import { ComingIn } from "../members/coming-in.ts";
+import { ConnectionWatch } from "../peers/connection-watch.ts";
+import { type AwarenessNews, LeaderPresence } from "../peers/leader-presence.ts";
+import { LeaderExpiry } from "../chat/leader-expiry.ts";
+import { ForkWatch } from "../spaces/leader-forks.ts";
+import { HoleWatch } from "../spaces/leader-holes.ts";
+import { LeaderFiles } from "../files/leader-files.ts";
+import { FirstDevices } from "../members/further-devices.ts";
+import { Handing } from "../outbox/handing.ts";
+import { KeptReceipts } from "../receipts/kept-receipts.ts";
+import { shownKeys } from "../core/key-record.ts";
+import { LeaderKeys } from "../keys/leader-keys.ts";
+import { LeaderMarks } from "../receipts/leader-marks.ts";
+import { LeaderReceipts } from "../receipts/leader-receipts.ts";
+import { LeaderSight } from "../members/leader-sight.ts";
+import { LeaderSnapshots, noticeNameOf } from "../spaces/leader-snapshots.ts";
+import { until } from "../../platform/observable.ts";
+import { changeKind, updateKind } from "../core/operation-kinds.ts";
+import { deviceTopics, type SpaceCore } from "../core/space-core.ts";
+import { indexEarlierAnswers } from "../chat/earlier-answers.ts";
+import { type StateComparison, stateComparisonOf } from "../peers/state-comparison.ts";
+import type { PeerFacts, SpaceStatus } from "../core/status.ts";
+import type { Wish } from "../core/tabs.ts";
+
+export interface LeaderSpaceHost {
+  /** The status may be another. */
+  onChanged(): void;
+  /** `wakeAtMs` may be sooner, and nothing else has changed. */
+  onDue(): void;
+  /** Another tab leads: this one must let go of everything. */
+  onDeposed(): void;
+  onAwareness(space: SpaceTag, news: AwarenessNews): void;
+  /** Another device sets up a direct connection with this one. */
+  onSignal(from: ReplicaId, signal: Signal): void;
+  /** A device of the space brings a signal for one of its conversations. */
+  onCarried(from: ReplicaId, code: Uint8Array): void;
+  /** Of a conversation, while its space is led. */
+  outer(): LeaderSpace | undefined;
+  /** Keeps a read mark to this person's own devices. Resolves once it is on the disk. */
+  keepMark(document: DocumentId, vector: VersionVector): Promise<void>;
+  /** The space that a conversation belongs to. */
+  parentOf(core: SpaceCore): SpaceCore | undefined;
+  /** That of this person's devices. */
+  personal(): SpaceCore | undefined;
+  /** Other keys open the space at relays. */
+  onAccess(space: LeaderSpace): void;
+  /** Asks the space's relay. */
+  request(request: RelayRequest): Promise<Answer>;
+}
+
+/**
+ * Other tabs read updates of notes and of the catalog from the database, not from here. Operations keep
+ * their places, which are part of their ids.
+ */
+const withoutUpdates = (entry: ReadyEntry): ReadyEntry => ({
+  ...entry,
+  operations: entry.operations.map((operation) =>
+    operation.kind === updateKind || operation.kind === changeKind
+      ? { kind: operation.kind, payload: nothing }
+      : operation,
+  ),
+  nonces: new Map(),
+});
+
+const nothing = new Uint8Array(0);
+/** How often an owner's device answers a plea that two others would answer. */
+const othersAnswer = 0.25;
+const noLogs: ReadonlyMap<ReplicaId, EpochId> = new Map();
+
+/** What a newer version of the app understands is brought in; a full disk must not stop the rest. */
+async function replayParked(
+  { device, tag }: SpaceCore,
+  leaderEpoch: number,
+  host: LeaderSpaceHost,
+): Promise<void> {
+  try {
+    const outcome = await device.store.replayParked(tag, leaderEpoch);
+    if (outcome === "fenced") host.onDeposed();
+    device.troubles.storage(`parked ${tag}`, undefined);
+  } catch (error) {
+    device.troubles.storage(`parked ${tag}`, error);
+  }
+}
+
+export class LeaderSpace implements ReplicaHost, Sleeper {
+  readonly core: SpaceCore;
+  readonly replica: Replica;
+  readonly presence: LeaderPresence;
+  readonly marks: LeaderMarks;
+  readonly handing: Handing;
+  readonly connections: ConnectionWatch;
+  readonly carried: CarriedSignals;
+  readonly #states: StateComparison;
+  readonly keys: LeaderKeys;
+  readonly #expiry: LeaderExpiry;
+  readonly #files: LeaderFiles;
+  readonly #snapshots: LeaderSnapshots;
+  /** Applications that the space of this tab, and its members, have not taken in yet. */
+  #telling = 0;
+  readonly #host: LeaderSpaceHost;
+  readonly #noticeName: RegisterName;
+  readonly #effects: Effects;
+  readonly #desk: RegisterDesk;
+  readonly #receipts: LeaderReceipts;
+  readonly #keptReceipts: KeptReceipts;
+  readonly #comingIn: ComingIn;
+  readonly #sight: LeaderSight;
+  readonly #firstDevices: FirstDevices;
+  /** Own registers by their opaque name, as far as they were written or read back. */
+  readonly #topics: Map<RegisterName, RegisterTopic>;
+  readonly #forks = new ForkWatch();
+  readonly #holes = new HoleWatch();
+  readonly #passingOn: PassingOn;
+  #lookedAtMs = Number.NEGATIVE_INFINITY;
+  readonly #undo: (() => void)[] = [];
+  #closed = false;
+
+  /** Reads what the database holds of the space. */
+  static async begin(
+    core: SpaceCore,
+    leaderEpoch: number,
+    host: LeaderSpaceHost,
+  ): Promise<LeaderSpace> {
+    const { device, tag, sealer } = core;
+    await core.ready;
+    await replayParked(core, leaderEpoch, host);
+    const base = await readReplicaBase(device.store, tag, core.replica);
+    core.goesOnIn(base.ownLog);
+    const desk = new RegisterDesk(device.env, sealer, device.platform.registers);
+    const topics = new Map<RegisterName, RegisterTopic>();
+    for (const topic of deviceTopics) {
+      const name = await core.keyring.registerName(topicName(topic));
+      topics.set(name, topic);
+      const held = base.registers.find(
+        (each) => each.replica === core.replica && each.name === name,
+      );
+      if (held !== undefined) await desk.readBack(topic, held);
+    }
+    desk.setProfile(core.identity().name);
+    const noticeName = await noticeNameOf(core);
+    return new LeaderSpace(core, leaderEpoch, host, desk, topics, noticeName, base);
+  }
+
+  private constructor(
+    core: SpaceCore,
+    leaderEpoch: number,
+    host: LeaderSpaceHost,
+    desk: RegisterDesk,
+    topics: Map<RegisterName, RegisterTopic>,
+    noticeName: RegisterName,
+    base: Awaited<ReturnType<typeof readReplicaBase>>,
+  ) {
+    const { device, tag, gate, keyring } = core;
+    const { env, suite, store, onBug } = device;
+    this.core = core;
+    this.#host = host;
+    this.#noticeName = noticeName;
+    this.#desk = desk;
+    this.#topics = topics;
+    this.#effects = new Effects(onBug);
+    this.#passingOn = new PassingOn(env, core.replica);
+    this.#firstDevices = new FirstDevices(
+      core,
+      () => host.personal(),
+      () => this.replica.isAtRest && this.#isLevel,
+    );
+    const shelf = new SnapshotShelf(device.kv, tag);
+    this.replica = new Replica(
+      {
+        env,
+        suite,
+        tag,
+        self: core.replica,
+        store,
+        leaderEpoch,
+        keyring,
+        gate,
+        registers: desk,
+        shelf: lendingFiles(lendingShelf(shelf), new FileShelf(device.kv, tag), (piece) =>
+          this.#files.transfers.lent(piece),
+        ),
+        turnToStore: () => device.typing.next(),
+        host: this,
+        onBug,
+      },
+      base,
+    );
+    this.#comingIn = new ComingIn({
+      core,
+      desk,
+      replica: this.replica,
+      effects: this.#effects,
+      isMet: () => this.#isMet,
+      hasAll: () => {
+        const { missing, unknownDevices } = this.#backlog();
+        return missing + unknownDevices === 0 && this.#isLevel;
+      },
+      onChanged: () => host.onChanged(),
+    });
+    this.#snapshots = new LeaderSnapshots({
+      core,
+      leaderEpoch,
+      desk,
+      shelf,
+      noticeName,
+      replica: this.replica,
+      isPartial: base.isPartial,
+      onChanged: () => host.onChanged(),
+      onOwnAtStake: () => this.onFork(core.replica),
+      beforeInstalling: (vector) => this.#expiry.beforeInstalling(vector),
+      request: (request) => host.request(request),
+    });
+    const onSignal = (from: ReplicaId, signal: Signal) => {
+      if (this.#isWelcome(from)) host.onSignal(from, signal);
+    };
+    this.carried = new CarriedSignals({
+      core,
+      sessions: () => this.replica.exchange.sessions,
+      outer: () => {
+        const outer = host.outer();
+        return (
+          outer && {
+            core: outer.core,
+            sessions: () => outer.replica.exchange.sessions,
+            carry: (to, code) => outer.presence.carry(to, code),
+          }
+        );
+      },
+      onSignal,
+    });
+    this.presence = new LeaderPresence({
+      core,
+      replica: () => this.replica,
+      passingOn: this.#passingOn,
+      onChanged: () => {
+        this.#receipts.look();
+        host.onChanged();
+      },
+      onReceipts: (from, parts) => this.#receipts.hear(from, parts),
+      onDue: () => host.onDue(),
+      onAwareness: (news) => host.onAwareness(tag, news),
+      onSignal: (from, signal) => {
+        this.carried.forget(from);
+        onSignal(from, signal);
+      },
+      onCarried: (from, code) => host.onCarried(from, code),
+      onPlea: (from, plea) => this.#answer(from, plea),
+      onKeys: (from, content) => this.keys.hear(from, content),
+      onConnections: (from, content) => this.connections.hear(from, content),
+      onShown: (from, content) => this.#effects.start(this.#states.hear(from, content), () => {}),
+    });
+    this.connections = new ConnectionWatch({
+      clock: env.clock,
+      self: core.replica,
+      sessions: () => this.replica.exchange.sessions,
+      present: () => this.#present(),
+      whisper: (to, content) => this.presence.tell(to, content),
+      onChanged: () => host.onChanged(),
+    });
+    this.#states = stateComparisonOf({
+      core,
+      version: () => this.replica.applied.version,
+      present: () => this.#present(),
+      whisper: (to, content) => this.presence.tell(to, content),
+      onChanged: () => host.onChanged(),
+    });
+    this.#files = new LeaderFiles({
+      core,
+      sessions: () => this.replica.exchange.sessions,
+      isAtRest: () => this.replica.isAtRest,
+      renewMore: (relay) => this.#snapshots.keeper.renewOffered(relay),
+      onChanged: () => host.onChanged(),
+    });
+    this.#expiry = new LeaderExpiry({
+      core,
+      beforeGoing: (entries) => this.#files.dropOf(entries),
+      request: (request) => host.request(request),
+      onDue: () => host.onDue(),
+    });
+    this.keys = new LeaderKeys({
+      core,
+      parent: host.parentOf(core),
+      onAccess: () => host.onAccess(this),
+      reconsider: () => this.replica.reconsider(),
+      othersFirst: (but) => this.#ownersFirst(but),
+      ownersHere: () =>
+        new Set(
+          this.#present().flatMap((replica) =>
+            this.#isOwners(replica) ? (core.memberOf(replica) ?? []) : [],
+          ),
+        ),
+      onChanged: () => host.onChanged(),
+      isLevel: () => this.#isLevel && this.#backlog().coming === 0,
+      hasStrangers: () => this.#backlog().unknownDevices > 0,
+      locked: () => (this.replica.exchange.sessions.size > 0 ? this.replica.unknownEpochs : noLogs),
+      othersHere: () => this.#present().length,
+      hasRelay: () => this.#hasRelay,
+      whisper: (to, content) => this.#whisperToAll(to, content),
+      request: (request) => host.request(request),
+      onDue: () => host.onDue(),
+    });
+    this.#receipts = new LeaderReceipts({ core, desk, presence: this.presence });
+    this.#sight = new LeaderSight(core);
+    this.handing = new Handing(core, () => this.replica.exchange.sessions);
+    this.marks = new LeaderMarks({
+      core,
+      desk,
+      readBack: (topic) => this.#readBack(topic),
+      withhold: async (topic) => {
+        const name = await core.keyring.registerName(topicName(topic));
+        this.replica.exchange.holdings.removeRegister(core.replica, name);
+      },
+      onChanged: () => {
+        this.replica.tick();
+        host.onChanged();
+      },
+      keep: (document, vector) => host.keepMark(document, vector),
+    });
+    this.#firstDevices.look();
+    this.#keptReceipts = new KeptReceipts(core, leaderEpoch);
+    this.#undo.push(
+      indexEarlierAnswers(core),
+      core.onWritten.on(({ head, run }) => this.replica.ownAppended(head, run)),
+      core.device.platform.page.onHide(() => this.replica.beforeLeaving()),
+      core.membership.subscribe(() => this.#firstDevices.look()),
+    );
+  }
+
+  /** What opens the space at a relay. */
+  async access(isPeer = false): Promise<SpaceAccess> {
+    const { device, tag, sealer, replica } = this.core;
+    const record = this.core.record.get();
+    const { seeds, certificates } = isPeer ? record : shownKeys(record);
+    const mode: Mode = seeds.role === "reader" ? "read" : "write";
+    const seed = seeds.role === "reader" ? seeds.read : seeds.write;
+    const { secret } = await device.suite.signingPairFromSeed(seed);
+    return {
+      tag,
+      mode,
+      certificates,
+      accessKey: secret,
+      replica,
+      replicaPublicKey: sealer.publicKey,
+      replicaKey: sealer.secret,
+      exchange: this.replica.exchange,
+      ...(this.keys.plea && { plea: this.keys.plea }),
+      isUnasked: record.admission.kind === "named",
+    };
+  }
+
+  /** What reaches other devices without a relay, once there is something to reach them by. */
+  async peerSpace(): Promise<PeerSpace> {
+    return {
+      access: await this.access(true),
+      standing: {
+        mayWrite: (replica) => {
+          const member = this.#memberAt(replica);
+          // They may have been given another role since, which only they can tell us.
+          if (member === undefined || (member.role === "reader" && !member.hasLeft))
+            return undefined;
+          return !member.hasLeft;
+        },
+        newestCertificate: () => this.core.record.get().certificates.at(-1),
+      },
+      isWelcome: (replica) => this.#isWelcome(replica),
+      memberOf: (replica) => this.core.memberOf(replica),
+      present: () =>
+        [...new Set([...this.#present(), ...this.carried.reachable()])].filter((replica) =>
+          this.#isWelcome(replica),
+        ),
+      hasRelay: () => this.#hasRelay,
+      whisper: (to, signal) => {
+        if (this.carried.send(to, signal)) return;
+        const plain = encodeWhisperContent({ kind: "signal", signal });
+        this.#effects.start(this.core.sealWhisper(plain, to), (sealed) =>
+          this.presence.forward(sealed),
+        );
+      },
+      onOpen: (session) =>
+        this.#met([...session.proven], this.replica.exchange.sessions.size === 1),
+    };
+  }
+
+  get #hasRelay(): boolean {
+    return [...this.replica.exchange.sessions].some(({ withRelay }) => withRelay);
+  }
+
+  /** Whether that party has said what it holds, and all of it that counts is applied here. */
+  hasAllOf(session: Session): boolean {
+    return (
+      session.isFollowing &&
+      session.missing + this.#backlog().missing === 0 &&
+      this.replica.isAtRest &&
+      this.#telling === 0
+    );
+  }
+
+  status(network: Network, peers: PeerFacts): SpaceStatus {
+    const sessions = [...this.replica.exchange.sessions];
+    const { missing, unknownDevices } = this.#backlog();
+    return {
+      network,
+      sent: this.core.sent.get(),
+      missing: Math.max(0, ...sessions.map((session) => session.missing)) + missing,
+      equal: missing === 0 && sessions.some((session) => session.equal),
+      unknownDevices,
+      forks: this.#forks.facts(this.#logs, (log) => this.#isForked(log), this.#nowMs()),
+      ownLog: this.replica.ownLog,
+      holes: this.#holes.facts(this.replica.exchange.holes, this.replica.applied.vector),
+      snapshots: this.#snapshots.facts,
+      presence: this.presence.facts(),
+      ignored: this.presence.ignored,
+      peers,
+      transfers: this.#files.transfers.facts,
+      connections: this.connections.facts(),
+      comparison: this.#states.facts,
+    };
+  }
+
+  compareStates(isNew: boolean): void {
+    this.#states.compare(isNew);
+  }
+
+  /** Under the space's first key, which everybody has. */
+  #whisperToAll(to: ReplicaId | undefined, content: KeyContent): void {
+    const { core } = this;
+    const [firstKey = new Uint8Array()] = core.record.get().contentKeys;
+    const first = epochIdOf(core.device.suite, firstKey);
+    const sealed = core.sealWhisper(encodeWhisperContent(content), to, first);
+    this.#effects.start(sealed, (whisper) => this.presence.forward(whisper));
+  }
+
+  /** Other devices that are here. */
+  #present(): readonly ReplicaId[] {
+    return this.presence
+      .facts()
+      .flatMap(({ replica, presence }) => (presence === "offline" ? [] : [replica]));
+  }
+
+  /** Who has gone is connected with no more. */
+  #isWelcome(replica: ReplicaId): boolean {
+    return this.#memberAt(replica)?.hasLeft !== true;
+  }
+
+  #memberAt(replica: ReplicaId): Member | undefined {
+    const member = this.core.memberOf(replica);
+    return member && this.core.membership.get().members.get(member);
+  }
+
+  /** Owners' devices that are here and come before this one. */
+  #ownersFirst(but: readonly MemberId[] = []): number {
+    const { core } = this;
+    return this.#present().filter((replica) => {
+      const member = core.memberOf(replica);
+      const isExcepted = member !== undefined && but.includes(member);
+      return this.#isOwners(replica) && !isExcepted && replica < core.replica;
+    }).length;
+  }
+
+  #isOwners(replica: ReplicaId): boolean {
+    const { role, hasLeft } = this.#memberAt(replica) ?? {};
+    return role === "owner" && hasLeft === false;
+  }
+
+  /** Somebody who is there holds what we hold. */
+  get #isLevel(): boolean {
+    return [...this.replica.exchange.sessions].some((session) => session.equal);
+  }
+
+  #answer(from: ReplicaId, plea: Plea): void {
+    // One answer is enough; a second owner's device is there in case the first one is not, and others now and then
+    // in case both do not want to.
+    const { random } = this.core.device.env;
+    if (this.#ownersFirst() > 1 && random.fraction() > othersAnswer) return;
+    this.keys.answer(from, plea);
+  }
+
+  /** A relay let this device in: `present` are there to talk to. */
+  metAtRelay(present: readonly ReplicaId[]): void {
+    this.#met(present, true);
+  }
+
+  /** Others may see this device for the last time in a while. */
+  beforeLeaving(): void {
+    this.replica.beforeLeaving();
+  }
+
+  // What people in any tab of this device do
+
+  markRead(document: DocumentId, vector: VersionVector): void {
+    this.#effects.start(this.marks.read(document, vector), () => {});
+  }
+
+  /** Of another space's document, in the personal space. Resolves once it is on the disk. */
+  async keepMark(document: DocumentId, vector: VersionVector): Promise<void> {
+    const { core } = this;
+    await core.know([{ kind: "read", document }]);
+    await this.marks.read(document, vector);
+    const isKept = () => dominates(core.board.readMark(document, core.replica), vector);
+    await until(core.registersVersion, isKept);
+  }
+
+  setName(name: string): void {
+    this.#desk.setProfile(name);
+    this.replica.tick();
+    this.#host.onChanged();
+  }
+
+  /** Keys of conversations, for devices that have not come in yet. */
+  handOver(handovers: readonly Handover[]): void {
+    this.#desk.setHandovers(handovers);
+    this.replica.tick();
+    this.#host.onChanged();
+  }
+
+  /** Somebody waits for a document of which a part is still to come. */
+  want(document: DocumentId): void {
+    this.#snapshots.keeper.want(document);
+  }
+
+  /** Reading is what sets mending going (shared/sync/mending.ts), and is expected to fail. */
+  mend(replica: ReplicaId, seq: number): void {
+    this.replica.exchange.read(replica, seq, 1).catch(() => {});
+  }
+
+  moveFiles(wish: Extract<Wish, { kind: "send files" | "fetch file" | "leave file" }>): void {
+    const { transfers } = this.#files;
+    if (wish.kind === "send files") this.#effects.start(transfers.send(), () => {});
+    else if (wish.kind === "fetch file") transfers.fetch(wish.object);
+    else transfers.leave(wish.object);
+  }
+
+  tryFilesAgain(): void {
+    this.#files.transfers.connected();
+  }
+
+  freeFiles({ objects }: { readonly objects: readonly ObjectRef[] }) {
+    return this.#files.free(objects);
+  }
+
+  compare(): void {
+    this.#files.connected();
+    this.replica.exchange.compare();
+  }
+
+  wakeAtMs(): number {
+    return Math.min(
+      this.replica.wakeAtMs(),
+      this.presence.wakeAtMs(),
+      this.#snapshots.keeper.wakeAtMs(),
+      this.#files.wakeAtMs(),
+      this.#expiry.wakeAtMs(),
+      this.keys.wakeAtMs(),
+      this.carried.wakeAtMs(),
+      this.#isMet ? this.#receipts.wakeAtMs() : Number.POSITIVE_INFINITY,
+      this.#comingIn.wakeAtMs(),
+      this.#holes.wakeAtMs(),
+      this.#forks.wakeAtMs(this.#lookedAtMs),
+    );
+  }
+
+  tick(): void {
+    this.replica.tick();
+    this.presence.tick();
+    this.#snapshots.keeper.tick();
+    this.#files.tick();
+    this.#expiry.tick();
+    this.keys.tick();
+    this.carried.tick();
+    if (this.#isMet) this.#receipts.tick();
+    this.#comingIn.tick();
+    const now = this.#nowMs();
+    if (this.#holes.tick(now)) this.#host.onChanged();
+    const isForkDue = this.#forks.wakeAtMs(this.#lookedAtMs) <= now;
+    this.#lookedAtMs = now;
+    if (isForkDue) this.#host.onChanged();
+  }
+
+  close(): void {
+    if (this.#closed) return;
+    this.#closed = true;
+    this.#keptReceipts.close();
+    for (const undo of this.#undo) undo();
+    this.#effects.close();
+    this.presence.close();
+    this.#receipts.close();
+    this.#sight.close();
+    this.marks.close();
+    this.handing.close();
+    this.#snapshots.close();
+    this.#files.close();
+    this.#expiry.close();
+    this.keys.close();
+    this.carried.close();
+    this.replica.close();
+  }
+
+  // ReplicaHost
+
+  /** What somebody says is seen before it is on the disk here; notes and all else are not. */
+  onArriving(entry: ReadyEntry): boolean {
+    const { core } = this;
+    if (!entry.operations.some(({ kind }) => kind === postKind)) return false;
+    if (!core.arriving(entry)) return false;
+    core.device.tabs.post({ kind: "arriving", space: core.tag, entry });
+    return true;
+  }
+
+  onApplied(entries: readonly ReadyEntry[], state: AppliedState): void {
+    const { core } = this;
+    core.device.tabs.post({
+      kind: "applied",
+      space: core.tag,
+      entries: entries.map(withoutUpdates),
+      state,
+    });
+    this.#telling++;
+    const told = core.applied(entries, state).finally(() => this.#telling--);
+    this.#effects.start(told, () => this.onChanged());
+  }
+
+  onChanged(): void {
+    this.#comingIn.tick();
+    this.#firstDevices.look();
+    this.#host.onChanged();
+  }
+
+  onRegister(register: StoredRegister): void {
+    const { core } = this;
+    core.device.tabs.post({ kind: "register", space: core.tag, register });
+    this.#effects.start(core.registered(register), () => {
+      if (register.name === this.#noticeName) this.#snapshots.keeper.onNotice();
+    });
+    const topic = register.replica === core.replica ? this.#topics.get(register.name) : undefined;
+    // Ours, from a time this device forgot: what it says counts, and its number is used.
+    if (topic !== undefined) this.#effects.start(this.#desk.readBack(topic, register), () => {});
+  }
+
+  onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void {
+    const { exchange } = this.replica;
+    if (this.#passingOn.take(exchange.sessions, session, publicKey, whisper)) return;
+    this.presence.hear(session, publicKey, whisper);
+  }
+
+  beforeLending(): Promise<void> | undefined {
+    const [handing, telling] = [this.handing.begin(), this.keys.beforeLending()];
+    if (handing === undefined || telling === undefined) return handing ?? telling;
+    return handing.then(() => telling);
+  }
+
+  onOwnStored(): void {
+    const { core } = this;
+    const durable = [...this.replica.exchange.sessions].filter(
+      (session) => session.keeps && session.isFollowing,
+    );
+    if (durable.length === 0) return;
+    const storedTo = Math.max(...durable.map((session) => session.storedTo(core.log)));
+    core.sentUpTo({ sentTo: storedTo, storedTo });
+    this.#host.onChanged();
+  }
+
+  onFork(replica: ReplicaId): void {
+    this.#forks.saw(this.core.signerOf(replica), this.#nowMs());
+    this.#host.onChanged();
+  }
+
+  onSplit(replica: ReplicaId): void {
+    this.core.goesOnIn(this.replica.ownLog);
+    this.#snapshots.keeper.onSplit();
+    this.onFork(replica);
+  }
+
+  foundation(split: Split): Installation | undefined {
+    return this.#snapshots.keeper.foundation(split);
+  }
+
+  /** Somebody is there to fetch from. */
+  get #isMet(): boolean {
+    return [...this.replica.exchange.sessions].some((session) => session.isFollowing);
+  }
+
+  #isForked(log: ReplicaId): boolean {
+    return this.replica.exchange.isForked(log);
+  }
+
+  get #logs(): Iterable<LogHead> {
+    return this.replica.exchange.holdings.logs.values();
+  }
+
+  #nowMs(): number {
+    return this.core.device.env.clock.now();
+  }
+
+  onListed(session: Session, listed: Listed): void {
+    this.#snapshots.keeper.onListed(session, listed);
+    const hasAll = listed.kind === "equal" ? listed.what === "heads" : listed.kind === "heads";
+    if (hasAll && session.isFollowing) this.#compared(session);
+  }
+
+  /** What was taken back here and had left all the same is asked for: see hollowing.ts. */
+  #compared(session: Session): void {
+    const compared = (doubt: Doubt | undefined): void => {
+      if (doubt === undefined || !session.mayLend(doubt.log, doubt.to)) return;
+      this.replica.exchange.askAgain(session, doubt.log, doubt.from, doubt.to);
+    };
+    // Where the disk refuses, the next comparison tries again.
+    this.#effects.start(this.handing.compared(), compared, () => {});
+  }
+
+  async #bringBack(): Promise<void> {
+    const { device, tag } = this.core;
+    const doubt = await readDoubt(device.kv, tag);
+    if (doubt === undefined) return;
+    const { bringBack } = await import("../outbox/bringing-back.ts");
+    const entries = await bringBack(this.core, doubt);
+    if (entries.length > 0) this.onApplied(entries, this.replica.applied);
+  }
+
+  onHoles(replica: ReplicaId): void {
+    this.#holes.saw(replica, this.replica.exchange.holes.has(replica), this.#nowMs());
+    this.#host.onChanged();
+    // The next comparison tries again.
+    this.#effects.start(
+      this.#bringBack(),
+      () => {},
+      () => {},
+    );
+  }
+
+  onStoreTrouble(error: unknown): void {
+    this.core.device.troubles.storage(`replica ${this.core.tag}`, error);
+  }
+
+  onDeposed(): void {
+    this.#host.onDeposed();
+  }
+
+  /**
+   * Entries that are held and not applied: on their way, some of them under keys that this device lacks, or of an
+   * author nobody knows. Those that do not count, since somebody was removed, are neither.
+   */
+  #backlog(): {
+    readonly missing: number;
+    /** Those of the missing that are applied in a moment, if no more keys and entries come. */
+    readonly coming: number;
+    readonly unknownDevices: number;
+  } {
+    const { core } = this;
+    const { vector } = this.replica.applied;
+    let [missing, coming, unknownDevices] = [0, 0, 0];
+    for (const { replica, to } of this.replica.exchange.holdings.logs.values()) {
+      const behind = to - (vector.get(replica) ?? 0);
+      if (behind === 0) continue;
+      if (core.memberOf(replica) === undefined) unknownDevices++;
+      else if (this.replica.unknownEpochs.has(replica)) missing += behind;
+      else if (!this.replica.isHeldBack(replica)) {
+        missing += behind;
+        if (!this.replica.waitsForOthers(replica)) coming += behind;
+      }
+    }
+    return { missing, coming, unknownDevices };
+  }
+
+  /** The newest of our own register that anybody here holds: what is written next goes above it. */
+  async #readBack(topic: RegisterTopic): Promise<void> {
+    const { keyring, replica } = this.core;
+    const name = await keyring.registerName(topicName(topic));
+    if (this.#topics.has(name)) return;
+    this.#topics.set(name, topic);
+    const held = this.replica.exchange.holdings.register(replica, name);
+    if (held !== undefined) await this.#desk.readBack(topic, held);
+  }
+
+  #met(present: readonly ReplicaId[], wasCutOff: boolean): void {
+    this.presence.met(present);
+    this.#files.connected();
+    this.#expiry.connected();
+    this.#receipts.met(present, wasCutOff);
+  }
+}

@@ -1,0 +1,196 @@
+/**
+ * What a tab does for the whole device while it is the one that leads (leadership.ts says when): it speaks to the
+ * network (leader.ts), notifies, and ends spaces whose time has come. All of that is loaded after the first paint.
+ */
+import type { App } from "../api/app.ts";
+import type { AttentionDesk } from "../core/attention-desk.ts";
+import type { DeviceSettingsRecord } from "../core/device-settings.ts";
+import type { Device } from "../core/device.ts";
+import type { HeldSpaces } from "./held-spaces.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import type { Leader } from "./leader.ts";
+import { Leadership } from "../core/leadership.ts";
+import type { Notifier } from "../unread/notifier.ts";
+import { deviceKey, quietKey } from "../unread/notify-settings.ts";
+import { type Cell, nested } from "../../platform/observable.ts";
+import type { Onlookers } from "../core/onlookers.ts";
+import type { OwnSpacesHost } from "../devices/own-spaces.ts";
+
+export interface TabRoleOptions {
+  readonly device: Device;
+  readonly app: Pick<App, "me" | "setting">;
+  readonly spaces: HeldSpaces;
+  readonly link: LeaderLink;
+  readonly attention: AttentionDesk;
+  readonly settings: DeviceSettingsRecord;
+  readonly offline: Cell<boolean>;
+  readonly relayOnly: Cell<boolean>;
+  /** What the person's other devices may have done to this one. */
+  readonly person: Pick<OwnSpacesHost, "me" | "called" | "forget">;
+}
+
+export class TabRole {
+  readonly #options: TabRoleOptions;
+  readonly #device: Device;
+  readonly #spaces: HeldSpaces;
+  #leadership: Leadership | undefined;
+  #leader: Leader | undefined;
+  #notifier: Notifier | undefined;
+  #epoch: number | undefined;
+  #isEnding = false;
+  #closed = false;
+
+  constructor(options: TabRoleOptions) {
+    this.#options = options;
+    this.#device = options.device;
+    this.#spaces = options.spaces;
+  }
+
+  get isLeading(): boolean {
+    return this.#leader !== undefined;
+  }
+
+  /** From now on it may come to lead. @param durable whether the browser keeps what this device stores. */
+  begin(durable: boolean): void {
+    const { name, platform, store, tabs, troubles } = this.#device;
+    // Who leads later needs it when the tab that led hangs, and a service worker may hang with it. What
+    // cannot be had now is asked for, and missed in words, when this tab leads (`#lead`).
+    loadLeader().catch(() => {});
+    loadNotifier().catch(() => {});
+    platform.loadNotifications?.().catch(() => {});
+    this.#leadership = new Leadership({
+      locks: platform.locks,
+      lockName: `${name}/leader`,
+      store,
+      tabs,
+      visible: platform.page.visible,
+      onLead: (epoch) => this.#lead(epoch, durable),
+      onFollow: () => this.#follow(),
+      onTrouble: (error) => troubles.storage("leadership", error),
+    });
+    tabs.post({ kind: "here" });
+  }
+
+  countTabs(): Promise<number> {
+    return this.#leadership?.countTabs() ?? Promise.resolve(1);
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#leadership?.close();
+  }
+
+  /** Of spaces that an owner deletes for everybody, when it is time. Who is not connected may not know that it was stopped. */
+  async endSpaces(): Promise<void> {
+    const { env, troubles } = this.#device;
+    const leader = this.#leader;
+    if (leader === undefined || this.#isEnding) return;
+    this.#isEnding = true;
+    try {
+      for (const { tag, within, ending, core } of this.#spaces.all.get()) {
+        const { atMs = Number.POSITIVE_INFINITY } = ending.get() ?? {};
+        const isOver = within !== undefined || core.record.get().left !== undefined;
+        if (isOver || env.clock.now() < atMs || !(await leader.isToEnd(tag))) continue;
+        const inner = this.#spaces.all.get().filter((each) => each.within === tag);
+        for (const each of inner) await leader.end(each.tag);
+        if (await leader.end(tag)) await this.#spaces.part(tag, "leave");
+      }
+      troubles.storage("deleting", undefined);
+    } catch (error) {
+      troubles.storage("deleting", error);
+    } finally {
+      this.#isEnding = false;
+    }
+  }
+
+  #lead(epoch: number, durable: boolean): void {
+    this.#epoch = epoch;
+    this.#spaces.lead({ epoch, onFenced: () => this.#fenced() });
+    this.#beginToLead(epoch, durable).catch((error: unknown) => {
+      // The file of the network's part could not be had: it comes with the next try.
+      this.#device.troubles.storage("leading", error);
+      setTimeout(() => {
+        if (this.#epoch === epoch && !this.#closed) this.#lead(epoch, durable);
+      }, leadAgainMs);
+    });
+  }
+
+  async #beginToLead(epoch: number, durable: boolean): Promise<void> {
+    const { link, attention, offline, relayOnly, person } = this.#options;
+    const { Leader: LeadingTab } = await loadLeader();
+    // Another tab may have changed them before this one listened, or died before it could tell.
+    const settings = await this.#options.settings.read();
+    if (this.#epoch !== epoch || this.#closed) return;
+    this.#device.troubles.storage("leading", undefined);
+    offline.set(settings.offline);
+    // That it is to be hidden may be known here alone: the disk was full.
+    if (settings.relayOnly === true) relayOnly.set(true);
+    this.#leader = new LeadingTab({
+      device: this.#device,
+      epoch,
+      cores: this.#spaces.cores,
+      offline: offline.get(),
+      relayOnly: relayOnly.get(),
+      durable,
+      onDeposed: () => this.#fenced(),
+      onHandedOver: (tag, record) => this.#spaces.enterHandedOver(tag, record),
+      ownSpaces: {
+        ...person,
+        personal: this.#spaces.personal,
+        enter: (tag, record) => this.#spaces.enterOwn(tag, record),
+        follow: (tag) => this.#spaces.part(tag, "listed as left"),
+        status: link.status,
+      },
+    });
+    link.setLeader(this.#leader);
+    attention.sayAll();
+    this.#notify(epoch, this.#leader.onlookers);
+  }
+
+  /** Nothing else waits for it: the service worker, which answers for the files, may hang. */
+  #notify(epoch: number, onlookers: Onlookers): void {
+    this.#beginToNotify(epoch, onlookers).catch(() => {
+      setTimeout(() => {
+        if (this.#epoch === epoch && !this.#closed) this.#notify(epoch, onlookers);
+      }, leadAgainMs);
+    });
+  }
+
+  async #beginToNotify(epoch: number, onlookers: Onlookers): Promise<void> {
+    const { link, app } = this.#options;
+    const [{ Notifier: LeadingNotifier }, port] = await Promise.all([
+      loadNotifier(),
+      this.#device.platform.loadNotifications?.(),
+    ]);
+    if (port === undefined || this.#epoch !== epoch || this.#closed) return;
+    this.#notifier = new LeadingNotifier({
+      ...{ device: this.#device, leaderEpoch: epoch, port },
+      ...{ spaces: this.#spaces.all, summaries: this.#spaces.summaries, status: link.status },
+      onlookers,
+      notifies: nested(app.me, (me) => me && app.setting(deviceKey(me.device))),
+      quiet: app.setting(quietKey),
+      settled: async () => this.#spaces.personal.get()?.ready,
+    });
+  }
+
+  #follow(): void {
+    this.#epoch = undefined;
+    this.#spaces.lead(undefined);
+    this.#notifier?.close();
+    this.#notifier = undefined;
+    this.#leader?.close();
+    this.#leader = undefined;
+    this.#options.link.setLeader(undefined);
+  }
+
+  #fenced(): void {
+    this.#leadership?.fenced();
+  }
+}
+
+/** After the file of the network's part could not be had. */
+const leadAgainMs = 3_000;
+
+/** By every tab, also those that follow. */
+const loadLeader = () => import("./leader.ts");
+const loadNotifier = () => import("../unread/notifier.ts");

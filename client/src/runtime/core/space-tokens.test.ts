@@ -1,0 +1,101 @@
+import { expect, it, vi } from "vitest";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { codes } from "@skein/shared/protocol/codes.ts";
+import type { RelayOrigin } from "../../transport/address.ts";
+import type { DeviceSettings } from "./device-settings.ts";
+import { SpaceTokens, type SpaceTokensOptions } from "./space-tokens.ts";
+
+const relay = "https://relay.example" as RelayOrigin;
+const [garden, orchard] = ["aa" as SpaceTag, "bb" as SpaceTag];
+const refused = {
+  kind: "refused",
+  relay: "relay.example",
+  code: codes.unknownSpace,
+  reason: "",
+} as const;
+
+/** A relay that answers as it is told, and what this device keeps. */
+function desk(kept: DeviceSettings = { offline: false }) {
+  const world = { settings: kept, status: 204, shown: [] as string[], connects: 0, changes: 0 };
+  const cores = [garden, orchard].map((tag) => ({
+    tag,
+    record: { get: () => ({ certificates: [new Uint8Array(214)] }) },
+  }));
+  const options = {
+    device: {
+      platform: {
+        fetch: async (_address: string, { headers }: RequestInit) => {
+          world.shown.push(new Headers(headers).get("authorization") ?? "");
+          if (world.status === 0) throw new TypeError("Failed to fetch");
+          return new Response(null, { status: world.status });
+        },
+      },
+      onBug: (error: unknown) => {
+        throw error;
+      },
+    },
+    cores: { get: () => cores, subscribe: () => () => {} },
+    settings: {
+      read: async () => world.settings,
+      change: async (change: Partial<DeviceSettings>) =>
+        (world.settings = { ...world.settings, ...change }),
+    },
+    transport: { relayOf: () => relay, connectNow: () => world.connects++ },
+    onChanged: () => world.changes++,
+  };
+  return { world, tokens: new SpaceTokens(options as unknown as SpaceTokensOptions) };
+}
+
+it("a refusal is told as soon as it is known that no token is remembered", async () => {
+  const { world, tokens } = desk();
+  expect(tokens.seen(garden, refused)).toEqual({ kind: "connecting", relay: "relay.example" });
+  await vi.waitFor(() => expect(world.changes).toBe(1));
+  expect(tokens.seen(garden, refused)).toBe(refused);
+  expect(world.shown).toEqual([]);
+});
+
+it("a token that was entered is remembered for its relay and helps the next space by itself", async () => {
+  const { world, tokens } = desk();
+  expect(await tokens.enter(garden, "tea")).toEqual({ kind: "done", relay });
+  expect([world.settings.spaceTokens, world.connects]).toEqual([{ [relay]: "tea" }, 1]);
+  tokens.seen(orchard, refused);
+  await vi.waitFor(() => expect(world.connects).toBe(2));
+  expect(world.shown).toEqual(["Bearer tea", "Bearer tea"]);
+  // Should the relay refuse all the same, that is told, and it is not asked for ever.
+  expect(tokens.seen(orchard, refused)).toBe(refused);
+  expect(world.shown).toHaveLength(2);
+});
+
+it("a wrong token is told and not kept", async () => {
+  const { world, tokens } = desk();
+  for (const [status, code] of [
+    [401, codes.unproven],
+    [429, codes.tooFast],
+    [503, codes.unavailable],
+    [0, codes.unavailable],
+  ] as const) {
+    world.status = status;
+    expect(await tokens.enter(garden, "tea")).toMatchObject({ kind: "refused", code });
+  }
+  expect([world.settings.spaceTokens, world.connects]).toEqual([undefined, 0]);
+});
+
+it("a remembered token that no longer helps leads to the question, and is tried again with the network", async () => {
+  const { world, tokens } = desk({ offline: false, spaceTokens: { [relay]: "tea" } });
+  world.status = 0;
+  tokens.seen(garden, refused);
+  await vi.waitFor(() => expect(tokens.seen(garden, refused)).toBe(refused));
+  world.status = 204;
+  expect(tokens.seen(garden, refused)).toBe(refused);
+  tokens.tryAgain();
+  tokens.seen(garden, refused);
+  await vi.waitFor(() => expect(world.connects).toBe(1));
+});
+
+it("every other state is told as it is", () => {
+  const { tokens } = desk();
+  const full = { ...refused, code: codes.quota };
+  expect(tokens.seen(garden, full)).toBe(full);
+  const connected = { kind: "connected", relay: "relay.example" } as const;
+  expect(tokens.seen(garden, connected)).toBe(connected);
+});

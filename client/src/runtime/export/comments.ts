@@ -1,0 +1,78 @@
+/** Comments on a note in an export: in `space.json` with the note, and as a file of their own for people. */
+import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import type { Stamp } from "@skein/shared/crdt/crdt.ts";
+import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { commentsOn } from "@skein/shared/note/comments-channel.ts";
+import type { CommentMark } from "@skein/shared/note/comment-places.ts";
+import { amendedMessages, textOf } from "../messages/amended-messages.ts";
+import { nameOfStamp } from "../messages/message-views.ts";
+import { shownMs } from "../core/shown-ms.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { channelMarkdown } from "../../model/export/message-markdown.ts";
+import { savedName } from "./saved-name.ts";
+import type { SavedComment, SavedMessage } from "../../model/export/space-file.ts";
+
+const pageMessages = 1_000;
+
+/** Threads in the order in which they began, without what was deleted. */
+export async function readComments(
+  core: SpaceCore,
+  note: DocumentId,
+  marks: ReadonlyMap<string, CommentMark>,
+): Promise<readonly SavedComment[]> {
+  const { device, tag } = core;
+  const channel = commentsOn(device.suite, note);
+  const pages: (readonly AmendedMessage[])[] = [];
+  let before: OrderKey | undefined;
+  for (let hasMore = true; hasMore;) {
+    const page = await device.models.messagesBefore(tag, channel, before, pageMessages);
+    pages.push(await amendedMessages(core, channel, page.messages));
+    const [first] = page.messages;
+    before = first && orderKey(first);
+    hasMore = page.hasMore && first !== undefined;
+  }
+  const nameOf = ({ id, lamport }: Stamp): string =>
+    nameOfStamp({ id: { ...id, replica: core.signerOf(id.replica) }, lamport });
+  const beginnings = new Map<string, string>();
+  const threads = new Map<string, SavedMessage[]>();
+  for (const amended of pages.toReversed().flat()) {
+    const { message, answers, isDeleted } = amended;
+    const name = nameOf(message);
+    const above = answers && nameOf(answers);
+    const beginning = above === undefined ? name : (beginnings.get(above) ?? above);
+    beginnings.set(name, beginning);
+    if (isDeleted) continue;
+    const member = core.memberOf(core.signerOf(message.id.replica));
+    const thread = threads.get(beginning) ?? [];
+    thread.push({
+      at: new Date(shownMs(message.timeMs)).toISOString(),
+      author: savedName(core, member),
+      text: textOf(amended),
+    });
+    threads.set(beginning, thread);
+  }
+  return [...threads].map(([name, messages]) => {
+    const { place, isResolved = false } = marks.get(name) ?? {};
+    return {
+      ...(place && { about: place.quote }),
+      ...(isResolved && { resolved: true }),
+      messages,
+    };
+  });
+}
+
+/** @param names whom `@` may mention. */
+export function commentsMarkdown(
+  title: string,
+  comments: readonly SavedComment[],
+  names: readonly string[],
+): string {
+  const threads = comments.map(({ about, resolved, messages }) => {
+    const head = about === undefined ? "The whole note" : `“${about.replaceAll(/\s+/gu, " ")}”`;
+    const name = resolved === true ? `${head} (resolved)` : head;
+    return channelMarkdown({ name, messages }, names, 2);
+  });
+  const name = `Comments on ${title.trim() || "Untitled"}`;
+  return [channelMarkdown({ name, messages: [] }, []), ...threads].join("\n");
+}

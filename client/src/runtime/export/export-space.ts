@@ -1,0 +1,322 @@
+/**
+ * A space as files that people and other programs can read: `space.json` with everything (space-file.ts), notes
+ * and channels as Markdown, and the files of messages, each written piece by piece.
+ */
+import type { AttachedFile } from "@skein/shared/chat/file.ts";
+import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { type CommentMark, commentMarks } from "@skein/shared/note/comment-places.ts";
+import { noteContent } from "@skein/shared/note/note-schema.ts";
+import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
+import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import { NoteSession } from "@skein/shared/note/note-session.ts";
+import type { Content } from "../../model/content/content.ts";
+import { LiveContent } from "../../model/content/live-content.ts";
+import type { SpaceFiles } from "../files/files.ts";
+import { NoteFiles } from "../files/note-files.ts";
+import { shownMs } from "../core/shown-ms.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { LiveSpace } from "../compose/space.ts";
+import { commentsMarkdown, readComments } from "./comments.ts";
+import { fileNames, splitName } from "../../model/export/file-names.ts";
+import { addressIn, channelMarkdown } from "../../model/export/message-markdown.ts";
+import { frontMatterOf } from "../../model/export/note-head.ts";
+import { noteMarkdown } from "../../model/export/note-markdown.ts";
+import { savedMessages } from "./saved-messages.ts";
+import { savedName } from "./saved-name.ts";
+import {
+  contentOf,
+  nodesOf,
+  type NoteFile,
+  type SavedFile,
+  type SavedNode,
+  type SpaceFile,
+  spaceFileName,
+  spaceFileVersion,
+  spaceFormat,
+} from "../../model/export/space-file.ts";
+
+/** Nothing was written; the message says why. */
+export class ExportRefused extends Error {
+  override readonly name = "ExportRefused";
+}
+
+/** Where an export goes: a folder, an archive. */
+export interface ExportTarget {
+  /**
+   * Under a path with slashes, whole or not at all: rejects with what `bytes` throws, and then nothing stands
+   * there.
+   */
+  write(path: string, bytes: string | AsyncIterable<Uint8Array>): Promise<void>;
+}
+
+export interface ExportOptions {
+  /** Has a file fetched that is not on this device. False if nobody in reach has it. */
+  readonly bring?: (files: SpaceFiles, object: ObjectRef) => Promise<boolean>;
+  /** With each that was fetched, once it is written. */
+  readonly after?: (files: SpaceFiles, object: ObjectRef) => Promise<unknown>;
+}
+
+export interface Exported {
+  readonly name: string;
+  /** Files that nobody in reach had. */
+  readonly missing: number;
+  /** Others were known to have entries that had not come yet. */
+  readonly isBehind: boolean;
+}
+
+/** Writes what the database has now. */
+export async function exportSpace(
+  space: LiveSpace,
+  target: ExportTarget,
+  options: ExportOptions = {},
+): Promise<Exported> {
+  const { core, catalog } = space;
+  await core.ready;
+  await catalog.untilCurrent();
+  const name = space.name.get();
+  const coming = await core.device.models.pending(space.tag);
+  if (coming.length > 0 || space.waitingForFirst.get()) {
+    throw new ExportRefused(
+      `“${name}” has not come in whole yet. Leave this device connected until it has everything.`,
+    );
+  }
+  const isBehind = space.sync.get().missing > 0;
+  const files = new FileWriter(await space.files(), target, options);
+  const noted = await exportNotes(space, target, files);
+  const channels = await exportChannels(space, target, files);
+  const { members } = core.membership.get();
+  const file: SpaceFile = {
+    ...{ format: spaceFormat, version: spaceFileVersion, name },
+    members: [...members.values()].map(({ id, role }) => ({ name: savedName(core, id), role })),
+    ...noted,
+    channels,
+  };
+  await target.write(spaceFileName, `${JSON.stringify(file, undefined, 1)}\n`);
+  return { name, missing: files.missing, isBehind };
+}
+
+async function exportNotes(
+  space: LiveSpace,
+  target: ExportTarget,
+  writer: FileWriter,
+): Promise<Pick<SpaceFile, "notes" | "folders">> {
+  const notes: SpaceFile["notes"][number][] = [];
+  const tree = space.tree.get();
+  const paths = pathsOf(tree);
+  const names = [...space.core.membership.get().members.keys()].map((member) =>
+    space.core.nameOf(member),
+  );
+  for (const note of tree.notes) {
+    const { id, kind, title, icon, archived, template, tags } = note;
+    if (kind === "folder") continue;
+    const path = paths.get(id) ?? `notes/${id}.md`;
+    const createdMs = shownMs(note.createdMs);
+    const read = await readNote(space.core, id);
+    const content = nodesOf(read.content);
+    const comments = await readComments(space.core, id, read.marks);
+    const files = await exportNoteFiles(space, id, content, writer);
+    notes.push({
+      id,
+      title,
+      path,
+      trashed: tree.is("trashed", id),
+      createdAt: new Date(createdMs).toISOString(),
+      createdBy: savedName(space.core, note.createdBy),
+      ...placeOf(tree, note),
+      ...(template && { template }),
+      ...(tags.length > 0 && { tags }),
+      content,
+      ...(files.length > 0 && { files }),
+      ...(comments.length > 0 && { comments }),
+    });
+    if (comments.length > 0) {
+      const beside = path.replace(/^notes\//u, "comments/");
+      await target.write(beside, commentsMarkdown(title, comments, names));
+    }
+    const up = "../".repeat(path.split("/").length - 1);
+    const addressOf = (to: string | undefined) => to && `${up}${addressIn(to)}`;
+    const text = noteMarkdown(title, contentOf(content), {
+      note: (other) => addressOf(paths.get(other)) ?? `note:${other}`,
+      file: (name) => addressOf(files.find((file) => file.id === name)?.path),
+    });
+    const head = frontMatterOf({ title, createdMs, icon, tags, template, archived });
+    await target.write(path, `${head}${text}`);
+  }
+  const folders = tree.notes
+    .filter(({ kind }) => kind === "folder")
+    .toSorted((a, b) => tree.depthOf(a.id) - tree.depthOf(b.id))
+    .map((folder) => ({
+      ...{ id: folder.id, title: folder.title },
+      ...placeOf(tree, folder),
+      ...(folder.trashed && { trashed: true }),
+    }));
+  return { notes, ...(folders.length > 0 && { folders }) };
+}
+
+const placeOf = (tree: NoteTree, { id, icon, archived }: CatalogNote) => {
+  const parent = tree.parentOf(id);
+  return {
+    ...(parent !== undefined && { parent }),
+    ...(icon !== undefined && { icon }),
+    ...(archived && { archived }),
+  };
+};
+
+/** Under which each note lies: the tree as folders, and what is in the trash apart. */
+function pathsOf(tree: NoteTree): ReadonlyMap<string, string> {
+  const nameFor = fileNames();
+  const paths = new Map<string, string>();
+  const open = [
+    ...tree.childrenOf(undefined).map((note) => ({ note, folder: "notes", isInBin: false })),
+  ];
+  // Without recursion: how deep a tree is, its authors decide.
+  for (const { note, folder: above, isInBin } of open) {
+    const goes = !isInBin && tree.is("trashed", note.id);
+    const folder = goes ? above.replace(/^notes/u, "notes/bin") : above;
+    const inside = tree.childrenOf(note.id);
+    if (note.kind !== "folder") {
+      paths.set(note.id, `${folder}/${nameFor(note.title, folder, ".md")}`);
+    }
+    if (inside.length === 0) continue;
+    const isDeep = folder.split("/").length > foldersMax;
+    const inner = isDeep ? folder : `${folder}/${nameFor(note.title, folder)}`;
+    for (const child of inside) {
+      open.push({ note: child, folder: inner, isInBin: isInBin || goes });
+    }
+  }
+  return paths;
+}
+
+/** Some systems take no longer paths. */
+const foldersMax = 12;
+
+/** Those that its text names, once each. */
+async function exportNoteFiles(
+  { core }: LiveSpace,
+  note: DocumentId,
+  content: readonly SavedNode[],
+  writer: FileWriter,
+): Promise<readonly NoteFile[]> {
+  const namesIn = (nodes: readonly SavedNode[]): string[] =>
+    nodes.flatMap(({ type, attrs, content: inside = [] }) =>
+      type === "file" ? [String(attrs?.["file"])] : namesIn(inside),
+    );
+  const attached = new NoteFiles(core, note);
+  const files: NoteFile[] = [];
+  for (const id of new Set(namesIn(content))) {
+    const file = await attached.find(id);
+    if (file !== undefined) files.push({ id, ...(await writer.write(file, "notes")) });
+  }
+  return files;
+}
+
+async function exportChannels(
+  space: LiveSpace,
+  target: ExportTarget,
+  files: FileWriter,
+): Promise<SpaceFile["channels"]> {
+  const { core } = space;
+  const names = [...core.membership.get().members.keys()].map((member) => core.nameOf(member));
+  const nameFor = fileNames();
+  const channels: SpaceFile["channels"][number][] = [];
+  for (const { id, name, topic, archived, pinned, stays, general } of space.channels.get()) {
+    const called = nameFor(name);
+    const messages = await savedMessages(core, id, (file) => files.write(file, called));
+    const channel = {
+      name,
+      ...(general && { first: true }),
+      ...(topic !== undefined && { topic }),
+      ...(archived && { archived }),
+      ...(pinned && { pinned }),
+      ...(stays?.days && { disappearAfterDays: stays.days }),
+      messages,
+    };
+    channels.push(channel);
+    await target.write(`channels/${called}.md`, channelMarkdown(channel, names));
+  }
+  return channels;
+}
+
+/** Not all of it is here. */
+class FileLacks extends Error {}
+
+class FileWriter {
+  missing = 0;
+  readonly #files: SpaceFiles;
+  readonly #target: ExportTarget;
+  readonly #options: ExportOptions;
+  readonly #nameFor = fileNames();
+
+  constructor(files: SpaceFiles, target: ExportTarget, options: ExportOptions) {
+    this.#files = files;
+    this.#target = target;
+    this.#options = options;
+  }
+
+  async write({ name, object, preview }: AttachedFile, channel: string): Promise<SavedFile> {
+    const [title, ending] = splitName(name);
+    const { size } = object;
+    const path = `files/${channel}/${this.#nameFor(title, channel, ending)}`;
+    if (!(await this.#put(path, object))) {
+      this.missing++;
+      return { name, size };
+    }
+    if (preview === undefined) return { name, size, path };
+    const small = `${path.replace("files/", "previews/")}.preview`;
+    if (!(await this.#put(small, preview.object))) return { name, size, path };
+    const { width, height } = preview;
+    return { name, size, path, preview: { path: small, width, height } };
+  }
+
+  async #put(path: string, object: ObjectRef): Promise<boolean> {
+    if (await this.#write(path, object)) return true;
+    const { bring, after } = this.#options;
+    if ((await bring?.(this.#files, object)) !== true) return false;
+    const isWritten = await this.#write(path, object);
+    await after?.(this.#files, object);
+    return isWritten;
+  }
+
+  async #write(path: string, object: ObjectRef): Promise<boolean> {
+    try {
+      await this.#target.write(path, wholeOf(this.#files, object));
+      return true;
+    } catch (error) {
+      if (error instanceof FileLacks) return false;
+      throw error;
+    }
+  }
+}
+
+async function* wholeOf(files: SpaceFiles, object: ObjectRef): AsyncGenerator<Uint8Array> {
+  const end = yield* files.read(object);
+  if (end !== "whole") throw new FileLacks();
+}
+
+async function readNote(
+  { device, tag }: SpaceCore,
+  note: DocumentId,
+): Promise<{
+  readonly content: Content;
+  readonly marks: ReadonlyMap<string, CommentMark>;
+}> {
+  const { snapshot, updates } = await device.models.document(tag, note);
+  let damage: string | undefined;
+  const session = new NoteSession({
+    clock: device.env.clock,
+    emit: (effect) => {
+      if (effect.kind === "ended") damage = effect.reason;
+    },
+    snapshot: snapshot?.bytes,
+    tail: new NoteAuthors(device.suite, note).authored(updates),
+  });
+  const live = new LiveContent(noteContent(session.doc));
+  const { content } = live;
+  const marks = commentMarks(session.doc);
+  live.close();
+  session.close();
+  if (damage !== undefined) throw new ExportRefused(`A note cannot be read: ${damage}.`);
+  return { content, marks };
+}

@@ -1,0 +1,115 @@
+/**
+ * When the leading tab hands on what notes said earlier, and takes in what others do (history/past-post.ts). What
+ * that takes is loaded when there is something to do.
+ */
+import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { MemberOf } from "@skein/shared/device/snapshot/notice.ts";
+import type { ReplicaId } from "@skein/shared/id/id.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import type { PastPost } from "./past-post.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+export interface LeaderPastsOptions {
+  readonly core: SpaceCore;
+  readonly desk: RegisterDesk;
+  readonly sessions: () => Iterable<Session>;
+  readonly object: (ref: ObjectRef) => Promise<Uint8Array | "void" | undefined>;
+  readonly memberOf: MemberOf;
+  /** All that a snapshot brings is here. */
+  readonly isSettled: () => boolean;
+  /** When nobody has been at work here for long enough. */
+  readonly idleAtMs: () => number;
+  /** A register of ours may be due. */
+  readonly onDue: () => void;
+}
+
+export class LeaderPasts {
+  readonly #options: LeaderPastsOptions;
+  readonly #undo: () => void;
+  /** Versions of others' registers that were looked at since this tab leads. */
+  readonly #seen = new Map<ReplicaId, number>();
+  /** Resolves with undefined where its part of the app could not be loaded: the next one tries again. */
+  #post: Promise<PastPost | undefined> | undefined;
+  #isClosed = false;
+
+  constructor(options: LeaderPastsOptions) {
+    this.#options = options;
+    this.#undo = options.core.registersVersion.subscribe(() => this.look());
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#undo();
+    void this.#post?.then((post) => post?.close());
+  }
+
+  /** A snapshot of ours went out, or its leases were renewed. */
+  kept(job: "published" | "renewed"): void {
+    const { desk } = this.#options;
+    const isNew = desk.handedOn.index === undefined && desk.notice.published !== undefined;
+    this.#do((post) => (job === "published" || isNew ? post.handOn() : post.renew()));
+    // What was not to be had may be by now.
+    this.#seen.clear();
+    this.look();
+  }
+
+  /** A snapshot of others was taken in. */
+  arrived(): void {
+    this.#do((post) => post.forgetLooks());
+    this.#seen.clear();
+  }
+
+  /** Others may hand on something new, or all may be here now that it goes with. */
+  look(): void {
+    const { core, isSettled } = this.#options;
+    if (this.#isClosed || !isSettled()) return;
+    const news = [...core.board.pasts].filter(
+      ([replica, { number }]) =>
+        replica !== core.replica && number > (this.#seen.get(replica) ?? 0),
+    );
+    if (news.length === 0) return;
+    for (const [replica, { number }] of news) this.#seen.set(replica, number);
+    this.#do((post) => post.take());
+  }
+
+  #do(job: (post: PastPost) => Promise<void>): void {
+    const { device, tag } = this.#options.core;
+    if (this.#isClosed) return;
+    this.#post ??= this.#load().catch(() => {
+      this.#post = undefined;
+      this.#seen.clear();
+      return undefined;
+    });
+    const doing = this.#post.then((post) => post && job(post));
+    doing.then(
+      () => device.troubles.storage(`pasts ${tag}`, undefined),
+      (error: unknown) => {
+        if (!this.#isClosed) device.troubles.storage(`pasts ${tag}`, error);
+      },
+    );
+  }
+
+  async #load(): Promise<PastPost> {
+    const { core, desk, sessions, object, memberOf, onDue } = this.#options;
+    const { PastPost: Post } = await import("./past-post.ts");
+    return new Post({
+      ...{ core, desk, sessions, object, memberOf },
+      untilIdle: () => this.#untilIdle(),
+      onHandedOn: onDue,
+      onTaken: (note) => {
+        core.device.tabs.post({ kind: "past", space: core.tag, note });
+        core.onPast.emit(note);
+      },
+    });
+  }
+
+  async #untilIdle(): Promise<void> {
+    const { core, idleAtMs } = this.#options;
+    for (;;) {
+      const waitMs = idleAtMs() - core.device.env.clock.now();
+      if (waitMs <= 0 || this.#isClosed) return;
+      await new Promise((done) => setTimeout(done, waitMs));
+    }
+  }
+}

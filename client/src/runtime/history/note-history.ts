@@ -1,0 +1,279 @@
+/**
+ * The history of one note, as long as somebody looks at it: versions with their people, what each said, and the
+ * ways to bring one back or to give it a name. Loaded when somebody wants it.
+ */
+import { ySyncPluginKey } from "@tiptap/y-tiptap";
+import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import { keyOfId, type RawOperation } from "@skein/shared/crdt/crdt.ts";
+import type { KeptOperation } from "@skein/shared/device/operation-rows.ts";
+import { versionText } from "@skein/shared/device/version-rows.ts";
+import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import {
+  encodeNamedVersion,
+  encodeVersionName,
+  type FoundVersion,
+  namedVersionsIn,
+  versionNameBytesMax,
+} from "@skein/shared/note/named-version.ts";
+import { changeNote } from "../notes/change-note.ts";
+import type { Content } from "../../model/content/content.ts";
+import { LiveContent } from "../../model/content/live-content.ts";
+import { merge } from "../../model/content/merge.ts";
+import { nodesOf, readNodes } from "../../model/export/space-file.ts";
+import type { OpenNotes } from "../notes/open-notes.ts";
+import { Cell, Soon } from "../../platform/observable.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { shownMs } from "../core/shown-ms.ts";
+import { type PastText, type PastVersion, readPast, sinceEver } from "../notes/past.ts";
+
+export interface NoteVersion {
+  /** Stays the same while the version goes on. */
+  readonly key: string;
+  /** Whose changes made it out of the version before; of a named one who gave it the name. */
+  readonly people: readonly Author[];
+  /** Undefined for what the note said when this device began to know it. */
+  readonly fromMs: number | undefined;
+  readonly toMs: number;
+  /** Undefined for those that nobody has named. */
+  readonly name: string | undefined;
+  /** Somebody else had a part in it since this person last looked at the note. */
+  readonly isNew: boolean;
+  /** Whose device has told of it, where this one was not there; `own`: another one of this person. */
+  readonly toldBy: Author | "own" | undefined;
+}
+
+export interface Author {
+  /** Undefined where nobody knows any more. */
+  readonly id: MemberId | undefined;
+  readonly name: string;
+}
+
+export interface VersionContent {
+  readonly content: Content;
+  /** Who wrote its letters, in the order of reading. Undefined for named versions, which tell nothing of it. */
+  readonly written: readonly (readonly [count: number, author: Author | undefined])[] | undefined;
+}
+
+export type Restored =
+  /** `takeBack` leaves what others wrote since. */
+  | { readonly kind: "restored"; readonly takeBack: () => Promise<void> }
+  | { readonly kind: "same" }
+  /** This person may only read, or a newer version of the app wrote the note. */
+  | { readonly kind: "refused" };
+
+export interface NoteHistoryOptions {
+  readonly core: SpaceCore;
+  readonly notes: OpenNotes;
+  readonly note: DocumentId;
+  /** How far this person had read before they came. */
+  readonly seen: VersionVector | undefined;
+}
+
+/** As an editor's own edits have it: so the person can undo there what they have brought back. */
+export const restoringOrigin: unknown = ySyncPluginKey;
+
+const readAfterMs = 500;
+/** Entries of this very device are applied within moments while any tab leads. */
+const ownWithinMs = 1_500;
+
+export class NoteHistory {
+  /** The newest first: that is what the note says now. */
+  readonly versions = new Cell<readonly NoteVersion[]>([]);
+  /** The newest first. */
+  readonly named = new Cell<readonly NoteVersion[]>([]);
+  readonly #options: NoteHistoryOptions;
+  readonly #undo: (() => void)[];
+  readonly #read = new Soon(
+    () => this.#readAgain(),
+    (run) => setTimeout(run, readAfterMs),
+  );
+  #past: readonly PastVersion[] = [];
+  #named: ReadonlyMap<string, FoundVersion<KeptOperation>> = new Map();
+  #isReading = false;
+  #isClosed = false;
+
+  static async open(options: NoteHistoryOptions): Promise<NoteHistory> {
+    await options.core.ready;
+    const history = new NoteHistory(options);
+    await history.#readNow();
+    return history;
+  }
+
+  private constructor(options: NoteHistoryOptions) {
+    this.#options = options;
+    const { core, note } = options;
+    const ask = () => this.#read.ask();
+    this.#undo = [
+      core.onApplied.on((entries) => {
+        if (entries.some(({ document }) => document === note)) ask();
+      }),
+      core.onMissed.on(ask),
+      core.onFilled.on((filled) => filled === note && ask()),
+      core.onPast.on((known) => known === note && ask()),
+      core.membership.subscribe(ask),
+    ];
+  }
+
+  /** Undefined if it is not there any more. */
+  async read(key: string): Promise<VersionContent | undefined> {
+    const named = this.#named.get(key);
+    if (named !== undefined) {
+      const content = readNodes(named.content);
+      return content && { content, written: undefined };
+    }
+    const text = await this.#textOf(key);
+    if (text === undefined) return undefined;
+    const people = text.authors.map((replica) => this.#author(replica));
+    const written = text.letters.map(([count, at]) => [count, people[at]] as const);
+    return { content: text.content, written };
+  }
+
+  /**
+   * Makes the note say what it said then, as an edit of this person: it can be undone, and what others write at
+   * the same time stays. Rejects where the version cannot be read.
+   */
+  async restore(key: string): Promise<Restored> {
+    const version = await this.read(key);
+    if (version === undefined) throw new Error("the version cannot be read");
+    const changed = await changeNote(this.#options, restoringOrigin, () => version.content);
+    if (changed.kind !== "changed") return changed;
+    const { before, after } = changed;
+    return {
+      kind: "restored",
+      takeBack: async () => {
+        await changeNote(this.#options, restoringOrigin, (now) => merge(after, now, before));
+      },
+    };
+  }
+
+  /** For everybody: it stays for as long as it has a name. False if the note is too long for that. */
+  async name(key: string, name: string): Promise<boolean> {
+    const named = this.#named.get(key);
+    if (named !== undefined) {
+      await this.#say([encodeVersionName(named.series, shortened(name))]);
+      return true;
+    }
+    const { random, clock } = this.#options.core.device.env;
+    const versions = this.versions.get();
+    // The newest is what stands there now, with what was typed a moment ago.
+    const isNow = versions[0]?.key === key;
+    const content = isNow ? await this.#now() : (await this.read(key))?.content;
+    if (content === undefined) throw new Error("the version cannot be read");
+    const toMs = versions.find((each) => each.key === key)?.toMs;
+    const pieces = encodeNamedVersion(
+      {
+        name: shortened(name),
+        atMs: isNow || toMs === undefined ? clock.now() : toMs,
+        content: JSON.stringify(nodesOf(content)),
+      },
+      random.bytes(8),
+    );
+    if (pieces === undefined) return false;
+    await this.#say(pieces);
+    return true;
+  }
+
+  /** It has none any more, for nobody. Resolves with the way back. */
+  async unname(key: string): Promise<() => Promise<void>> {
+    const named = this.#named.get(key);
+    if (named === undefined) return async () => {};
+    await this.#say([encodeVersionName(named.series, "")]);
+    return () => this.#say([encodeVersionName(named.series, named.name)]);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const undo of this.#undo) undo();
+  }
+
+  /** Each in an entry of its own. Resolves once it shows here. */
+  async #say(operations: readonly RawOperation[]): Promise<void> {
+    const { core, note } = this.#options;
+    let seq = 0;
+    for (const operation of operations) {
+      seq = (await core.append(note, () => [operation])).head.to;
+    }
+    await core.untilApplied(seq, ownWithinMs);
+    await this.#readNow();
+  }
+
+  async #now(): Promise<Content> {
+    const { notes, note } = this.#options;
+    const open = await notes.carry(note);
+    const live = new LiveContent(open.doc.getXmlFragment(open.fragment));
+    const { content } = live;
+    live.close();
+    await open.close();
+    return content;
+  }
+
+  async #textOf(key: string): Promise<PastText | undefined> {
+    const { core, note } = this.#options;
+    const version = this.#past.find((each) => each.version.key === key);
+    if (version?.number === undefined) return version?.text;
+    const kept = await versionText(core.device.kv, core.tag, note, version.number);
+    const content = kept && readNodes(kept.content);
+    return kept && content && { ...kept, content };
+  }
+
+  #readAgain(): void {
+    if (this.#isClosed) return;
+    if (this.#isReading) return this.#read.ask();
+    this.#isReading = true;
+    const { troubles } = this.#options.core.device;
+    this.#readNow()
+      .then(
+        () => troubles.storage("history", undefined),
+        (error: unknown) => troubles.storage("history", error),
+      )
+      .finally(() => {
+        this.#isReading = false;
+      });
+  }
+
+  async #readNow(): Promise<void> {
+    const { core, note, seen } = this.#options;
+    const [{ versions }, operations] = await Promise.all([
+      readPast(core, note, seen),
+      core.device.models.operations(core.tag, note),
+    ]);
+    this.#past = versions;
+    this.versions.set(
+      versions
+        .map(({ version: { key, by, fromMs, toMs, from }, isNew }): NoteVersion => {
+          const people = new Map(by.map((replica) => [core.memberOf(replica) ?? replica, replica]));
+          return {
+            ...{ key, isNew, name: undefined },
+            toldBy: from && (core.memberOf(from) === core.me ? "own" : this.#author(from)),
+            people: [...people.values()].map((replica) => this.#author(replica)),
+            fromMs: fromMs === sinceEver ? undefined : shownMs(fromMs),
+            toMs: shownMs(toMs),
+          };
+        })
+        .toReversed(),
+    );
+    const named = namedVersionsIn(operations);
+    this.#named = new Map(named.map((each) => [`named ${keyOfId(each.operation.id)}`, each]));
+    this.named.set(
+      [...this.#named]
+        .map(([key, { name, atMs, naming }]): NoteVersion => {
+          const toMs = shownMs(atMs);
+          const people = [this.#author(core.signerOf(naming.id.replica))];
+          return { key, people, name, toMs, fromMs: toMs, isNew: false, toldBy: undefined };
+        })
+        .toReversed(),
+    );
+  }
+
+  #author(replica: ReplicaId): Author {
+    const { core } = this.#options;
+    const id = core.memberOf(replica);
+    return { id, name: id === undefined ? "" : core.nameOf(id) };
+  }
+}
+
+function shortened(name: string): string {
+  const letters = Array.from(name.toWellFormed().trim());
+  while (new TextEncoder().encode(letters.join("")).length > versionNameBytesMax) letters.pop();
+  return letters.join("") || "Untitled";
+}

@@ -1,0 +1,323 @@
+/**
+ * What notes said earlier, and who wrote it, for devices that come later: they begin with a snapshot, which tells
+ * what notes say now. Whoever publishes one hands on beside it what they know of the past, as sealed objects at the
+ * relay which a register names (docs/protocol.md section 12.9). Only the leading tab has this, when it is needed.
+ */
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import {
+  type Blob,
+  type ObjectRef,
+  objectKeyBytes,
+  pieceBytes,
+  sealObject,
+} from "@skein/shared/crypto/sealed-object.ts";
+import {
+  decodePastIndex,
+  decodePasts,
+  encodePastIndex,
+  encodePasts,
+  type HandedPast,
+  lettersOf,
+  type PackedNote,
+  pastBytesMax,
+  pastLettersMax,
+  type PastPack,
+} from "@skein/shared/device/handed-past.ts";
+import type { HeldPast } from "@skein/shared/device/register-board.ts";
+import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { HandedOn } from "@skein/shared/device/register-values.ts";
+import { Records } from "@skein/shared/device/records.ts";
+import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import { ownFirst } from "@skein/shared/log/branch.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import { lackingAt } from "../files/leader-files.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { lacksPast, pastToHandOn, takePast } from "./handed-versions.ts";
+
+export interface PastPostOptions {
+  readonly core: SpaceCore;
+  readonly desk: RegisterDesk;
+  readonly sessions: () => Iterable<Session>;
+  /** What such an object holds; undefined while it is not to be had. */
+  readonly object: (ref: ObjectRef) => Promise<Uint8Array | "void" | undefined>;
+  readonly memberOf: (replica: ReplicaId) => MemberId | undefined;
+  /** Somebody is at work here: nothing is to be in their way. */
+  readonly untilIdle: () => Promise<void>;
+  /** What this device hands on has changed. */
+  readonly onHandedOn: () => void;
+  /** More is known of a note's past. */
+  readonly onTaken: (note: DocumentId) => void;
+}
+
+/** Of notes of which not much is to be told, as many as fill a piece go together. */
+const packBytes = pieceBytes - 1_024;
+
+/** What others hand on is as good for so long: relays keep each copy for thirty days. */
+const freshMs = 24 * 3_600_000;
+
+/** How far one who hands on was looked through. */
+interface Look {
+  /** Of their register. */
+  readonly number: number;
+  /** Objects that need not be fetched again, by their first pieces. */
+  readonly packs: readonly string[];
+  /** How often an object was opened since the last one was taken in. */
+  readonly tries?: number;
+}
+
+/** What ends this tab is not to end every next one as well; but people also just reload. */
+const triesMax = 3;
+
+interface Sealed {
+  readonly ref: ObjectRef;
+  readonly blobs: readonly Blob[];
+}
+
+export class PastPost {
+  readonly #options: PastPostOptions;
+  readonly #looked: Records<string, ReadonlyMap<ReplicaId, Look>>;
+  /** Notes of which there was nothing to tell, by their marks. */
+  readonly #untold = new Map<DocumentId, number>();
+  #turn: Promise<void> = Promise.resolve();
+  #isClosed = false;
+
+  constructor(options: PastPostOptions) {
+    this.#options = options;
+    const { kv } = options.core.device;
+    this.#looked = new Records(kv, "meta", {
+      form: 3,
+      upgrade: (looks, form) => (form === 2 ? (looks as ReadonlyMap<ReplicaId, Look>) : new Map()),
+    });
+  }
+
+  close(): void {
+    this.#isClosed = true;
+  }
+
+  /** A snapshot of ours went out. One device a day is enough. */
+  handOn(): Promise<void> {
+    return this.#next(async () => {
+      const { core, desk } = this.#options;
+      const all = [desk.handedOn, ...this.#offered().map(([, offered]) => offered)];
+      const now = core.device.env.clock.now();
+      const isFresh = ({ index, atMs = 0 }: HandedOn) =>
+        index !== undefined && Math.abs(now - atMs) < freshMs;
+      if (!all.some(isFresh)) await this.#handOn();
+    });
+  }
+
+  /** Relays keep for thirty days what nobody speaks of. Who has handed on last does. */
+  renew(): Promise<void> {
+    return this.#next(async () => {
+      const { desk, onHandedOn } = this.#options;
+      const { index, atMs = 0 } = desk.handedOn;
+      const relay = this.#relay();
+      if (index === undefined || relay === undefined) return;
+      if (this.#offered().some(([, other]) => other.index && (other.atMs ?? 0) > atMs)) {
+        desk.setHandedOn({ index: undefined });
+        return onHandedOn();
+      }
+      const packs = await this.#packsAt(index);
+      const lacking = await lackingAt(relay, [index, ...packs.map(({ object }) => object)]);
+      if (packs.length === 0 || (lacking !== undefined && lacking.size > 0)) await this.#handOn();
+    });
+  }
+
+  /** What others hand on, of notes of which this device does not know the past. */
+  take(): Promise<void> {
+    return this.#next(() => this.#take());
+  }
+
+  /** The device was given notes anew: what others hand on is worth another look. */
+  forgetLooks(): Promise<void> {
+    return this.#next(async () => {
+      await this.#looked.update(this.#looksName, () => undefined);
+    });
+  }
+
+  get #looksName(): string {
+    return `pasts/${this.#options.core.tag}`;
+  }
+
+  /** One after the other, whatever became of the one before. */
+  #next(job: () => Promise<void>): Promise<void> {
+    const done = this.#turn.then(() => (this.#isClosed ? undefined : job()));
+    this.#turn = done.catch(() => {});
+    return done;
+  }
+
+  #relay(): Session | undefined {
+    return [...this.#options.sessions()].find(
+      (session) => session.withRelay && session.isFollowing && !session.isClosed,
+    );
+  }
+
+  async #packsAt(index: ObjectRef | undefined): Promise<readonly PastPack[]> {
+    const plain = index && (await this.#options.object(index));
+    const packs = plain instanceof Uint8Array ? decodePastIndex(plain) : [];
+    return isMalformed(packs) ? [] : packs;
+  }
+
+  // Out
+
+  async #handOn(): Promise<void> {
+    const { core, desk, onHandedOn } = this.#options;
+    const relay = this.#relay();
+    if (relay === undefined || !core.mayWrite) return;
+    const tails = await core.device.models.tails(core.tag);
+    const marks = new Map(
+      tails
+        .filter(({ document }) => document !== core.documents.catalog)
+        // What people had in their hands last comes first, should a relay have no room for all.
+        .toSorted((a, b) => (b.changedMs ?? 0) - (a.changedMs ?? 0))
+        .map(({ document, upTo }) => [document, upTo] as const),
+    );
+    const packs = await this.#stillTrue(relay, marks);
+    const told = new Set(packs.flatMap(({ notes }) => notes.map(({ note }) => note)));
+    let pasts: HandedPast[] = [];
+    let [bytes, letters] = [0, 0];
+    const pack = async (): Promise<boolean> => {
+      if (pasts.length === 0) return true;
+      const inOrder = pasts.toSorted((a, b) => (a.note < b.note ? -1 : 1));
+      const sealed = await this.#seal(encodePasts(inOrder));
+      if (!(await bring(relay, sealed.blobs))) return false;
+      const notes = inOrder.map(({ note }): PackedNote => ({ note, mark: marks.get(note) ?? 0 }));
+      packs.push({ object: sealed.ref, notes });
+      [pasts, bytes, letters] = [[], 0, 0];
+      return true;
+    };
+    for (const [note, mark] of marks) {
+      if (told.has(note) || this.#untold.get(note) === mark) continue;
+      await this.#options.untilIdle();
+      if (this.#isClosed) return;
+      const past = await pastToHandOn(core, note);
+      const length = past === undefined ? 0 : encodePasts([past]).length;
+      const count = past === undefined ? 0 : lettersOf(past);
+      if (past === undefined || length > pastBytesMax || count > pastLettersMax) {
+        this.#untold.set(note, mark);
+        continue;
+      }
+      const isFull = bytes + length > packBytes || letters + count > pastLettersMax;
+      if (isFull && !(await pack())) break;
+      pasts.push(past);
+      bytes += length;
+      letters += count;
+    }
+    await pack();
+    if (packs.length === 0 || this.#isClosed) return;
+    const index = await this.#seal(encodePastIndex(packs));
+    if (!(await bring(relay, index.blobs))) return;
+    desk.setHandedOn({ index: index.ref, atMs: core.device.env.clock.now() });
+    onHandedOn();
+  }
+
+  /** What was handed on before, of notes that have not changed since, and that the relay still has. */
+  async #stillTrue(relay: Session, marks: ReadonlyMap<DocumentId, number>): Promise<PastPack[]> {
+    const before = await this.#packsAt(this.#options.desk.handedOn.index);
+    const same = before.filter(({ notes }) =>
+      notes.every(({ note, mark }) => marks.get(note) === mark),
+    );
+    const objects = same.map(({ object }) => object);
+    const lacking = await lackingAt(relay, objects);
+    if (lacking === undefined) return [];
+    return same.filter(({ object }) => !object.chunks.some((id) => lacking.has(id)));
+  }
+
+  #seal(plain: Uint8Array): Promise<Sealed> {
+    const { suite, env } = this.#options.core.device;
+    return sealObject(suite, env.random.bytes(objectKeyBytes), plain);
+  }
+
+  // In
+
+  async #take(): Promise<void> {
+    const { core } = this.#options;
+    const looked = new Map(await this.#looked.get(this.#looksName));
+    const news = this.#offered().filter(([replica, { number }]) => {
+      return (looked.get(replica)?.number ?? 0) < number;
+    });
+    if (news.length === 0) return;
+    const heads = await core.device.store.heads(core.tag);
+    // Who has all entries from the first one on knows as much as anybody.
+    const hasAll = heads.every(({ from, branch }) => from <= ownFirst(branch));
+    for (const [replica, { number, index }] of news) {
+      if (this.#isClosed) return;
+      const before = looked.get(replica) ?? { number: 0, packs: [] };
+      const saw = async (look: Look) => {
+        looked.set(replica, look);
+        await this.#looked.update(this.#looksName, () => looked);
+      };
+      if (hasAll || index === undefined || (before.tries ?? 0) >= triesMax) {
+        await saw({ number, packs: before.packs });
+        continue;
+      }
+      const all = await this.#takeFrom(replica, index, before, saw);
+      if (all !== undefined) await saw({ number, packs: all });
+    }
+  }
+
+  /** This person's own devices first: what these tell nobody has to believe. */
+  #offered(): readonly (readonly [ReplicaId, HeldPast])[] {
+    const { core, memberOf } = this.#options;
+    const rank = (replica: ReplicaId) => (memberOf(replica) === core.me ? 0 : 1);
+    return [...core.board.pasts]
+      .filter(([replica]) => replica !== core.replica && memberOf(replica) !== undefined)
+      .toSorted(([a], [b]) => rank(a) - rank(b) || (a < b ? -1 : 1));
+  }
+
+  /** Answers all objects that the index names; undefined unless nothing more is to be had of them. */
+  async #takeFrom(
+    replica: ReplicaId,
+    index: ObjectRef,
+    before: Look,
+    saw: (look: Look) => Promise<void>,
+  ): Promise<readonly string[] | undefined> {
+    const { core, object, memberOf, onTaken, untilIdle } = this.#options;
+    const by = { replica, isOwn: memberOf(replica) === core.me };
+    const plain = await object(index);
+    if (plain === undefined) return undefined;
+    const packs = plain === "void" ? [] : decodePastIndex(plain);
+    if (isMalformed(packs)) return [];
+    const names = packs.map(({ object: { chunks } }) => chunks[0] ?? "");
+    const known = new Set(before.packs);
+    const seen = new Set<string>(names.filter((name) => known.has(name)));
+    let { tries = 0 } = before;
+    const keep = () => saw({ number: before.number, packs: [...seen], tries });
+    for (const [at, pack] of packs.entries()) {
+      const name = names[at] ?? "";
+      if (this.#isClosed) return undefined;
+      if (seen.has(name)) continue;
+      const lacking = new Set<DocumentId>();
+      for (const each of pack.notes) if (await lacksPast(core, each.note)) lacking.add(each.note);
+      const held = lacking.size === 0 ? "void" : await object(pack.object);
+      if (held === undefined) continue;
+      if (held === "void") {
+        seen.add(name);
+        continue;
+      }
+      await untilIdle();
+      if (this.#isClosed) return undefined;
+      tries++;
+      await keep();
+      const pasts = decodePasts(held);
+      for (const past of isMalformed(pasts) ? [] : pasts) {
+        await untilIdle();
+        if (this.#isClosed) return undefined;
+        if (lacking.has(past.note) && (await takePast(core, past, by))) onTaken(past.note);
+      }
+      seen.add(name);
+      tries = 0;
+      await keep();
+    }
+    return names.every((name) => seen.has(name)) ? names : undefined;
+  }
+}
+
+/** False if the relay has no room for it, or is gone. */
+async function bring(relay: Session, blobs: readonly Blob[]): Promise<boolean> {
+  for (const { bytes } of blobs) {
+    const answer = await relay.askForBlob({ type: "blob", bytes });
+    if (answer.type !== "kept" || answer.code !== 0) return false;
+  }
+  return true;
+}

@@ -1,0 +1,519 @@
+/**
+ * Brings notes from elsewhere into a space, with their folders, links and files. Texts come first and the list
+ * after them, so that nobody sees a note that is still empty. All of it stands in one folder: who did not mean
+ * it puts that into the trash.
+ */
+import { type AttachedFile, fileNameOf, nameOfObject } from "@skein/shared/chat/file.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { tagsMax } from "@skein/shared/space/catalog-view.ts";
+import type { SavedComment, SavedNode } from "../../model/export/space-file.ts";
+import { contentOf } from "../../model/export/space-file.ts";
+import { previewOf } from "../../model/files/preview.ts";
+import type { FileAttributes } from "../../model/note/note-file.ts";
+import type { NotePlan, SpaceCatalog } from "../catalog/catalog.ts";
+import type { SpaceFiles } from "../files/files.ts";
+import { writeFirstText } from "../notes/first-text.ts";
+import type { NotePeers } from "../notes/note-peers.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { counted } from "../../model/text/list-words.ts";
+import {
+  headOf,
+  line,
+  noteLettersMax,
+  readForeign,
+  tagsInText,
+  type TextHead,
+} from "../../model/import/foreign-text.ts";
+import { type Remark, remarksAsNote } from "../../model/import/remarks.ts";
+import { sayComments } from "./saved-comments.ts";
+import { textOfBytes } from "../../model/import/text-of-file.ts";
+import { Unreadable, type Vault, type VaultFile } from "../../model/import/vault-file.ts";
+import {
+  folderOf,
+  type Item,
+  nameOf,
+  VaultMap,
+  withoutNotionId,
+} from "../../model/import/vault-map.ts";
+
+export interface ImportPlace {
+  readonly core: SpaceCore;
+  readonly catalog: SpaceCatalog;
+  readonly files: SpaceFiles;
+  readonly peers: NotePeers;
+}
+
+export interface ImportProgress {
+  readonly done: number;
+  readonly total: number;
+  /** What is being read. */
+  readonly name: string;
+}
+
+export interface ImportOptions {
+  readonly signal: AbortSignal;
+  readonly onProgress: (progress: ImportProgress) => void;
+  /** Larger files stay away. */
+  readonly fileBytesMax: number;
+}
+
+export interface ImportReport {
+  /** Where it all stands: a folder, or the one note that there was. Undefined if there was nothing. */
+  readonly top: DocumentId | undefined;
+  readonly notes: number;
+  readonly files: number;
+  readonly remarks: readonly Remark[];
+  /** The note that has all remarks. */
+  readonly remarksNote: DocumentId | undefined;
+}
+
+/** Texts that are read at the same time: they may wait for pictures. */
+const atOnce = 6;
+/** Notes that come into the list together. */
+const listedTogether = 60;
+
+/** Unpacking them again costs less than holding a library in memory. */
+const lettersHeldMax = 30_000_000;
+/** More often nobody can read it. */
+const toldEveryMs = 100;
+
+/** A text that can be written once its files go out. */
+interface PlacedText {
+  readonly id: DocumentId;
+  readonly path: string;
+  readonly nodes: readonly SavedNode[];
+  readonly files: readonly AttachedFile[];
+}
+
+interface Text extends Item {
+  readonly file: VaultFile;
+  readonly id: DocumentId;
+  readonly head: TextHead;
+}
+
+/** Rejects with the signal's reason, and with what the device's storage says. */
+export function importVault(
+  place: ImportPlace,
+  vault: Vault,
+  options: ImportOptions,
+): Promise<ImportReport> {
+  return new VaultImport(place, vault, options).run();
+}
+
+class VaultImport {
+  readonly #place: ImportPlace;
+  readonly #vault: Vault;
+  readonly #options: ImportOptions;
+  /** Ends it all, whoever wants that. */
+  readonly #over = new AbortController();
+  readonly #files: ReadonlyMap<string, VaultFile>;
+  readonly #remarks: Remark[] = [];
+  readonly #folders = new Map<string, DocumentId>();
+  /** Paths of all in which files lie, at any depth. */
+  readonly #filledFolders = new Set<string>();
+  readonly #kept = new Map<string, Promise<AttachedFile | undefined>>();
+  /** Of those the ones that do not go out yet. */
+  #staying: AttachedFile[] = [];
+  /** Texts that were read for their titles, as long as there are not too many. */
+  readonly #texts = new Map<string, string>();
+  #lettersLeft = lettersHeldMax;
+  readonly #comments: ReadonlyMap<string, readonly SavedComment[]>;
+  /** Notes by the ids that they had in an export. */
+  readonly #notes = new Map<string, DocumentId>();
+  #top: DocumentId | undefined;
+  #done = 0;
+  #toldAtMs = 0;
+  #total = 0;
+  #fileCount = 0;
+
+  constructor(place: ImportPlace, vault: Vault, options: ImportOptions) {
+    this.#place = place;
+    this.#vault = vault;
+    this.#options = options;
+    this.#files = new Map(vault.files.map((file) => [file.path, file]));
+    for (const { path } of vault.files) {
+      let folder = folderOf(path);
+      for (; folder !== "" && !this.#filledFolders.has(folder); folder = folderOf(folder)) {
+        this.#filledFolders.add(folder);
+      }
+    }
+    this.#comments = new Map(vault.notes?.map(({ path, comments }) => [path, comments]));
+  }
+
+  async run(): Promise<ImportReport> {
+    const { signal } = this.#options;
+    const { core, catalog } = this.#place;
+    const failed = Promise.withResolvers<never>();
+    const end = (reason: unknown) => {
+      failed.reject(reason);
+      this.#over.abort(reason);
+    };
+    const cancel = () => end(signal.reason);
+    signal.addEventListener("abort", cancel);
+    // What is to be written waits until there is room; nobody should wait with it.
+    const undo = core.onTrouble.on((error) => {
+      if (error !== undefined) end(error);
+    });
+    try {
+      signal.throwIfAborted();
+      return await Promise.race([this.#run(), failed.promise]);
+    } catch (error) {
+      this.#over.abort(error);
+      if (signal.aborted && this.#top !== undefined) await catalog.trashNote(this.#top, true);
+      throw error;
+    } finally {
+      this.#place.files.sendOut();
+      signal.removeEventListener("abort", cancel);
+      undo();
+    }
+  }
+
+  async #run(): Promise<ImportReport> {
+    const { files, leftOut } = this.#vault;
+    for (const { path, reason } of leftOut) this.#remark("left out", path, reason);
+    const theirs = files.filter(({ path }) => !isOfProgram(path));
+    if (theirs.length < files.length) {
+      const count = counted(files.length - theirs.length, "file");
+      this.#remark("left out", count, "with settings of other programs");
+    }
+    this.#total = theirs.length * 2;
+    const texts = await this.#readHeads(theirs.filter(({ path }) => isText(path)));
+    const notes = new Set(texts.map(({ file }) => file));
+    const others = theirs.filter((file) => !notes.has(file));
+    this.#total = texts.length * 2 + others.length;
+    this.#done = texts.length;
+    const map = new VaultMap<Text | OtherFile>([
+      ...texts,
+      ...others.map((file) => ({ path: file.path, isNote: false as const, aliases: [], file })),
+    ]);
+    const ids = new Map(texts.map(({ path, id }) => [path, id]));
+    for (const { path, id: before = "" } of this.#vault.notes ?? []) {
+      const id = ids.get(path);
+      if (id !== undefined) this.#notes.set(before, id);
+    }
+    texts.sort(byPlace);
+    const isAlone = texts.length === 1 && files.length === 1;
+    if (isAlone) this.#top = texts[0]?.id;
+    for (let at = 0; at < texts.length; at += listedTogether) {
+      const together = texts.slice(at, at + listedTogether);
+      const placed: PlacedText[] = [];
+      await inTurns(together, async (text) => {
+        placed.push(await this.#placed(text, map));
+      });
+      await this.#write(placed);
+      await this.#list(together, placed, isAlone);
+    }
+    await this.#keepOthers(others);
+    const remarksNote = this.#remarks.length === 0 ? undefined : await this.#writeRemarks(isAlone);
+    return {
+      ...{ top: this.#top, notes: texts.length, files: this.#fileCount },
+      ...{ remarks: this.#remarks, remarksNote },
+    };
+  }
+
+  /** Titles of all before the text of any: they name each other. */
+  async #readHeads(files: readonly VaultFile[]): Promise<Text[]> {
+    const texts: Text[] = [];
+    await inTurns(files, async (file) => {
+      const { path } = file;
+      const text = await this.#textOf(file, true);
+      this.#tell(path);
+      if (text === undefined) return;
+      if (text.length <= this.#lettersLeft) {
+        this.#lettersLeft -= text.length;
+        this.#texts.set(path, text);
+      }
+      const head = headOf(path, text);
+      if (head.hasBrokenFront) this.#remark("properties", path, "stand in the text as they are");
+      const { aliases } = head.front;
+      const id = this.#place.catalog.newNoteId();
+      texts.push({ path, isNote: true, aliases: [head.title, ...aliases], file, id, head });
+    });
+    return texts;
+  }
+
+  /** Undefined for what can be no note: it comes as a file. */
+  async #textOf(file: VaultFile, remarks: boolean): Promise<string | undefined> {
+    const { path, size, open } = file;
+    const remark = (kind: Remark["kind"], words: string) => {
+      if (remarks) this.#remark(kind, path, words);
+    };
+    if (size > noteLettersMax * 4) {
+      remark("long", "is too long for a note, and came as a file");
+      return undefined;
+    }
+    const blob = await this.#opened(path, open);
+    if (blob === undefined) return undefined;
+    const read = textOfBytes(new Uint8Array(await blob.arrayBuffer()));
+    if (read === undefined) remark("long", "is no text, and came as a file");
+    else if (read.text.length > noteLettersMax) {
+      remark("long", "is too long for a note, and came as a file");
+      return undefined;
+    } else if (read.guessed !== undefined) {
+      remark("letters", `was read as ${read.guessed}: look at letters with accents`);
+    }
+    return read?.text;
+  }
+
+  /** Undefined, and remarked upon once, for what cannot be read. */
+  async #opened(path: string, open: VaultFile["open"]): Promise<Blob | undefined> {
+    try {
+      return await open(this.#over.signal);
+    } catch (error) {
+      this.#over.signal.throwIfAborted();
+      const reason = error instanceof Unreadable ? error.message : "cannot be read";
+      const isKnown = this.#remarks.some(({ of }) => of === path);
+      if (!isKnown) this.#remark("left out", path, reason);
+      return undefined;
+    }
+  }
+
+  async #placed(
+    { path, file, id, head }: Text,
+    map: VaultMap<Text | OtherFile>,
+  ): Promise<PlacedText> {
+    this.#over.signal.throwIfAborted();
+    const text = this.#texts.get(path) ?? (await this.#textOf(file, false)) ?? "";
+    this.#texts.delete(path);
+    const nodes = readForeign(path, text, head, {
+      find: (address, isName) => {
+        const found = map.find(address, path, isName);
+        if (found === undefined) {
+          if (isName || isRelative(address)) this.#remark("links", path, address, id);
+          return undefined;
+        }
+        if (found.isNote) return { kind: "note", note: found.id, title: found.head.title };
+        return { kind: "file", file: { file: found.path, name: nameOf(found.path) } };
+      },
+    });
+    if (nodes === undefined)
+      this.#remark("long", path, "is nested too deeply for a note, and came as a file", id);
+    const files = new Map<string, AttachedFile>();
+    const placed = await this.#withFiles(nodes ?? [fileNode(path)], files);
+    this.#tell(path);
+    return { id, path, nodes: placed, files: [...files.values()] };
+  }
+
+  /** All of them go to the disk together: one by one, they would take many times as long. */
+  async #write(texts: readonly PlacedText[]): Promise<void> {
+    const { core, files, peers } = this.#place;
+    const staying = this.#staying.splice(0);
+    // Notes go out before pictures, which keep the page busy for much longer.
+    if (staying.length > 0) await files.say(staying, "later");
+    const writing: Promise<void>[] = [];
+    await inTurns(texts, async ({ id, path, nodes, files: named }) => {
+      this.#over.signal.throwIfAborted();
+      const content = contentOf(nodes);
+      const comments = this.#comments.get(path);
+      const saying = comments && { comments, notes: this.#notes, namesAuthors: true };
+      const said = saying && (await sayComments(core, id, saying));
+      const written = writeFirstText(core, peers, id, {
+        ...{ content, files: named },
+        ...(said && { said }),
+      });
+      // Whoever waits for all of them hears of it.
+      written.catch(() => {});
+      writing.push(written);
+    });
+    await Promise.all(writing);
+    this.#over.signal.throwIfAborted();
+  }
+
+  /** Files stand in it by where they lay: from now on by what they are here. */
+  async #withFiles(
+    nodes: readonly SavedNode[],
+    files: Map<string, AttachedFile>,
+  ): Promise<SavedNode[]> {
+    const placed: SavedNode[] = [];
+    for (const node of nodes) {
+      const { type, attrs, content } = node;
+      if (type !== "file") {
+        const inside = content && { content: await this.#withFiles(content, files) };
+        placed.push({ ...node, ...inside });
+        continue;
+      }
+      const path = String(attrs?.["file"]);
+      const file = this.#files.get(path);
+      const kept = file && (await this.#keep(file));
+      if (kept === undefined) {
+        placed.push(line(`${nameOf(path)} is missing`));
+        continue;
+      }
+      const { name, object, preview } = kept;
+      const here: Partial<FileAttributes> = {
+        ...{ file: nameOfObject(object), name },
+        ...{ pictureWidth: preview?.width ?? 0, pictureHeight: preview?.height ?? 0 },
+      };
+      files.set(path, kept);
+      placed.push({ type, attrs: { ...attrs, ...here } });
+    }
+    return placed;
+  }
+
+  #keep(file: VaultFile): Promise<AttachedFile | undefined> {
+    const known = this.#kept.get(file.path) ?? this.#keepAnew(file);
+    this.#kept.set(file.path, known);
+    return known;
+  }
+
+  async #keepAnew({ path, size, open }: VaultFile): Promise<AttachedFile | undefined> {
+    const { files } = this.#place;
+    if (size > this.#options.fileBytesMax) {
+      this.#remark("left out", path, "is larger than your settings allow");
+      return undefined;
+    }
+    const blob = await this.#opened(path, open);
+    // There is nothing in it to keep.
+    if (blob === undefined || blob.size === 0) {
+      if (blob !== undefined) this.#remark("left out", path, "is empty");
+      return undefined;
+    }
+    const { signal } = this.#over;
+    const drawn = await previewOf(blob);
+    const small = drawn && (await files.keep(drawn.bytes, () => {}, signal));
+    const object = await files.keep(blob, () => {}, signal);
+    const preview = small && drawn && { width: drawn.width, height: drawn.height, object: small };
+    const kept = { name: fileNameOf(nameOf(path)), object, preview };
+    this.#staying.push(kept);
+    this.#fileCount++;
+    return kept;
+  }
+
+  /** Files that no text names come in notes of their own, one for each folder. */
+  async #keepOthers(others: readonly VaultFile[]): Promise<void> {
+    const { catalog } = this.#place;
+    const unnamed = others.filter((file) => !this.#kept.has(file.path));
+    this.#done = this.#total - unnamed.length;
+    const byFolder = Map.groupBy(unnamed, ({ path }) => folderOf(path));
+    for (const [folder, inIt] of byFolder) {
+      const files = new Map<string, AttachedFile>();
+      const nodes: SavedNode[] = [];
+      for (const file of inIt) {
+        this.#over.signal.throwIfAborted();
+        this.#tell(file.path);
+        const isKept = (await this.#keep(file)) !== undefined;
+        if (isKept) nodes.push(...(await this.#withFiles([fileNode(file.path)], files)));
+      }
+      if (nodes.length === 0) continue;
+      const id = catalog.newNoteId();
+      await this.#write([{ id, path: folder, nodes, files: [...files.values()] }]);
+      const { plans, parent } = this.#foldersTo(folder);
+      await catalog.createNotes([...plans, { id, title: "Files", parent }]);
+    }
+  }
+
+  async #list(
+    texts: readonly Text[],
+    placed: readonly PlacedText[],
+    isAlone: boolean,
+  ): Promise<void> {
+    const nodesOf = new Map(placed.map(({ id, nodes }) => [id, nodes]));
+    const plans: NotePlan[] = [];
+    for (const { id, path, file, head } of texts) {
+      const { title, front } = head;
+      const { createdMs = file.modifiedMs, icon, template, archived } = front;
+      const written = tagsInText(nodesOf.get(id) ?? []);
+      const tags = [...new Set([...front.tags, ...written])].slice(0, tagsMax);
+      const to = isAlone ? undefined : this.#foldersTo(this.#home(path));
+      plans.push(...(to?.plans ?? []));
+      plans.push({
+        ...{ id, title, tags, createdMs, icon, template, archived },
+        parent: to?.parent,
+      });
+    }
+    await this.#place.catalog.createNotes(plans);
+  }
+
+  /** A text beside a folder of the same name belongs into it: Notion has pages with pages in them. */
+  #home(path: string): string {
+    const own = path.replace(/\.[^./]+$/u, "");
+    return this.#filledFolders.has(own) ? own : folderOf(path);
+  }
+
+  /** Those of the way there that are not in the list yet. */
+  #foldersTo(path: string): { readonly plans: NotePlan[]; readonly parent: DocumentId } {
+    const plans: NotePlan[] = [];
+    const { catalog } = this.#place;
+    const folder = (key: string, title: string, parent: DocumentId | undefined): DocumentId => {
+      const known = this.#folders.get(key);
+      if (known !== undefined) return known;
+      const id = catalog.newNoteId();
+      this.#folders.set(key, id);
+      plans.push({ id, title, kind: "folder", parent });
+      return id;
+    };
+    let parent = folder("", this.#vault.name || "Imported notes", undefined);
+    this.#top = parent;
+    let key = "";
+    for (const part of path === "" ? [] : path.split("/")) {
+      key = key === "" ? part : `${key}/${part}`;
+      parent = folder(key, withoutNotionId(part), parent);
+    }
+    return { plans, parent };
+  }
+
+  async #writeRemarks(isAlone: boolean): Promise<DocumentId> {
+    const { core, catalog, peers } = this.#place;
+    const id = catalog.newNoteId();
+    const content = contentOf(remarksAsNote(this.#remarks));
+    await writeFirstText(core, peers, id, { content, files: [] });
+    const to = isAlone ? undefined : this.#foldersTo("");
+    const note = { id, title: "What the import could not take over", parent: to?.parent };
+    await catalog.createNotes([...(to?.plans ?? []), note]);
+    return id;
+  }
+
+  #remark(kind: Remark["kind"], of: string, words: string, note?: DocumentId): void {
+    this.#remarks.push({ kind, of, words, note });
+  }
+
+  #tell(path: string): void {
+    this.#done++;
+    const nowMs = this.#place.core.device.env.clock.now();
+    if (Math.abs(nowMs - this.#toldAtMs) < toldEveryMs) return;
+    this.#toldAtMs = nowMs;
+    this.#options.onProgress({ done: this.#done, total: this.#total, name: nameOf(path) });
+  }
+}
+
+interface OtherFile extends Item {
+  readonly isNote: false;
+  readonly file: VaultFile;
+}
+
+const isText = (path: string): boolean => /\.(?:md|markdown|mdown|txt)$/iu.test(path);
+
+/** Nothing that people wrote. */
+const isOfProgram = (path: string): boolean =>
+  path.split("/").some((part) => part.startsWith(".") || part === "__MACOSX") ||
+  /(?:^|\/)(?:thumbs\.db|desktop\.ini|icon\r)$/iu.test(path);
+
+const isRelative = (address: string): boolean => !/^(?:[a-z][a-z\d+.-]*:|#|\/\/)/iu.test(address);
+
+const fileNode = (path: string): SavedNode => ({ type: "file", attrs: { file: path } });
+
+const names = new Intl.Collator(undefined, { numeric: true });
+
+/** As in a list of files: folders first, each by its name. */
+function byPlace(a: Item, b: Item): number {
+  const [left, right] = [a.path.split("/"), b.path.split("/")];
+  for (let at = 0; ; at++) {
+    const [one, other] = [left[at] ?? "", right[at] ?? ""];
+    const [isNote, isOtherNote] = [at === left.length - 1, at === right.length - 1];
+    if (isNote !== isOtherNote) return isNote ? 1 : -1;
+    const order = names.compare(one, other);
+    if (order !== 0 || isNote) return order;
+  }
+}
+
+/** Some at the same time, and the page may do other things between them. */
+async function inTurns<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
+  const left = items.values();
+  const worker = async () => {
+    for (const item of left) {
+      await work(item);
+      await new Promise((done) => setTimeout(done));
+    }
+  };
+  await Promise.all(Array.from({ length: atOnce }, worker));
+}

@@ -1,0 +1,111 @@
+/**
+ * Comments of an export, said again by whoever imports them: entries are signed by those who write them. Who said
+ * them first stands before their words, and times stay what they were.
+ */
+import * as Y from "yjs";
+import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
+import { draftPost } from "@skein/shared/chat/post.ts";
+import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
+import type { WrittenEntry } from "@skein/shared/device/writer.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import {
+  type CommentPlace,
+  placeComment,
+  resolveComment,
+} from "@skein/shared/note/comment-places.ts";
+import { commentsOn } from "@skein/shared/note/comments-channel.ts";
+import { noteContent } from "@skein/shared/note/note-schema.ts";
+import { movedNotes } from "../api/note-links.ts";
+import type { SavedComment, SavedMessage } from "../../model/export/space-file.ts";
+import { nameOfStamp } from "../messages/message-views.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { timeOf } from "./saved-messages.ts";
+
+export interface CommentsToSay {
+  readonly comments: readonly SavedComment[];
+  /** Notes by the ids that they had. */
+  readonly notes: ReadonlyMap<string, DocumentId>;
+  /** Writes before others' words who said them. */
+  readonly namesAuthors: boolean;
+}
+
+/** What the text of the note is to know of a comment. */
+export interface SaidComment {
+  readonly name: string;
+  readonly about: string | undefined;
+  readonly isResolved: boolean;
+}
+
+/** Resolves once all of it is committed. */
+export async function sayComments(
+  core: SpaceCore,
+  note: DocumentId,
+  { comments, notes, namesAuthors }: CommentsToSay,
+): Promise<readonly SaidComment[]> {
+  const channel = commentsOn(core.device.suite, note);
+  const mine = core.nameOf(core.me);
+  const say = async (
+    { at, author, text }: SavedMessage,
+    answered?: Stamp,
+  ): Promise<WrittenEntry | undefined> => {
+    const said = movedNotes(text, notes);
+    const isForeign = namesAuthors && author !== "" && author !== mine;
+    const timeMs = timeOf(at);
+    const post = postOf(isForeign ? `${author}: ${said}` : said, timeMs) ?? postOf(said, timeMs);
+    if (post === undefined) return undefined;
+    const answer = answered && encodeAmendment({ kind: "answer", message: answered });
+    return core.append(channel, () => (answer ? [post, answer] : [post]), { shares: true });
+  };
+  const threads = await Promise.all(
+    comments.map(async ({ about, resolved, messages: [first, ...answers] }) => {
+      const written = first && (await say(first));
+      if (written === undefined) return [];
+      const { head, index, lamport } = written;
+      const id = { replica: core.signerOf(head.replica), seq: head.to, index };
+      await Promise.all(answers.map((answer) => say(answer, { id, lamport })));
+      return [{ name: nameOfStamp({ id, lamport }), about, isResolved: resolved === true }];
+    }),
+  );
+  return threads.flat();
+}
+
+/** Undefined for what no comment can say. */
+function postOf(text: string, timeMs: number): RawOperation | undefined {
+  const drafted = draftPost(text, timeMs);
+  return drafted.kind === "ready" ? drafted.operation : undefined;
+}
+
+/** Marks in the note's document the words that they are about. */
+export function placeSaid(doc: Y.Doc, said: readonly SaidComment[]): void {
+  const content = noteContent(doc);
+  for (const { name, about, isResolved } of said) {
+    if (about !== undefined) placeComment(doc, name, placeOf(content, about));
+    if (isResolved) resolveComment(doc, name, true);
+  }
+}
+
+/** The first place that says so. Of words in several blocks the editor looks for itself. */
+function placeOf(content: Y.XmlFragment, quote: string): CommentPlace {
+  const encoded = (position: Y.RelativePosition) => Y.encodeRelativePosition(position);
+  for (const text of textsIn(content)) {
+    const at = wordsOf(text).indexOf(quote);
+    if (at < 0) continue;
+    const place = (index: number, side: number) =>
+      encoded(Y.createRelativePositionFromTypeIndex(text, index, side));
+    return { from: place(at, 0), to: place(at + quote.length, -1), quote };
+  }
+  const start = encoded(Y.createRelativePositionFromTypeIndex(content, 0));
+  return { from: start, to: start, quote };
+}
+
+function* textsIn(type: Y.XmlFragment): Generator<Y.XmlText> {
+  for (const child of type.toArray() as unknown[]) {
+    if (child instanceof Y.XmlText) yield child;
+    else if (child instanceof Y.XmlElement) yield* textsIn(child as Y.XmlFragment);
+  }
+}
+
+const wordsOf = (text: Y.XmlText): string =>
+  (text.toDelta() as readonly { readonly insert: unknown }[])
+    .map(({ insert }) => (typeof insert === "string" ? insert : "\uFFFC"))
+    .join("");

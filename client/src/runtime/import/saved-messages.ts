@@ -1,0 +1,153 @@
+/**
+ * Says the messages of an export again, with their times, threads and pins, and for as long as they were to stay.
+ * Reactions are left out: all of them would be by whoever imports.
+ */
+import { draftEdit, encodeAmendment } from "@skein/shared/chat/amendment.ts";
+import {
+  type AttachedFile,
+  encodeFile,
+  filePiecesMax,
+  filesMax,
+  namesOf,
+} from "@skein/shared/chat/file.ts";
+import { draftPost, postOf } from "@skein/shared/chat/post.ts";
+import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
+import { type Expiry, saidToExpireAtMs } from "@skein/shared/crdt/op/expiry.ts";
+import { piecesOf } from "@skein/shared/crypto/sealed-object.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { movedNotes } from "../api/note-links.ts";
+import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+export interface MessagesToSay {
+  readonly messages: readonly SavedMessage[];
+  /** Notes by the ids that they had. */
+  readonly notes: ReadonlyMap<string, DocumentId>;
+  /** Writes before each who said it. */
+  readonly namesAuthors: boolean;
+  /** Puts a file on this device, to go out. Undefined if it is not in the export. */
+  readonly keep: (file: SavedFile) => Promise<AttachedFile | undefined>;
+}
+
+/** Messages of one entry: well below what it may hold, whatever their letters. */
+const entryMessagesMax = 32;
+const entryLettersMax = 10_000;
+
+/** Of a time that is none, the beginning of time: it is for display only. */
+export const timeOf = (text: string): number => Math.max(0, Date.parse(text) || 0);
+
+/** Resolves once all of it is committed. */
+export async function sayMessages(
+  core: SpaceCore,
+  channel: DocumentId,
+  toSay: MessagesToSay,
+): Promise<void> {
+  /** By their places in the export. */
+  const said = new Map<number, Stamp>();
+  const append = (operations: readonly RawOperation[], expiry: Expiry | undefined) => {
+    const stays = expiry === undefined ? [] : [encodeAmendment({ ...expiry, kind: "expire" })];
+    return core.append(channel, () => [...operations, ...stays], { disappears: stays.length > 0 });
+  };
+  for (const batch of batches(toSay.messages)) {
+    const [[, first]] = batch;
+    const { at, disappearsAfterDays: days } = first;
+    const expiry = days === undefined ? undefined : { writtenMs: timeOf(at), days };
+    if (expiry && saidToExpireAtMs(expiry) <= core.device.env.clock.now()) continue;
+    const operations: RawOperation[] = [];
+    const indexes = new Map<number, number>();
+    for (const [place, message] of batch) {
+      const question = message.answers === undefined ? undefined : said.get(message.answers);
+      const { before, own, after } = await operationsOf(message, question, toSay);
+      if (own.length > 0) indexes.set(place, operations.length + before.length);
+      operations.push(...before, ...own, ...after);
+    }
+    if (operations.length === 0) continue;
+    const { head, lamport, index } = await append(operations, expiry);
+    for (const [place, offset] of indexes) {
+      const id = { replica: core.signerOf(head.replica), seq: head.to, index: index + offset };
+      said.set(place, { id, lamport });
+      const marks = marksOf(toSay.messages[place], operations[offset], { id, lamport });
+      if (marks.length > 0) await append(marks, expiry);
+    }
+  }
+}
+
+/** That it is pinned, and that it was edited: of its earlier texts an export has none. */
+function marksOf(
+  saved: SavedMessage | undefined,
+  said: RawOperation | undefined,
+  message: Stamp,
+): readonly RawOperation[] {
+  const post = saved?.edited === true && said !== undefined ? postOf(said) : undefined;
+  const edit = post && draftEdit(message, post.text, post.timeMs);
+  return [
+    ...(edit?.kind === "ready" ? [edit.operation] : []),
+    ...(saved?.pinned === true ? [encodeAmendment({ kind: "pin", message })] : []),
+  ];
+}
+
+/**
+ * What was missing in the export is named in the text: it is not to look as if nothing had been there. Where the
+ * message has no room for that, or for its author's name, they are messages `before` and `after` it.
+ */
+async function operationsOf(
+  message: SavedMessage,
+  question: Stamp | undefined,
+  { notes, namesAuthors, keep }: MessagesToSay,
+): Promise<Record<"before" | "own" | "after", readonly RawOperation[]>> {
+  const postsOf = (text: string): RawOperation[] => {
+    const draft = draftPost(text, timeOf(message.at));
+    return draft.kind === "ready" ? [draft.operation] : [];
+  };
+  const { attached, missing } = await filesOf(message, keep);
+  const name = namesAuthors && message.author !== "" ? `${message.author}:` : "";
+  const text = movedNotes(message.text, notes);
+  const body = [...(text === "" ? [] : [text]), ...missing].join("\n");
+  const standsIn = body === "" && name === "";
+  const names = namesOf(attached);
+  const whole = postsOf(standsIn ? names : name === "" ? body : `${name} ${body}`);
+  const fits = whole.length > 0;
+  const own = fits ? whole : postsOf(text);
+  if (own.length > 0) {
+    if (question) own.push(encodeAmendment({ kind: "answer", message: question }));
+    for (const file of attached) own.push(encodeFile({ ...file, back: own.length, standsIn }));
+  }
+  return { before: fits ? [] : postsOf(name), own, after: fits ? [] : postsOf(missing.join("\n")) };
+}
+
+async function filesOf({ files = [] }: SavedMessage, keep: MessagesToSay["keep"]) {
+  const attached: AttachedFile[] = [];
+  const missing: string[] = [];
+  let pieces = 0;
+  for (const saved of files) {
+    pieces += piecesOf(saved.size) + 1;
+    const isRoom = attached.length < filesMax && pieces <= filePiecesMax;
+    const file = isRoom ? await keep(saved) : undefined;
+    if (file === undefined) missing.push(`${saved.name} is missing`);
+    else attached.push(file);
+  }
+  return { attached, missing };
+}
+
+type Placed = readonly [place: number, message: SavedMessage];
+
+/** Files take up room in their entry, an answer follows that of its question, and an entry disappears as a whole. */
+const standsAlone = ({ files = [], answers, disappearsAfterDays }: SavedMessage): boolean =>
+  files.length > 0 || answers !== undefined || disappearsAfterDays !== undefined;
+
+function* batches(messages: readonly SavedMessage[]): Generator<readonly [Placed, ...Placed[]]> {
+  let batch: [Placed, ...Placed[]] | undefined;
+  let letters = 0;
+  for (const [place, message] of messages.entries()) {
+    letters += message.text.length;
+    const isRoom = batch && batch.length < entryMessagesMax && letters <= entryLettersMax;
+    if (batch && isRoom && !standsAlone(batch[0][1]) && !standsAlone(message)) {
+      batch.push([place, message]);
+      continue;
+    }
+    if (batch) yield batch;
+    batch = [[place, message]];
+    letters = message.text.length;
+  }
+  if (batch) yield batch;
+}

@@ -1,0 +1,117 @@
+/**
+ * Which notes speak of one, for as long as somebody looks at the list: those that link to it, and those that only
+ * say its title, with the way to make a link of that. The tab that leads finds them in its index of words.
+ */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { changeNote } from "../notes/change-note.ts";
+import { Element } from "../../model/content/content.ts";
+import { merge } from "../../model/content/merge.ts";
+import type { FoundMentions, NoteRow } from "../api/notes.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import { Cell, type Observable, Soon } from "../../platform/observable.ts";
+import type { OpenNotes } from "../notes/open-notes.ts";
+import { updateKind } from "../core/operation-kinds.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { naming } from "../../model/text/words.ts";
+import { linkWords } from "../../model/mentions/link-words.ts";
+
+export type Mentions =
+  | { readonly kind: "looking" }
+  /** No tab answers that could look. */
+  | { readonly kind: "failed" }
+  | { readonly kind: "found"; readonly found: FoundMentions };
+
+export type LinkedMention =
+  | { readonly kind: "linked"; readonly takeBack: () => Promise<void> }
+  /** It says so no longer. */
+  | { readonly kind: "gone" }
+  /** This person may only read, or a newer version of the app wrote the note. */
+  | { readonly kind: "refused" };
+
+export interface NoteMentionsOptions {
+  readonly core: SpaceCore;
+  readonly link: LeaderLink;
+  readonly notes: OpenNotes;
+  readonly rows: Observable<readonly NoteRow[]>;
+  readonly note: DocumentId;
+}
+
+/** What others write meanwhile is told a moment later. */
+const askAgainAfterMs = 700;
+const linkingOrigin = "links a mention";
+
+export class NoteMentions {
+  readonly mentions = new Cell<Mentions>({ kind: "looking" });
+  readonly #options: NoteMentionsOptions;
+  readonly #undo: readonly (() => void)[];
+  readonly #ask = new Soon(
+    () => void this.#askNow(),
+    (run) => setTimeout(run, askAgainAfterMs),
+  );
+  /** Which was asked about last. */
+  #title: string;
+  #asked = 0;
+  #isClosed = false;
+
+  constructor(options: NoteMentionsOptions) {
+    this.#options = options;
+    const { core, rows } = options;
+    this.#title = this.#titleNow;
+    this.#undo = [
+      core.onApplied.on((entries) => {
+        const isText = entries.some(({ operations }) =>
+          operations.some(({ kind }) => kind === updateKind),
+        );
+        if (isText) this.#ask.ask();
+      }),
+      core.onMissed.on(() => this.#ask.ask()),
+      rows.subscribe(() => {
+        if (this.#titleNow !== this.#title) this.#ask.ask();
+      }),
+    ];
+    void this.#askNow();
+  }
+
+  /** In `from`, the first words that say its title. */
+  async linkIn(from: DocumentId): Promise<LinkedMention> {
+    const { core, notes, note } = this.#options;
+    const title = this.#titleNow;
+    const said = naming(title);
+    if (said === undefined) return { kind: "gone" };
+    const link = new Element("noteLink", { note, title }, []);
+    const place = { core, notes, note: from };
+    const changed = await changeNote(place, linkingOrigin, (now) => linkWords(now, said, link));
+    if (changed.kind === "refused") return changed;
+    if (changed.kind === "same") return { kind: "gone" };
+    const { before, after } = changed;
+    return {
+      kind: "linked",
+      takeBack: async () => {
+        await changeNote(place, linkingOrigin, (now) => merge(after, now, before));
+      },
+    };
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const undo of this.#undo) undo();
+  }
+
+  get #titleNow(): string {
+    const { rows, note } = this.#options;
+    return rows.get().find(({ id }) => id === note)?.title ?? "";
+  }
+
+  async #askNow(): Promise<void> {
+    if (this.#isClosed) return;
+    const { core, link, note } = this.#options;
+    this.#title = this.#titleNow;
+    const asked = ++this.#asked;
+    const found = await link.mentions(core.tag, note, this.#title);
+    if (this.#isClosed || asked !== this.#asked) return;
+    if (found !== undefined) this.mentions.set({ kind: "found", found });
+    // What was found before is no worse for that.
+    else if (this.mentions.get().kind === "looking") this.mentions.set({ kind: "failed" });
+    if (found === undefined || found.isReading) this.#ask.ask();
+  }
+}

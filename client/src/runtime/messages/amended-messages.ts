@@ -1,0 +1,32 @@
+/** Messages read from the database with what has become of them since they were written. */
+import type { Delivered } from "@skein/shared/crdt/crdt.ts";
+import { AmendedMessage, amendedAt, type Amendment } from "@skein/shared/crdt/op/amendment.ts";
+import type { Message } from "@skein/shared/crdt/op/channel.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { authorsIn } from "./channel-amendments.ts";
+import { expiresMs } from "./message-views.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+/**
+ * Without those whose time is over, also while nobody has let go of them yet.
+ * @param messages stand side by side in the channel.
+ */
+export async function amendedMessages(
+  core: SpaceCore,
+  channel: DocumentId,
+  messages: readonly Message[],
+): Promise<AmendedMessage[]> {
+  const [first, last] = [messages[0], messages.at(-1)];
+  if (first === undefined || last === undefined) return [];
+  const { device, tag } = core;
+  const all = await device.models.amendments(tag, channel, first.lamport, last.lamport);
+  const byTime = Map.groupBy<number, Delivered<Amendment>>(all, amendedAt);
+  const authors = authorsIn(core);
+  const nowMs = device.env.clock.now();
+  return messages
+    .map((message) => new AmendedMessage(message, byTime.get(message.lamport) ?? [], authors))
+    .filter((amended) => (expiresMs(core, amended) ?? Infinity) > nowMs);
+}
+
+/** What it says now. */
+export const textOf = (amended: AmendedMessage): string => amended.versions.at(-1)?.text ?? "";

@@ -1,0 +1,217 @@
+/**
+ * Messages as views show them: what they say now, who wrote them, who reacted, what they answer. The same
+ * object for as long as nothing of it changes.
+ */
+import { compareStamps, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
+import { type FileOperation, wordsSaid } from "@skein/shared/chat/file.ts";
+import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
+import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
+import { expiresAtMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
+import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
+import { plainName } from "../../model/files/file-words.ts";
+import type { Message, Quote } from "../api/chat.ts";
+import type { ChannelAmendments } from "./channel-amendments.ts";
+import type { WindowRow } from "../chat/channel-window.ts";
+import { type Observable, sameValue } from "../../platform/observable.ts";
+import { shownMs } from "../core/shown-ms.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+interface View {
+  readonly message: Message;
+  /** All that it follows from beside its author's name; undefined where others' names, or the time, count too. */
+  readonly sources: readonly unknown[] | undefined;
+}
+
+export class MessageViews {
+  /** What own messages answer that are not committed yet, by their keys. */
+  readonly answering = new Map<string, Stamp>();
+  /** Files of own messages that are not committed yet, likewise. */
+  readonly sending = new Map<string, readonly FileOperation[]>();
+  readonly #core: SpaceCore;
+  readonly #amendments: ChannelAmendments;
+  /** Names (`nameOf`) of messages that are about to be deleted. */
+  readonly #hidden: Observable<ReadonlySet<string>>;
+  readonly #views = new Map<string, View>();
+
+  constructor(
+    core: SpaceCore,
+    amendments: ChannelAmendments,
+    hidden: Observable<ReadonlySet<string>>,
+  ) {
+    this.#core = core;
+    this.#amendments = amendments;
+    this.#hidden = hidden;
+  }
+
+  /** Forgets all but these. */
+  keep(keys: ReadonlySet<string>): void {
+    for (const key of this.#views.keys()) if (!keys.has(key)) this.#views.delete(key);
+  }
+
+  /** Without those whose time is over, also while nobody has let go of them yet: this device was off then. */
+  standing(messages: readonly Message[]): readonly Message[] {
+    const nowMs = this.#core.device.env.clock.now();
+    return messages.filter(({ expiresMs: untilMs = Infinity }) => untilMs > nowMs);
+  }
+
+  /** The newest pin first. Those that stand in the window keep their keys. */
+  pinned(rows: readonly WindowRow[]): readonly Message[] {
+    return this.#amendments.pinned.flatMap((stamp) => {
+      const message = this.named(stamp, rows);
+      return message === undefined || message.isDeleted ? [] : [message];
+    });
+  }
+
+  /** One that was read by its name, wherever it stands. */
+  named(stamp: Stamp, rows: readonly WindowRow[]): Message | undefined {
+    const stored = this.#amendments.named(stamp);
+    if (stored === undefined) return undefined;
+    const row = rows.find((each) => each.stored && isSame(each.stored, stored));
+    return this.of(row ?? rowOf(stored));
+  }
+
+  /** What a quote calls the message it is from. */
+  nameOf = (stamp: Stamp): string => {
+    return nameOfStamp(this.#amendments.stampOf(stamp));
+  };
+
+  #quote(stamp: Stamp): Quote {
+    const core = this.#core;
+    const message = this.nameOf(stamp);
+    const stored = this.#amendments.named(stamp);
+    if (stored === undefined) {
+      const state = this.#amendments.isAwaited(stamp) ? "awaited" : "not here";
+      return { message, state, authorName: "", text: "" };
+    }
+    const amended = this.#amendments.of(stored);
+    if ((expiresMs(core, amended) ?? Infinity) <= core.device.env.clock.now()) {
+      return { message, state: "not here", authorName: "", text: "" };
+    }
+    const author = core.memberOf(stored.id.replica);
+    const authorName = this.#nameOfAuthor(author);
+    if (amended.isDeleted || this.#hidden.get().has(message))
+      return { message, state: "deleted", authorName, text: "" };
+    const text = amended.versions.at(-1)?.text ?? "";
+    const said = wordsSaid(text, amended.versions.length - 1, this.#amendments.filesOf(stored));
+    return { message, state: "here", authorName, text: said || plainName(text) };
+  }
+
+  /** What has become of a message, as views show it. */
+  #amended(key: string, amended: AmendedMessage | undefined) {
+    const core = this.#core;
+    const answered = amended === undefined ? this.answering.get(key) : amended.answers;
+    const answers = answered && this.#quote(answered);
+    const isHidden = amended && this.#hidden.get().has(this.nameOf(amended.message));
+    const isDeleted = amended?.isDeleted === true || isHidden === true;
+    if (amended === undefined || isDeleted) {
+      const files = isDeleted ? noFiles : (this.sending.get(key) ?? noFiles);
+      return {
+        isDeleted,
+        earlier: [],
+        reactions: [],
+        answers,
+        answered: 0,
+        isPinned: false,
+        files,
+      };
+    }
+    const { versions, reactions, message } = amended;
+    const files = this.#amendments.filesOf(message);
+    return {
+      isDeleted,
+      earlier: versions
+        .slice(0, -1)
+        .filter(({ text }, version) => wordsSaid(text, version, files) !== "")
+        .map((version) => ({ text: version.text, timeMs: shownMs(version.timeMs) })),
+      reactions: reactions.map(({ emoji, members }) => ({
+        emoji,
+        names: members.map((member) => core.nameOf(member) || "somebody"),
+        isMine: members.includes(core.me),
+      })),
+      answers,
+      answered: this.#amendments.answersTo(message),
+      isPinned: this.#amendments.isPinned(message),
+      files,
+    };
+  }
+
+  /** Every row of a window is asked for whenever a message or a receipt comes: most are not looked at anew. */
+  of({ key, stored, text, timeMs }: WindowRow): Message {
+    const core = this.#core;
+    const sources = [
+      stored,
+      this.#amendments.version.get(),
+      core.membership.get(),
+      this.#hidden.get(),
+    ];
+    const known = this.#views.get(key);
+    if (
+      known?.sources?.every((source, at) => source === sources[at]) === true &&
+      known.message.authorName === this.#nameOfAuthor(known.message.author)
+    ) {
+      return known.message;
+    }
+    const author = stored === undefined ? core.me : core.memberOf(stored.id.replica);
+    const amended = stored && this.#amendments.of(stored);
+    const more = this.#amended(key, amended);
+    const versions = amended?.versions ?? [{ text }];
+    const message: Message = {
+      key,
+      author,
+      authorName: this.#nameOfAuthor(author),
+      isMine: author === core.me,
+      text: more.isDeleted
+        ? ""
+        : wordsSaid(versions.at(-1)?.text ?? "", versions.length - 1, more.files),
+      atMs: shownMs(timeMs),
+      pending: stored === undefined,
+      ...more,
+      expiresMs: amended && expiresMs(core, amended),
+    };
+    const shown =
+      known !== undefined && sameValue(known.message, message) ? known.message : message;
+    const isPlain = amended?.amendments.length === 0;
+    this.#views.set(key, { message: shown, sources: isPlain ? sources : undefined });
+    return shown;
+  }
+
+  #nameOfAuthor(author: MemberId | undefined): string {
+    return author === undefined ? "" : this.#core.nameOf(author);
+  }
+}
+
+/** Undefined if it stays, or nobody else has it yet though its days are over. */
+export function expiresMs(
+  core: SpaceCore,
+  { message, expiry }: AmendedMessage,
+): number | undefined {
+  // One that was written here a moment ago came to this device when it was written.
+  const { appliedAtMs = message.timeMs }: Partial<KeptMessage> = message;
+  const dueMs = expiry && expiresAtMs(expiry, appliedAtMs);
+  const { replica, seq } = message.id;
+  if (dueMs === undefined || replica !== core.log) return dueMs;
+  const leftByMs = core.ledger.storedByMs(replica, seq);
+  if (leftByMs !== undefined) return ownExpiresAtMs(dueMs, leftByMs);
+  return dueMs > core.device.env.clock.now() ? dueMs : undefined;
+}
+
+/** Of a message that stands in no window. */
+export function rowOf(stored: StoredMessage): WindowRow {
+  return { key: keyOfId(stored.id), stored, text: stored.text, timeMs: stored.timeMs };
+}
+
+const noFiles: readonly FileOperation[] = [];
+
+/** For `OpenChannel.reach`: of a stamp as amendments have it, by the replica that signed. */
+export const nameOfStamp = ({ id, lamport }: Stamp): string => `${lamport}@${keyOfId(id)}`;
+
+/** Undefined for what is no such name. */
+export function stampOfName(name: string): Stamp | undefined {
+  const [, lamport, replica, seq, index] = /^(\d+)@([0-9a-f]+):(\d+):(\d+)$/.exec(name) ?? [];
+  if (replica === undefined) return undefined;
+  const id = { replica: replica as ReplicaId, seq: Number(seq), index: Number(index) };
+  return { id, lamport: Number(lamport) };
+}
+
+const isSame = (a: Stamp, b: Stamp): boolean => compareStamps(a, b) === 0;

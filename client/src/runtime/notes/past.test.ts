@@ -1,0 +1,393 @@
+import { expect, it } from "vitest";
+import * as Y from "yjs";
+import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";
+import { nobleSuite } from "@skein/shared/crypto/noble-suite.ts";
+import type { HandedPast } from "@skein/shared/device/handed-past.ts";
+import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
+import { ReadModels } from "@skein/shared/device/read-models.ts";
+import { deviceStores, stores } from "@skein/shared/device/stores.ts";
+import { appendUpdates, replaceTail, type TailUpdate } from "@skein/shared/device/tail-rows.ts";
+import { versionText } from "@skein/shared/device/version-rows.ts";
+import {
+  documentId,
+  type MemberId,
+  memberId,
+  type ReplicaId,
+  replicaId,
+  spaceTag,
+} from "@skein/shared/id/id.ts";
+import { encodeNoteUpdate } from "@skein/shared/note/note-operation.ts";
+import { noteContent } from "@skein/shared/note/note-schema.ts";
+import { NoteSession } from "@skein/shared/note/note-session.ts";
+import { plainText } from "../../model/content/content.ts";
+import { readNodes } from "../../model/export/space-file.ts";
+import { pastToHandOn, takePast } from "../history/handed-versions.ts";
+import { keepPast, type NotesHolder, type PastVersion, readPast, sinceEver } from "./past.ts";
+
+const minuteMs = 60_000;
+const dayMs = 24 * 60 * minuteMs;
+const space = spaceTag(new Uint8Array(16).fill(1));
+const note = documentId(new Uint8Array(8).fill(2));
+const suite = nobleSuite({ bytes: (length) => new Uint8Array(length), fraction: () => 0 });
+
+/** A device that holds one note, and people who write in it. */
+class Desk {
+  nowMs = 1_800_000_000_000;
+  readonly kv = new MemoryDisk(deviceStores).open();
+  readonly models = new ReadModels(this.kv);
+  readonly members = new Map<ReplicaId, MemberId>();
+  readonly people: Writer[] = [];
+  /** Other devices of the same person. */
+  readonly own = new Set<ReplicaId>();
+  readonly core: NotesHolder = {
+    tag: space,
+    ownReplicas: () => this.own,
+    memberOf: (replica) => this.members.get(replica),
+    signerOf: (log) => log,
+    device: {
+      ...{ kv: this.kv, models: this.models, suite: suite as never },
+      env: { clock: { now: () => this.nowMs } } as never,
+    },
+  };
+
+  async take(updates: readonly TailUpdate[]): Promise<void> {
+    await this.kv.write([stores.documents, stores.tails], "relaxed", (tx) =>
+      appendUpdates(tx, space, note, updates),
+    );
+    for (const person of this.people) person.hear(updates);
+  }
+
+  /** As the tab that leads does it, where there are many updates. */
+  async compact(): Promise<void> {
+    await keepPast(this.core, note, new Map());
+    const { upTo } = await this.models.document(space, note);
+    const bytes = this.people[0]?.session.snapshot();
+    if (bytes === undefined) throw new Error("something is in no log yet");
+    const scope = [stores.documents, stores.tails, stores.snapshots, stores.pending];
+    await this.kv.write(scope, "relaxed", (tx) => replaceTail(tx, space, note, bytes, upTo));
+  }
+
+  async contentOf({ text, number }: PastVersion) {
+    if (text !== undefined) return text.content;
+    const kept = await versionText(this.kv, space, note, number ?? 0);
+    return readNodes(kept?.content ?? "") ?? [];
+  }
+}
+
+class Writer {
+  readonly session: NoteSession<{ client: number; clock: number; counter: number }>;
+  readonly replica: ReplicaId;
+  readonly #desk: Desk;
+  readonly #nonce: Uint8Array;
+  #seq = 0;
+  #written: TailUpdate[] = [];
+
+  static async at(desk: Desk, id: number): Promise<Writer> {
+    const writer = new Writer(desk, id);
+    await desk.kv.write([stores.sessions], "relaxed", async (tx) => {
+      tx.put(stores.sessions, [space, writer.replica, 1], writer.#nonce);
+    });
+    return writer;
+  }
+
+  private constructor(desk: Desk, id: number) {
+    this.#desk = desk;
+    this.replica = replicaId(new Uint8Array(16).fill(id));
+    this.#nonce = new Uint8Array(16).fill(id);
+    desk.members.set(this.replica, memberId(new Uint8Array(16).fill(id)));
+    const seed = peerSeed(suite, this.replica, note, this.#nonce, 0);
+    this.session = new NoteSession({
+      clock: { now: () => desk.nowMs },
+      emit: (effect) => {
+        if (effect.kind !== "persist") return;
+        this.#written.push(
+          ...effect.operations.map(({ update }): TailUpdate => {
+            const seq = ++this.#seq;
+            const payload = encodeNoteUpdate({ peer: { distance: seq - 1, counter: 0 }, update });
+            return {
+              ...{ id: { replica: this.replica, seq, index: 0 }, lamport: seq, kind: 0x40 },
+              ...{ payload, nonce: this.#nonce, timeMs: desk.nowMs, appliedAtMs: desk.nowMs },
+            };
+          }),
+        );
+      },
+      nextPeer: () => ({ client: yjsClientId(seed), clock: 0, counter: 0 }),
+    });
+    desk.people.push(this);
+  }
+
+  get content(): Y.XmlFragment {
+    return noteContent(this.session.doc);
+  }
+
+  hear(updates: readonly TailUpdate[]): void {
+    const others = updates.filter(({ id }) => id.replica !== this.replica);
+    const client = yjsClientId(
+      peerSeed(
+        suite,
+        others[0]?.id.replica ?? this.replica,
+        note,
+        others[0]?.nonce ?? this.#nonce,
+        0,
+      ),
+    );
+    const read = others.map(({ payload }) => ({ client, update: payload.subarray(2) }));
+    if (read.length > 0) this.session.receive(read);
+  }
+
+  async edit(change: (content: Y.XmlFragment) => void): Promise<void> {
+    this.session.doc.transact(() => change(this.content));
+    this.session.flush();
+    this.session.persisted();
+    const written = this.#written;
+    this.#written = [];
+    await this.#desk.take(written);
+  }
+}
+
+function line(words: string): Y.XmlElement {
+  const element = new Y.XmlElement("paragraph");
+  element.insert(0, [new Y.XmlText(words)]);
+  return element;
+}
+
+const textAt = (content: Y.XmlFragment, at: number): Y.XmlText =>
+  (content.get(at) as Y.XmlElement).get(0) as Y.XmlText;
+
+it("goes on with the sitting in which a compaction came", async () => {
+  const desk = new Desk();
+  const ana = await Writer.at(desk, 1);
+  await ana.edit((content) => content.push([line("Carrots")]));
+  await desk.compact();
+  const [before] = (await readPast(desk.core, note, undefined)).versions;
+  desk.nowMs += minuteMs;
+  await ana.edit((content) => content.push([line("Beans")]));
+  const { versions } = await readPast(desk.core, note, undefined);
+  expect(versions).toHaveLength(1);
+  expect(versions[0]?.version.key).toBe(before?.version.key);
+  await desk.compact();
+  const kept = (await readPast(desk.core, note, undefined)).versions;
+  expect(kept).toHaveLength(1);
+  expect(kept[0] && plainText(await desk.contentOf(kept[0]))).toBe("Carrots\nBeans");
+});
+
+it("keeps fewer versions the older they are, with all who had a part in them", async () => {
+  const desk = new Desk();
+  const [ana, ben] = [await Writer.at(desk, 1), await Writer.at(desk, 2)];
+  await ana.edit((content) => content.push([line("0")]));
+  for (let at = 1; at < 6; at++) {
+    desk.nowMs += 10 * minuteMs;
+    await (at % 2 === 1 ? ben : ana).edit((content) => content.push([line(`${at}`)]));
+  }
+  desk.nowMs += 100 * dayMs;
+  await ana.edit((content) => content.push([line("new")]));
+  expect((await readPast(desk.core, note, undefined)).versions).toHaveLength(7);
+  await desk.compact();
+  const { versions } = await readPast(desk.core, note, undefined);
+  const texts = await Promise.all(
+    versions.map(async (each) => plainText(await desk.contentOf(each))),
+  );
+  expect(texts).toEqual(["0\n1\n2\n3\n4\n5", "0\n1\n2\n3\n4\n5\nnew"]);
+  expect(versions.map(({ version }) => version.by)).toEqual([
+    [ana.replica, ben.replica],
+    [ana.replica],
+  ]);
+});
+
+it("begins with what the note said when the device came to know it", async () => {
+  const desk = new Desk();
+  const [ana, ben] = [await Writer.at(desk, 1), await Writer.at(desk, 2)];
+  await ana.edit((content) => content.push([line("Carrots")]));
+  await ben.edit((content) => textAt(content, 0).insert(7, "!!"));
+  await desk.compact();
+  await desk.kv.write([stores.versions], "relaxed", async (tx) => {
+    tx.deleteRange(stores.versions, [space], [`${space}\0`]);
+  });
+  desk.nowMs += 10 * minuteMs;
+  await ana.edit((content) => content.push([line("Beans")]));
+  const [first, second] = (await readPast(desk.core, note, undefined)).versions;
+  expect(first?.version).toMatchObject({ fromMs: 0, by: [ana.replica, ben.replica] });
+  expect(first?.text).toMatchObject({
+    letters: [
+      [7, 0],
+      [2, 1],
+    ],
+    authors: [ana.replica, ben.replica],
+  });
+  expect(second && plainText(await desk.contentOf(second))).toBe("Carrots!!\nBeans");
+});
+
+/** As if a snapshot had brought it all, and not the way there. */
+const forgetVersions = (desk: Desk): Promise<void> =>
+  desk.kv.write([stores.versions], "relaxed", async (tx) => {
+    tx.deleteRange(stores.versions, [space], [`${space}\0`]);
+  });
+
+it("is told by another device what the note said before, and who wrote it", async () => {
+  const desk = new Desk();
+  const [ana, ben] = [await Writer.at(desk, 1), await Writer.at(desk, 2)];
+  await ana.edit((content) => content.push([line("Carrots and beans")]));
+  desk.nowMs += 10 * minuteMs;
+  // Enter in the middle: the second half is put anew, and stays Ana's.
+  await ben.edit((content) => {
+    textAt(content, 0).delete(7, 10);
+    content.push([line(" and beans")]);
+  });
+  desk.nowMs += 10 * minuteMs;
+  await ana.edit((content) => content.push([line("Kale")]));
+  await desk.compact();
+  const known = await readPast(desk.core, note, undefined);
+  const texts = async () => {
+    const { versions } = await readPast(desk.core, note, undefined);
+    return Promise.all(versions.map(async (each) => plainText(await desk.contentOf(each))));
+  };
+  const told = await texts();
+  const handed = await pastToHandOn(desk.core, note);
+  if (handed === undefined) throw new Error("nothing to tell");
+
+  await forgetVersions(desk);
+  expect(await texts()).toEqual(told.slice(-1));
+  // It has written on before anybody told it.
+  desk.nowMs += 10 * minuteMs;
+  await ana.edit((content) => content.push([line("Peas")]));
+  await desk.compact();
+  const by = { replica: ben.replica, isOwn: false };
+  expect(await takePast(desk.core, handed, by)).toBe(true);
+  const { versions, moved } = await readPast(desk.core, note, undefined);
+  expect(await texts()).toEqual([...told, `${told.at(-1)}\nPeas`]);
+  expect(versions.map(({ version }) => version.from)).toEqual([
+    ...told.map(() => ben.replica),
+    undefined,
+  ]);
+  expect(versions.map(({ version }) => version.by)).toEqual([
+    ...known.versions.map(({ version }) => version.by),
+    [ana.replica],
+  ]);
+  expect(moved).toEqual(known.moved);
+  expect(known.moved).toHaveLength(1);
+  // The gap is closed.
+  expect(await takePast(desk.core, handed, by)).toBe(false);
+});
+
+it("takes nothing for its past that no editor would have written", async () => {
+  const desk = new Desk();
+  const ana = await Writer.at(desk, 1);
+  await ana.edit((content) => content.push([line("Carrots")]));
+  desk.nowMs += 10 * minuteMs;
+  await ana.edit((content) => content.push([line("Beans")]));
+  const handed = await pastToHandOn(desk.core, note);
+  const version = handed?.versions[0];
+  if (handed === undefined || version === undefined) throw new Error("nothing to tell");
+  const versions = [
+    { ...version, blocks: ['{"type":'] },
+    { ...version, blocks: ['"words"'] },
+  ];
+  const by = { replica: ana.replica, isOwn: true };
+  expect(await takePast(desk.core, { ...handed, versions }, by)).toBe(false);
+});
+
+it("keeps what is written later, whatever others tell, and believes who knows more of a gap", async () => {
+  const desk = new Desk();
+  const [ana, ben] = [await Writer.at(desk, 1), await Writer.at(desk, 2)];
+  for (const words of ["Carrots", "Beans", "Kale"]) {
+    await ana.edit((content) => content.push([line(words)]));
+    desk.nowMs += 10 * minuteMs;
+  }
+  await desk.compact();
+  const handed = await pastToHandOn(desk.core, note);
+  const [first, ...others] = handed?.versions ?? [];
+  if (handed === undefined || first === undefined) throw new Error("nothing to tell");
+  await forgetVersions(desk);
+  const told = async () =>
+    (await readPast(desk.core, note, undefined)).versions.map(({ version }) => version.from);
+
+  // A device that came late itself knows little, and one that lies would end the history here.
+  const by = (writer: Writer) => ({ replica: writer.replica, isOwn: false });
+  const everything = new Map([[ana.replica, Number.MAX_SAFE_INTEGER]]);
+  const lie = { ...first, vector: everything };
+  expect(await takePast(desk.core, { ...handed, versions: [lie] }, by(ben))).toBe(false);
+  expect(await takePast(desk.core, { ...handed, versions: [first] }, by(ben))).toBe(true);
+  expect(await told()).toEqual([ben.replica, undefined]);
+  expect(await takePast(desk.core, handed, by(ana))).toBe(true);
+  expect(await told()).toEqual([first, ...others].map(() => ana.replica));
+
+  await ana.edit((content) => content.push([line("Peas")]));
+  await desk.compact();
+  const { versions } = await readPast(desk.core, note, undefined);
+  expect(versions).toHaveLength(4);
+  const last = versions.at(-1);
+  expect(last && plainText(await desk.contentOf(last))).toBe("Carrots\nBeans\nKale\nPeas");
+});
+
+/** Ana has written three lines at three times; the device was given the note, and knows none of that. */
+async function givenNote() {
+  const desk = new Desk();
+  const people = await Promise.all([1, 2, 3].map((id) => Writer.at(desk, id)));
+  const [ana, ben, own] = people as [Writer, Writer, Writer];
+  desk.own.add(own.replica);
+  for (const words of ["Carrots", "Beans", "Kale"]) {
+    await ana.edit((content) => content.push([line(words)]));
+    desk.nowMs += 10 * minuteMs;
+  }
+  await desk.compact();
+  const handed = await pastToHandOn(desk.core, note);
+  if (handed === undefined) throw new Error("nothing to tell");
+  await forgetVersions(desk);
+  const [hers, his] = [ana, ben].map(({ session }) => session.doc.clientID) as [number, number];
+  return {
+    ...{ desk, ana, ben, own, handed },
+    /** All that Ana ever writes is said to be Ben's. */
+    lie: [{ client: hers, clock: 0, length: 2 ** 40, from: his }],
+    tell: ({ replica }: Writer, what: Partial<HandedPast>) =>
+      takePast(desk.core, { ...handed, ...what }, { replica, isOwn: replica === own.replica }),
+    toldBy: async () =>
+      (await readPast(desk.core, note, undefined)).versions.map(({ version }) => version.from),
+    /** Of the letters that it has after Ana has written one more line. */
+    authors: async () => {
+      await ana.edit((content) => content.push([line("Peas")]));
+      const { text } = (await readPast(desk.core, note, undefined)).versions.at(-1) ?? {};
+      return text?.letters.map(([count, author]) => [count, text.authors[author]]);
+    },
+  };
+}
+
+it("believes nobody in who wrote letters that came after what it was given", async () => {
+  const { desk, ana, ben, lie, tell, authors } = await givenNote();
+  await ana.edit((content) => content.push([line("Leeks")]));
+  await desk.compact();
+  expect(await tell(ben, { moved: lie })).toBe(true);
+  expect(await authors()).toEqual([
+    ["CarrotsBeansKale".length, ben.replica],
+    ["LeeksPeas".length, ana.replica],
+  ]);
+});
+
+it.each(["before", "after"])(
+  "believes its person's own device, which tells %s a member with more versions",
+  async (when) => {
+    const { ana, ben, own, handed, lie, tell, toldBy, authors } = await givenNote();
+    const versions = handed.versions.flatMap((each) => [each, each]);
+    const wasBelieved = when === "after" && (await tell(ben, { versions, moved: lie }));
+    expect(wasBelieved).toBe(when === "after");
+    expect(await tell(own, {})).toBe(true);
+    expect(await tell(ben, { versions, moved: lie })).toBe(false);
+    expect(await toldBy()).toEqual(handed.versions.map(() => own.replica));
+    expect(await authors()).toEqual([["CarrotsBeansKalePeas".length, ana.replica]]);
+  },
+);
+
+it.each(["before", "after"])(
+  "is told by a member what came before all that its person's own device knows, which tells %s them",
+  async (when) => {
+    const { ben, own, handed, tell, toldBy } = await givenNote();
+    const versions = handed.versions
+      .slice(1)
+      .map((each, at) => (at === 0 ? { ...each, fromMs: sinceEver } : each));
+    if (when === "before") await tell(own, { versions });
+    await tell(ben, {});
+    if (when === "after") await tell(own, { versions });
+    const [first, , last] = await toldBy();
+    expect([first, last]).toEqual([ben.replica, own.replica]);
+    expect(await toldBy()).toHaveLength(3);
+  },
+);

@@ -1,0 +1,126 @@
+/** The page's side of the search worker (worker/search-worker.ts). Where there are no workers it does without. */
+import { scriptUrl } from "../../platform/trusted-types.ts";
+// oxlint-disable-next-line import/default -- Vite makes it of the query.
+import workerAddress from "../../worker/search-worker.ts?worker&url";
+import {
+  type Call,
+  carryOut,
+  type FromIndex,
+  type ToIndex,
+  type Verb,
+} from "../../model/search/index-messages.ts";
+import { TextIndex } from "../../model/search/text-index.ts";
+
+type Given<Called extends Verb> = Parameters<TextIndex[Called]>;
+type Answer<Called extends Verb> = ReturnType<TextIndex[Called]>;
+
+/** A `TextIndex`, wherever it is. Its methods are carried out in the order in which they are called. */
+export interface RemoteIndex {
+  tell<Called extends Verb>(verb: Called, ...given: Given<Called>): void;
+  /** Fails once the worker has, which takes the index with it. */
+  ask<Called extends Verb>(verb: Called, ...given: Given<Called>): Promise<Answer<Called>>;
+  clear(): void;
+  close(): void;
+}
+
+/** One for all indexes: each conversation has an index, and a worker takes megabytes. */
+let thread: IndexThread | undefined;
+
+const startWorker = (): Worker => new Worker(scriptUrl(workerAddress), { type: "module" });
+
+export function openIndex(newWorker = startWorker): RemoteIndex {
+  try {
+    if (thread === undefined || thread.hasEnded) {
+      thread = new IndexThread(newWorker());
+    }
+    return thread.open();
+  } catch {
+    return new IndexHere();
+  }
+}
+
+/** Ends with its last index. */
+class IndexThread {
+  readonly #worker: Worker;
+  readonly #asked = new Map<number, PromiseWithResolvers<unknown>>();
+  readonly #open = new Set<number>();
+  #lastNumber = 0;
+  #hasEnded = false;
+
+  constructor(worker: Worker) {
+    this.#worker = worker;
+    worker.addEventListener("message", ({ data }: MessageEvent<FromIndex>) => {
+      this.#asked.get(data.ask)?.resolve(data.answer);
+      this.#asked.delete(data.ask);
+    });
+    for (const failure of ["error", "messageerror"] as const) {
+      worker.addEventListener(failure, (event) => {
+        // Whoever asks is told.
+        event.preventDefault();
+        this.#end();
+      });
+    }
+  }
+
+  get hasEnded(): boolean {
+    return this.#hasEnded;
+  }
+
+  open(): RemoteIndex {
+    const index = ++this.#lastNumber;
+    this.#open.add(index);
+    return {
+      tell: (verb, ...given) => this.#say({ index, verb, given }),
+      ask: (verb, ...given) => this.#ask(index, { verb, given }),
+      clear: () => this.#say({ index, verb: "clear" }),
+      close: () => {
+        this.#say({ index, verb: "clear" });
+        this.#open.delete(index);
+        if (this.#open.size === 0) this.#end();
+      },
+    };
+  }
+
+  async #ask<Called extends Verb>(index: number, call: Call<Called>): Promise<Answer<Called>> {
+    if (!this.#open.has(index)) throw ended();
+    const ask = ++this.#lastNumber;
+    const answer = Promise.withResolvers<unknown>();
+    this.#asked.set(ask, answer);
+    this.#say({ ...call, index, ask });
+    return (await answer.promise) as Answer<Called>;
+  }
+
+  #say(said: ToIndex): void {
+    if (this.#open.has(said.index)) this.#worker.postMessage(said);
+  }
+
+  #end(): void {
+    this.#hasEnded = true;
+    this.#open.clear();
+    this.#worker.terminate();
+    for (const { reject } of this.#asked.values()) reject(ended());
+    this.#asked.clear();
+  }
+}
+
+const ended = (): Error => new Error("the search index has ended");
+
+class IndexHere implements RemoteIndex {
+  #index = new TextIndex();
+
+  tell<Called extends Verb>(verb: Called, ...given: Given<Called>): void {
+    carryOut(this.#index, { verb, given });
+  }
+
+  async ask<Called extends Verb>(verb: Called, ...given: Given<Called>): Promise<Answer<Called>> {
+    return carryOut(this.#index, { verb, given }) as Answer<Called>;
+  }
+
+  clear(): void {
+    this.#index = new TextIndex();
+  }
+
+  close(): void {
+    this.clear();
+  }
+}

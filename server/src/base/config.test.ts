@@ -1,0 +1,242 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import { type Config, help, readConfig } from "./config.ts";
+
+function valid(environment: Record<string, string>): Config {
+  const verdict = readConfig(environment);
+  if (verdict.kind !== "valid") throw new Error(verdict.problems.join("; "));
+  return verdict.config;
+}
+
+function problems(environment: Record<string, string>): readonly string[] {
+  const verdict = readConfig(environment);
+  return verdict.kind === "refused" ? verdict.problems : [];
+}
+
+function warnings(environment: Record<string, string>): readonly string[] {
+  const verdict = readConfig(environment);
+  return verdict.kind === "valid" ? verdict.warnings : [];
+}
+
+describe("without settings", () => {
+  test("a relay is for this machine alone and warns of nothing", () => {
+    expect(valid({})).toMatchObject({
+      port: 8787,
+      host: "127.0.0.1",
+      dataFolder: resolve("data"),
+      origins: undefined,
+      otherRelays: [],
+      tls: undefined,
+      logLevel: "warn",
+      sessionsMax: 10_000,
+      spaceBytesMax: 1_073_741_824,
+      spaceFileBytesMax: 2_147_483_648,
+      retentionMs: 2_592_000_000,
+    });
+    expect(warnings({ PATH: "/bin", SKEIN_TEST_RUN: "1" })).toEqual([]);
+  });
+
+  test("empty ones count as unset", () => {
+    expect(valid({ SKEIN_PORT: "", SKEIN_ORIGIN: " " })).toMatchObject({
+      port: 8787,
+      origins: undefined,
+    });
+  });
+});
+
+test.each([
+  ["SKEIN_PORT", "0", { port: 0 }],
+  ["SKEIN_PORT", "65535", { port: 65_535 }],
+  ["SKEIN_HOST", "::", { host: "::" }],
+  ["SKEIN_HOST", "[::1]", { host: "::1" }],
+  ["SKEIN_HOST", "skein.example", { host: "skein.example" }],
+  ["SKEIN_DATA", "/var/lib/skein", { dataFolder: "/var/lib/skein" }],
+  [
+    "SKEIN_DATABASE_URL",
+    "postgres://skein:%40@db/skein",
+    { databaseUrl: "postgres://skein:%40@db/skein" },
+  ],
+  ["SKEIN_ORIGIN", "https://Skein.Example/", { origins: ["https://skein.example"] }],
+  [
+    "SKEIN_ORIGIN",
+    "https://a.example:443, http://10.0.0.1:8787,",
+    { origins: ["https://a.example", "http://10.0.0.1:8787"] },
+  ],
+  ["SKEIN_CONNECT", "https://relay.example", { otherRelays: ["https://relay.example"] }],
+  [
+    "SKEIN_STUN",
+    "stun.example:3478, stun:[fd00::1]",
+    { stunServers: ["stun:stun.example:3478", "stun:[fd00::1]"] },
+  ],
+  ["SKEIN_LOG", "silent", { logLevel: "silent" }],
+  ["SKEIN_SESSIONS", "500", { sessionsMax: 500 }],
+  ["SKEIN_DRAIN_SECONDS", "5", { drainNoticeMs: 5_000 }],
+  ["SKEIN_SPACE_BYTES", "2097152", { spaceBytesMax: 2_097_152 }],
+  ["SKEIN_SPACE_FILES", "10M", { spaceFileBytesMax: 10_485_760 }],
+  ["SKEIN_RETENTION_DAYS", "1", { retentionMs: 86_400_000 }],
+  ["SKEIN_SPACE_BYTES", "500M", { spaceBytesMax: 524_288_000 }],
+  ["SKEIN_SPACE_BYTES", "2 GiB", { spaceBytesMax: 2_147_483_648 }],
+])("%s=%s is understood", (name, value, expected) => {
+  expect(valid({ [name]: value })).toMatchObject(expected);
+});
+
+test.each([
+  ["SKEIN_PORT", "http", /is no whole number from 0 to 65535/],
+  ["SKEIN_PORT", "65536", /is no whole number/],
+  ["SKEIN_PORT", "-1", /is no whole number/],
+  ["SKEIN_PORT", "1e3", /is no whole number/],
+  ["SKEIN_HOST", "http://localhost", /neither an IP address nor a host name/],
+  ["SKEIN_HOST", "localhost:8787", /neither an IP address nor a host name/],
+  ["SKEIN_HOST", "1.2.3", /neither an IP address nor a host name/],
+  ["SKEIN_ORIGIN", "skein.example", /does not begin with http/],
+  ["SKEIN_ORIGIN", "ftp://skein.example", /does not begin with http/],
+  ["SKEIN_ORIGIN", "https://skein.example/app", /only scheme, host and port count/],
+  ["SKEIN_ORIGIN", ",", /names no address/],
+  ["SKEIN_CONNECT", "wss://relay.example", /does not begin with http/],
+  ["SKEIN_STUN", "turn:me@turn.example", /is no host with or without a port/],
+  ["SKEIN_STUN", ",", /names no server/],
+  ["SKEIN_PROXIES", "proxy.local", /names proxy.local, which is neither an IP address nor a range/],
+  ["SKEIN_PROXIES", "10.0.0.0/33", /names 10.0.0.0\/33, which is neither/],
+  ["SKEIN_PROXIES", " , ", /names no address/],
+  ["SKEIN_LOG", "loud", /is no level; there are silent, fatal/],
+  ["SKEIN_SESSIONS", "0", /is no whole number from 1/],
+  ["SKEIN_SPACE_BYTES", "lots", /is no number of bytes/],
+  ["SKEIN_SPACE_BYTES", "5K", /less than 1M/],
+  ["SKEIN_SPACE_BYTES", "99999999999T", /more than any disk/],
+  ["SKEIN_TLS_CERT", "/nowhere.pem", /cannot be read \(ENOENT/],
+])("%s=%s is refused with the reason and an example", (name, value, reason) => {
+  const found = problems({ [name]: value });
+  expect(found).toHaveLength(1);
+  expect(found[0]).toMatch(reason);
+  expect(found[0]).toMatch(new RegExp(`^${name}=.* For example ${name}=`));
+});
+
+test("Redis goes with a database that relays share, and is missed where they have one", () => {
+  const databaseUrl = "postgres://db/skein";
+  const environment = { SKEIN_DATABASE_URL: databaseUrl, SKEIN_REDIS_URL: "rediss://:x@redis/1" };
+  expect(valid(environment)).toMatchObject({ databaseUrl, redisUrl: "rediss://:x@redis/1" });
+  expect(warnings(environment)).toEqual([]);
+  expect(warnings({ SKEIN_DATABASE_URL: databaseUrl })).toEqual([
+    expect.stringMatching(/without SKEIN_REDIS_URL: enough for one relay/),
+  ]);
+  expect(problems({ SKEIN_REDIS_URL: "redis://redis" })).toEqual([
+    expect.stringMatching(/without SKEIN_DATABASE_URL/),
+  ]);
+});
+
+test("trusted proxies are addresses and ranges of both kinds", () => {
+  const { proxies } = valid({ SKEIN_PROXIES: "10.1.0.0/16, 192.0.2.7,fd00::/8" });
+  const isTrusted = (address: string) =>
+    proxies?.check(address, address.includes(":") ? "ipv6" : "ipv4");
+  expect(["10.1.255.1", "192.0.2.7", "fd12::1"].map(isTrusted)).toEqual([true, true, true]);
+  expect(["10.2.0.1", "192.0.2.8", "fe80::1"].map(isTrusted)).toEqual([false, false, false]);
+});
+
+test("rate limits go off on this machine alone, and not without a word", () => {
+  expect(warnings({ SKEIN_LIMITS: "off" })).toEqual([expect.stringMatching(/LIMITS ARE OFF/)]);
+  expect(valid({ SKEIN_LIMITS: "off", SKEIN_HOST: "::1" }).isUnlimited).toBe(true);
+  expect(problems({ SKEIN_LIMITS: "off", SKEIN_HOST: "0.0.0.0" })).toEqual([
+    expect.stringMatching(/SKEIN_HOST=127.0.0.1 only/),
+  ]);
+  expect(problems({ SKEIN_LIMITS: "no" })).toEqual([expect.stringMatching(/neither on nor off/)]);
+});
+
+test("metrics are served nowhere, on the machine itself, or where it is said", () => {
+  expect(valid({ SKEIN_ADMIN_HOST: "10.0.0.5" }).admin).toBeUndefined();
+  expect(valid({ SKEIN_ADMIN_PORT: "9187" }).admin).toEqual({ host: "127.0.0.1", port: 9187 });
+  expect(valid({ SKEIN_ADMIN_PORT: "9187", SKEIN_ADMIN_HOST: "10.0.0.5" }).admin).toEqual({
+    host: "10.0.0.5",
+    port: 9187,
+  });
+  expect(problems({ SKEIN_PORT: "9000", SKEIN_ADMIN_PORT: "9000" })).toEqual([
+    expect.stringMatching(/SKEIN_ADMIN_PORT is the relay's own port/),
+  ]);
+});
+
+test("every bad value is named at once", () => {
+  expect(problems({ SKEIN_PORT: "x", SKEIN_LOG: "y", SKEIN_SESSIONS: "z" })).toHaveLength(3);
+});
+
+describe("a secret", () => {
+  const folder = mkdtempSync(join(tmpdir(), "skein-config-"));
+  afterAll(() => rmSync(folder, { recursive: true }));
+  let files = 0;
+  const fileWith = (text: string): string => {
+    const path = join(folder, `secret-${files++}`);
+    writeFileSync(path, text);
+    return path;
+  };
+
+  test("may stand in a file, which keeps it out of the environment", () => {
+    const path = fileWith("three-cups-of-tea\n");
+    expect(valid({ SKEIN_SPACE_TOKEN_FILE: path }).spaceToken).toBe("three-cups-of-tea");
+    expect(warnings({ SKEIN_SPACE_TOKEN_FILE: path })).toEqual([]);
+  });
+
+  test("that was set in vain is complained of", () => {
+    const cases: [Record<string, string>, RegExp][] = [
+      [{ SKEIN_SPACE_TOKEN_FILE: "/nowhere" }, /is not known: \/nowhere cannot be read/],
+      [{ SKEIN_SPACE_TOKEN_FILE: fileWith("\n") }, /is not known: .* is empty/],
+      [
+        { SKEIN_SPACE_TOKEN: "three-cups-of-tea", SKEIN_SPACE_TOKEN_FILE: fileWith("x") },
+        /is set twice, by itself and by SKEIN_SPACE_TOKEN_FILE/,
+      ],
+    ];
+    for (const [environment, reason] of cases) {
+      expect(problems(environment)).toEqual([expect.stringMatching(reason)]);
+    }
+  });
+
+  test("is not repeated in what is said of it", () => {
+    for (const [name, secret, reason] of [
+      ["SKEIN_SPACE_TOKEN", "hunter2", /has less than 16/],
+      ["SKEIN_SPACE_TOKEN", "hunter and his cups of tea", /may have letters/],
+      ["SKEIN_DATABASE_URL", "mysql://skein:hunter2@db/skein", /is no address of a PostgreSQL/],
+      ["SKEIN_DATABASE_URL", "postgres://skein:hunter2@db", /is no address of a PostgreSQL/],
+      ["SKEIN_REDIS_URL", "http://:hunter2@redis", /is no address of a Redis/],
+      ["SKEIN_REDIS_URL", "redis://:hunter2@redis/spaces", /is no address of a Redis/],
+      ["SKEIN_DATABASE_URL", "postgres://skein:hunter/2@db/skein", /written as %40/],
+    ] as const) {
+      const [told] = problems({ [name]: secret });
+      expect(told).toMatch(reason);
+      expect(told).not.toContain("hunter");
+    }
+  });
+});
+
+describe("an unknown variable", () => {
+  test("is named together with the one that was meant", () => {
+    expect(warnings({ SKEIN_PROT: "9000" })).toEqual([
+      "SKEIN_PROT is no setting of this relay (did you mean SKEIN_PORT?)",
+    ]);
+    expect(warnings({ SKEIN_ORIGINS: "x" })[0]).toMatch(/did you mean SKEIN_ORIGIN\?/);
+  });
+
+  test("that resembles none leads to the list of all", () => {
+    expect(warnings({ SKEIN_MAGIC_CARPET: "1" })[0]).toMatch(/--help lists all/);
+  });
+});
+
+test.each(["SKEIN_TLS_CERT", "SKEIN_TLS_KEY"])("%s alone asks for the other", (name) => {
+  expect(problems({ [name]: import.meta.filename })).toEqual([
+    expect.stringMatching(new RegExp(`^${name} is set without SKEIN_TLS_`)),
+  ]);
+});
+
+test("docs/operations.md has the same table as --help", () => {
+  const page = readFileSync(join(import.meta.dirname, "../../../docs/operations.md"), "utf8");
+  const told = [...page.matchAll(/^\| `(SKEIN_\w+)` \| (.*?) \| (.*) \|$/gm)];
+  const printed = [...help().matchAll(/^ {2}(SKEIN_\w+) +(.*?) {2,}(.*)$/gm)];
+  expect(printed.length).toBeGreaterThan(10);
+  expect(told.map((row) => row.slice(1))).toEqual(printed.map((row) => row.slice(1)));
+});
+
+test("--help names every setting with its standard", () => {
+  const text = help();
+  for (const name of ["SKEIN_PORT", "SKEIN_TLS_KEY", "SKEIN_SPACE_BYTES"]) {
+    expect(text).toContain(name);
+  }
+  expect(text).toMatch(/SKEIN_PORT +8787 +Port to listen on/);
+});

@@ -1,0 +1,216 @@
+/**
+ * What an operator has set, all of it by environment variables: read once at start by the table of
+ * `settings.ts`, which also prints itself as `--help`. A bad value is refused with what is wrong, why, and
+ * an example; every bad value at once, so that nobody fixes them one start at a time.
+ */
+import type { BlockList } from "node:net";
+import type { LevelWithSilent } from "pino";
+import { isLoopback } from "./address.ts";
+import { readText, Wrong } from "./setting-values.ts";
+import { type Setting, settings } from "./settings.ts";
+import { checkTls, type Tls } from "./tls-files.ts";
+import type { YjsAccess } from "../yjs/rooms.ts";
+
+export interface Config {
+  readonly port: number;
+  readonly host: string;
+  readonly dataFolder: string;
+  /** Of the PostgreSQL database that the relays of a fleet share; undefined = SQLite in the folder. */
+  readonly databaseUrl: string | undefined;
+  readonly redisUrl: string | undefined;
+  /** Addresses people open, as WHATWG origins; undefined = the machine's own. */
+  readonly origins: readonly string[] | undefined;
+  /** Origins of other relays that the app may also talk to. */
+  readonly otherRelays: readonly string[];
+  /** Told to devices that look for a direct way to each other, as `stun:host:port`. */
+  readonly stunServers: readonly string[];
+  /** Who is believed when they say for whom they ask. */
+  readonly proxies: BlockList | undefined;
+  readonly tls: Tls | undefined;
+  /** Where metrics are served; undefined = nowhere. */
+  readonly admin: { readonly host: string; readonly port: number } | undefined;
+  readonly logLevel: LevelWithSilent;
+  readonly appFolder: string;
+  readonly sessionsMax: number;
+  readonly spaceBytesMax: number;
+  /** Of files and snapshots, beside that. */
+  readonly spaceFileBytesMax: number;
+  /** How long what an owner lets go of stays all the same. */
+  readonly retentionMs: number;
+  /** From "not ready" to the first goodbye, for a load balancer to notice; 0 = there is none. */
+  readonly drainNoticeMs: number;
+  /** Nobody is too fast: for benchmarks. */
+  readonly isUnlimited: boolean;
+  /** Without it everybody may bring new spaces. */
+  readonly spaceToken: string | undefined;
+  /** Who may use the rooms for any Yjs editor. */
+  readonly yjs: YjsAccess;
+  /** What all of those may take up together. */
+  readonly yjsBytesMax: number;
+}
+
+export type ConfigVerdict =
+  | { readonly kind: "valid"; readonly config: Config; readonly warnings: readonly string[] }
+  | { readonly kind: "refused"; readonly problems: readonly string[] };
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+const dayMs = 86_400_000;
+
+const allSettings: readonly Setting<unknown>[] = Object.values(settings);
+
+/** Reads `SKEIN_*` variables; empty ones count as unset. */
+export function readConfig(environment: Environment): ConfigVerdict {
+  const problems: string[] = [];
+  const read = <T>(row: Setting<T>): T => {
+    const { name, example, unset, secret, parse } = row;
+    const text = textOf(row, environment);
+    if (text === "") return unset;
+    const value = text instanceof Wrong ? text : parse(text);
+    if (!(value instanceof Wrong)) return value;
+    const shown = secret || text instanceof Wrong ? name : `${name}=${text}`;
+    problems.push(`${shown} ${value.because}. For example ${name}=${example}`);
+    return unset;
+  };
+  const tls = checkTls(read(settings.certificateFile), read(settings.keyFile), problems);
+  const [adminPort, adminHost] = [read(settings.adminPort), read(settings.adminHost)];
+  const config: Config = {
+    port: read(settings.port),
+    host: read(settings.host),
+    dataFolder: read(settings.dataFolder),
+    databaseUrl: read(settings.databaseUrl),
+    redisUrl: read(settings.redisUrl),
+    origins: read(settings.origins),
+    otherRelays: read(settings.otherRelays),
+    stunServers: read(settings.stunServers),
+    proxies: read(settings.proxies),
+    tls: tls?.files,
+    admin: adminPort === undefined ? undefined : { host: adminHost, port: adminPort },
+    logLevel: read(settings.logLevel),
+    appFolder: read(settings.appFolder),
+    sessionsMax: read(settings.sessionsMax),
+    spaceBytesMax: read(settings.spaceBytesMax),
+    spaceFileBytesMax: read(settings.spaceFileBytesMax),
+    retentionMs: read(settings.retentionDays) * dayMs,
+    drainNoticeMs: read(settings.drainSeconds) * 1_000,
+    isUnlimited: read(settings.limits) === "off",
+    spaceToken: read(settings.spaceToken),
+    yjs: yjsAccess(read(settings.yjs), read(settings.yjsToken), problems),
+    yjsBytesMax: read(settings.yjsBytesMax),
+  };
+  if (config.admin !== undefined && config.port > 0 && config.admin.port === config.port) {
+    problems.push("SKEIN_ADMIN_PORT is the relay's own port: metrics need one of their own");
+  }
+  if (config.isUnlimited && !isLoopback(config.host)) {
+    problems.push(
+      `SKEIN_LIMITS=off lets everybody who reaches ${config.host} use this relay up: it goes with ` +
+        "SKEIN_HOST=127.0.0.1 only",
+    );
+  }
+  // A database that could not be read has been complained of already.
+  if (config.redisUrl !== undefined && config.databaseUrl === undefined && problems.length === 0) {
+    problems.push(
+      "SKEIN_REDIS_URL is set without SKEIN_DATABASE_URL: Redis tells relays of each other that share " +
+        "a database. A single relay with its own files needs none",
+    );
+  }
+  if (problems.length > 0) return { kind: "refused", problems };
+  const warnings = [...unknownVariables(environment), ...(tls?.warnings ?? [])];
+  if (config.isUnlimited) {
+    warnings.push(
+      "RATE LIMITS ARE OFF (SKEIN_LIMITS=off): good for benchmarks, and for nothing else.",
+    );
+  }
+  if (config.databaseUrl !== undefined && config.redisUrl === undefined) {
+    warnings.push(
+      "SKEIN_DATABASE_URL is set without SKEIN_REDIS_URL: enough for one relay. Several on one " +
+        "database hear of each other only minutes later.",
+    );
+  }
+  return { kind: "valid", config, warnings };
+}
+
+/** What `--help` prints. */
+export function help(): string {
+  const rows = allSettings.map(({ name, standard, what, secret }) => [
+    name,
+    standard,
+    secret ? `${what} Or ${name}_FILE: a file that holds it.` : what,
+  ]);
+  const widths = [0, 1].map((column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
+  const lines = rows.map(([name = "", standard = "", what = ""]) =>
+    `  ${name.padEnd(widths[0] ?? 0)}  ${standard.padEnd(widths[1] ?? 0)}  ${what}`.trimEnd(),
+  );
+  return [
+    "Skein's relay: serves the app, keeps and forwards what it cannot read.",
+    "",
+    "Set by environment variables (name, standard, meaning):",
+    "",
+    ...lines,
+    "",
+    "  SKEIN_PORT=9000 SKEIN_DATA=/var/lib/skein npm start",
+    "",
+  ].join("\n");
+}
+
+function yjsAccess(
+  mode: YjsAccess["mode"],
+  token: string | undefined,
+  problems: string[],
+): YjsAccess {
+  if (mode !== "token") return { mode };
+  if (token !== undefined) return { mode, token };
+  // A token that could not be read has been complained of already.
+  if (!problems.some((problem) => problem.startsWith("SKEIN_YJS_TOKEN"))) {
+    problems.push(
+      `SKEIN_YJS=token needs SKEIN_YJS_TOKEN. For example ${settings.yjsToken.example}`,
+    );
+  }
+  return { mode: "off" };
+}
+
+/** What is set, "" if nothing is. */
+function textOf({ name, secret }: Setting<unknown>, environment: Environment): string | Wrong {
+  const text = environment[name]?.trim() ?? "";
+  const path = secret ? (environment[`${name}_FILE`]?.trim() ?? "") : "";
+  if (path === "") return text;
+  if (text !== "") return new Wrong(`is set twice, by itself and by ${name}_FILE`);
+  const content = readText(path);
+  if (content instanceof Wrong) return new Wrong(`is not known: ${path} ${content.because}`);
+  return content.trim() === "" ? new Wrong(`is not known: ${path} is empty`) : content.trim();
+}
+
+/** A typing mistake in a name would otherwise look like a setting that has no effect. */
+function unknownVariables(environment: Environment): string[] {
+  const known = allSettings.flatMap(({ name, secret }) =>
+    secret ? [name, `${name}_FILE`] : [name],
+  );
+  return (
+    Object.keys(environment)
+      .filter((name) => name.startsWith("SKEIN_") && !known.includes(name))
+      // Marks that test harnesses leave.
+      .filter((name) => !name.startsWith("SKEIN_TEST_"))
+      .map((name) => {
+        const [nearest] = known
+          .map((each) => ({ each, far: editDistance(name, each) }))
+          .filter(({ far }) => far <= 3)
+          .sort((a, b) => a.far - b.far);
+        const meant = nearest === undefined ? "--help lists all" : `did you mean ${nearest.each}?`;
+        return `${name} is no setting of this relay (${meant})`;
+      })
+  );
+}
+
+/** Levenshtein's distance, row by row. */
+function editDistance(a: string, b: string): number {
+  let row = Array.from({ length: b.length + 1 }, (_, index) => index);
+  for (let i = 0; i < a.length; i++) {
+    const next = [i + 1];
+    for (let j = 0; j < b.length; j++) {
+      const replace = (row[j] ?? 0) + (a[i] === b[j] ? 0 : 1);
+      next.push(Math.min(replace, (row[j + 1] ?? 0) + 1, (next[j] ?? 0) + 1));
+    }
+    row = next;
+  }
+  return row[b.length] ?? 0;
+}

@@ -1,0 +1,260 @@
+/** Every setting of a relay, in the order of `--help`: its name, its standard, what it does, how it is read. */
+import type { BlockList } from "node:net";
+import { join, resolve } from "node:path";
+import type { LevelWithSilent } from "pino";
+import {
+  integerBetween,
+  parseAddresses,
+  parseBytes,
+  parseDatabaseUrl,
+  parseHost,
+  parseOrigins,
+  parseRedisUrl,
+  parseStunServers,
+  parseToken,
+  readText,
+  Wrong,
+} from "./setting-values.ts";
+import type { YjsAccess } from "../yjs/rooms.ts";
+
+export interface Setting<T> {
+  readonly name: string;
+  /** As it stands in the table of `--help`. */
+  readonly standard: string;
+  readonly what: string;
+  readonly example: string;
+  readonly unset: T;
+  /** Never repeated in words, and also taken from the file that `<name>_FILE` names. */
+  readonly secret?: true;
+  /** The value, or why it is none: a clause that follows "SKEIN_X=… ". */
+  readonly parse: (text: string) => T | Wrong;
+}
+
+const levels: readonly string[] = [
+  "silent",
+  "fatal",
+  "error",
+  "warn",
+  "info",
+  "debug",
+  "trace",
+] satisfies LevelWithSilent[];
+
+const gibibyte = 1_073_741_824;
+
+export const settings = {
+  port: setting({
+    name: "SKEIN_PORT",
+    standard: "8787",
+    what: "Port to listen on; 0 takes any free one.",
+    example: "9000",
+    unset: 8787,
+    parse: (text) => integerBetween(text, 0, 65_535),
+  }),
+  host: setting({
+    name: "SKEIN_HOST",
+    standard: "127.0.0.1",
+    what: "Address to listen on; 0.0.0.0 is every IPv4 address of this machine.",
+    example: "0.0.0.0",
+    unset: "127.0.0.1",
+    parse: parseHost,
+  }),
+  dataFolder: setting({
+    name: "SKEIN_DATA",
+    standard: "./data",
+    what: "Folder of the database; is made if it is missing.",
+    example: "/var/lib/skein",
+    unset: resolve("data"),
+    parse: (text) => resolve(text),
+  }),
+  databaseUrl: setting<string | undefined>({
+    name: "SKEIN_DATABASE_URL",
+    standard: "SQLite in SKEIN_DATA",
+    what: "PostgreSQL database that the relays of a fleet share.",
+    example: "postgresql://skein:password@db.example/skein",
+    unset: undefined,
+    secret: true,
+    parse: parseDatabaseUrl,
+  }),
+  redisUrl: setting<string | undefined>({
+    name: "SKEIN_REDIS_URL",
+    standard: "none",
+    what: "Redis through which the relays of a fleet hear of each other. Needs SKEIN_DATABASE_URL.",
+    example: "redis://:password@redis.example:6379",
+    unset: undefined,
+    secret: true,
+    parse: parseRedisUrl,
+  }),
+  origins: setting<readonly string[] | undefined>({
+    name: "SKEIN_ORIGIN",
+    standard: "this machine's",
+    what: "Addresses people open, separated by commas. Set it behind a proxy or a domain name.",
+    example: "https://skein.example",
+    unset: undefined,
+    parse: parseOrigins,
+  }),
+  otherRelays: setting<readonly string[]>({
+    name: "SKEIN_CONNECT",
+    standard: "none",
+    what: "Addresses of other relays that the app from here may use, separated by commas.",
+    example: "https://relay.example",
+    unset: [],
+    parse: parseOrigins,
+  }),
+  stunServers: setting<readonly string[]>({
+    name: "SKEIN_STUN",
+    standard: "none",
+    what: "STUN servers by which devices of different networks find each other, separated by commas.",
+    example: "stun.example:3478",
+    unset: [],
+    parse: parseStunServers,
+  }),
+  proxies: setting<BlockList | undefined>({
+    name: "SKEIN_PROXIES",
+    standard: "none",
+    what: "Addresses or ranges of proxies whose X-Forwarded-For, -Proto and -Host are believed.",
+    example: "10.0.0.0/8,fd00::/8",
+    unset: undefined,
+    parse: parseAddresses,
+  }),
+  certificateFile: setting<string | undefined>({
+    name: "SKEIN_TLS_CERT",
+    standard: "none",
+    what: "PEM file with the certificate and its chain: serves HTTPS. Needs SKEIN_TLS_KEY.",
+    example: "/etc/skein/fullchain.pem",
+    unset: undefined,
+    parse: readText,
+  }),
+  keyFile: setting<string | undefined>({
+    name: "SKEIN_TLS_KEY",
+    standard: "none",
+    what: "PEM file with the certificate's private key.",
+    example: "/etc/skein/privkey.pem",
+    unset: undefined,
+    parse: readText,
+  }),
+  adminPort: setting<number | undefined>({
+    name: "SKEIN_ADMIN_PORT",
+    standard: "off",
+    what: "Port of /metrics for Prometheus; 0 takes any free one.",
+    example: "9187",
+    unset: undefined,
+    parse: (text) => integerBetween(text, 0, 65_535),
+  }),
+  adminHost: setting({
+    name: "SKEIN_ADMIN_HOST",
+    standard: "127.0.0.1",
+    what: "Address of that port. Whoever reaches it needs no password.",
+    example: "10.0.0.5",
+    unset: "127.0.0.1",
+    parse: parseHost,
+  }),
+  logLevel: setting<LevelWithSilent>({
+    name: "SKEIN_LOG",
+    standard: "warn",
+    what: `Level of the JSON log on standard error: ${levels.join(", ")}.`,
+    example: "info",
+    unset: "warn",
+    parse: (text) =>
+      isLevel(text) ? text : new Wrong(`is no level; there are ${levels.join(", ")}`),
+  }),
+  appFolder: setting({
+    name: "SKEIN_APP",
+    standard: "client/dist",
+    what: "Folder of the built app.",
+    example: "/srv/skein/app",
+    unset: join(import.meta.dirname, "../../../client/dist"),
+    parse: (text) => resolve(text),
+  }),
+  sessionsMax: setting({
+    name: "SKEIN_SESSIONS",
+    standard: "10000",
+    what: "Connections at a time; more are told to come back.",
+    example: "500",
+    unset: 10_000,
+    parse: (text) => integerBetween(text, 1, 1_000_000),
+  }),
+  spaceBytesMax: setting({
+    name: "SKEIN_SPACE_BYTES",
+    standard: "1G",
+    what: "What people may write in one space, in bytes or with K, M, G or T.",
+    example: "500M",
+    unset: gibibyte,
+    parse: parseBytes,
+  }),
+  spaceFileBytesMax: setting({
+    name: "SKEIN_SPACE_FILES",
+    standard: "2G",
+    what: "What files and snapshots of one space may take up beside that.",
+    example: "20G",
+    unset: 2 * gibibyte,
+    parse: parseBytes,
+  }),
+  retentionDays: setting({
+    name: "SKEIN_RETENTION_DAYS",
+    standard: "30",
+    what: "Days for which entries stay after an owner let go of them, since a snapshot covers them.",
+    example: "90",
+    unset: 30,
+    parse: (text) => integerBetween(text, 1, 3_650),
+  }),
+  drainSeconds: setting({
+    name: "SKEIN_DRAIN_SECONDS",
+    standard: "0",
+    what: "Behind a load balancer: seconds it is given to notice, before people are sent to other relays.",
+    example: "5",
+    unset: 0,
+    parse: (text) => integerBetween(text, 0, 3_600),
+  }),
+  limits: setting<"on" | "off">({
+    name: "SKEIN_LIMITS",
+    standard: "on",
+    what: "off lifts all rate limits: for benchmarks, and only while SKEIN_HOST is this machine itself.",
+    example: "off",
+    unset: "on",
+    parse: (text) => (text === "on" || text === "off" ? text : new Wrong("is neither on nor off")),
+  }),
+  spaceToken: setting<string | undefined>({
+    name: "SKEIN_SPACE_TOKEN",
+    standard: "none",
+    what: "Needed to bring new spaces here; without it everybody may.",
+    example: "$(openssl rand -hex 16)",
+    unset: undefined,
+    secret: true,
+    parse: parseToken,
+  }),
+  yjs: setting<YjsAccess["mode"]>({
+    name: "SKEIN_YJS",
+    standard: "off",
+    what: "Rooms for any Yjs editor at /yjs/, NOT encrypted: off, token (see below) or open to all.",
+    example: "token",
+    unset: "off",
+    parse: (text) =>
+      text === "off" || text === "token" || text === "open"
+        ? text
+        : new Wrong("is neither off nor token nor open"),
+  }),
+  yjsToken: setting<string | undefined>({
+    name: "SKEIN_YJS_TOKEN",
+    standard: "none",
+    what: "What editors show with SKEIN_YJS=token, as ?token= in the address.",
+    example: "$(openssl rand -hex 16)",
+    unset: undefined,
+    secret: true,
+    parse: parseToken,
+  }),
+  yjsBytesMax: setting({
+    name: "SKEIN_YJS_BYTES",
+    standard: "10G",
+    what: "What all Yjs rooms may take up together.",
+    example: "500M",
+    unset: 10 * gibibyte,
+    parse: parseBytes,
+  }),
+};
+
+function setting<T>(row: Setting<T>): Setting<T> {
+  return row;
+}
+
+const isLevel = (text: string): text is LevelWithSilent => levels.includes(text);

@@ -1,0 +1,286 @@
+/**
+ * Blobs over HTTP (docs/protocol.md section 8.4): one request a blob, so that a file goes up and down in
+ * parallel, is taken up where it was cut, and never stands in the way of entries, which have the
+ * WebSocket to themselves. A request holds one blob at most and only so many are answered at a time;
+ * nothing is kept before its hash was found right.
+ */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { fromHex } from "@skein/shared/bytes/bytes.ts";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { decode } from "@skein/shared/bytes/reader.ts";
+import { Writer } from "@skein/shared/bytes/writer.ts";
+import { blobId, type BlobId, spaceTag, type SpaceTag } from "@skein/shared/id/id.ts";
+import { blobDropBytesMax, verifyBlobDrop } from "@skein/shared/log/blob-drop.ts";
+import {
+  blobBytesMax,
+  blobIdOf,
+  blobListBytesMax,
+  readBlobIds,
+  writeBlobIds,
+} from "@skein/shared/log/blob.ts";
+import { isRefusal } from "@skein/shared/log/refusal.ts";
+import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
+import { parseAccessCertificate } from "@skein/shared/protocol/access.ts";
+import { type Code, codes } from "@skein/shared/protocol/codes.ts";
+import { answerText, refuseBody, refuseMethod, setRetryAfter } from "../net/answers.ts";
+import { answeredCrossOrigin } from "../net/cross-origin.ts";
+import type { RelayLimits } from "../limits/limits.ts";
+import type { Origins } from "../net/origins.ts";
+import type { NewRate, Rate } from "../limits/rate.ts";
+import type { RelayOptions } from "../sync/relay.ts";
+import type { RelayStore } from "../store/store.ts";
+import type { VisitorOf } from "../net/visitor.ts";
+import { Passes } from "./passes.ts";
+
+export interface BlobPagesOptions {
+  readonly suite: VerifyingSuite;
+  readonly store: Pick<RelayStore, "certificate" | "keepBlobs" | "putBlob" | "blob" | "dropBlobs">;
+  readonly explain: RelayOptions["explain"];
+  readonly visitorOf: VisitorOf;
+  readonly origins: Origins;
+  readonly limits: RelayLimits;
+  readonly newRate: NewRate;
+  readonly now: () => number;
+}
+
+/** What a path names: one blob, or something to be done with many. */
+type Target =
+  | { readonly kind: "blob"; readonly space: SpaceTag; readonly id: BlobId }
+  | { readonly kind: "keep" | "drop"; readonly space: SpaceTag };
+
+const methods: Readonly<Record<Target["kind"], readonly string[]>> = {
+  blob: ["GET", "HEAD", "PUT"],
+  keep: ["POST"],
+  drop: ["POST"],
+};
+
+export class BlobPages {
+  readonly #options: BlobPagesOptions;
+  readonly #passes: Passes;
+  readonly #requests: Rate;
+  /** Requests under way, by the address they came from. */
+  readonly #underway = new Map<string, number>();
+  #underwayCount = 0;
+
+  constructor(options: BlobPagesOptions) {
+    this.#options = options;
+    this.#passes = new Passes(options);
+    this.#requests = options.newRate("blobs", options.limits.blobRequestsPerMinute);
+  }
+
+  async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { origins, now, visitorOf, limits } = this.#options;
+    response.setHeader("Cache-Control", "no-store");
+    const crossOrigin = { origins, nowMs: now(), methods: "GET, HEAD, PUT, POST" };
+    if (answeredCrossOrigin(request, response, crossOrigin)) return;
+    const target = targetOf(request);
+    if (target === undefined) return answerText(response, 404, "No blob has such an address.");
+    const allowed = methods[target.kind];
+    if (!allowed.includes(request.method ?? "")) {
+      return refuseMethod(response, [...allowed, "OPTIONS"].join(", "));
+    }
+    const { address } = visitorOf(request);
+    const retryAfterMs = await this.#requests.take(address, 1);
+    if (retryAfterMs > 0) return turnAway(response, 429, "Too many requests.", retryAfterMs);
+    // Gone meanwhile: nothing would say so any more.
+    if (response.destroyed) return undefined;
+    const left = limits.blobRequestsMax - this.#underwayCount;
+    if (left <= 0) return turnAway(response, 503, "The relay is busy.", 1_000);
+    if ((this.#underway.get(address) ?? 0) >= this.#shareOf(left)) {
+      return turnAway(response, 429, "Too many requests at a time.", 1_000);
+    }
+    this.#count(address, 1);
+    const slow = setTimeout(() => request.socket.destroy(), limits.blobWithinMs);
+    response.once("close", () => {
+      clearTimeout(slow);
+      this.#count(address, -1);
+    });
+    await this.#admit(target, request, response);
+  }
+
+  /**
+   * How many requests one address may have under way: fewer the fewer places are left, so that a handful of
+   * addresses with slow ones cannot take them all. To ask for a least speed would not do: who is cut off for
+   * being slow comes again at once.
+   */
+  #shareOf(left: number): number {
+    const { blobRequestsPerAddressMax } = this.#options.limits;
+    return Math.min(blobRequestsPerAddressMax, Math.max(shareMin, left / shareOfLeft));
+  }
+
+  async #admit(target: Target, request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { origins, now, visitorOf, explain } = this.#options;
+    const origin = origins.reachedAt(visitorOf(request), now());
+    if (origin === undefined) return answerText(response, 403, "This relay has another address.");
+    try {
+      const place = { origin, space: target.space };
+      const admission = await this.#passes.admit(place, request.headers.authorization, now());
+      if (admission.kind === "refused") {
+        response.setHeader("WWW-Authenticate", "Skein");
+        // Whoever has another idea of the time can write a better pass.
+        response.setHeader("Date", new Date(now()).toUTCString());
+        return answerText(response, 401, admission.words);
+      }
+      if (request.method === "PUT" && admission.mode !== "write") {
+        return answerText(response, 403, "Readers bring no blobs.");
+      }
+      return await this.#serve(target, request, response);
+    } catch (error) {
+      const { code, retryAfterMs, detail } = explain(error);
+      const status = statusOfCode.get(code) ?? 500;
+      return turnAway(response, status, `${capitalised(detail)}.`, retryAfterMs);
+    }
+  }
+
+  async #serve(target: Target, request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { space } = target;
+    if (target.kind === "blob" && request.method === "GET") {
+      return this.#get(space, target.id, response);
+    }
+    if (target.kind === "blob" && request.method === "HEAD") {
+      const lacking = await this.#keep(space, [target.id]);
+      response.writeHead(lacking.length === 0 ? 200 : 404).end();
+      return undefined;
+    }
+    const body = await readBody(request, response, bodyBytesMax[target.kind]);
+    if (body === undefined) return undefined;
+    switch (target.kind) {
+      case "blob":
+        return this.#put(space, target.id, body, response);
+      case "keep":
+        return this.#keepMany(space, body, response);
+      case "drop":
+        return this.#drop(space, body, response);
+    }
+  }
+
+  async #get(space: SpaceTag, id: BlobId, response: ServerResponse): Promise<void> {
+    const bytes = await this.#options.store.blob(space, id);
+    if (bytes === undefined) return answerText(response, 404, "That blob is not here.");
+    return answerBytes(response, bytes);
+  }
+
+  async #put(
+    space: SpaceTag,
+    id: BlobId,
+    bytes: Uint8Array,
+    response: ServerResponse,
+  ): Promise<void> {
+    const { suite, store } = this.#options;
+    if (blobIdOf(suite, bytes) !== id) {
+      return answerText(response, 409, "These bytes have another hash.");
+    }
+    switch (await store.putBlob(space, id, bytes, this.#leaseEndMs())) {
+      case "kept":
+        response.writeHead(204).end();
+        return undefined;
+      case "dropped":
+        return answerText(response, 410, "An owner has let go of that blob.");
+    }
+  }
+
+  async #keepMany(space: SpaceTag, body: Uint8Array, response: ServerResponse): Promise<void> {
+    const ids = decode(body, readBlobIds);
+    if (isMalformed(ids)) return answerText(response, 400, `No list of blobs: ${ids.message}.`);
+    const lacking = await this.#keep(space, ids);
+    return answerBytes(response, writeBlobIds(new Writer(), lacking).finish());
+  }
+
+  async #drop(space: SpaceTag, order: Uint8Array, response: ServerResponse): Promise<void> {
+    const { suite, store } = this.#options;
+    const certificate = await store.certificate(space);
+    const newest = certificate && parseAccessCertificate(certificate.bytes);
+    if (newest === undefined || isMalformed(newest)) throw new Error("a pass without certificate");
+    const blobs = await verifyBlobDrop(suite, space, newest.adminKey, order);
+    if (isRefusal(blobs)) {
+      const isOthers = blobs.fault === "forged" || blobs.fault === "foreign";
+      return answerText(response, isOthers ? 403 : 400, `${capitalised(blobs.words)}.`);
+    }
+    await store.dropBlobs(space, blobs, this.#leaseEndMs());
+    response.writeHead(204).end();
+    return undefined;
+  }
+
+  #keep(space: SpaceTag, ids: readonly BlobId[]): Promise<readonly BlobId[]> {
+    return this.#options.store.keepBlobs(space, ids, this.#leaseEndMs());
+  }
+
+  #leaseEndMs(): number {
+    return this.#options.now() + this.#options.limits.leaseMs;
+  }
+
+  #count(address: string, change: 1 | -1): void {
+    const count = (this.#underway.get(address) ?? 0) + change;
+    if (count === 0) this.#underway.delete(address);
+    else this.#underway.set(address, count);
+    this.#underwayCount += change;
+  }
+}
+
+/** Of an address, as long as there are any places. */
+const shareMin = 2;
+/** The part of those that are left which an address may have. */
+const shareOfLeft = 4;
+
+const bodyBytesMax: Readonly<Record<Target["kind"], number>> = {
+  blob: blobBytesMax,
+  keep: blobListBytesMax,
+  drop: blobDropBytesMax,
+};
+
+const statusOfCode: ReadonlyMap<Code, number> = new Map([
+  [codes.quota, 507],
+  [codes.tooFast, 429],
+  [codes.unavailable, 503],
+]);
+
+function targetOf({ url = "" }: IncomingMessage): Target | undefined {
+  const [, space, last] = /^\/blobs\/([0-9a-f]{32})\/([0-9a-f]{64}|keep|drop)$/.exec(url) ?? [];
+  if (space === undefined || last === undefined) return undefined;
+  const tag = spaceTag(fromHex(space));
+  return last === "keep" || last === "drop"
+    ? { kind: last, space: tag }
+    : { kind: "blob", space: tag, id: blobId(fromHex(last)) };
+}
+
+/** Undefined if it was answered why not, or if nobody is there any more to be answered. */
+async function readBody(
+  request: IncomingMessage,
+  response: ServerResponse,
+  bytesMax: number,
+): Promise<Uint8Array | undefined> {
+  const length = request.headers["content-length"];
+  // Node holds a sender to the length they state, so that is all there is to bound.
+  if (length === undefined || Number(length) > bytesMax) {
+    await (length === undefined
+      ? refuseBody(request, response, 411, "State the length of the body.")
+      : refuseBody(request, response, 413, `At most ${bytesMax} bytes at a time.`));
+    return undefined;
+  }
+  const parts: Uint8Array[] = [];
+  try {
+    for await (const part of request) parts.push(part as Uint8Array);
+    return Buffer.concat(parts);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Never to be taken for a page: of no type that a browser shows, and nosniff is on every answer. */
+function answerBytes(response: ServerResponse, bytes: Uint8Array): void {
+  response.setHeader("Content-Type", "application/octet-stream");
+  response.setHeader("Content-Length", bytes.length);
+  response.writeHead(200).end(bytes);
+}
+
+function turnAway(
+  response: ServerResponse,
+  status: number,
+  words: string,
+  retryAfterMs: number,
+): void {
+  if (retryAfterMs > 0) setRetryAfter(response, retryAfterMs);
+  answerText(response, status, words);
+}
+
+const capitalised = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);

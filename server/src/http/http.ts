@@ -1,0 +1,355 @@
+/**
+ * Everything a relay answers over HTTP beside the WebSocket: the app, sealed invites, probes. One
+ * port for all of it, HTTPS if a certificate was given. Strangers talk to it, so whatever they may
+ * make long or slow has a limit.
+ */
+import type { IncomingMessage, Server, ServerOptions, ServerResponse } from "node:http";
+import type { Duplex } from "node:stream";
+import { fromHex } from "@skein/shared/bytes/bytes.ts";
+import {
+  answerJson,
+  answerPage,
+  answerText,
+  isRead,
+  refuseBody,
+  refuseMethod,
+  setRetryAfter,
+} from "../net/answers.ts";
+import type { AppFiles } from "./app-files.ts";
+import type { BlobPages } from "./blob-pages.ts";
+import type { Tls } from "../base/tls-files.ts";
+import type { RelayLimits } from "../limits/limits.ts";
+import type { Log } from "../base/log.ts";
+import type { Meter } from "../base/meter.ts";
+import type { NewSpaces } from "./new-spaces.ts";
+import {
+  createSecureServer,
+  createServer as createPlainServer,
+  STATUS_CODES,
+} from "../net/node-http.ts";
+import type { Origins } from "../net/origins.ts";
+import type { Readiness, Verdict } from "./readiness.ts";
+import type { NewRate, Rate } from "../limits/rate.ts";
+import type { FoundInvite, RelayStore } from "../store/store.ts";
+import type { Visitor, VisitorOf } from "../net/visitor.ts";
+import type { YjsAccess } from "../yjs/rooms.ts";
+
+export interface HttpOptions {
+  readonly visitorOf: VisitorOf;
+  readonly app: AppFiles | undefined;
+  readonly store: Pick<RelayStore, "peekInvite" | "useInvite">;
+  readonly readiness: Pick<Readiness, "look">;
+  readonly newSpaces: NewSpaces;
+  readonly blobs: BlobPages;
+  readonly origins: Origins;
+  /** Origins of other relays that the app may talk to. */
+  readonly otherRelays: readonly string[];
+  readonly stunServers: readonly string[];
+  readonly yjsMode: YjsAccess["mode"];
+  readonly limits: RelayLimits;
+  readonly newRate: NewRate;
+  readonly meter: Meter;
+  readonly log: Log;
+  readonly now: () => number;
+}
+
+/** A server that is not listening yet, with what it takes to survive slow and endless requests. */
+export function createServer(tls: Tls | undefined, limits: RelayLimits): Server {
+  const http: ServerOptions = {
+    maxHeaderSize: limits.headerBytesMax,
+    headersTimeout: limits.headersWithinMs,
+    requestTimeout: limits.requestWithinMs,
+    keepAliveTimeout: limits.keepAliveMs,
+    connectionsCheckingInterval: Math.min(1_000, limits.headersWithinMs),
+  };
+  const server =
+    tls === undefined
+      ? createPlainServer(http)
+      : createSecureServer({
+          ...http,
+          cert: tls.certificate,
+          key: tls.key,
+          minVersion: "TLSv1.2",
+          handshakeTimeout: limits.headersWithinMs,
+        });
+  server.setTimeout(limits.idleMs);
+  return server;
+}
+
+/** For the server's `clientError` event: what Node would answer by itself to what is no request, and counted. */
+export function brokenRequestHandler(meter: Meter): (error: Error, socket: Duplex) => void {
+  return (error, socket) => {
+    // Gone already: nobody is left to answer.
+    if (!socket.writable) return void socket.destroy();
+    const status = statusByError.get("code" in error ? error.code : undefined) ?? 400;
+    meter.answers.add("none", `${status}`);
+    const words = STATUS_CODES[status] ?? "";
+    socket.end(`HTTP/1.1 ${status} ${words}\r\nConnection: close\r\n\r\n`, () => socket.destroy());
+  };
+}
+
+const statusByError: ReadonlyMap<unknown, number> = new Map([
+  ["ERR_HTTP_REQUEST_TIMEOUT", 408],
+  ["HPE_HEADER_OVERFLOW", 431],
+  ["HPE_CHUNK_EXTENSIONS_OVERFLOW", 413],
+]);
+
+/** Answers for the server's `request` event. To HEAD, Node sends the headers of each alone. */
+export function requestHandler(
+  options: HttpOptions,
+): (request: IncomingMessage, response: ServerResponse) => void {
+  const pages = new Pages(options);
+  const { log, meter, visitorOf } = options;
+  return (request, response) => {
+    const { id } = visitorOf(request);
+    // Who was answered oddly can tell the operator where to look.
+    response.setHeader("X-Request-Id", id);
+    response.once("finish", () => {
+      const [place, status] = [placeOf(request), response.statusCode];
+      meter.answers.add(place, `${status}`);
+      log.debug({ request: id, place, status }, "answered");
+    });
+    pages.answer(request, response).catch((error: unknown) => {
+      log.error({ error, request: id }, "a request failed");
+      if (response.headersSent) response.destroy();
+      else answerText(response, 500, "Something went wrong here.");
+    });
+  };
+}
+
+/** Never the whole path: an invite's is as good as a name. */
+function placeOf({ url = "" }: IncomingMessage): string {
+  const first = /^\/(\w+)/.exec(url)?.[1] ?? "";
+  return places.has(first) ? first : "app";
+}
+
+const places: ReadonlySet<string> = new Set([
+  "blobs",
+  "healthz",
+  "invites",
+  "readyz",
+  "spaces",
+  "stun",
+  "sync",
+  "yjs",
+]);
+
+class Pages {
+  readonly #options: HttpOptions;
+  readonly #invites: Rate;
+
+  constructor(options: HttpOptions) {
+    this.#options = options;
+    this.#invites = options.newRate("invites", options.limits.invitesPerMinute);
+  }
+
+  async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const visitor = this.#options.visitorOf(request);
+    for (const [name, value] of this.#headers(request, visitor)) response.setHeader(name, value);
+    const url = request.url ?? "";
+    if (url.length > this.#options.limits.urlLengthMax) {
+      return answerText(response, 414, "That address is too long.");
+    }
+    const path = url.split("?", 1)[0] ?? "";
+    if (path === "/spaces") return this.#options.newSpaces.answer(request, response);
+    if (path.startsWith("/blobs/")) return this.#options.blobs.answer(request, response);
+    // Nothing else here takes a body: whoever sends one has lost the way.
+    if (request.headers["transfer-encoding"] !== undefined || hasBody(request)) {
+      return refuseBody(request, response, 413, "Nothing here takes a body.");
+    }
+    if (path === "/healthz") return this.#probe(request, response, async () => alive);
+    if (path === "/readyz")
+      return this.#probe(request, response, () => this.#options.readiness.look());
+    if (path === "/sync") {
+      response.setHeader("Upgrade", "websocket");
+      return answerText(response, 426, "This is where Skein's WebSocket is.");
+    }
+    if (path === "/stun") return this.#stun(request, response);
+    if (path === "/yjs") return this.#yjs(request, response);
+    if (path.startsWith("/yjs/")) {
+      response.setHeader("Upgrade", "websocket");
+      return answerText(response, 426, "This is where a Yjs room's WebSocket is.");
+    }
+    if (path.startsWith("/invites/")) return this.#invite(request, response, path, visitor);
+    return this.#file(request, response, path);
+  }
+
+  // The app
+
+  #file(request: IncomingMessage, response: ServerResponse, path: string): void {
+    if (!isRead(request)) return refuseMethod(response, "GET, HEAD");
+    const { app } = this.#options;
+    if (app?.serve(request, response, path) === true) return;
+    response.setHeader("Cache-Control", "no-cache");
+    if (app === undefined && path === "/") return answerPage(response, 503, notBuilt);
+    return answerPage(response, 404, notFound);
+  }
+
+  /** By which devices of different networks find a direct way to each other. */
+  #stun(request: IncomingMessage, response: ServerResponse): void {
+    response.setHeader("Cache-Control", "no-cache");
+    if (!isRead(request)) return refuseMethod(response, "GET, HEAD");
+    return answerJson(response, this.#options.stunServers);
+  }
+
+  // Rooms for any Yjs editor
+
+  /** Tells an app, of whatever host, whether it may offer them. */
+  #yjs(request: IncomingMessage, response: ServerResponse): void {
+    response.setHeader("Access-Control-Allow-Origin", "*");
+    response.setHeader("Cross-Origin-Resource-Policy", "cross-origin");
+    response.setHeader("Cache-Control", "no-cache");
+    if (!isRead(request)) return refuseMethod(response, "GET, HEAD");
+    return answerJson(response, { mode: this.#options.yjsMode });
+  }
+
+  // Invites
+
+  async #invite(
+    request: IncomingMessage,
+    response: ServerResponse,
+    path: string,
+    { address }: Visitor,
+  ): Promise<void> {
+    // Sealed bytes only, and no credentials: pages of any host may read them, because "Join" takes
+    // links of any host.
+    response.setHeader("Access-Control-Allow-Origin", "*");
+    response.setHeader("Access-Control-Expose-Headers", "Retry-After");
+    response.setHeader("Cross-Origin-Resource-Policy", "cross-origin");
+    response.setHeader("Cache-Control", "no-store");
+    const { method } = request;
+    if (method === "OPTIONS") {
+      response.setHeader("Access-Control-Allow-Methods", "GET, HEAD, POST");
+      response.setHeader("Access-Control-Max-Age", "86400");
+      response.writeHead(204).end();
+      return;
+    }
+    const uses = method === "POST";
+    if (!uses && !isRead(request)) return refuseMethod(response, "GET, HEAD, POST, OPTIONS");
+
+    const retryAfterMs = await this.#invites.take(address, 1);
+    if (retryAfterMs > 0) {
+      setRetryAfter(response, retryAfterMs);
+      return answerText(response, 429, "Too many at once. Try again in a minute.");
+    }
+    const code = /^\/invites\/([0-9a-f]{32})$/.exec(path)?.[1];
+    const found = await this.#find(code, uses);
+    switch (found.kind) {
+      case "open":
+        response.setHeader("Content-Type", "application/octet-stream");
+        response.setHeader("Content-Length", found.sealed.length);
+        response.writeHead(200).end(found.sealed);
+        return;
+      case "spent":
+        return answerText(response, 410, "This invite has expired or is used up.");
+      case "unknown":
+        return answerText(response, 404, "There is no such invite.");
+      case "unavailable":
+        setRetryAfter(response, 5_000);
+        return answerText(response, 503, "The store is out of reach. Try again.");
+    }
+  }
+
+  async #find(
+    code: string | undefined,
+    uses: boolean,
+  ): Promise<FoundInvite | { readonly kind: "unavailable" }> {
+    const { store, now, log } = this.#options;
+    if (code === undefined) return { kind: "unknown" };
+    try {
+      const hash = fromHex(code);
+      return await (uses ? store.useInvite(hash, now()) : store.peekInvite(hash, now()));
+    } catch (error) {
+      log.warn({ error }, "the store did not answer for an invite");
+      return { kind: "unavailable" };
+    }
+  }
+
+  // Probes
+
+  async #probe(
+    request: IncomingMessage,
+    response: ServerResponse,
+    check: () => Promise<Verdict>,
+  ): Promise<void> {
+    if (!isRead(request)) return refuseMethod(response, "GET, HEAD");
+    response.setHeader("Cache-Control", "no-store");
+    const { isReady, words } = await check();
+    answerText(response, isReady ? 200 : 503, words);
+  }
+
+  // Headers for every answer (security.md, "Relay hardening")
+
+  #headers(request: IncomingMessage, visitor: Visitor): [string, string][] {
+    const { origins, otherRelays, now } = this.#options;
+    const own = origins.reachedAt(visitor, now());
+    const relays = [...(own === undefined ? [] : [own]), ...otherRelays];
+    const headers: [string, string][] = [
+      ["Content-Security-Policy", contentSecurityPolicy(relays)],
+      ["X-Content-Type-Options", "nosniff"],
+      ["Referrer-Policy", "no-referrer"],
+      ["Cross-Origin-Opener-Policy", openerPolicy(request)],
+      ["Cross-Origin-Resource-Policy", "same-origin"],
+    ];
+    if (visitor.encrypted) headers.push(["Strict-Transport-Security", "max-age=31536000"]);
+    return headers;
+  }
+}
+
+/** The first Chromium that knows the other words. */
+const chromiumKnowing = 131;
+
+/**
+ * Who opens the app in a window keeps no hold of it. Under "same-origin" Chromium compiles all of the app anew
+ * whenever it starts, which takes longer than all else; the other words say the same of openers and spare that.
+ * By the name that its service worker gives as well, which is the one to ask for the page.
+ */
+function openerPolicy({ headers }: IncomingMessage): string {
+  const version = /Chrome\/(\d+)/.exec(headers["user-agent"] ?? "")?.[1];
+  return Number(version) >= chromiumKnowing ? "noopener-allow-popups" : "same-origin";
+}
+
+/** `relays` are origins; their WebSockets are named too, which `'self'` means in some browsers only. */
+function contentSecurityPolicy(relays: readonly string[]): string {
+  const sockets = relays.map((origin) => origin.replace(/^http/, "ws"));
+  return [
+    "default-src 'none'",
+    "script-src 'self' 'wasm-unsafe-eval'",
+    "style-src 'self'",
+    "img-src 'self' blob: data:",
+    "font-src 'self'",
+    ["connect-src 'self'", ...relays, ...sockets].join(" "),
+    "worker-src 'self'",
+    "manifest-src 'self'",
+    "base-uri 'none'",
+    "form-action 'none'",
+    "frame-ancestors 'none'",
+    "require-trusted-types-for 'script'",
+    "trusted-types skein ProseMirrorClipboard",
+  ].join("; ");
+}
+
+const hasBody = ({ headers }: IncomingMessage): boolean =>
+  headers["content-length"] !== undefined && headers["content-length"] !== "0";
+
+const alive: Verdict = { isReady: true, words: "alive" };
+
+const page = (title: string, ...paragraphs: string[]): string =>
+  [
+    '<!doctype html><html lang="en"><meta charset="utf-8">',
+    '<meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">',
+    `<title>${title}</title><h1>${title}</h1>`,
+    ...paragraphs.map((each) => `<p>${each}</p>`),
+    "</html>\n",
+  ].join("\n");
+
+const notFound = page(
+  "There is nothing here",
+  'Skein is <a href="/">at the start page</a>. Was that an invite? Check that the whole link was copied.',
+);
+
+const notBuilt = page(
+  "The app is not built yet",
+  "The relay runs, but it has no app to serve. Stop it and run <code>npm start</code> in Skein's " +
+    "folder, which builds the app first; or name the folder of a built one with SKEIN_APP.",
+);

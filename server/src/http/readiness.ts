@@ -1,0 +1,84 @@
+/**
+ * Whether a load balancer should send people here, and what its operator should know of this relay all
+ * the same. A relay stays where leaving would help nobody: one that hears no others still serves, and
+ * a database that restarts would otherwise take every relay of a fleet out at once, and cut everybody off.
+ */
+import type { Clock } from "@skein/shared/env.ts";
+import type { Bus } from "../bus/bus.ts";
+import type { RelayLimits } from "../limits/limits.ts";
+import type { RelayStore } from "../store/store.ts";
+
+export interface ReadinessOptions {
+  readonly store: Pick<RelayStore, "ping">;
+  readonly bus: Pick<Bus, "health">;
+  readonly clock: Clock;
+  readonly limits: RelayLimits;
+  /** SKEIN_LIMITS=off. */
+  readonly isUnlimited: boolean;
+  readonly isDraining: () => boolean;
+}
+
+export interface Verdict {
+  readonly isReady: boolean;
+  /** One thing a line, `ready` or why not first. */
+  readonly words: string;
+}
+
+export class Readiness {
+  readonly #options: ReadinessOptions;
+  #storeAnsweredAtMs = Number.NEGATIVE_INFINITY;
+  /** Under way, however many ask: whether the store has answered. */
+  #asking: Promise<boolean> | undefined;
+
+  constructor(options: ReadinessOptions) {
+    this.#options = options;
+  }
+
+  async look(): Promise<Verdict> {
+    const { bus, clock, limits, isUnlimited, isDraining } = this.#options;
+    if (isDraining()) return { isReady: false, words: "draining" };
+    this.#asking ??= this.#askStore();
+    const hasAnswered = (await within(limits.readyWithinMs, this.#asking)) === true;
+    const silentMs = clock.now() - this.#storeAnsweredAtMs;
+    if (silentMs > limits.storeSilentMs) {
+      return { isReady: false, words: "the store does not answer" };
+    }
+    const words = ["ready"];
+    if (!hasAnswered) words.push(`the store has not answered for ${seconds(silentMs)}`);
+    if (bus.health.state === "down") {
+      const downMs = Math.max(0, Date.now() - bus.health.sinceMs);
+      words.push(`the bus has been down for ${seconds(downMs)}: news of other relays come later`);
+    }
+    if (isUnlimited) words.push("rate limits are off");
+    return { isReady: true, words: words.join("\n") };
+  }
+
+  /** An answer that comes after its probe counts for the next one. */
+  async #askStore(): Promise<boolean> {
+    const { store, clock } = this.#options;
+    try {
+      await store.ping();
+      this.#storeAnsweredAtMs = clock.now();
+      return true;
+    } catch {
+      return false;
+    } finally {
+      this.#asking = undefined;
+    }
+  }
+}
+
+const seconds = (ms: number): string => `${Math.ceil(ms / 1_000)} s`;
+
+/** The value, or undefined when it took too long. */
+async function within<T>(ms: number, value: Promise<T>): Promise<T | undefined> {
+  let timer: NodeJS.Timeout | undefined;
+  const late = new Promise<undefined>((resolve) => {
+    timer = setTimeout(resolve, ms, undefined);
+  });
+  try {
+    return await Promise.race([value, late]);
+  } finally {
+    clearTimeout(timer);
+  }
+}

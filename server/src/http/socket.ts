@@ -1,0 +1,434 @@
+/**
+ * WebSockets at the door: who may open one, and what all of them together may cost. One by one they are
+ * kept within their limits by `line.ts`; what is spoken on them is frames (`relay.ts`), or the protocol
+ * of Yjs rooms (`yjs/rooms.ts`).
+ */
+import type { IncomingMessage } from "node:http";
+import type { Duplex } from "node:stream";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { type WebSocket, WebSocketServer } from "ws";
+import type { Env } from "@skein/shared/env.ts";
+import { decodeFrame } from "@skein/shared/protocol/codec.ts";
+import { type Code, codes } from "@skein/shared/protocol/codes.ts";
+import { layouts } from "@skein/shared/protocol/frames.ts";
+import { limits as protocolLimits } from "@skein/shared/protocol/limits.ts";
+import { capabilities } from "@skein/shared/protocol/messages.ts";
+import type { Connection, Ending, Wire } from "@skein/shared/sync/connection.ts";
+import { Beats, type Listener } from "../net/beats.ts";
+import type { RelayLimits } from "../limits/limits.ts";
+import { Line, type LineRates, lineRates, type Speaker } from "../net/line.ts";
+import type { Log } from "../base/log.ts";
+import type { Meter, UpgradeRefusal } from "../base/meter.ts";
+import { STATUS_CODES } from "../net/node-http.ts";
+import type { Origins } from "../net/origins.ts";
+import { Outgoing, paces } from "../net/outgoing.ts";
+import type { NewRate, Rate } from "../limits/rate.ts";
+import type { Visitor, VisitorOf } from "../net/visitor.ts";
+import type { YjsRooms } from "../yjs/rooms.ts";
+
+export interface SocketsOptions {
+  readonly env: Env;
+  readonly limits: RelayLimits;
+  readonly newRate: NewRate;
+  readonly visitorOf: VisitorOf;
+  readonly origins: Origins;
+  readonly sessionsMax: number;
+  readonly meter: Meter;
+  readonly log: Log;
+  readonly isDraining: () => boolean;
+  /** Opens the conversation: `relay.connect`. */
+  readonly connect: (wire: Wire, origin: string) => Connection;
+  /** Undefined where there are none. */
+  readonly yjs: YjsRooms | undefined;
+  readonly onBug: (error: unknown) => void;
+}
+
+/** Why an upgrade is refused, in HTTP. */
+interface Refusal {
+  readonly reason: UpgradeRefusal;
+  readonly status: number;
+  readonly words: string;
+  readonly retryAfterMs?: number;
+}
+
+/** One that is let in. */
+interface Opening {
+  readonly server: WebSocketServer;
+  readonly outBytesMax: number;
+  /** What is spoken on the line that opens. */
+  readonly speak: (line: Line, id: string) => Speaker;
+}
+
+export class Sockets {
+  readonly #options: SocketsOptions;
+  readonly #server: WebSocketServer;
+  readonly #yjsServer: WebSocketServer;
+  readonly #outgoing = new Outgoing();
+  readonly #beats = new Beats();
+  readonly #rates: LineRates;
+  readonly #open = new Set<Line>();
+  /** Under which ids they are in the log. */
+  readonly #ids = new Map<Connection, string>();
+  /** Handshakes under way count: a thousand at once must not pass the check together. */
+  #opening = 0;
+  readonly #countByAddress = new Map<string, number>();
+  readonly #upgrades: Rate;
+  readonly #messages: Rate;
+  readonly #bytes: Rate;
+  readonly #ticking: NodeJS.Timeout;
+  #round = 0;
+
+  constructor(options: SocketsOptions) {
+    this.#options = options;
+    const { limits, newRate } = options;
+    const settings = {
+      noServer: true,
+      clientTracking: false,
+      perMessageDeflate: false,
+      maxPayload: protocolLimits.frameBytesMax,
+      maxFragments: limits.fragmentsMax,
+      closeTimeout: limits.closeMs,
+    };
+    this.#rates = lineRates(limits);
+    this.#server = new WebSocketServer(settings);
+    this.#yjsServer = new WebSocketServer({ ...settings, maxPayload: limits.yjsMessageBytesMax });
+    this.#upgrades = newRate("upgrades", limits.upgradesPerMinute);
+    this.#messages = newRate("messages", limits.addressMessagesPerMinute);
+    this.#bytes = newRate("bytes", limits.addressBytesPerMinute);
+    this.#ticking = setInterval(() => this.#tick(), limits.tickMs);
+    this.#ticking.unref();
+  }
+
+  get size(): number {
+    return this.#open.size;
+  }
+
+  /** Without those that are on their way out. */
+  get stayingCount(): number {
+    let count = 0;
+    for (const line of this.#open) if (!line.ended) count++;
+    return count;
+  }
+
+  /** Those that were too fast and are not read just now. */
+  get pausedCount(): number {
+    let count = 0;
+    for (const line of this.#open) if (line.isPaused) count++;
+    return count;
+  }
+
+  /** Bytes that wait for all readers together. */
+  get waitingBytes(): number {
+    let bytes = 0;
+    for (const line of this.#open) bytes += line.waitingBytes;
+    return bytes;
+  }
+
+  /** For the server's `upgrade` event. */
+  upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
+    // Until `ws` takes over, a reset here would end the process.
+    const ignore = (): void => {
+      socket.destroy();
+    };
+    socket.on("error", ignore);
+    const visitor = this.#options.visitorOf(request);
+    const admitted = hasLeft(socket).then((isGone) =>
+      isGone ? undefined : this.#admit(request, visitor),
+    );
+    admitted.then(
+      (verdict) => {
+        if (verdict === undefined) {
+          socket.destroy();
+          return undefined;
+        }
+        if ("reason" in verdict) {
+          const { reason } = verdict;
+          this.#options.meter.upgradesRefused.add(reason);
+          this.#options.log.info({ connection: visitor.id, reason }, "refused");
+          return refuse(socket, visitor, verdict);
+        }
+        if (socket.destroyed) return undefined;
+        socket.off("error", ignore);
+        this.#opening++;
+        // Calls back at once, or not at all after refusing a malformed handshake itself.
+        verdict.server.handleUpgrade(request, socket, head, (ws) => {
+          this.#opened(ws, socket, verdict, visitor);
+        });
+        this.#opening--;
+        return undefined;
+      },
+      (error: unknown) => {
+        this.#options.onBug(error);
+        socket.destroy();
+      },
+    );
+  }
+
+  /** A connection has ended, whoever ended it. */
+  ended(connection: Connection, end: Ending): void {
+    // Their words are not ours to keep.
+    this.#options.meter.ended.add(end.by, `${end.code}`);
+    const { by, code } = end;
+    this.#options.log.info({ connection: this.#ids.get(connection), by, code }, "ended");
+    this.#ids.delete(connection);
+  }
+
+  /**
+   * Tells so many of them, the oldest first, to come back after a while: to this relay or to another.
+   * 0 = at once.
+   */
+  sendAway(count: number, retryAfterMs: () => number): void {
+    let told = 0;
+    for (const line of this.#open) {
+      if (told >= count) return;
+      if (line.restart(retryAfterMs())) told++;
+    }
+  }
+
+  /** Cuts what is still open. */
+  close(): void {
+    clearInterval(this.#ticking);
+    for (const line of this.#open) line.cut();
+    this.#server.close();
+    this.#yjsServer.close();
+  }
+
+  async #admit(request: IncomingMessage, visitor: Visitor): Promise<Opening | Refusal> {
+    const { limits, env, isDraining, yjs } = this.#options;
+    const { address } = visitor;
+    const retryAfterMs = await this.#upgrades.take(address, 1);
+    if (retryAfterMs > 0) {
+      const words = "Too many connections from this address.";
+      return { reason: "too_often", status: 429, words, retryAfterMs };
+    }
+    const { url = "" } = request;
+    const isYjs = yjs !== undefined && url.startsWith("/yjs/");
+    if (!isYjs && url.split("?", 1)[0] !== "/sync") {
+      return { reason: "wrong_path", status: 404, words: "Not here." };
+    }
+    // Editors of any origin may use Yjs rooms: what opens them is the token, which no browser adds.
+    const sync = isYjs ? undefined : this.#admitToSync(request, visitor);
+    if (sync !== undefined && "reason" in sync) return sync;
+    const laterMs = limits.fullRetryMs * (1 + env.random.fraction());
+    if (isDraining()) {
+      const words = "The relay restarts.";
+      return { reason: "draining", status: 503, words, retryAfterMs: laterMs };
+    }
+    if (this.#open.size + this.#opening >= this.#options.sessionsMax) {
+      const words = "The relay is full.";
+      return { reason: "full", status: 503, words, retryAfterMs: laterMs };
+    }
+    if ((this.#countByAddress.get(address) ?? 0) >= limits.connectionsPerAddressMax) {
+      const words = "Too many connections from this address.";
+      return { reason: "too_many", status: 429, words, retryAfterMs: laterMs };
+    }
+    if (sync !== undefined) return sync;
+    this.#opening++;
+    const speak = await yjs?.admit(url).finally(() => this.#opening--);
+    if (typeof speak === "function") {
+      return { server: this.#yjsServer, outBytesMax: limits.yjsOutBytesMax, speak };
+    }
+    const reason = speak ?? "no_store";
+    const words = {
+      no_store: "The store is out of reach. Try again.",
+      yjs_full: "Too much is open on this relay. Try again.",
+    }[reason];
+    return { reason, status: 503, words, retryAfterMs: laterMs };
+  }
+
+  #admitToSync(request: IncomingMessage, visitor: Visitor): Opening | Refusal {
+    const { origins, env, limits, meter, connect } = this.#options;
+    const now = env.clock.now();
+    const origin = origins.reachedAt(visitor, now);
+    if (origin === undefined) {
+      const words = "This relay does not know itself under that name.";
+      return { reason: "foreign_host", status: 403, words };
+    }
+    if (!origins.admits(request.headers.origin, now)) {
+      const words = "Pages of that origin may not connect.";
+      return { reason: "foreign_origin", status: 403, words };
+    }
+    const speak = (line: Line, id: string): Speaker => {
+      const talk = (wire: Wire) => connect(wire, origin);
+      const speaker = new SyncSpeaker(line, meter, this.#beats, talk);
+      this.#ids.set(speaker.connection, id);
+      return speaker;
+    };
+    return { server: this.#server, outBytesMax: limits.outBytesMax, speak };
+  }
+
+  #opened(
+    ws: WebSocket,
+    socket: Duplex,
+    { speak, outBytesMax }: Opening,
+    { id, address }: Visitor,
+  ): void {
+    this.#countByAddress.set(address, (this.#countByAddress.get(address) ?? 0) + 1);
+    const { env, limits, meter, log, onBug } = this.#options;
+    const line = new Line({
+      ...{ id, ws, socket, outgoing: this.#outgoing, rates: this.#rates, outBytesMax },
+      ...{ env, limits, meter, log, onBug },
+      charge: (messages, bytes) => this.#charge(address, messages, bytes),
+      onClosed: () => {
+        this.#open.delete(line);
+        const left = (this.#countByAddress.get(address) ?? 1) - 1;
+        if (left === 0) this.#countByAddress.delete(address);
+        else this.#countByAddress.set(address, left);
+      },
+    });
+    this.#open.add(line);
+    line.open(speak(line, id));
+  }
+
+  /** In how many ms the address may send again; 0 = now. */
+  async #charge(address: string, messages: number, bytes: number): Promise<number> {
+    const waits = await Promise.all([
+      this.#messages.take(address, messages),
+      this.#bytes.take(address, bytes),
+    ]);
+    return Math.max(...waits);
+  }
+
+  #tick(): void {
+    const now = this.#options.env.clock.now();
+    // Of those on which nothing moves each has its turn now and then: there may be ten thousand.
+    this.#round++;
+    let index = 0;
+    for (const line of this.#open) {
+      const isTurn = (this.#round + index++) % quietTicks === 0;
+      if (isTurn || line.isBusy) line.tick(now);
+    }
+    const { outTotalBytesMax } = this.#options.limits;
+    let total = this.waitingBytes;
+    if (total <= outTotalBytesMax) return;
+    const slowest = [...this.#open].sort((a, b) => b.waitingBytes - a.waitingBytes);
+    for (const line of slowest) {
+      if (total <= outTotalBytesMax) return;
+      total -= line.waitingBytes;
+      line.tooSlow();
+    }
+  }
+}
+
+/** A quiet line's deadlines are of seconds, so every so many ticks will do. */
+const quietTicks = 8;
+
+/** A line as the wire of one connection of the sync protocol. */
+class SyncSpeaker implements Speaker, Wire, Listener {
+  readonly connection: Connection;
+  roundsLeft = 0;
+  readonly #line: Line;
+  readonly #meter: Meter;
+  readonly #beats: Beats;
+
+  constructor(line: Line, meter: Meter, beats: Beats, connect: (wire: Wire) => Connection) {
+    this.#line = line;
+    this.#meter = meter;
+    this.#beats = beats;
+    this.connection = connect(this);
+  }
+
+  // Wire
+
+  send(frame: Uint8Array): void {
+    const type = frame[0] ?? 0;
+    if (type === layouts.whisper.number) return this.#line.send(frame, paces.lossy);
+    if (isOfEntries(type)) this.#stir();
+    else if (mayRefuse.has(type)) this.#countRefusal(frame);
+    this.#line.send(frame, isNews(type) ? paces.news : paces.answer);
+  }
+
+  close(code: Code): void {
+    this.#line.close(code);
+  }
+
+  // Listener
+
+  wasSpokenTo(): boolean {
+    return this.#line.hasSpoken();
+  }
+
+  // Speaker
+
+  get ended(): boolean {
+    return this.connection.ended;
+  }
+
+  onMessage(bytes: Uint8Array, isBinary: boolean): void {
+    if (isOfEntries(bytes[0])) this.#stir();
+    if (isBinary) this.connection.receive(bytes);
+    else this.connection.end(codes.malformed, "a text message; frames are binary");
+  }
+
+  onTooFast(waitMs: number, words: string): void {
+    this.connection.end(codes.tooFast, words, waitMs);
+  }
+
+  /** It may come back and go on from where it is. */
+  onTooSlow(): void {
+    this.connection.end(codes.slowReader, "too much waits to be read");
+  }
+
+  onRestart(retryAfterMs: number): void {
+    this.connection.end(codes.restart, "the relay restarts", retryAfterMs);
+  }
+
+  onTick(): void {
+    this.connection.tick();
+  }
+
+  onClosed(code: number): void {
+    this.connection.wireClosed(code, "");
+  }
+
+  #stir(): void {
+    if (this.connection.theyCan(capabilities.beats)) this.#beats.stir(this);
+  }
+
+  #countRefusal(bytes: Uint8Array): void {
+    const frame = decodeFrame(bytes);
+    if (!("code" in frame) || frame.code === 0) return;
+    this.#meter.refused.add(frame.type, `${frame.code}`);
+  }
+}
+
+const isOfEntries = (type: number | undefined): boolean =>
+  type === layouts.entry.number || type === layouts.entries.number;
+
+/** What comes by the thousand where people write. */
+const isNews = (type: number): boolean =>
+  isOfEntries(type) ||
+  type === layouts.alias.number ||
+  type === layouts.stored.number ||
+  type === layouts.register.number;
+
+/** Frames that say no, whoever had a reason: so none goes by without being counted. */
+const mayRefuse: ReadonlySet<number> = new Set(
+  [layouts.leave, layouts.done, layouts.kept].map(({ number }) => number),
+);
+
+/**
+ * Devices that miss this relay while it pauses look for another, and have gone when it goes on: that must not
+ * count against their address. Their end is read a turn or two after what they asked.
+ */
+async function hasLeft(socket: Duplex): Promise<boolean> {
+  await nextTurn();
+  await nextTurn();
+  return !socket.readable;
+}
+
+function refuse(socket: Duplex, { id }: Visitor, { status, words, retryAfterMs }: Refusal): void {
+  const body = `${words}\n`;
+  const lines = [
+    `HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ""}`,
+    "Connection: close",
+    `X-Request-Id: ${id}`,
+    "Content-Type: text/plain; charset=utf-8",
+    `Content-Length: ${Buffer.byteLength(body)}`,
+    ...(retryAfterMs === undefined ? [] : [`Retry-After: ${Math.ceil(retryAfterMs / 1_000)}`]),
+    "",
+    body,
+  ];
+  socket.once("finish", () => socket.destroy());
+  socket.end(lines.join("\r\n"));
+}

@@ -1,0 +1,35 @@
+/**
+ * Connections by the address they come from, before anything is said on them: whoever opens thousands and
+ * stays silent would keep everybody else out. Proxies bring many people each, and are let through.
+ */
+import type { BlockList, Server } from "node:net";
+import { addressKey } from "../base/address.ts";
+import { isIn } from "./visitor.ts";
+
+export interface CrowdOptions {
+  readonly countMax: number;
+  readonly proxies: BlockList | undefined;
+  /** One was cut at once. */
+  readonly onCut: () => void;
+}
+
+export function keepFromCrowding(server: Server, { countMax, proxies, onCut }: CrowdOptions): void {
+  const counts = new Map<string, number>();
+  server.on("connection", (socket) => {
+    const { remoteAddress } = socket;
+    if (proxies !== undefined && isIn(proxies, remoteAddress)) return;
+    const address = addressKey(remoteAddress);
+    const count = counts.get(address) ?? 0;
+    if (count >= countMax) {
+      onCut();
+      socket.destroy();
+      return;
+    }
+    counts.set(address, count + 1);
+    socket.once("close", () => {
+      const left = (counts.get(address) ?? 1) - 1;
+      if (left === 0) counts.delete(address);
+      else counts.set(address, left);
+    });
+  });
+}

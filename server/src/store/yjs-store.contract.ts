@@ -1,0 +1,138 @@
+/** What `store.ts` promises, as tests that every store of Yjs rooms passes. */
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { roomBytes, type StoredRoom, type YjsStore } from "./yjs-store.ts";
+
+export interface YjsStoreUnderTest {
+  readonly store: YjsStore;
+  /** The same rooms after the process has died; undefined for a store that forgets. */
+  readonly reopen: (() => Promise<YjsStore>) | undefined;
+  readonly dispose: () => Promise<void>;
+}
+
+const bytesMax = 1_000;
+const bytes = (...values: number[]): Uint8Array => Uint8Array.from(values);
+/** As numbers: a store may answer with any kind of view. */
+const plain = ({ snapshot, updates, last }: StoredRoom) => ({
+  snapshot: snapshot && { last: snapshot.last, bytes: [...snapshot.bytes] },
+  updates: updates.map((update) => [...update]),
+  last,
+});
+
+export function yjsStoreContract(name: string, open: () => Promise<YjsStoreUnderTest>): void {
+  describe(`${name} as a store of Yjs rooms`, () => {
+    let subject: YjsStoreUnderTest;
+    let store: YjsStore;
+    let rooms = 0;
+    /** Each test has rooms of its own, and all of them one store. */
+    const newRoom = (): string => `room ${rooms++}/ä`;
+    beforeAll(async () => {
+      subject = await open();
+      ({ store } = subject);
+    });
+    afterAll(() => subject.dispose());
+
+    test("knows nothing of a room that nobody has written into", async () => {
+      const a = newRoom();
+      const room = await store.read(a, 0);
+      expect({ ...plain(room), bytes: room.bytes }).toEqual({
+        ...{ snapshot: undefined, updates: [], last: 0, bytes: 0 },
+      });
+    });
+
+    test("numbers the updates of each room from 1, in the order they came", async () => {
+      const a = newRoom();
+      const b = newRoom();
+      const answers = await store.append(
+        [
+          { room: a, updates: [bytes(1), bytes(2)] },
+          { room: b, updates: [bytes(7)] },
+        ],
+        bytesMax,
+      );
+      expect(answers).toEqual([2, 1]);
+      expect(await store.append([{ room: a, updates: [bytes(3)] }], bytesMax)).toEqual([3]);
+      expect(plain(await store.read(a, 0))).toMatchObject({ updates: [[1], [2], [3]], last: 3 });
+      expect(plain(await store.read(b, 0))).toMatchObject({ updates: [[7]], last: 1 });
+    });
+
+    test("reads what came after a number", async () => {
+      const a = newRoom();
+      await store.append([{ room: a, updates: [bytes(1), bytes(2), bytes(3)] }], bytesMax);
+      expect(plain(await store.read(a, 2))).toMatchObject({ updates: [[3]], last: 3 });
+      expect(plain(await store.read(a, 3))).toMatchObject({ updates: [], last: 3 });
+    });
+
+    test("keeps nothing of what would make a room too large, and all of the others'", async () => {
+      const a = newRoom();
+      const c = newRoom();
+      await store.append([{ room: a, updates: [new Uint8Array(600)] }], bytesMax);
+      const batches = [a, newRoom()].map((room) => ({
+        room,
+        updates: [new Uint8Array(200), new Uint8Array(201)],
+      }));
+      expect(await store.append(batches, bytesMax)).toEqual(["full", 2]);
+      expect(await store.append([{ room: c, updates: [new Uint8Array(1_001)] }], bytesMax)).toEqual(
+        ["full"],
+      );
+      expect((await store.read(a, 0)).last).toBe(1);
+      expect(await store.read(c, 0)).toMatchObject({ last: 0, bytes: 0 });
+    });
+
+    test("puts a snapshot in the place of what it holds", async () => {
+      const a = newRoom();
+      await store.append([{ room: a, updates: [bytes(1), bytes(2), bytes(3)] }], bytesMax);
+      expect(await store.compact(a, { last: 2, bytes: bytes(12) }, 0)).toBe(true);
+      const snapshot = { last: 2, bytes: [12] };
+      expect(plain(await store.read(a, 0))).toEqual({ snapshot, updates: [[3]], last: 3 });
+      expect(plain(await store.read(a, 1))).toEqual({ snapshot, updates: [[3]], last: 3 });
+      expect(plain(await store.read(a, 2))).toEqual({
+        ...{ snapshot: undefined, updates: [[3]], last: 3 },
+      });
+      expect(await store.append([{ room: a, updates: [bytes(4)] }], bytesMax)).toEqual([4]);
+    });
+
+    test("takes a snapshot only in place of the one it was made from", async () => {
+      const a = newRoom();
+      await store.append([{ room: a, updates: [bytes(1), bytes(2)] }], bytesMax);
+      expect(await store.compact(a, { last: 1, bytes: bytes(11) }, 0)).toBe(true);
+      expect(await store.compact(a, { last: 2, bytes: bytes(12) }, 0)).toBe(false);
+      expect(plain(await store.read(a, 0))).toEqual({
+        ...{ snapshot: { last: 1, bytes: [11] }, updates: [[2]], last: 2 },
+      });
+      expect(await store.compact(a, { last: 2, bytes: bytes(12) }, 1)).toBe(true);
+      expect(await store.compact("unheard of", { last: 1, bytes: bytes(1) }, 0)).toBe(false);
+    });
+
+    test("counts what a room takes up, and no longer what a snapshot has replaced", async () => {
+      const a = newRoom();
+      await store.append([{ room: a, updates: [new Uint8Array(300), bytes(1)] }], bytesMax);
+      expect((await store.read(a, 0)).bytes).toBe(301);
+      await store.compact(a, { last: 1, bytes: new Uint8Array(20) }, 0);
+      expect((await store.read(a, 0)).bytes).toBe(21);
+      await store.compact(a, { last: 2, bytes: new Uint8Array(30) }, 1);
+      expect((await store.read(a, 0)).bytes).toBe(30);
+    });
+
+    test("adds up what all rooms take up, and for each a little more", async () => {
+      const before = await store.total();
+      const a = newRoom();
+      await store.append([{ room: a, updates: [new Uint8Array(300), bytes(1)] }], bytesMax);
+      await store.append([{ room: newRoom(), updates: [bytes(1)] }], bytesMax);
+      expect((await store.total()) - before).toBe(302 + 2 * roomBytes);
+      await store.compact(a, { last: 2, bytes: new Uint8Array(20) }, 0);
+      expect((await store.total()) - before).toBe(21 + 2 * roomBytes);
+    });
+
+    test("does not lose what it has answered for", async () => {
+      const { reopen } = subject;
+      if (reopen === undefined) return;
+      const a = newRoom();
+      await store.append([{ room: a, updates: [bytes(1), bytes(2)] }], bytesMax);
+      await store.compact(a, { last: 1, bytes: bytes(11) }, 0);
+      const again = await reopen();
+      expect(plain(await again.read(a, 0))).toEqual({
+        ...{ snapshot: { last: 1, bytes: [11] }, updates: [[2]], last: 2 },
+      });
+    });
+  });
+}

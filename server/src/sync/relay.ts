@@ -1,0 +1,393 @@
+/**
+ * One relay: its connections, its rooms, and who may enter them. Pure like the core it is made of:
+ * sockets, disk and time reach it through ports, so the simulator runs it as it is. It verifies
+ * and can open nothing.
+ */
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import type { Env } from "@skein/shared/env.ts";
+import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { LogHead } from "@skein/shared/log/store.ts";
+import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
+import {
+  checkHello,
+  type HelloContext,
+  type HelloVerdict,
+  mayBeEarlier,
+} from "@skein/shared/protocol/access.ts";
+import { type Code, codes } from "@skein/shared/protocol/codes.ts";
+import { capabilities, type Frame, type Hello } from "@skein/shared/protocol/messages.ts";
+import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
+import {
+  Connection,
+  type ConnectionHost,
+  type Ending,
+  newCounter,
+  newLogNumbers,
+  type Wire,
+} from "@skein/shared/sync/connection.ts";
+import { Effects } from "@skein/shared/sync/effects.ts";
+import type { Bus } from "../bus/bus.ts";
+import { encodePublication } from "../bus/publication.ts";
+import { Turns } from "../limits/turns.ts";
+import { relayLimits } from "../limits/limits.ts";
+import { Room, type RoomOptions } from "./room.ts";
+import { type Earlier, readEarlier } from "./rotations.ts";
+import type { RelayStore } from "../store/store.ts";
+import { type Rate, TokenBucket } from "../limits/token-bucket.ts";
+import { OrderSweep } from "./truncation.ts";
+
+export interface RelayOptions {
+  readonly env: Env;
+  readonly suite: VerifyingSuite;
+  readonly store: RelayStore;
+  readonly bus: Bus;
+  readonly explain: (error: unknown) => {
+    readonly code: Code;
+    readonly retryAfterMs: number;
+    readonly detail: string;
+  };
+  /** Without it, whispers have no limit. */
+  readonly mayWhisper?: RoomOptions["mayWhisper"];
+  /** When the next head is checked that can wait; without it, and where it is undefined, now. */
+  readonly turnToCheck?: RoomOptions["turnToCheck"];
+  /** Signatures that one connection may have checked by its hellos; without it, any number. */
+  readonly helloSignatures?: Rate;
+  /** Whether who enters a space that the relay does not know brings it along; without it, yes. */
+  readonly takesNewSpaces?: boolean;
+  /** How long what an owner lets go of stays all the same; without it, thirty days. */
+  readonly retentionMs?: number;
+  /** How long a blob stays that nobody speaks of; without it, thirty days. */
+  readonly leaseMs?: number;
+  /** Counts what happened, by reason; never what was said. */
+  readonly onEnded: (connection: Connection, end: Ending) => void;
+  readonly onBug: (error: unknown) => void;
+}
+
+interface Visit {
+  /** Under which it was opened: access proofs name it. */
+  readonly origin: string;
+  readonly helloSignatures: TokenBucket | undefined;
+  /** Spaces that were asked for with earlier keys, by the asker's number. One whisper each may go there. */
+  readonly outside: Map<number, Outsider>;
+}
+
+interface Outsider {
+  readonly tag: SpaceTag;
+  readonly replicas: ReadonlySet<ReplicaId>;
+}
+
+type AcceptedHello = Extract<HelloVerdict, { kind: "accepted" }>;
+
+const newSpaceRefused = {
+  kind: "refused",
+  code: codes.unknownSpace,
+  words: "new spaces need the token of this relay's operator",
+} as const satisfies HelloVerdict;
+
+export class Relay implements ConnectionHost {
+  readonly #options: RelayOptions;
+  readonly #effects: Effects;
+  readonly #nextRoom = newCounter();
+  readonly #nextLog = newCounter();
+  readonly #connections = new Map<Connection, Visit>();
+  readonly #rooms = new Map<SpaceTag, Room>();
+  /** Rooms on their way from the store. */
+  readonly #opening = new Map<SpaceTag, Promise<Room>>();
+  readonly #orders: OrderSweep;
+  readonly #turns = new Turns(relayLimits.looksAtOnceMax);
+
+  constructor(options: RelayOptions) {
+    this.#options = options;
+    this.#effects = new Effects(options.onBug);
+    const { store, suite, explain } = options;
+    this.#orders = new OrderSweep({
+      store,
+      suite,
+      began: (space, heads) => this.#began(space, heads),
+      // Whoever explains it tells the operator, too.
+      onFailed: (error) => void explain(error),
+    });
+  }
+
+  get connectionCount(): number {
+    return this.#connections.size;
+  }
+
+  get roomCount(): number {
+    return this.#rooms.size;
+  }
+
+  /**
+   * A transport has been opened by somebody: hand its frames to the result. `origin` is what they
+   * connected to, which the transport has found to be ours.
+   */
+  connect(wire: Wire, origin: string): Connection {
+    const connection = new Connection({
+      env: this.#options.env,
+      wire,
+      host: this,
+      party: "relay",
+      initiator: false,
+      durable: true,
+    });
+    const { helloSignatures: rate, env } = this.#options;
+    const helloSignatures = rate && new TokenBucket(rate, env.clock.now());
+    this.#connections.set(connection, { origin, helloSignatures, outside: new Map() });
+    return connection;
+  }
+
+  /**
+   * Lets go of what owners have ordered to, where the retention is over; how many spaces had their
+   * turn. One whose order fails has it again when all others had theirs.
+   */
+  carryOutOrders(countMax: number): Promise<number> {
+    return this.#orders.slice(this.#options.env.clock.now(), countMax);
+  }
+
+  /**
+   * Lets rooms look at what other relays have written into the store, those that have not for long; how
+   * many. The bus tells of most of it at once, but not of what a relay wrote before it died, and while it
+   * is down of nothing.
+   */
+  lookAround(countMax: number): number {
+    const now = this.#options.env.clock.now();
+    let count = 0;
+    for (const [tag, room] of this.#rooms) {
+      if (count === countMax) break;
+      if (!room.lookIfDue(now)) continue;
+      count++;
+      // To the end of the line, or the first ones would be due again before the last had their turn.
+      this.#rooms.delete(tag);
+      this.#rooms.set(tag, room);
+    }
+    return count;
+  }
+
+  close(): void {
+    this.#effects.close();
+    for (const room of this.#rooms.values()) room.close();
+    this.#rooms.clear();
+  }
+
+  // ConnectionHost
+
+  onGreeted(): void {}
+  onWelcome(connection: Connection): void {
+    connection.end(codes.outOfTurn, "nobody asked");
+  }
+  onLeave(): void {}
+  onDone(connection: Connection): void {
+    connection.end(codes.outOfTurn, "nobody asked");
+  }
+
+  onHello(connection: Connection, hello: Hello): void {
+    const initiatorNonce = connection.theirs?.nonce;
+    const visit = this.#connections.get(connection);
+    if (initiatorNonce === undefined || visit === undefined) {
+      throw new Error("a hello is handled between greet and end only");
+    }
+    const { suite, store, env, takesNewSpaces = true } = this.#options;
+    const { origin, helloSignatures } = visit;
+    const signatures = 1 + hello.certificates.length + hello.replicas.length;
+    const waitMs = helloSignatures?.take(signatures, env.clock.now()) ?? 0;
+    if (waitMs > 0) return connection.refuse(hello, codes.tooFast, waitMs, "too many hellos");
+    const { nonce: responderNonce } = connection;
+    let before: Uint8Array | undefined;
+    const verdict = store.certificate(hello.tag).then(async (known): Promise<HelloVerdict> => {
+      before = known?.hash;
+      const context = { origin, responderNonce, initiatorNonce, hello, known };
+      const checked = await checkHello(suite, context);
+      if (known !== undefined && checked.kind === "refused" && mayBeEarlier(checked)) {
+        await this.#tellChanges(connection, context);
+      }
+      // Only who holds its keys learns that a space is not known.
+      const isNew = known === undefined && checked.kind === "accepted";
+      return isNew && !takesNewSpaces ? newSpaceRefused : checked;
+    });
+    this.#effects.start(
+      verdict,
+      (checked) => {
+        if (connection.ended) return;
+        if (checked.kind === "accepted") return this.#admit(connection, hello, checked, before);
+        const isProven = visit.outside.has(hello.space);
+        connection.refuse(hello, checked.code, 0, checked.words, isProven);
+      },
+      (error) => this.#refuseForStore(connection, hello, error),
+    );
+  }
+
+  /**
+   * Who holds earlier keys of a space has nothing of it but what came since, and may say one thing: that they
+   * were forgotten.
+   */
+  onOutsideWhisper(
+    connection: Connection,
+    { space, publicKey, whisper }: Extract<Frame, { type: "whisper" }>,
+  ): boolean {
+    const outside = this.#connections.get(connection)?.outside;
+    const outsider = outside?.get(space);
+    if (outsider === undefined) return false;
+    outside?.delete(space);
+    const parts = parseWhisper(whisper);
+    const { tag, replicas } = outsider;
+    if (isMalformed(parts) || parts.space !== tag || !replicas.has(parts.from)) {
+      connection.end(codes.forbidden, "whisper in another's name");
+      return true;
+    }
+    const to = parts.to ?? "all";
+    this.#rooms.get(tag)?.whisper(to, publicKey, whisper);
+    const publication = { kind: "whisper", to, publicKey, whisper } as const;
+    this.#options.bus.publish(tag, encodePublication(publication));
+    return true;
+  }
+
+  /** To who holds earlier keys. Who does not understand it is only refused. */
+  async #tellChanges(connection: Connection, context: HelloContext): Promise<void> {
+    const { hello } = context;
+    if (!connection.theyCan(capabilities.rotations)) return;
+    const earlier: Earlier | undefined = await readEarlier(this.#options, context);
+    const visit = this.#connections.get(connection);
+    if (earlier === undefined || visit === undefined) return;
+    const replicas = new Set(earlier.replicas.map(({ id }) => id));
+    visit.outside.set(hello.space, { tag: hello.tag, replicas });
+    for (const rotation of earlier.rotations) {
+      connection.send({ type: "rotation", yourSpace: hello.space, rotation });
+    }
+  }
+
+  onEnded(connection: Connection, end: Ending): void {
+    this.#connections.delete(connection);
+    this.#options.onEnded(connection, end);
+  }
+
+  #admit(
+    connection: Connection,
+    hello: Hello,
+    checked: AcceptedHello,
+    before: Uint8Array | undefined,
+  ): void {
+    const { certificate, news } = checked;
+    if (!news) return this.#enter(connection, hello, checked);
+    this.#effects.start(
+      this.#options.store.putCertificate(hello.tag, certificate, before),
+      (newest) => {
+        if (equalBytes(newest.hash, certificate.hash)) {
+          this.#rooms.get(hello.tag)?.rekeyed(newest);
+          // A room on its way may have read the one before, and the bus tells other relays alone.
+          void this.#opening.get(hello.tag)?.then(
+            (room) => room.rekeyed(newest),
+            () => {},
+          );
+          this.#options.bus.publish(hello.tag, encodePublication({ kind: "rekeyed" }));
+          this.#enter(connection, hello, checked);
+        } else {
+          // A rival was kept meanwhile.
+          connection.refuse(hello, codes.unproven, 0, "keys have changed");
+        }
+      },
+      (error) => this.#refuseForStore(connection, hello, error),
+    );
+  }
+
+  #enter(connection: Connection, hello: Hello, checked: AcceptedHello): void {
+    this.#effects.start(
+      this.#room(hello.tag),
+      (room) => {
+        if (connection.ended) return this.#forget(hello.tag, room);
+        // The last session may have left it meanwhile.
+        if (this.#rooms.get(hello.tag) !== room) {
+          return this.#enter(connection, hello, checked);
+        }
+        room.enter({
+          connection,
+          hello,
+          mode: hello.mode,
+          replicas: checked.replicas.map(({ id }) => id),
+          certificate: checked.certificate,
+        });
+      },
+      (error) => this.#refuseForStore(connection, hello, error),
+    );
+  }
+
+  #room(tag: SpaceTag): Promise<Room> {
+    const open = this.#rooms.get(tag);
+    if (open !== undefined) return Promise.resolve(open);
+    const opening = this.#opening.get(tag) ?? this.#openRoom(tag);
+    this.#opening.set(tag, opening);
+    return opening;
+  }
+
+  async #openRoom(tag: SpaceTag): Promise<Room> {
+    const { env, suite, store, bus, explain, retentionMs, leaseMs } = this.#options;
+    // From before the store is read: of what is committed later it says nothing.
+    const meanwhile: Uint8Array[] = [];
+    let missed = false;
+    const subscription = bus.subscribe(
+      tag,
+      (message) => {
+        if (meanwhile.length < relayLimits.meanwhileMax) meanwhile.push(message);
+        else missed = true;
+      },
+      () => (missed = true),
+    );
+    try {
+      await subscription.ready;
+      const [heads, registers, certificate] = await Promise.all([
+        store.heads(tag),
+        store.registers(tag),
+        store.certificate(tag),
+      ]);
+      const room = new Room({
+        tag,
+        number: this.#nextRoom(),
+        logNumbers: newLogNumbers(this.#nextLog),
+        env,
+        suite,
+        store,
+        bus,
+        effects: this.#effects,
+        heads,
+        registers,
+        certificate,
+        meanwhile,
+        missed,
+        turns: this.#turns,
+        explain,
+        retentionMs: retentionMs ?? relayLimits.retentionMs,
+        leaseMs: leaseMs ?? relayLimits.leaseMs,
+        mayWhisper: this.#options.mayWhisper ?? (() => true),
+        turnToCheck: this.#options.turnToCheck ?? (() => undefined),
+        onEmpty: (empty) => this.#forget(tag, empty),
+      });
+      this.#rooms.set(tag, room);
+      return room;
+    } finally {
+      subscription.end();
+      this.#opening.delete(tag);
+    }
+  }
+
+  #began(space: SpaceTag, heads: readonly LogHead[]): void {
+    if (heads.length === 0) return;
+    this.#rooms.get(space)?.began(heads);
+    // A room on its way has read the store before or after: hearing it again does no harm.
+    void this.#opening.get(space)?.then(
+      (room) => room.began(heads),
+      () => {},
+    );
+    this.#options.bus.publish(space, encodePublication({ kind: "began", heads }));
+  }
+
+  #forget(tag: SpaceTag, room: Room): void {
+    if (!room.isEmpty || this.#rooms.get(tag) !== room) return;
+    this.#rooms.delete(tag);
+    room.close();
+  }
+
+  #refuseForStore(connection: Connection, hello: Hello, error: unknown): void {
+    const { code, retryAfterMs, detail } = this.#options.explain(error);
+    connection.refuse(hello, code, retryAfterMs, detail);
+  }
+}

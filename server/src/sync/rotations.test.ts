@@ -1,0 +1,44 @@
+/** What a relay makes of changes of keys; how it tells of them is in test/conformance/keys-at-relays. */
+import { expect, it } from "vitest";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { nobleSuite } from "@skein/shared/crypto/noble-suite.ts";
+import { certificateHash, parseAccessCertificate } from "@skein/shared/protocol/access.ts";
+import { newSpace } from "@skein/shared/space/new-space.ts";
+import { newKeys, sealRotation } from "@skein/shared/space/rotation.ts";
+import { takeRotation } from "./rotations.ts";
+import { MemoryRelayStore } from "../store/memory.ts";
+
+let next = 1;
+const random = {
+  bytes: (length: number) => new Uint8Array(length).fill(next++),
+  fraction: () => 0,
+};
+const suite = nobleSuite(random);
+
+it("takes one of two changes that owners bring at the same moment, and says so to the other", async () => {
+  const { tag, certificate, seeds, contentKey } = await newSpace(suite, random);
+  const founding = parseAccessCertificate(certificate);
+  if (isMalformed(founding)) throw founding;
+  const store = new MemoryRelayStore();
+  await store.putCertificate(tag, {
+    ...{ n: 0, bytes: certificate, hash: certificateHash(suite, founding) },
+  });
+  const changes = await Promise.all(
+    [1, 2].map(async () => {
+      const keys = await newKeys(suite, random, { certificate, admin: seeds.admin }, false);
+      const by = { certificates: keys.certificates, admin: keys.seeds.admin };
+      const handed = { grants: [], gone: [], older: [] };
+      const [order] = await sealRotation(suite, random, tag, contentKey, by, handed);
+      if (order === undefined) throw new Error("no order");
+      return { order, newest: keys.certificates.at(-1) };
+    }),
+  );
+  const taken = await Promise.all(
+    changes.map(({ order }) => takeRotation({ store, suite }, tag, order)),
+  );
+  expect(taken).toMatchObject([{ news: true }, { fault: "foreign" }]);
+  const [first] = changes;
+  expect((await store.certificate(tag))?.bytes).toEqual(first?.newest);
+  const before = certificateHash(suite, founding);
+  expect(await store.rotations(tag, before)).toEqual([first?.order]);
+});
