@@ -33,7 +33,7 @@ async function build(): Promise<void> {
       logLevel: "warn",
       build: { outDir, emptyOutDir: true },
     });
-    await compressFolder(outDir);
+    await compressFolder(outDir, dist);
     await writeFile(join(outDir, stampName), inputs);
     await replaceDist(outDir);
   } finally {

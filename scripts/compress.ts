@@ -3,8 +3,8 @@
  * serves bytes and never compresses. Brotli 9: 11 would take eight seconds for one wasm file and
  * save two percent.
  */
-import { readdir, readFile, writeFile } from "node:fs/promises";
-import { extname, join } from "node:path";
+import { copyFile, readdir, readFile, writeFile } from "node:fs/promises";
+import { extname, join, relative } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
 
@@ -21,18 +21,30 @@ const compressible = new Set([
 /** Below this a copy saves less than its headers cost. */
 const fileBytesMin = 512;
 
-export async function compressFolder(folder: string): Promise<void> {
-  const entries = await readdir(folder, { recursive: true, withFileTypes: true });
-  await Promise.all(
-    entries
-      .filter((entry) => entry.isFile() && compressible.has(extname(entry.name)))
-      .map((entry) => compressFile(join(entry.parentPath, entry.name))),
-  );
+/** Files that are unchanged since the build in `previous` reuse its compressed copies. */
+export async function compressFolder(folder: string, previous?: string): Promise<void> {
+  // One file at a time: each brotli encoder allocates tens of megabytes.
+  for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
+    if (!entry.isFile() || !compressible.has(extname(entry.name))) continue;
+    const path = join(entry.parentPath, entry.name);
+    const bytes = await readFile(path);
+    if (bytes.length < fileBytesMin) continue;
+    if (previous && (await reuse(join(previous, relative(folder, path)), path, bytes))) continue;
+    await compressFile(path, bytes);
+  }
 }
 
-async function compressFile(path: string): Promise<void> {
-  const bytes = await readFile(path);
-  if (bytes.length < fileBytesMin) return;
+async function reuse(old: string, path: string, bytes: Buffer): Promise<boolean> {
+  try {
+    if (!bytes.equals(await readFile(old))) return false;
+    for (const ending of [".br", ".gz"]) await copyFile(old + ending, path + ending);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+async function compressFile(path: string, bytes: Buffer): Promise<void> {
   const [br, gz] = await Promise.all([
     promisify(brotliCompress)(bytes, {
       params: {
