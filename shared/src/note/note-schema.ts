@@ -7,7 +7,7 @@ import * as Y from "yjs";
 import { goneAttribute, keepWords, lineElement } from "./lines.ts";
 
 /** The newest form of `content` this version understands. */
-export const noteSchemaVersion = 5;
+export const noteSchemaVersion = 6;
 
 /** The elements that version 2 brought, by the names that Tiptap gives them where it has them. */
 const broughtBy2: ReadonlySet<string> = new Set([
@@ -19,6 +19,13 @@ const broughtBy2: ReadonlySet<string> = new Set([
 /** Likewise what version 4 brought for words in a line. */
 const marksBroughtBy4: ReadonlySet<string> = new Set(["underline", "highlight", "textStyle"]);
 
+/** Names that schema version 6 added. An attribute is listed as `element.attribute`. */
+const elementsAddedIn6: ReadonlySet<string> = new Set([]);
+
+const marksAddedIn6: ReadonlySet<string> = new Set(["superscript", "subscript"]);
+
+const attributesAddedIn6: ReadonlySet<string> = new Set([]);
+
 const copiesRoot = "copies";
 
 /** Which letters stand for others that a new line was made of (client/src/features/notes/aids/cut-lines.ts). */
@@ -27,16 +34,21 @@ export const noteCopies = (doc: Y.Doc): Y.Map<unknown> => doc.getMap(copiesRoot)
 /** The form that `item` belongs to. */
 function formOf(item: Y.Item): number {
   if (item.content instanceof Y.ContentFormat) {
+    if (marksAddedIn6.has(item.content.key)) return 6;
     return marksBroughtBy4.has(item.content.key) ? 4 : 1;
   }
   // Who does not know of these writes letters where they would be taken for others (lines.ts, `putBehindSeen`).
   const { parent } = item;
   const isCopies = parent instanceof Y.Map && parent === parent.doc?.getMap(copiesRoot);
   if (isCopies) return 5;
+  if (parent instanceof Y.XmlElement && item.parentSub !== null) {
+    if (attributesAddedIn6.has(`${parent.nodeName}.${item.parentSub}`)) return 6;
+  }
   // Lines that outlive their blocks (lines.ts).
   if (item.parentSub === goneAttribute) return 3;
   const type = item.content instanceof Y.ContentType ? item.content.type : undefined;
   if (!(type instanceof Y.XmlElement)) return 1;
+  if (elementsAddedIn6.has(type.nodeName)) return 6;
   if (type.nodeName === lineElement) return 3;
   return broughtBy2.has(type.nodeName) ? 2 : 1;
 }

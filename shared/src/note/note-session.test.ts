@@ -454,6 +454,8 @@ describe("a note of a newer form", () => {
     expect(schemaOf(tab.session.doc)).toBe(1);
     tab.text.format(0, 1, { highlight: { color: "yellow" } });
     expect(schemaOf(tab.session.doc)).toBe(4);
+    tab.text.format(0, 1, { superscript: {} });
+    expect(schemaOf(tab.session.doc)).toBe(6);
   });
 
   it("is also one in which somebody has said which letters stand for others", () => {
