@@ -7,7 +7,6 @@ import { AppView } from "./app/app-view.tsx";
 import { openAhead } from "./features/chat/opened-ahead.ts";
 import { CannotOpen, Gate, obstacleIn } from "./app/gate.tsx";
 import { watchInstall } from "./features/common/install.ts";
-import type { LockedDoor } from "./runtime/lock/device-lock.ts";
 import type { App } from "./runtime/api/app.ts";
 import { openApp } from "./runtime/compose/app.ts";
 import { browserPlatform } from "./runtime/compose/platform.ts";
@@ -18,6 +17,7 @@ import { watchPointer } from "./ui/pointer.ts";
 import { watchRareSheets } from "./ui/rare-sheets.ts";
 import { guardUnsaved } from "./features/common/unsaved.ts";
 import { watchUpdates } from "./features/common/updates.ts";
+import type { LockedDoor } from "./runtime/api/devices.ts";
 
 // Before anything else may see it: the secret of an invite stands in the address.
 const invite = takeInvite({ location, history });

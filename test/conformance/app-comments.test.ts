@@ -2,8 +2,6 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
-import { draftName } from "@skein/client/runtime/comments/comment-drafts.ts";
-import type { NoteComments } from "@skein/client/runtime/comments/note-comments.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import {
   arrive,
@@ -15,6 +13,7 @@ import {
   together,
 } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
+import { type NoteComments, draftName } from "@skein/client/runtime/api/comments.ts";
 
 let world: AppWorld;
 beforeEach(() => {

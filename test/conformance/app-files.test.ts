@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type AttachedFile, nameOfObject } from "@skein/shared/chat/file.ts";
 import { FileShelf, type KeptFile } from "@skein/shared/device/file-shelf.ts";
 import { blobId } from "@skein/shared/id/id.ts";
-import { bringer } from "@skein/client/runtime/export/bring-file.ts";
+import { bringer } from "@skein/client/runtime/api/bring-file.ts";
 import { ChosenFiles } from "@skein/client/features/files/chosen-files.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import { exportSpace, type ExportTarget } from "@skein/client/runtime/export/export-space.ts";

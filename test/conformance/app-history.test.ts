@@ -8,11 +8,7 @@ import { noteSchemaVersion } from "@skein/shared/note/note-schema.ts";
 import { plainText } from "@skein/client/model/content/content.ts";
 import { LiveContent } from "@skein/client/model/content/live-content.ts";
 import { nodesOf, type SavedNode } from "@skein/client/model/export/space-file.ts";
-import {
-  type NoteHistory,
-  type NoteVersion,
-  restoringOrigin,
-} from "@skein/client/runtime/history/note-history.ts";
+import { restoringOrigin } from "@skein/client/runtime/history/note-history.ts";
 import { keepPast } from "@skein/client/runtime/notes/past.ts";
 import { noteSnapshot } from "@skein/client/runtime/notes/note-snapshot.ts";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
@@ -26,6 +22,7 @@ import {
   together,
 } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
+import type { NoteHistory, NoteVersion } from "@skein/client/runtime/api/history.ts";
 
 const minuteMs = 60_000;
 

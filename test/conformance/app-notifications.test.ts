@@ -6,7 +6,7 @@ import {
   levelKey,
   levelValue,
   quietKey,
-} from "@skein/client/runtime/unread/notify-settings.ts";
+} from "@skein/client/model/settings/notify-settings.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { eventually, openGeneral, type Person, spaceOf, together } from "../support/app-people.ts";
 import { AppWorld, type Tab } from "../support/app-world.ts";

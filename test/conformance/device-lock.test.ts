@@ -1,6 +1,5 @@
 /** A device with a passphrase: nothing of its person can be read without, and tabs lock and open together. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { LockedDoor } from "@skein/client/runtime/lock/device-lock.ts";
 import type { SealedRow } from "@skein/shared/device/sealed-kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import {
@@ -14,6 +13,7 @@ import {
   untilKept,
 } from "../support/app-people.ts";
 import { AppWorld, type Browser } from "../support/app-world.ts";
+import type { LockedDoor } from "@skein/client/runtime/api/devices.ts";
 
 let world: AppWorld;
 beforeEach(() => {

@@ -7,12 +7,12 @@ import { exportArchive } from "@skein/client/features/export/export-archive.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import { readSpaceFile } from "@skein/client/model/export/space-file.ts";
 import { importSpace } from "@skein/client/headless/import-space.ts";
-import type { ImportReport } from "@skein/client/runtime/import/import-vault.ts";
 import { NoArchive, readArchive } from "@skein/client/features/import/read-archive.ts";
 import type { Vault } from "@skein/client/model/import/vault-file.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { eventually, type Person, spaceOf, together } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
+import type { ImportReport } from "@skein/client/runtime/api/transfer.ts";
 
 let world: AppWorld;
 beforeEach(() => {

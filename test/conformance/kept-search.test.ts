@@ -1,7 +1,6 @@
 /** What search keeps on the disk, in whole apps: it saves the next search its work, and is never stale. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import { stampOfName } from "@skein/client/runtime/messages/message-views.ts";
 import { SpaceSearch } from "@skein/client/runtime/search/space-search.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
@@ -20,6 +19,7 @@ import {
   wordsAlone,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
+import { stampOfName } from "@skein/client/runtime/api/chat.ts";
 
 let world: AppWorld;
 let relay: RelayHost;

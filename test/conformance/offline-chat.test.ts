@@ -4,7 +4,7 @@
  */
 import { afterEach, beforeEach, expect, inject, it, vi } from "vitest";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
-import { deviceKey, deviceValue } from "@skein/client/runtime/unread/notify-settings.ts";
+import { deviceKey, deviceValue } from "@skein/client/model/settings/notify-settings.ts";
 import type { Message } from "@skein/client/runtime/api/chat.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { another, eventually, talking, type Talker } from "../support/app-people.ts";

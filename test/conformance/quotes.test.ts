@@ -1,7 +1,6 @@
 /** What quotes cost in a long channel in which everybody answers: questions to the database, and memory. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
-import { stampOfName } from "@skein/client/runtime/messages/message-views.ts";
+import { type OpenChannel, stampOfName } from "@skein/client/runtime/api/chat.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";

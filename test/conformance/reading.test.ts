@@ -3,7 +3,7 @@ import { orderKey } from "@skein/shared/chat/order-key.ts";
 import type { ChannelNews, OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import { farMessages } from "@skein/client/runtime/unread/far-messages.ts";
-import { levelKey, levelValue } from "@skein/client/runtime/unread/notify-settings.ts";
+import { levelKey, levelValue } from "@skein/client/model/settings/notify-settings.ts";
 import { newsIn } from "@skein/client/runtime/unread/new-messages.ts";
 import { Marking } from "@skein/client/features/unread/marking.ts";
 import {

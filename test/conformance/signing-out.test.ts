@@ -1,9 +1,7 @@
 /** A person signs out one of their devices from another one: it forgets everything, and they lose nothing. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { LockedDoor } from "@skein/client/runtime/lock/device-lock.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
-import { outKey } from "@skein/client/runtime/devices/signed-out.ts";
 import {
   another,
   arrive,
@@ -15,6 +13,7 @@ import {
 } from "../support/app-people.ts";
 import { AppWorld, type Browser, type Tab } from "../support/app-world.ts";
 import { alsoOn, linked } from "../support/second-device.ts";
+import { type LockedDoor, outKey } from "@skein/client/runtime/api/devices.ts";
 
 let world: AppWorld;
 beforeEach(() => {

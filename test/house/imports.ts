@@ -55,7 +55,7 @@ const lab = "client/src/lab/";
 const pureRelay = /^server\/src\/(sync\/relay|store\/memory|bus\/(?:bus|memory))\.ts$/;
 
 /** Suites and contracts may use vitest and reach across: they are not shipped. */
-const testFile = /\.(test|contract|laws)\.tsx?$/;
+export const testFile = /\.(test|contract|laws)\.tsx?$/;
 
 export function readSources(root: string): Map<string, string> {
   const sources = new Map<string, string>();
@@ -129,7 +129,7 @@ function wrongWith(
 }
 
 /** The path from the root, or undefined for a package from outside. */
-function resolve(path: string, specifier: string): string | undefined {
+export function resolve(path: string, specifier: string): string | undefined {
   if (specifier.startsWith(".")) {
     const target = normalize(join(dirname(path), specifier))
       .split(sep)

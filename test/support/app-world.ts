@@ -19,7 +19,7 @@ import { type AppOptions, type LiveApp, openApp } from "@skein/client/runtime/co
 // A tab loads it when it leads. Here that means compiling half the app, which no test is to wait for.
 import "@skein/client/runtime/compose/leader.ts";
 import { Cell } from "@skein/client/platform/observable.ts";
-import { type Marks, type Platform, realEnv } from "@skein/client/runtime/compose/platform.ts";
+import { realEnv } from "@skein/client/runtime/compose/platform.ts";
 import { MemoryBusHub } from "@skein/server/bus/memory.ts";
 import { Relay } from "@skein/server/sync/relay.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
@@ -27,6 +27,8 @@ import { relaySuite } from "@skein/server/base/suite.ts";
 import type { RelayStore } from "@skein/server/store/store.ts";
 import { NotificationTray } from "./notification-tray.ts";
 import type { PeerHub } from "./peer-hub.ts";
+import type { Marks } from "@skein/client/platform/ports.ts";
+import type { Platform } from "@skein/client/runtime/core/device.ts";
 
 let worlds = 0;
 

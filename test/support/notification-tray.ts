@@ -3,7 +3,7 @@ import type {
   NotificationPort,
   NotifyPermission,
   SystemNotification,
-} from "@skein/client/runtime/compose/platform.ts";
+} from "@skein/client/platform/ports.ts";
 
 export class NotificationTray implements NotificationPort {
   answer: NotifyPermission = "granted";

@@ -1,8 +1,8 @@
 /** A further device of somebody, linked as people do it. */
 import { expect, vi } from "vitest";
-import type { Linking } from "@skein/client/runtime/devices/linking.ts";
 import { eventually, openGeneral, type Person, spaceOf, type Talker } from "./app-people.ts";
 import type { AppWorld, Browser, Tab } from "./app-world.ts";
+import type { Linking } from "@skein/client/runtime/api/devices.ts";
 
 async function begun({ app }: Tab, carried?: string): Promise<Linking> {
   const linking = await app.link(carried);

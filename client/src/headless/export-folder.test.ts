@@ -2,8 +2,8 @@ import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import type { ExportTarget } from "../runtime/export/export-space.ts";
 import { readExports, writeExport } from "./export-folder.ts";
+import type { ExportTarget } from "../runtime/api/transfer.ts";
 
 let target: string;
 beforeEach(async () => {

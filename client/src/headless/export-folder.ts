@@ -5,8 +5,8 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { ExportRefused, type ExportTarget } from "../runtime/export/export-space.ts";
 import { readSpaceFile, type SpaceFile, spaceFileName } from "../model/export/space-file.ts";
+import { ExportRefused, type ExportTarget } from "../runtime/api/transfer.ts";
 
 /** Of folders that are ours to remove. No space's folder begins with a dot (`fileNames`). */
 const workingPrefix = ".skein-";

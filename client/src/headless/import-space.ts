@@ -14,7 +14,7 @@ import { tagOf } from "@skein/shared/space/catalog-view.ts";
 import { LiveContent } from "../model/content/live-content.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { NotePlan } from "../runtime/catalog/catalog.ts";
-import type { SpaceFiles } from "../runtime/files/files.ts";
+import type { SpaceFiles } from "../runtime/api/files.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import {
   contentOf,

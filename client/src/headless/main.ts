@@ -12,8 +12,8 @@ import type { LiveSpace } from "../runtime/compose/space.ts";
 import { SpaceRecords } from "../runtime/core/space-records.ts";
 import { type RelayOrigin, relayOrigin } from "../transport/address.ts";
 import { counted } from "../model/text/list-words.ts";
-import { bringer } from "../runtime/export/bring-file.ts";
-import { ExportRefused, exportSpace } from "../runtime/export/export-space.ts";
+import { bringer } from "../runtime/api/bring-file.ts";
+import { exportSpace } from "../runtime/export/export-space.ts";
 import { fileNames } from "../model/export/file-names.ts";
 import { readExports, writeExport } from "./export-folder.ts";
 import { importSpace } from "./import-space.ts";
@@ -23,6 +23,7 @@ import { type NodePlatform, nodePlatform } from "./node-platform.ts";
 import { help, machineName, type PeerOptions, type PeerTask, readOptions } from "./options.ts";
 import { FolderRefused, openFolder, type PeerFolder, readFolder } from "./peer-folder.ts";
 import { watchDevice, watchSpaces } from "./watch.ts";
+import { ExportRefused } from "../runtime/api/transfer.ts";
 
 const failed = 1;
 const wronglyCalled = 2;

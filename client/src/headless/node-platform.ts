@@ -4,10 +4,11 @@ import { fileURLToPath } from "node:url";
 import { initializeWasm } from "@automerge/automerge/slim";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { Cell } from "../platform/observable.ts";
-import { type Platform, realEnv } from "../runtime/compose/platform.ts";
+import { realEnv } from "../runtime/compose/platform.ts";
 import type { NewPeerSocket } from "../transport/peer-socket.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import { storableCrypto } from "./value-bytes.ts";
+import type { Platform } from "../runtime/core/device.ts";
 
 export interface NodePlatformOptions {
   readonly kv: Kv;

@@ -1,5 +1,4 @@
 /** Two letters on a person's colour, with the shape of their presence where it matters. */
-import type { MemberRow } from "../runtime/api/members.ts";
 import { hueClass } from "./hue.ts";
 import { initials } from "./initials.ts";
 import { Shape } from "./shape.tsx";
@@ -10,7 +9,7 @@ export interface AvatarProps {
   readonly id: string | undefined;
   readonly name: string;
   readonly size?: 20 | 24 | 32 | 36 | 56;
-  readonly presence?: MemberRow["presence"];
+  readonly presence?: "online" | "away" | "offline";
 }
 
 /** Decoration: the name always stands beside it. */

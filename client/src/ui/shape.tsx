@@ -3,7 +3,6 @@
  * shape before it differs in colour, so that all can be told apart in greyscale. Words always stand
  * beside them or in the label of what holds them.
  */
-import type { Glyph } from "../features/common/tick.ts";
 import "./shape.css";
 
 export type ShapeName = Glyph | "online" | "away" | "offline" | "syncing" | "equal";
@@ -72,3 +71,5 @@ export function Shape({ of }: { readonly of: ShapeName }) {
     </svg>
   );
 }
+
+export type Glyph = "saving" | "clock" | "tick" | "double tick" | "read" | "alert";

@@ -7,9 +7,8 @@ import type { BlockList } from "node:net";
 import type { LevelWithSilent } from "pino";
 import { isLoopback } from "./address.ts";
 import { readText, Wrong } from "./setting-values.ts";
-import { type Setting, settings } from "./settings.ts";
+import { type Setting, settings, type YjsAccess } from "./settings.ts";
 import { checkTls, type Tls } from "./tls-files.ts";
-import type { YjsAccess } from "../yjs/rooms.ts";
 
 export interface Config {
   readonly port: number;

@@ -15,7 +15,6 @@ import {
   readText,
   Wrong,
 } from "./setting-values.ts";
-import type { YjsAccess } from "../yjs/rooms.ts";
 
 export interface Setting<T> {
   readonly name: string;
@@ -258,3 +257,9 @@ function setting<T>(row: Setting<T>): Setting<T> {
 }
 
 const isLevel = (text: string): text is LevelWithSilent => levels.includes(text);
+
+/** Who may use the rooms: nobody, whoever shows the token, or everybody. */
+export type YjsAccess =
+  | { readonly mode: "off" }
+  | { readonly mode: "token"; readonly token: string }
+  | { readonly mode: "open" };

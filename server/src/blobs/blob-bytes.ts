@@ -49,3 +49,9 @@ export const copyName = (text: string): CopyName | undefined =>
 
 export const writtenAtMs = (name: CopyName): number =>
   Number.parseInt(name.slice(idLength + 1, idLength + 1 + timeLength), 16);
+
+export type PutBlob =
+  /** Or it was already; its lease is renewed. */
+  | "kept"
+  /** An owner has let go of it. */
+  | "dropped";

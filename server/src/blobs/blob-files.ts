@@ -7,9 +7,9 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { mkdir, open, readdir, readFile, rename, unlink } from "node:fs/promises";
 import { join } from "node:path";
-import { StoreUnavailable } from "../store/store.ts";
 import { Turns } from "../limits/turns.ts";
 import { type BlobBytes, type CopyName, copyName } from "./blob-bytes.ts";
+import { StoreUnavailable } from "../base/store-errors.ts";
 
 /**
  * Files are waited for on the same four threads as signatures that are verified: one is always left.

@@ -8,9 +8,15 @@ import type { Env } from "@skein/shared/env.ts";
 import type { BlobId, SpaceTag } from "@skein/shared/id/id.ts";
 import { blobIdOf } from "@skein/shared/log/blob.ts";
 import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
-import { type PutBlob, QuotaExceeded, StoreUnavailable } from "../store/store.ts";
 import type { Job } from "../base/sweeper.ts";
-import { type BlobBytes, type CopyName, newCopyName, writtenAtMs } from "./blob-bytes.ts";
+import {
+  type PutBlob,
+  type BlobBytes,
+  type CopyName,
+  newCopyName,
+  writtenAtMs,
+} from "./blob-bytes.ts";
+import { QuotaExceeded, StoreUnavailable } from "../base/store-errors.ts";
 
 /** What the tables are asked; leases, counters and quotas are theirs, each verb one transaction. */
 export interface BlobTable {

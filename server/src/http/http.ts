@@ -32,7 +32,7 @@ import type { Readiness, Verdict } from "./readiness.ts";
 import type { NewRate, Rate } from "../limits/rate.ts";
 import type { FoundInvite, RelayStore } from "../store/store.ts";
 import type { Visitor, VisitorOf } from "../net/visitor.ts";
-import type { YjsAccess } from "../yjs/rooms.ts";
+import type { YjsAccess } from "../base/settings.ts";
 
 export interface HttpOptions {
   readonly visitorOf: VisitorOf;

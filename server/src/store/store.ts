@@ -7,6 +7,13 @@
  */
 import type { BlobId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { LogStore } from "@skein/shared/log/store.ts";
+import type { PutBlob } from "../blobs/blob-bytes.ts";
+
+/** @public */
+export type { PutBlob } from "../blobs/blob-bytes.ts";
+
+/** @public */
+export { StoreUnavailable, QuotaExceeded } from "../base/store-errors.ts";
 
 /** The newest access certificate of a space (docs/protocol.md section 3), checked by the room. */
 export interface StoredCertificate {
@@ -98,12 +105,6 @@ export interface Invite {
   readonly preview: Uint8Array;
   readonly keys: Uint8Array;
 }
-
-export type PutBlob =
-  /** Or it was already; its lease is renewed. */
-  | "kept"
-  /** An owner has let go of it. */
-  | "dropped";
 
 export type PutInvite =
   /** Kept, or it was already; what was used of it stays used. */
@@ -224,29 +225,9 @@ export interface RelayStore extends LogStore {
   ping(): Promise<void>;
 }
 
-/** The store cannot do it now: too much is waiting, the disk fails, it is closed. */
-export class StoreUnavailable extends Error {
-  override readonly name = "StoreUnavailable";
-  readonly reason: "busy" | "failed" | "closed";
-
-  constructor(reason: StoreUnavailable["reason"], message: string, options?: ErrorOptions) {
-    super(message, options);
-    this.reason = reason;
-  }
-}
-
 /** Why a store cannot be opened, in words for whoever starts the relay. */
 export class StoreRefused extends Error {
   override readonly name = "StoreRefused";
-}
-
-/** The space has used up what it may have. */
-export class QuotaExceeded extends Error {
-  override readonly name = "QuotaExceeded";
-
-  constructor() {
-    super("the space has used up its room at this relay");
-  }
 }
 
 /** Whether a space that takes up `usage` may grow by `bytes`, so many of them registers. */

@@ -8,7 +8,6 @@ import type { Speaker } from "../net/line.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import type { Log } from "../base/log.ts";
 import type { Meter } from "../base/meter.ts";
-import { StoreUnavailable } from "../store/store.ts";
 import { isSameToken } from "../base/token.ts";
 import { Turns } from "../limits/turns.ts";
 import { addressOfRoom } from "../store/yjs-address.ts";
@@ -21,12 +20,11 @@ import { YjsRoom } from "./room.ts";
 import { Saver } from "./saver.ts";
 import type { YjsStore } from "../store/yjs-store.ts";
 import { StoredTotal } from "./stored-total.ts";
+import type { YjsAccess } from "../base/settings.ts";
+import { StoreUnavailable } from "../base/store-errors.ts";
 
-/** Who may use the rooms: nobody, whoever shows the token, or everybody. */
-export type YjsAccess =
-  | { readonly mode: "off" }
-  | { readonly mode: "token"; readonly token: string }
-  | { readonly mode: "open" };
+/** @public */
+export type { YjsAccess } from "../base/settings.ts";
 
 export interface YjsRoomsOptions {
   readonly access: YjsAccess;

@@ -19,7 +19,7 @@ import {
 } from "lucide-react";
 import { markAllRead, markNewestUnread } from "../common/writing.ts";
 import type { ChannelRow } from "../../runtime/api/chat.ts";
-import { levelKey, levelValue, type NotifyLevel } from "../../runtime/unread/notify-settings.ts";
+import { levelKey, levelValue, type NotifyLevel } from "../../model/settings/notify-settings.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";

@@ -7,7 +7,7 @@ import {
   levelKey,
   levelValue,
   type NotifyLevel,
-} from "../../runtime/unread/notify-settings.ts";
+} from "../../model/settings/notify-settings.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import type { MenuEntry } from "../../ui/menu.tsx";

@@ -6,9 +6,9 @@ import { useMayWrite } from "../common/may-write.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { isAway } from "../common/away.ts";
 import { ChannelItem, ConversationItem } from "./channel-item.tsx";
-import type { ListProps } from "../notes/tree/notes-list.tsx";
 import { pathOf } from "../../model/places/place.ts";
 import { Unread } from "../unread/unread.tsx";
+import type { ListProps } from "../common/list-props.ts";
 
 export function ChannelsList({ place, heading = false }: ListProps) {
   const space = useSpace();

@@ -1,12 +1,12 @@
 /** Other members of the space, of whom some are chosen. */
 import { useState } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";
-import { toldApart } from "../../runtime/members/safety.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { findIn } from "../../model/search/palette-search.ts";
+import { toldApart } from "../../runtime/api/members.ts";
 import "./member-picker.css";
 
 /** Fewer are looked over at once. */

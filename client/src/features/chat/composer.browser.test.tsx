@@ -10,7 +10,6 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { StorageDialog } from "../files/storage-dialog.tsx";
 import { type LiveApp, openApp } from "../../runtime/compose/app.ts";
 import { encodeDraft } from "../../runtime/chat/draft-form.ts";
-import type { FilePlace } from "../../runtime/files/files.ts";
 import { Cell } from "../../platform/observable.ts";
 import { browserPlatform } from "../../runtime/compose/platform.ts";
 import type { LiveSpace } from "../../runtime/compose/space.ts";
@@ -23,6 +22,7 @@ import "../../ui/base.css";
 import { ChannelView } from "./channel-view.tsx";
 import { choose } from "./choosing.ts";
 import { soughtMessage } from "../common/sought-message.ts";
+import type { FilePlace } from "../../runtime/api/files.ts";
 
 // The first of them loads most of the app, file by file.
 vi.setConfig({ testTimeout: 60_000 });

@@ -9,7 +9,6 @@ import { Avatar } from "../../ui/avatar.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { counted, namesInWords } from "../../model/text/list-words.ts";
 import { useMembers } from "../common/members.ts";
-import { toldApart } from "../../runtime/members/safety.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { byWords, momentWords, untilWords } from "../../ui/time-words.ts";
@@ -17,6 +16,7 @@ import { wordsOrFiles } from "./message-quote.tsx";
 import { withoutNoteLinks } from "../../runtime/api/note-links.ts";
 import { openChannels } from "../common/open-channels.ts";
 import { tickOf } from "../common/tick.ts";
+import { toldApart } from "../../runtime/api/members.ts";
 import "./message-info.css";
 
 export function MessageInfoPanel({ message }: { readonly message: string }) {

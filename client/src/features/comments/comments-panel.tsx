@@ -28,9 +28,8 @@ import {
   threadInText,
   threadPlaces,
 } from "../common/between.ts";
-import { draftName } from "../../runtime/comments/comment-drafts.ts";
 import { CommentField } from "./comment-field.tsx";
-import type { CommentThread, NoteComments } from "../../runtime/comments/note-comments.ts";
+import { type CommentThread, type NoteComments, draftName } from "../../runtime/api/comments.ts";
 import "./comments-panel.css";
 
 const close = (comments: NoteComments) => comments.close();

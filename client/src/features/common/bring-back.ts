@@ -1,7 +1,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
-import { levelKey, levelValue } from "../../runtime/unread/notify-settings.ts";
+import { levelKey, levelValue } from "../../model/settings/notify-settings.ts";
 
 /** Into this person's list: it may be archived and left at once. Who may only read does what they can. */
 export async function bringBack(app: App, space: Space, channel: DocumentId): Promise<void> {

@@ -4,8 +4,10 @@
  */
 import type { Receipt } from "../../runtime/api/chat.ts";
 import { faultWords } from "../../runtime/api/trouble-words.ts";
+import type { Glyph } from "../../ui/shape.tsx";
 
-export type Glyph = "saving" | "clock" | "tick" | "double tick" | "read" | "alert";
+/** @public */
+export type { Glyph } from "../../ui/shape.tsx";
 
 export interface Tick {
   readonly glyph: Glyph;

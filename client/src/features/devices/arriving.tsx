@@ -1,10 +1,10 @@
 /** The first page of a further device: what its person has is on its way, and opens as soon as it is there. */
 import { useEffect, useState } from "react";
-import type { Arrival } from "../../runtime/devices/arrival.ts";
 import type { Observable } from "../../platform/observable.ts";
 import { useWays } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
+import type { Arrival } from "../../runtime/api/devices.ts";
 
 export interface ArrivingProps {
   /** They would rather begin something new. */

@@ -1,8 +1,8 @@
 /** Why a backup could not be opened, or is not whole. */
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
-import type { Backup } from "../../runtime/backup/backup.ts";
 import type { SealedFault } from "../../model/backup/sealed-file.ts";
 import { namesInWords } from "../../model/text/list-words.ts";
+import type { Backup } from "../../runtime/api/transfer.ts";
 
 const unnamedWords: Readonly<Partial<Record<SpaceKind, string>>> = {
   personal: "your settings",

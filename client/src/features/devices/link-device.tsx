@@ -5,7 +5,6 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import { Copy } from "lucide-react";
 import type { App } from "../../runtime/api/app.ts";
-import type { Linking } from "../../runtime/devices/linking.ts";
 import { QrCode } from "../../ui/qr-code.tsx";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
@@ -15,6 +14,7 @@ import { tell } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { RestoreForm } from "./restore-form.tsx";
 import { endedWords, refusedWords } from "./linking-words.ts";
+import type { Linking } from "../../runtime/api/devices.ts";
 import "../../ui/dialog.css";
 import "./link-device.css";
 

@@ -1,6 +1,6 @@
 /** Why two devices were not linked, and what the person can do about it. */
 import type { WhyEnded } from "@skein/shared/space/linking.ts";
-import type { LinkingRefusal } from "../../runtime/devices/linking.ts";
+import type { LinkingRefusal } from "../../runtime/api/devices.ts";
 
 export const endedWords: Readonly<Record<WhyEnded, string>> = {
   stopped: "This was stopped here. Nothing was handed over.",

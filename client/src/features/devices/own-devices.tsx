@@ -1,14 +1,13 @@
 /** The person's devices, in the settings: how they are called, who of them is here, and the way to a further one. */
 import { useEffect, useState } from "react";
 import type { Observable } from "../../platform/observable.ts";
-import { deviceNameKey, type OwnDevice } from "../../runtime/devices/own-devices.ts";
-import { outKey } from "../../runtime/devices/signed-out.ts";
 import { useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useMaybeObservable, useNow } from "../../ui/observable.ts";
 import { agoWords } from "../../ui/time-words.ts";
+import { outKey, deviceNameKey, type OwnDevice } from "../../runtime/api/devices.ts";
 import "./own-devices.css";
 
 export function OwnDevices() {

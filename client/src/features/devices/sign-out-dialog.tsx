@@ -1,9 +1,9 @@
 /** Signing out another device of one's own, with what that does and cannot do. */
 import { useState } from "react";
-import { outKey } from "../../runtime/devices/signed-out.ts";
 import { type Overlay, useWays } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
+import { outKey } from "../../runtime/api/devices.ts";
 
 export interface SignOutDialogProps extends Omit<Extract<Overlay, { kind: "sign out" }>, "kind"> {
   readonly onClose: () => void;

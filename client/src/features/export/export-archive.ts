@@ -3,7 +3,7 @@
  * disk: neither a film nor the whole need fit into memory.
  */
 import { makeZip } from "client-zip";
-import type { ExportTarget } from "../../runtime/export/export-space.ts";
+import type { ExportTarget } from "../../runtime/api/transfer.ts";
 
 interface Entry {
   readonly name: string;

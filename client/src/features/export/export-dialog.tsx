@@ -6,10 +6,10 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { counted } from "../../model/text/list-words.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { saveBlob } from "../files/save-file.ts";
-import { bringer } from "../../runtime/export/bring-file.ts";
+import { bringer } from "../../runtime/api/bring-file.ts";
 import { exportArchive } from "./export-archive.ts";
-import { type Exported, ExportRefused } from "../../runtime/export/export-space.ts";
 import { fileNames } from "../../model/export/file-names.ts";
+import { type Exported, ExportRefused } from "../../runtime/api/transfer.ts";
 
 type State =
   | { readonly kind: "asking"; readonly problem?: string }

@@ -7,7 +7,6 @@ import { LiveContent } from "../../model/content/live-content.ts";
 import { headBytes, pictureKind } from "../../model/files/picture-kind.ts";
 import { letterColours, markerColours } from "../../model/note/colour-marks.ts";
 import type { Space } from "../../runtime/api/space.ts";
-import type { SpaceFiles } from "../../runtime/files/files.ts";
 import { pathOf } from "../../model/places/place.ts";
 import { exportArchive } from "./export-archive.ts";
 import { fileNames, splitName } from "../../model/export/file-names.ts";
@@ -20,6 +19,7 @@ import {
   noteNodes,
 } from "../../model/export/note-markdown.ts";
 import { nodesOf, type SavedNode } from "../../model/export/space-file.ts";
+import type { SpaceFiles } from "../../runtime/api/files.ts";
 
 export interface SavedAs {
   readonly name: string;

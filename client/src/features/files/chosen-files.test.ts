@@ -1,8 +1,8 @@
 import { expect, it, vi } from "vitest";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceFiles } from "../../runtime/files/files.ts";
 import { ChosenFiles } from "./chosen-files.ts";
+import type { SpaceFiles } from "../../runtime/api/files.ts";
 
 const million = 1_000_000;
 const fileOf = (name: string, size: number): File => {

@@ -12,7 +12,6 @@ import {
 } from "@skein/shared/chat/file.ts";
 import { piecesOf } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { SpaceFiles } from "../../runtime/files/files.ts";
 import { Cell } from "../../platform/observable.ts";
 import { bytesInWords, bytesOverInWords, namesInWords } from "../../model/text/list-words.ts";
 import { plainName } from "../../model/files/file-words.ts";
@@ -20,6 +19,7 @@ import { previewPixelsMax } from "../../model/files/picture-kind.ts";
 import { previewOf } from "../../model/files/preview.ts";
 import { largestChoices } from "./sizes.ts";
 import { pictureAt } from "./use-picture.ts";
+import type { SpaceFiles } from "../../runtime/api/files.ts";
 
 export interface ChosenFile {
   readonly id: number;

@@ -3,8 +3,6 @@ import { useCallback, useEffect, useState } from "react";
 import { X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { soughtMessage } from "../common/sought-message.ts";
-import type { FilePage, ListedFile } from "../../runtime/files/file-lists.ts";
-import type { SpaceFiles } from "../../runtime/files/files.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -15,6 +13,7 @@ import { useNow, useObservable } from "../../ui/observable.ts";
 import { dayWords } from "../../ui/time-words.ts";
 import { FileCard, Picture } from "./message-files.tsx";
 import { useSpaceFiles } from "./use-space-files.ts";
+import type { SpaceFiles, FilePage, ListedFile } from "../../runtime/api/files.ts";
 import "./files-panel.css";
 
 export function FilesPanel({ channel }: { readonly channel: DocumentId }) {

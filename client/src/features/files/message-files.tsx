@@ -3,7 +3,6 @@ import { useMemo, useState } from "react";
 import { Download, FileText, RotateCw, X } from "lucide-react";
 import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
 import type { Transfer } from "@skein/shared/device/file-transfers.ts";
-import type { SpaceFiles } from "../../runtime/files/files.ts";
 import { useSpace } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
@@ -18,6 +17,7 @@ import { saveFile } from "./save-file.ts";
 import { usePicture } from "./use-picture.ts";
 import { useSpaceFiles } from "./use-space-files.ts";
 import { useTryNow } from "./use-try-now.ts";
+import type { SpaceFiles } from "../../runtime/api/files.ts";
 import "./message-files.css";
 
 const PictureDialog = later(async () => (await import("./picture-dialog.tsx")).PictureDialog);

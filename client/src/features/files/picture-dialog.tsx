@@ -1,7 +1,6 @@
 /** A picture as large as the screen lets it be, or in its actual size; until it has come, the small one. */
 import { Download, ZoomIn, ZoomOut } from "lucide-react";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
-import type { SpaceFiles } from "../../runtime/files/files.ts";
 import { Button } from "../../ui/button.tsx";
 import { bytesInWords } from "../../model/text/list-words.ts";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -12,6 +11,7 @@ import { saveFile } from "./save-file.ts";
 import { usePicture } from "./use-picture.ts";
 import { useTryNow } from "./use-try-now.ts";
 import { useZoom } from "./use-zoom.ts";
+import type { SpaceFiles } from "../../runtime/api/files.ts";
 import "./picture-dialog.css";
 
 export interface PictureDialogProps {

@@ -4,10 +4,10 @@
  */
 import { type AttachedFile, nameOfObject } from "@skein/shared/chat/file.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
-import type { SpaceFiles } from "../../runtime/files/files.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { tell } from "../../ui/notices.tsx";
 import { plainName } from "../../model/files/file-words.ts";
+import type { SpaceFiles } from "../../runtime/api/files.ts";
 
 /** Browsers take the address up a moment later. */
 const freeAfterMs = 60_000;

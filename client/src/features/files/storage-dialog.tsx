@@ -4,8 +4,6 @@ import { X } from "lucide-react";
 import { nameOfObject } from "@skein/shared/chat/file.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Space } from "../../runtime/api/space.ts";
-import { type ListedFile, roomOf } from "../../runtime/files/file-lists.ts";
-import type { SpaceFiles } from "../../runtime/files/files.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
@@ -14,6 +12,7 @@ import { bytesInWords, counted } from "../../model/text/list-words.ts";
 import { tell } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { plainName } from "../../model/files/file-words.ts";
+import { type SpaceFiles, type ListedFile, roomOf } from "../../runtime/api/files.ts";
 import "./storage-dialog.css";
 
 /** The largest: who wants room begins there. */

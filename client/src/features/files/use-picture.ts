@@ -1,9 +1,9 @@
 /** An object of the space as a picture, if its own bytes say that it is one. */
 import { useEffect, useMemo, useState } from "react";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import type { FilePlace, SpaceFiles } from "../../runtime/files/files.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { headBytes, pictureKind } from "../../model/files/picture-kind.ts";
+import type { FilePlace, SpaceFiles } from "../../runtime/api/files.ts";
 
 export interface Shown {
   readonly place: FilePlace;

@@ -10,9 +10,9 @@ import { namesInWords } from "../../model/text/list-words.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { dayWords, sameDay } from "../../ui/time-words.ts";
 import { useOpen } from "../../ui/use-open.ts";
-import type { NoteHistory, NoteVersion } from "../../runtime/history/note-history.ts";
 import { AwayView, VersionView } from "./version-view.tsx";
 import { peopleWords, spanWords } from "./version-words.ts";
+import type { NoteHistory, NoteVersion } from "../../runtime/api/history.ts";
 import "./history-panel.css";
 
 export interface HistoryPanelProps {

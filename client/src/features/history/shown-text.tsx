@@ -5,7 +5,7 @@ import { isTaken } from "../../model/note/attributes.ts";
 import { hueClass } from "../../ui/hue.ts";
 import { counted } from "../../model/text/list-words.ts";
 import { type Change, isChanged, type Shown } from "../../model/history/compare.ts";
-import type { Author } from "../../runtime/history/note-history.ts";
+import type { Author } from "../../runtime/api/history.ts";
 import "../notes/editor/editor.css";
 
 type Part = Shown<Author | undefined>;

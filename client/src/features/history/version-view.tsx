@@ -9,14 +9,14 @@ import { tell } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { momentWords } from "../../ui/time-words.ts";
 import { compare, type Shown, withAuthors } from "../../model/history/compare.ts";
+import { personClass, ShownText } from "./shown-text.tsx";
+import { peopleWords, tellerWords } from "./version-words.ts";
 import type {
   Author,
   NoteHistory,
   NoteVersion,
   VersionContent,
-} from "../../runtime/history/note-history.ts";
-import { personClass, ShownText } from "./shown-text.tsx";
-import { peopleWords, tellerWords } from "./version-words.ts";
+} from "../../runtime/api/history.ts";
 
 /** What a version is shown beside; `people`: nothing, with the colours of who wrote it. */
 type Look = "before" | "now" | "people" | "plain";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { clockTime } from "../../ui/time-words.ts";
-import type { NoteVersion } from "../../runtime/history/note-history.ts";
 import { peopleWords, spanWords } from "./version-words.ts";
+import type { NoteVersion } from "../../runtime/api/history.ts";
 
 const at = (day: number, hour: number, minute = 0) =>
   new Date(2026, 11, day, hour, minute).getTime();

@@ -1,7 +1,7 @@
 /** When a version came to be, and by whom, as people say it. */
 import { namesInWords } from "../../model/text/list-words.ts";
 import { clockTime, momentWords, sameDay } from "../../ui/time-words.ts";
-import type { Author, NoteVersion } from "../../runtime/history/note-history.ts";
+import type { Author, NoteVersion } from "../../runtime/api/history.ts";
 
 export const peopleWords = (people: readonly Author[]): string =>
   namesInWords(people.map(({ name }) => name || "somebody"));

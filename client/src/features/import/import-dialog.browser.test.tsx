@@ -8,8 +8,8 @@ import type { Space } from "../../runtime/api/space.ts";
 import { Cell } from "../../platform/observable.ts";
 import { SpaceContext, type Ways, WaysContext } from "../common/app-context.ts";
 import { ImportDialog } from "./import-dialog.tsx";
-import type { ImportOptions, ImportReport } from "../../runtime/import/import-vault.ts";
 import type { Vault } from "../../model/import/vault-file.ts";
+import type { ImportOptions, ImportReport } from "../../runtime/api/transfer.ts";
 
 type Running = ImportOptions & {
   readonly vault: Vault;

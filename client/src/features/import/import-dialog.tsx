@@ -8,9 +8,9 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { bytesInWords, counted } from "../../model/text/list-words.ts";
 import { tell } from "../../ui/notices.tsx";
-import type { ImportProgress, ImportReport } from "../../runtime/import/import-vault.ts";
 import { NoArchive, readChosen } from "./read-archive.ts";
 import { type Remark, remarkTitles } from "../../model/import/remarks.ts";
+import type { ImportProgress, ImportReport } from "../../runtime/api/transfer.ts";
 import "./import-dialog.css";
 
 type State =

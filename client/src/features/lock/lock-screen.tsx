@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { Mark } from "../../ui/mark.tsx";
-import type { LockedDoor } from "../../runtime/lock/device-lock.ts";
+import type { LockedDoor } from "../../runtime/api/devices.ts";
 import "./lock-screen.css";
 
 export function LockScreen({

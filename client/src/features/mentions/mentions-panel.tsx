@@ -2,7 +2,7 @@
 import { useCallback, useState } from "react";
 import { FileText, Link2, X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { NoteMention, NoteRow } from "../../runtime/api/notes.ts";
+import type { NoteMention, NoteRow, NoteMentions } from "../../runtime/api/notes.ts";
 import { naming } from "../../model/text/words.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -12,7 +12,6 @@ import { useMayWrite } from "../common/may-write.ts";
 import { tell } from "../../ui/notices.tsx";
 import { useLate, useObservable } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
-import type { NoteMentions } from "../../runtime/mentions/note-mentions.ts";
 import "./mentions-panel.css";
 
 const close = (mentions: NoteMentions) => mentions.close();

@@ -2,8 +2,8 @@
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { NoteLevel } from "../../runtime/api/notes.ts";
 import { counted, namesInWords } from "../../model/text/list-words.ts";
-import type { Glyph } from "../common/tick.ts";
 import type { SteadyRules } from "../common/steady.ts";
+import type { Glyph } from "../../ui/shape.tsx";
 
 export interface LevelWords {
   readonly glyph: Glyph;

@@ -1,5 +1,4 @@
 /** The short list of members in the sidebar, without what only the panel has (members-panel.tsx). */
-import { toldApart } from "../../runtime/members/safety.ts";
 import { useWays } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -7,6 +6,7 @@ import { type ShownMember, useMembers } from "../common/members.ts";
 import { useNow } from "../../ui/observable.ts";
 import { AskersRow } from "./askers-row.tsx";
 import { presenceWords } from "./presence-words.ts";
+import { toldApart } from "../../runtime/api/members.ts";
 import "./members-list.css";
 
 /** How many stand in the sidebar before the rest is left to the panel. */

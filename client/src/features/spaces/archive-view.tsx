@@ -3,7 +3,7 @@ import { useState } from "react";
 import { Archive, ArchiveRestore, FileText, Folder } from "lucide-react";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
-import type { NotifyLevel } from "../../runtime/unread/notify-settings.ts";
+import type { NotifyLevel } from "../../model/settings/notify-settings.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";

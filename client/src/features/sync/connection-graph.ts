@@ -3,9 +3,8 @@
  * so no line between two of them runs through a third.
  */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import type { MemberRow } from "../../runtime/api/members.ts";
+import { type MemberRow, toldApart } from "../../runtime/api/members.ts";
 import type { DeviceConnections } from "../../runtime/api/sync.ts";
-import { toldApart } from "../../runtime/members/safety.ts";
 import { namesInWords } from "../../model/text/list-words.ts";
 
 /** From the upper left corner, in px. */

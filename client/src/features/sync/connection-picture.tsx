@@ -5,7 +5,6 @@
 import { useEffect, useState } from "react";
 import { Server } from "lucide-react";
 import { useSpace } from "../common/app-context.ts";
-import { toldApart } from "../../runtime/members/safety.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { counted } from "../../model/text/list-words.ts";
 import { useObservable } from "../../ui/observable.ts";
@@ -17,6 +16,7 @@ import {
   nameOfDevice,
   type Point,
 } from "./connection-graph.ts";
+import { toldApart } from "../../runtime/api/members.ts";
 import "../../ui/graph.css";
 import "./connection-picture.css";
 

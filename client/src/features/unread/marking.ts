@@ -1,7 +1,11 @@
 /** Makes read marks of what somebody has seen, without passing over mentions that they were led past. */
 import { compareStamps, type Stamp } from "@skein/shared/crdt/crdt.ts";
-import type { ChannelNews, Mention, OpenChannel } from "../../runtime/api/chat.ts";
-import { stampOfName } from "../../runtime/messages/message-views.ts";
+import {
+  type ChannelNews,
+  type Mention,
+  type OpenChannel,
+  stampOfName,
+} from "../../runtime/api/chat.ts";
 import type { Observable } from "../../platform/observable.ts";
 
 /**

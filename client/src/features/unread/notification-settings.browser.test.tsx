@@ -2,7 +2,7 @@ import { createRoot } from "react-dom/client";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { page } from "vitest/browser";
 import { Cell } from "../../platform/observable.ts";
-import { quietKey } from "../../runtime/unread/notify-settings.ts";
+import { quietKey } from "../../model/settings/notify-settings.ts";
 import { type Ways, WaysContext } from "../common/app-context.ts";
 import { NotificationSettings } from "./notification-settings.tsx";
 

@@ -1,6 +1,5 @@
 /** Whether this device notifies, how much it shows, and when it is to be quiet. */
 import { useEffect, useState } from "react";
-import type { NotifyPermission } from "../../runtime/compose/platform.ts";
 import {
   deviceKey,
   type DeviceNotifies,
@@ -10,11 +9,12 @@ import {
   quietHoursOf,
   quietKey,
   quietValue,
-} from "../../runtime/unread/notify-settings.ts";
+} from "../../model/settings/notify-settings.ts";
 import { useApp } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Switch } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
+import type { NotifyPermission } from "../../platform/ports.ts";
 import "./notification-settings.css";
 
 const notSaved = "The switch could not be saved.";

@@ -5,7 +5,7 @@
 import { useEffect } from "react";
 import { Bell, X } from "lucide-react";
 import { oncePerDevice } from "../../platform/once.ts";
-import { deviceKey, deviceValue } from "../../runtime/unread/notify-settings.ts";
+import { deviceKey, deviceValue } from "../../model/settings/notify-settings.ts";
 import { Cell } from "../../platform/observable.ts";
 import { useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";

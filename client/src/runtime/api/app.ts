@@ -4,16 +4,14 @@
  * runs and is tested without React. Words shown to people belong to the views: here are facts only.
  */
 import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { Backup, BackupOptions } from "../backup/backup.ts";
-import type { Arrival } from "../devices/arrival.ts";
-import type { Linking, LinkingRefusal } from "../devices/linking.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { OwnDevice } from "../devices/own-devices.ts";
-import type { NotifyPermission } from "../compose/platform.ts";
 import type { NewConversation } from "./chat.ts";
 import type { AskedRow, InvitePreview, InviteRefusal } from "./invites.ts";
 import type { Space } from "./space.ts";
 import type { Network } from "./sync.ts";
+import type { NotifyPermission } from "../../platform/ports.ts";
+import type { Backup, BackupOptions } from "./transfer.ts";
+import type { OwnDevice, Linking, LinkingRefusal, Arrival } from "./devices.ts";
 
 /** The tab's whole app. Made once, before the first paint, from what IndexedDB holds. */
 export interface App {

@@ -3,9 +3,10 @@ import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { Version } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { ChannelStays } from "@skein/shared/space/catalog-view.ts";
-import type { NotifyLevel } from "../unread/notify-settings.ts";
+import type { NotifyLevel } from "../../model/settings/notify-settings.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { Trouble } from "./app.ts";
+import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 
 export interface NewConversation {
   readonly kind: "private" | "direct";
@@ -273,4 +274,12 @@ export interface MessageInfo {
   }[];
   readonly myOtherDevices: readonly MessageOnDevice[];
   readonly sentByMs: number | undefined;
+}
+
+/** Undefined for what is no such name. */
+export function stampOfName(name: string): Stamp | undefined {
+  const [, lamport, replica, seq, index] = /^(\d+)@([0-9a-f]+):(\d+):(\d+)$/.exec(name) ?? [];
+  if (replica === undefined) return undefined;
+  const id = { replica: replica as ReplicaId, seq: Number(seq), index: Number(index) };
+  return { id, lamport: Number(lamport) };
 }

@@ -102,3 +102,10 @@ export interface Behind {
   /** Entries of everybody; in large spaces of this device alone: others seldom tell there what else they have. */
   readonly of: "everybody" | "this device";
 }
+
+/** For where nothing but a name stands for somebody. */
+export function toldApart(member: Pick<MemberRow, "name" | "namesake" | "isVerified">): string {
+  const { name, namesake } = member;
+  if (namesake === undefined || member.isVerified) return name;
+  return namesake === "here" ? `another ${name}` : `${name} (other keys)`;
+}

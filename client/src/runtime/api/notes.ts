@@ -2,9 +2,10 @@
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Awareness } from "y-protocols/awareness";
 import type * as Y from "yjs";
-import type { NoteFiles } from "../files/note-files.ts";
-import type { Observable } from "../../platform/observable.ts";
+import type { Cell, Observable } from "../../platform/observable.ts";
 import type { Trouble } from "./app.ts";
+import type { NoteGesture } from "@skein/shared/space/catalog-history.ts";
+import type { NoteFiles } from "./files.ts";
 
 /** Which notes speak of one, see `NoteMentions`. */
 export interface FoundMentions {
@@ -126,4 +127,29 @@ export interface NoteLevel {
   readonly level: "none" | "saving" | "waiting" | "sent" | "delivered" | "read" | "does not count";
   readonly otherDevices: number;
   readonly seenBy: readonly MemberId[];
+}
+
+export interface NoteActivity extends NoteGesture {
+  /** Undefined where this device does not know the session that it was written in. */
+  readonly by: MemberId | undefined;
+}
+
+export type Mentions =
+  | { readonly kind: "looking" }
+  /** No tab answers that could look. */
+  | { readonly kind: "failed" }
+  | { readonly kind: "found"; readonly found: FoundMentions };
+
+export type LinkedMention =
+  | { readonly kind: "linked"; readonly takeBack: () => Promise<void> }
+  /** It says so no longer. */
+  | { readonly kind: "gone" }
+  /** This person may only read, or a newer version of the app wrote the note. */
+  | { readonly kind: "refused" };
+
+export interface NoteMentions {
+  readonly mentions: Cell<Mentions>;
+  /** In `from`, the first words that say its title. */
+  linkIn(from: DocumentId): Promise<LinkedMention>;
+  close(): void;
 }

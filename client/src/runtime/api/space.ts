@@ -2,17 +2,9 @@
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Place, TagChange } from "@skein/shared/space/catalog.ts";
 import type { NoteTree } from "@skein/shared/space/note-tree.ts";
-import type { NoteComments } from "../comments/note-comments.ts";
-import type { Exported, ExportOptions, ExportTarget } from "../export/export-space.ts";
-import type { LiveAuthors } from "../history/live-authors.ts";
-import type { NoteHistory } from "../history/note-history.ts";
-import type { ImportOptions, ImportReport } from "../import/import-vault.ts";
 import type { Vault } from "../../model/import/vault-file.ts";
-import type { NoteMentions } from "../mentions/note-mentions.ts";
 import type { TextQuery } from "../../model/search/text-query.ts";
 import type { NoteSort } from "../../model/note/note-sort.ts";
-import type { SpaceFiles } from "../files/files.ts";
-import type { NoteActivity } from "../catalog/note-activity.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { ChannelNews, ChannelRow, ConversationRow, OpenChannel, OpenThread } from "./chat.ts";
 import type { AskerRow, InviteLink, InviteOptions, InviteRow } from "./invites.ts";
@@ -24,7 +16,7 @@ import type {
   RemovedMember,
   Role,
 } from "./members.ts";
-import type { NoteRow, OpenNote, Publishing } from "./notes.ts";
+import type { NoteMentions, NoteActivity, NoteRow, OpenNote, Publishing } from "./notes.ts";
 import type {
   Comparison,
   DeviceConnections,
@@ -33,6 +25,16 @@ import type {
   SyncState,
   TakenBack,
 } from "./sync.ts";
+import type { NoteComments } from "./comments.ts";
+import type { SpaceFiles } from "./files.ts";
+import type {
+  ImportOptions,
+  ImportReport,
+  Exported,
+  ExportOptions,
+  ExportTarget,
+} from "./transfer.ts";
+import type { LiveAuthors, NoteHistory } from "./history.ts";
 
 export interface SpaceEnding {
   readonly by: string;

@@ -21,13 +21,12 @@ import { keysOf, openedBy } from "../devices/own-spaces.ts";
 import { newReplica, type SpaceRecord, spaceRecords } from "../core/space-records.ts";
 import { migrations } from "../../storage/schema.ts";
 import { isWholeOrMended, type Mender } from "../../model/backup/holes.ts";
-import {
-  CannotOpen,
-  type Cost,
-  openSealedFile,
-  SealingFile,
-} from "../../model/backup/sealed-file.ts";
+import { CannotOpen, openSealedFile, SealingFile } from "../../model/backup/sealed-file.ts";
 import { readValue, writeValue } from "@skein/shared/device/value-bytes.ts";
+import type { Backup, BackupOptions } from "../api/transfer.ts";
+
+/** @public */
+export type { Backup, BackupOptions } from "../api/transfer.ts";
 
 /** Of this device alone, or told or made anew by it. */
 const own: readonly string[] = [
@@ -59,19 +58,6 @@ interface Head {
   readonly name: string;
   readonly seed: Uint8Array<ArrayBuffer>;
   readonly spaces: readonly SpaceHead[];
-}
-
-export interface BackupOptions {
-  readonly passphrase: string;
-  readonly cost?: Cost;
-  /** Told with each space that is written or brought back. */
-  readonly onSpace?: (name: string) => void;
-}
-
-export interface Backup {
-  readonly file: Blob;
-  /** Spaces and conversations of whose logs a part is damaged here, and so in the file: nobody gave it back in time. */
-  readonly damaged: readonly Pick<SpaceHead, "kind" | "name">[];
 }
 
 export async function makeBackup(

@@ -15,12 +15,11 @@ import {
 import { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { type DocumentId, documentId, idBytes } from "@skein/shared/id/id.ts";
 import { type RelayOrigin, roomServer } from "../../transport/address.ts";
-import type { NoteRow, PublishedNote } from "../api/notes.ts";
+import type { NoteRow, PublishedNote, NoteActivity } from "../api/notes.ts";
 import { numberedNames } from "../../model/chat/channel-names.ts";
 import { type CatalogRow, viewInRow } from "./catalog-row.ts";
 import type { CatalogEngine, Gesture } from "./catalog-engine.ts";
 import { Cell, derived, type Observable, sameValue, Soon } from "../../platform/observable.ts";
-import type { NoteActivity } from "./note-activity.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { shownMs } from "../core/shown-ms.ts";
 

@@ -2,14 +2,13 @@
 import { automergeActor, peerSeed } from "@skein/shared/crdt/engine/peer.ts";
 import { beginningWith, partOf } from "@skein/shared/device/key.ts";
 import { stores } from "@skein/shared/device/stores.ts";
-import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { NoteGesture } from "@skein/shared/space/catalog-history.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import type { NoteActivity } from "../api/notes.ts";
 
-export interface NoteActivity extends NoteGesture {
-  /** Undefined where this device does not know the session that it was written in. */
-  readonly by: MemberId | undefined;
-}
+/** @public */
+export type { NoteActivity } from "../api/notes.ts";
 
 /** Actors that one tab uses: one, and another where that turned out to be taken. */
 const countersMax = 3;

@@ -12,19 +12,14 @@
  *  5. Own messages on their way stand at the end of the channel, in the order they were written.
  *  6. What is applied while a page is read is in the window afterwards if it belongs there.
  */
-import type { OrderKey } from "@skein/shared/chat/order-key.ts";
-import { orderKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { compareStamps, keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
+import type { WindowRow } from "../messages/message-views.ts";
 
-export interface WindowRow {
-  readonly key: string;
-  /** Undefined while it is not committed. */
-  readonly stored: StoredMessage | undefined;
-  readonly text: string;
-  readonly timeMs: number;
-}
+/** @public */
+export type { WindowRow } from "../messages/message-views.ts";
 
 interface Page {
   /** Oldest first. */

@@ -13,24 +13,31 @@ import {
 } from "@skein/shared/chat/file.ts";
 import { draftPost, postOf } from "@skein/shared/chat/post.ts";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
-import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
-import { messageOf } from "@skein/shared/crdt/op/channel.ts";
+import { type Message as StoredMessage, messageOf } from "@skein/shared/crdt/op/channel.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { keyOfId, type OpId, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { applyMax } from "@skein/shared/device/projection.ts";
-import type { Draft, Message, MessageInfo, OpenChannel, PostResult, Receipt } from "../api/chat.ts";
+import {
+  type Draft,
+  type Message,
+  type MessageInfo,
+  type OpenChannel,
+  type PostResult,
+  type Receipt,
+  stampOfName,
+} from "../api/chat.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { ChannelPages, firstPage } from "./channel-pages.ts";
 import { ChannelReceipts } from "../receipts/channel-receipts.ts";
 import type { Read } from "../messages/channel-reads.ts";
-import { ChannelWindow, type WindowRow } from "./channel-window.ts";
+import { ChannelWindow } from "./channel-window.ts";
 import { isEditOf, KeptDraft } from "./draft.ts";
 import { FirstUnread, type Reading } from "../unread/first-unread.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import { forgetRemoval, noteRemoval } from "./left-removals.ts";
-import { expiresMs, MessageViews, nameOfStamp, stampOfName } from "../messages/message-views.ts";
+import { type WindowRow, expiresMs, MessageViews, nameOfStamp } from "../messages/message-views.ts";
 import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { SpaceCore } from "../core/space-core.ts";

@@ -4,10 +4,9 @@
  */
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Draft } from "../api/chat.ts";
+import { type Draft, stampOfName } from "../api/chat.ts";
 import { besideDatabase, forgetBeside } from "../core/beside-database.ts";
 import { decodeDraft, encodeDraft } from "./draft-form.ts";
-import { stampOfName } from "../messages/message-views.ts";
 import { Cell, derived } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 

@@ -9,8 +9,9 @@ import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import type { AnswerRow } from "@skein/shared/device/answer-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelAmendments } from "../messages/channel-amendments.ts";
-import { nameOfStamp, stampOfName } from "../messages/message-views.ts";
+import { nameOfStamp } from "../messages/message-views.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { stampOfName } from "../api/chat.ts";
 
 /** Each waits for two answers of the database. */
 const aboveMax = 200;

@@ -3,11 +3,11 @@ import { compareStamps, keyOfId, type OpId, type Stamp } from "@skein/shared/crd
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Message, OpenThread } from "../api/chat.ts";
+import { type Message, type OpenThread, stampOfName } from "../api/chat.ts";
 import { messagesOf } from "./channel.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import type { Read } from "../messages/channel-reads.ts";
-import { MessageViews, nameOfStamp, rowOf, stampOfName } from "../messages/message-views.ts";
+import { MessageViews, nameOfStamp, rowOf } from "../messages/message-views.ts";
 import { Cell, derived, type Observable, Soon } from "../../platform/observable.ts";
 import { partsEveryMs, type SpaceCore } from "../core/space-core.ts";
 import { ThreadSearch } from "./thread-search.ts";

@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import type { Draft } from "../api/chat.ts";
 import { Cell } from "../../platform/observable.ts";
-import { CommentDrafts, draftName } from "./comment-drafts.ts";
+import { CommentDrafts } from "./comment-drafts.ts";
+import { draftName } from "../api/comments.ts";
 
 it("what another tab has begun or sent in one field stays so when somebody writes in another", () => {
   const draft = new Cell<Draft>({ text: "" });

@@ -2,21 +2,14 @@
  * What somebody has begun to write in the fields beside a note: a comment, an answer, other words for one. All of
  * it stands in the draft of the channel that has the note's comments, so it survives what drafts of messages do.
  */
-import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
+import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
 import type { OpenChannel } from "../api/chat.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
+import type { DraftName, CommentDrafts as CommentDraftsApi } from "../api/comments.ts";
 
-/** One field. */
-export type DraftName = "note" | `${"words" | "answer" | "edit"} ${string}`;
-
-export const draftName = {
-  note: "note",
-  words: ({ from, to }: CommentPlace): DraftName => `words ${toHex(from)} ${toHex(to)}`,
-  /** @param thread by its name, as `message`. */
-  answer: (thread: string): DraftName => `answer ${thread}`,
-  edit: (message: string): DraftName => `edit ${message}`,
-} as const;
+/** @public */
+export { type DraftName, draftName } from "../api/comments.ts";
 
 interface Begun {
   readonly text: string;
@@ -31,8 +24,7 @@ interface Kept {
   readonly begun: readonly (readonly [name: string, text: string, quote: string])[];
 }
 
-export class CommentDrafts {
-  /** Words on which somebody has begun to comment, the last ones first. */
+export class CommentDrafts implements CommentDraftsApi {
   readonly places: Observable<readonly CommentPlace[]>;
   readonly #places = new Cell<readonly CommentPlace[]>([]);
   readonly #channel: Pick<OpenChannel, "draft" | "changeDraft">;
@@ -52,7 +44,6 @@ export class CommentDrafts {
     return this.#begun.get(name)?.text ?? "";
   }
 
-  /** @param place of those about words. */
   keep(name: DraftName, text: string, place?: CommentPlace): void {
     this.#follow();
     const isNew = !this.#begun.has(name);
@@ -61,7 +52,6 @@ export class CommentDrafts {
     if (isNew) this.#tellPlaces();
   }
 
-  /** @param sent only if that is still all of it. */
   forget(name: DraftName, sent?: string): void {
     this.#follow();
     if (sent !== undefined && this.of(name) !== sent) return;

@@ -15,23 +15,23 @@ import {
 import type { Message, OpenChannel, PostResult } from "../api/chat.ts";
 import type { OpenNote } from "../api/notes.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
-import { CommentDrafts, type DraftName, draftName } from "./comment-drafts.ts";
+import { CommentDrafts } from "./comment-drafts.ts";
+import {
+  type CommentThread,
+  type NoteComments as NoteCommentsApi,
+  type DraftName,
+  draftName,
+} from "../api/comments.ts";
 
-export interface CommentThread {
-  /** By which others name it; that of a comment which is not committed yet is its key. */
-  readonly name: string;
-  readonly mark: CommentMark;
-  /** Oldest first; those without anything that is left to read are no threads. */
-  readonly messages: readonly Message[];
-}
+/** @public */
+export type { CommentThread } from "../api/comments.ts";
 
 /** Nobody has looked at the note itself for that. */
 export type CommentedNote = Pick<OpenNote, "id" | "doc" | "close">;
 
 const unmarked: CommentMark = { place: undefined, isResolved: false };
 
-export class NoteComments {
-  /** In the order in which they began. */
+export class NoteComments implements NoteCommentsApi {
   readonly threads: Observable<readonly CommentThread[]>;
   readonly note: DocumentId;
   readonly channel: OpenChannel;
@@ -52,7 +52,6 @@ export class NoteComments {
     );
   }
 
-  /** Begins a thread, about some words or (undefined) the whole note. */
   async add(text: string, place: CommentPlace | undefined): Promise<PostResult> {
     const posted = await this.channel.post(text);
     if (place === undefined) return this.#said(posted, draftName.note, text);
@@ -65,7 +64,6 @@ export class NoteComments {
     return this.#said(await this.channel.post(text, name), draftName.answer(name), text);
   }
 
-  /** An own comment, by its key. */
   async edit(key: string, text: string): Promise<PostResult> {
     const name = this.channel.nameOf(key) ?? key;
     return this.#said(await this.channel.edit(key, text), draftName.edit(name), text);
@@ -75,7 +73,6 @@ export class NoteComments {
     resolveComment(this.#note.doc, name, isResolved);
   }
 
-  /** An own comment. Returns how to take that back, for some seconds; false when it is too late. */
   remove({ name, mark, messages }: CommentThread, key: string): () => boolean {
     const takeBack = this.channel.remove(key);
     const isLast = messages.every((message) => message.key === key || message.isDeleted);

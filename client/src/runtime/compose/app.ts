@@ -28,14 +28,12 @@ import { AttentionDesk } from "../core/attention-desk.ts";
 import { lazyBulk } from "../crypto/bulk.ts";
 import { CannotOpenDatabase } from "../../storage/cannot-open.ts";
 import { DeviceSettingsRecord } from "../core/device-settings.ts";
-import type { Device } from "../core/device.ts";
+import type { Device, Platform } from "../core/device.ts";
 import { HeldSpaces, loadBeginnings } from "./held-spaces.ts";
 import { IdentityRecord, type OwnIdentity } from "../core/identity.ts";
-import type { Linking, LinkingRefusal } from "../devices/linking.ts";
 import { LeaderLink } from "../core/leader-link.ts";
 import { Cell, derived, nested, type Observable } from "../../platform/observable.ts";
 import { ReadPrivacy } from "../core/read-privacy.ts";
-import type { NotifyPermission, Platform } from "./platform.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { LiveSpace } from "./space.ts";
@@ -44,14 +42,14 @@ import type { LeaderStatus } from "../core/status.ts";
 import { StorageWatch } from "../core/storage-state.ts";
 import { TabRole } from "./tab-role.ts";
 import { TabChannel } from "../core/tabs.ts";
-import type { Backup, BackupOptions } from "../backup/backup.ts";
-import { DeviceLock, type LockedDoor } from "../lock/device-lock.ts";
-import type { Arrival } from "../devices/arrival.ts";
-import type { OwnDevice } from "../devices/own-devices.ts";
+import { DeviceLock } from "../lock/device-lock.ts";
 import { Troubles } from "../core/troubles.ts";
 import { TypingTurns } from "../core/typing-turns.ts";
 import { untilWritten } from "../core/until-written.ts";
 import { webSuite } from "../crypto/web-suite.ts";
+import type { NotifyPermission } from "../../platform/ports.ts";
+import type { Backup, BackupOptions } from "../api/transfer.ts";
+import type { LockedDoor, OwnDevice, Linking, LinkingRefusal, Arrival } from "../api/devices.ts";
 
 /** What the page was opened for. */
 export interface FirstSight {

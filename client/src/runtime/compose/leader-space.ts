@@ -45,7 +45,7 @@ import type { Network } from "../api/sync.ts";
 import { CarriedSignals } from "../conversations/carried-signals.ts";
 import { ComingIn } from "../members/coming-in.ts";
 import { ConnectionWatch } from "../peers/connection-watch.ts";
-import { type AwarenessNews, LeaderPresence } from "../peers/leader-presence.ts";
+import { LeaderPresence } from "../peers/leader-presence.ts";
 import { LeaderExpiry } from "../chat/leader-expiry.ts";
 import { ForkWatch } from "../spaces/leader-forks.ts";
 import { HoleWatch } from "../spaces/leader-holes.ts";
@@ -66,6 +66,7 @@ import { indexEarlierAnswers } from "../chat/earlier-answers.ts";
 import { type StateComparison, stateComparisonOf } from "../peers/state-comparison.ts";
 import type { PeerFacts, SpaceStatus } from "../core/status.ts";
 import type { Wish } from "../core/tabs.ts";
+import type { AwarenessNews } from "../core/leader-link.ts";
 
 export interface LeaderSpaceHost {
   /** The status may be another. */

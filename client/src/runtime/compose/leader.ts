@@ -16,7 +16,6 @@ import { PeerTransport } from "../../transport/peer-transport.ts";
 import { RelayTransport } from "../../transport/relay-transport.ts";
 import type { HandAnswer, Network } from "../api/sync.ts";
 import type { Device } from "../core/device.ts";
-import type { AwarenessNews } from "../peers/leader-presence.ts";
 import { HandingOver, type HandingOverHost } from "../conversations/handing-over.ts";
 import { Asking } from "../invites/asked.ts";
 import { FrontDesk } from "../invites/front-desk.ts";
@@ -34,6 +33,10 @@ import { SpaceTokens } from "../core/space-tokens.ts";
 import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
 import { StunServers } from "../peers/stun-servers.ts";
 import type { Answer, Attention, Question, Wish } from "../core/tabs.ts";
+import type { SpaceAwareness } from "../core/leader-link.ts";
+
+/** @public */
+export type { SpaceAwareness } from "../core/leader-link.ts";
 
 /** Other tabs and views hear of changes at most so often. */
 const tellEveryMs = 50;
@@ -51,10 +54,6 @@ export interface LeaderOptions {
   readonly onHandedOver: HandingOverHost["enter"];
   /** Of this person's other devices. */
   readonly ownSpaces: OwnSpacesHost;
-}
-
-export interface SpaceAwareness extends AwarenessNews {
-  readonly space: SpaceTag;
 }
 
 interface SaidAttention {

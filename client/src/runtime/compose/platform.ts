@@ -2,104 +2,25 @@
  * What the runtime needs of the browser, as one object, so that all of it also runs in Node against
  * memory and stand-ins. Nothing in `runtime/` reaches for a global but through here.
  */
-import type { RegisterPace } from "@skein/shared/device/register-pace.ts";
-import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { Env } from "@skein/shared/env.ts";
-import { type Opening, type OpeningOptions, openIdbKv } from "../../storage/idb-kv.ts";
-import type { NewPeerSocket } from "../../transport/peer-socket.ts";
+import { openIdbKv } from "../../storage/idb-kv.ts";
 import { clock } from "../../platform/clock.ts";
-import { Cell, type Observable } from "../../platform/observable.ts";
+import { Cell } from "../../platform/observable.ts";
+import type { Page, StoragePort } from "../../platform/ports.ts";
+import type { Platform } from "../core/device.ts";
 
-/** As `localStorage` has them. */
-export type Marks = Pick<Storage, "getItem" | "setItem" | "removeItem" | "key" | "length">;
+/** @public */
+export type { Platform } from "../core/device.ts";
 
-export interface Platform {
-  /** The page's origin: its relay, unless a space names others. */
-  readonly origin: string;
-  /** `?replica=b` in the page's address: a whole device of its own in this browser. */
-  readonly replica: string | undefined;
-  readonly env: Env;
-  readonly crypto: Crypto;
-  readonly locks: LockManager;
-  readonly page: Page;
-  openKv(options: OpeningOptions): Promise<Opening>;
-  newChannel(name: string): BroadcastChannel;
-  newSocket(address: string): WebSocket;
-  /**
-   * To other devices, past all relays; undefined where there is no WebRTC. "browser" is its own, which
-   * only the tab that leads loads.
-   */
-  readonly newPeerSocket: NewPeerSocket | "browser" | undefined;
-  fetch(address: string, init: RequestInit): Promise<Response>;
-  /** Fetches the catalog's engine; once is enough. */
-  loadAutomerge(): Promise<void>;
-  /** Files are fetched before anybody looks: this device is there to have everything. */
-  readonly keepsFiles?: boolean;
-  readonly storage: StoragePort;
-  /** Undefined where nobody looks at a screen. */
-  readonly loadNotifications: (() => Promise<NotificationPort>) | undefined;
-  /** How long news are gathered before anybody is told of them, if not as usual: tests wait less. */
-  readonly notifyAfterMs?: number;
-  /** Small marks that survive apart from the database; undefined where the browser has none. */
-  readonly marks: Marks | undefined;
-  /** When snapshots are taken and made, if not as usual: tests have smaller numbers. */
-  readonly snapshots?: SnapshotPolicy;
-  /** From when on a space is large for clocks and read marks; likewise. */
-  readonly registers?: RegisterPace;
-  /** Name and version of browser and app, for reports. */
-  describe(): string;
-}
-
-/** The page's life, as far as a person's eyes and the network go. */
-export interface Page {
-  readonly visible: Observable<boolean>;
-  /** Visible, in front, and somebody has touched it lately. */
-  readonly active: Observable<boolean>;
-  /** Last call before the page is hidden or goes: what is not written yet is written now. */
-  onHide(listener: () => void): () => void;
-  /** The page goes for good; nothing asynchronous will be seen to its end. */
-  onLeave(listener: () => void): () => void;
-  onNetwork(listener: (online: boolean) => void): () => void;
-}
-
-export interface StoragePort {
-  /** Whether the page runs in a private window, where what is stored dies with it; a best guess. */
-  isPrivate(): Promise<boolean>;
-  estimate(): Promise<{
-    readonly usedBytes: number | undefined;
-    readonly quotaBytes: number | undefined;
-  }>;
-  persisted(): Promise<boolean>;
-  persist(): Promise<boolean>;
-}
-
-/** What the system shows of the app while nobody looks at it: notifications, and a number on its icon. */
-export interface NotificationPort {
-  permission(): Promise<NotifyPermission>;
-  /** Lets the browser ask the person, which it does only after a click of theirs, and mostly only once. */
-  ask(): Promise<NotifyPermission>;
-  /** Those that are still there. */
-  shown(): Promise<readonly SystemNotification[]>;
-  /** Takes the place of one with the same tag. @param isNews whether it is to be heard as well. */
-  show(notification: SystemNotification, isNews: boolean): Promise<void>;
-  close(tag: string): Promise<void>;
-  /** On the icon of the installed app; 0 takes it away. */
-  badge(count: number): void;
-}
-
-/** "missing": the browser has none, or none here. */
-export type NotifyPermission = "granted" | "denied" | "default" | "missing";
-
-export interface SystemNotification {
-  /** One for each channel. */
-  readonly tag: string;
-  readonly title: string;
-  readonly body: string;
-  /** Where a click leads: an address of the app, from its origin on. */
-  readonly address: string;
-  /** The last message it is about. */
-  readonly newest: string;
-}
+/** @public */
+export type {
+  Marks,
+  Page,
+  StoragePort,
+  NotificationPort,
+  NotifyPermission,
+  SystemNotification,
+} from "../../platform/ports.ts";
 
 export const realEnv = (crypto: Crypto): Env => ({
   clock,

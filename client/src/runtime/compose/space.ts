@@ -15,7 +15,7 @@ import type {
   RemovedMember,
   Role,
 } from "../api/members.ts";
-import type { NoteRow, OpenNote } from "../api/notes.ts";
+import type { NoteRow, OpenNote, NoteActivity, NoteMentions } from "../api/notes.ts";
 import type { FoundTexts, Space, SpaceEnding } from "../api/space.ts";
 import type {
   Comparison,
@@ -25,12 +25,6 @@ import type {
   SyncState,
   TakenBack,
 } from "../api/sync.ts";
-import type { Exported, ExportOptions, ExportTarget } from "../export/export-space.ts";
-import type { NoteComments } from "../comments/note-comments.ts";
-import type { LiveAuthors } from "../history/live-authors.ts";
-import type { NoteHistory } from "../history/note-history.ts";
-import type { NoteMentions } from "../mentions/note-mentions.ts";
-import type { ImportOptions, ImportReport } from "../import/import-vault.ts";
 import type { Vault } from "../../model/import/vault-file.ts";
 import type { TextQuery } from "../../model/search/text-query.ts";
 import { type NoteSort, noteSorts } from "../../model/note/note-sort.ts";
@@ -43,16 +37,14 @@ import { driveComparison } from "../peers/comparison-drive.ts";
 import { watchEveryMs } from "../peers/connection-watch.ts";
 import { CommentedNotes } from "../notes/commented-notes.ts";
 import { compactWhileLeading } from "../notes/compaction.ts";
-import type { SpaceFiles } from "../files/files.ts";
 import { furtherDevices, knowDevices } from "../members/further-devices.ts";
 import { askerRows, inviteRows } from "../invites/invite-rows.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import { memberRows, removedMembers, removers } from "../members/members.ts";
-import type { NoteActivity } from "../catalog/note-activity.ts";
 import { noteTimes } from "../notes/note-times.ts";
 import { NotePeers } from "../notes/note-peers.ts";
 import { OpenNotes } from "../notes/open-notes.ts";
-import { levelKey, levelOf } from "../unread/notify-settings.ts";
+import { levelKey, levelOf } from "../../model/settings/notify-settings.ts";
 import { Cell, derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
 import {
   type ConversationPlace,
@@ -71,6 +63,16 @@ import { type SendingFaults, sendingFaultsOf } from "../outbox/sending-faults.ts
 import type { SpaceCore } from "../core/space-core.ts";
 import type { Settings } from "../unread/unread-flags.ts";
 import { syncStateOf } from "../peers/sync-state.ts";
+import type { NoteComments } from "../api/comments.ts";
+import type { SpaceFiles } from "../api/files.ts";
+import type {
+  ImportOptions,
+  ImportReport,
+  Exported,
+  ExportOptions,
+  ExportTarget,
+} from "../api/transfer.ts";
+import type { LiveAuthors, NoteHistory } from "../api/history.ts";
 
 export class LiveSpace implements Space {
   readonly tag: SpaceTag;

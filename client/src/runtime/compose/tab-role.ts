@@ -11,7 +11,7 @@ import type { LeaderLink } from "../core/leader-link.ts";
 import type { Leader } from "./leader.ts";
 import { Leadership } from "../core/leadership.ts";
 import type { Notifier } from "../unread/notifier.ts";
-import { deviceKey, quietKey } from "../unread/notify-settings.ts";
+import { deviceKey, quietKey } from "../../model/settings/notify-settings.ts";
 import { type Cell, nested } from "../../platform/observable.ts";
 import type { Onlookers } from "../core/onlookers.ts";
 import type { OwnSpacesHost } from "../devices/own-spaces.ts";

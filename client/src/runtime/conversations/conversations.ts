@@ -9,14 +9,15 @@ import type { FoundTexts } from "../api/space.ts";
 import type { OutboxItem, SyncState } from "../api/sync.ts";
 import { numberedNames } from "../../model/chat/channel-names.ts";
 import { Cell, derived, each, type Observable, sameValue } from "../../platform/observable.ts";
-import { isVerified, namesakesIn, toldApart } from "../members/safety.ts";
+import { isVerified, namesakesIn } from "../members/safety.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import type { LiveSpace } from "../compose/space.ts";
+import type { OpenSpace } from "../core/open-space.ts";
+import { toldApart } from "../api/members.ts";
 
 export class Conversations {
   readonly rows: Observable<readonly ConversationRow[]>;
   readonly unread: Observable<number>;
-  readonly #all = new Cell<readonly LiveSpace[]>([]);
+  readonly #all = new Cell<readonly OpenSpace[]>([]);
   /** What those are called that share their name with an earlier one. */
   readonly #numbered = derived(
     [each(this.#all, ({ conversationAlone }) => conversationAlone), this.#all],
@@ -46,7 +47,7 @@ export class Conversations {
     );
   }
 
-  add(space: LiveSpace): void {
+  add(space: OpenSpace): void {
     this.#all.set([...this.#all.get(), space]);
     space.core.namesChanged();
     this.#stopNumbering ??= this.#numbered.subscribe(() => this.#number());
@@ -75,7 +76,7 @@ export class Conversations {
     return () => undo.forEach((stop) => stop());
   }
 
-  remove(space: LiveSpace): void {
+  remove(space: OpenSpace): void {
     this.#all.set(this.#all.get().filter((other) => other !== space));
   }
 
@@ -281,7 +282,7 @@ const compareRows = (a: ConversationRow, b: ConversationRow): number =>
   (a.space < b.space ? -1 : 1);
 
 /** Undefined where this person has nothing to do with it: what others handed over, and is no conversation yet. */
-const syncOf = ({ sync, conversation, core }: LiveSpace): Observable<SyncState | undefined> =>
+const syncOf = ({ sync, conversation, core }: OpenSpace): Observable<SyncState | undefined> =>
   derived([sync, conversation, core.record], (state, row, { left }) =>
     row === undefined && left === undefined ? undefined : state,
   );

@@ -5,8 +5,8 @@
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { LeaderLink } from "./leader-link.ts";
 import { sameValue } from "../../platform/observable.ts";
-import type { Page } from "../compose/platform.ts";
 import type { Attention } from "./tabs.ts";
+import type { Page } from "../../platform/ports.ts";
 
 /** Without a key for so long somebody has stopped typing. */
 const typingForMs = 4_000;

@@ -4,7 +4,7 @@
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Device } from "./device.ts";
-import type { Marks } from "../compose/platform.ts";
+import type { Marks } from "../../platform/ports.ts";
 
 interface Owner {
   readonly device: Pick<Device, "name" | "platform">;

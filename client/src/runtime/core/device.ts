@@ -4,12 +4,16 @@ import type { Kv } from "@skein/shared/device/kv.ts";
 import type { ReadModels } from "@skein/shared/device/read-models.ts";
 import type { Env } from "@skein/shared/env.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
-import type { Platform } from "../compose/platform.ts";
 import type { ReadPrivacy } from "./read-privacy.ts";
 import type { TabChannel } from "./tabs.ts";
 import type { Troubles } from "./troubles.ts";
 import type { TypingTurns } from "./typing-turns.ts";
 import type { WebSuite } from "../crypto/web-suite.ts";
+import type { RegisterPace } from "@skein/shared/device/register-pace.ts";
+import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
+import type { Opening, OpeningOptions } from "../../storage/idb-kv.ts";
+import type { NewPeerSocket } from "../../transport/peer-socket.ts";
+import type { Marks, Page, StoragePort, NotificationPort } from "../../platform/ports.ts";
 
 export interface Device {
   /** Of the database; locks and the tabs' channel are named after it. */
@@ -30,4 +34,41 @@ export interface Device {
   readonly typing: TypingTurns;
   /** A bug: reported, never shown as the person's fault. */
   readonly onBug: (error: unknown) => void;
+}
+
+export interface Platform {
+  /** The page's origin: its relay, unless a space names others. */
+  readonly origin: string;
+  /** `?replica=b` in the page's address: a whole device of its own in this browser. */
+  readonly replica: string | undefined;
+  readonly env: Env;
+  readonly crypto: Crypto;
+  readonly locks: LockManager;
+  readonly page: Page;
+  openKv(options: OpeningOptions): Promise<Opening>;
+  newChannel(name: string): BroadcastChannel;
+  newSocket(address: string): WebSocket;
+  /**
+   * To other devices, past all relays; undefined where there is no WebRTC. "browser" is its own, which
+   * only the tab that leads loads.
+   */
+  readonly newPeerSocket: NewPeerSocket | "browser" | undefined;
+  fetch(address: string, init: RequestInit): Promise<Response>;
+  /** Fetches the catalog's engine; once is enough. */
+  loadAutomerge(): Promise<void>;
+  /** Files are fetched before anybody looks: this device is there to have everything. */
+  readonly keepsFiles?: boolean;
+  readonly storage: StoragePort;
+  /** Undefined where nobody looks at a screen. */
+  readonly loadNotifications: (() => Promise<NotificationPort>) | undefined;
+  /** How long news are gathered before anybody is told of them, if not as usual: tests wait less. */
+  readonly notifyAfterMs?: number;
+  /** Small marks that survive apart from the database; undefined where the browser has none. */
+  readonly marks: Marks | undefined;
+  /** When snapshots are taken and made, if not as usual: tests have smaller numbers. */
+  readonly snapshots?: SnapshotPolicy;
+  /** From when on a space is large for clocks and read marks; likewise. */
+  readonly registers?: RegisterPace;
+  /** Name and version of browser and app, for reports. */
+  describe(): string;
 }

@@ -9,8 +9,7 @@ import type { FoundTexts } from "../api/space.ts";
 import type { HandAnswer, Network } from "../api/sync.ts";
 import type { TextQuery } from "../../model/search/text-query.ts";
 import type { Device } from "./device.ts";
-import type { Leader, SpaceAwareness } from "../compose/leader.ts";
-import { Cell, Events } from "../../platform/observable.ts";
+import { type Observable, Cell, Events } from "../../platform/observable.ts";
 import type { LeaderStatus } from "./status.ts";
 import type { Answer, Question, RelayAnswer, RelayQuestion, Wish } from "./tabs.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
@@ -29,6 +28,13 @@ const silence: RelayAnswer = {
   code: codes.deadline,
   detail: "no tab of this device is connected",
 };
+
+interface Leader {
+  readonly status: Observable<LeaderStatus>;
+  readonly onAwareness: Events<SpaceAwareness>;
+  wish(wish: Wish, tab: string): void;
+  ask(question: Question): Promise<Answer>;
+}
 
 export class LeaderLink {
   readonly status: Cell<LeaderStatus>;
@@ -180,4 +186,16 @@ export class LeaderLink {
       ask();
     });
   }
+}
+
+export interface AwarenessNews {
+  readonly document: DocumentId;
+  readonly from: ReplicaId;
+  /** Of the writer session that sent it: its client ids derive from it. */
+  readonly nonce: Uint8Array;
+  readonly update: Uint8Array;
+}
+
+export interface SpaceAwareness extends AwarenessNews {
+  readonly space: SpaceTag;
 }

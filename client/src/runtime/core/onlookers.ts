@@ -5,8 +5,8 @@
 import type { Clock } from "@skein/shared/env.ts";
 import { forgottenAfterMs } from "./attention-desk.ts";
 import { Events } from "../../platform/observable.ts";
-import type { Page } from "../compose/platform.ts";
 import type { TabChannel } from "./tabs.ts";
+import type { Page } from "../../platform/ports.ts";
 
 export class Onlookers {
   /** Somebody may be there who was not a moment ago. */

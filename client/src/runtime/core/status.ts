@@ -3,12 +3,12 @@
  * who is here. It is derived, never kept, and small: it is sent whole whenever it changed.
  */
 import type { Transfer } from "@skein/shared/device/file-transfers.ts";
-import type { BlobId, DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { MemberId, ReplicaId, SpaceTag, BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import type { RefusalFault } from "@skein/shared/log/refusal.ts";
 import type { DroppedPeer } from "../../transport/peer-mesh.ts";
-import type { DeskFact } from "../invites/front-desk.ts";
-import type { ForkFact } from "../spaces/leader-forks.ts";
 import type { Comparison, DeviceConnections, Network } from "../api/sync.ts";
+import type { Role } from "@skein/shared/crypto/access-keys.ts";
+import type { InviteId } from "@skein/shared/space/membership-operation.ts";
 
 export interface LeaderStatus {
   readonly network: Network;
@@ -107,4 +107,24 @@ export interface PresenceFact {
   readonly via: ReplicaId | undefined;
   /** When it was last heard of, in ms of this device's clock. */
   readonly heardAtMs: number;
+}
+
+export interface AskerFact {
+  readonly asker: ReplicaId;
+  readonly member: MemberId;
+  readonly name: string;
+  readonly atMs: number;
+  readonly role: Role;
+}
+
+export interface DeskFact {
+  readonly invite: InviteId;
+  readonly asking: readonly AskerFact[];
+}
+
+export interface ForkFact {
+  /** Whose log it is. */
+  readonly replica: ReplicaId;
+  /** Both branches are held here, and reach everybody. */
+  readonly healed: boolean;
 }

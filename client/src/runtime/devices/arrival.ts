@@ -5,14 +5,10 @@ import { derived, type Observable, sameValue } from "../../platform/observable.t
 import type { PersonalSettings } from "../core/settings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
+import type { Arrival } from "../api/devices.ts";
 
-export type Arrival =
-  /** `isConnected`: whoever has the list of spaces is asked for it just now. */
-  | { readonly kind: "looking"; readonly isConnected: boolean }
-  /** There are spaces, and they are being opened. */
-  | { readonly kind: "coming"; readonly names: readonly string[] }
-  /** Somebody has answered, and knows of none. */
-  | { readonly kind: "nothing" };
+/** @public */
+export type { Arrival } from "../api/devices.ts";
 
 export const arrivalOf = (
   { tag }: SpaceCore,

@@ -13,10 +13,8 @@ import {
   LinkingHost,
   linkingLabels,
   type LinkingOptions,
-  type LinkingState,
 } from "@skein/shared/space/linking.ts";
 import {
-  type Carried,
   formatLinkingLink,
   newLinkingSecret,
   parseCarried,
@@ -36,33 +34,14 @@ import {
   storeKeys,
 } from "../core/identity.ts";
 import { fits } from "../invites/invites.ts";
-import { Cell, type Observable } from "../../platform/observable.ts";
+import { Cell } from "../../platform/observable.ts";
 import { keysOf, openedBy } from "./own-spaces.ts";
 import { newReplica, type SpaceRecord, spaceRecords } from "../core/space-records.ts";
 import { showToken } from "../core/space-tokens.ts";
+import type { LinkingView, Linking, LinkingRefusal } from "../api/devices.ts";
 
-export interface Linking {
-  readonly kind: "linking";
-  /** For the other device; undefined where this one was given it. */
-  readonly shown: { readonly link: string; readonly words: string } | undefined;
-  readonly state: Observable<LinkingView>;
-  /** The person has looked at both screens. */
-  compared(areSame: boolean): void;
-  /** Ends it, if it has not come to its end. */
-  close(): void;
-}
-
-export type LinkingView =
-  | LinkingState
-  /** The relay does not answer, or takes no new space from this device. */
-  | { readonly kind: "no relay"; readonly relay: string; readonly needsToken: boolean };
-
-export type LinkingRefusal =
-  | Extract<Carried, { kind: "refusal" }>
-  /** Recovery words, where there is a person already. */
-  | { readonly kind: "refusal"; readonly reason: "not here" }
-  /** The member keys are on the person's first device alone. */
-  | { readonly kind: "refusal"; readonly reason: "not from here" };
+/** @public */
+export type { LinkingView, Linking, LinkingRefusal } from "../api/devices.ts";
 
 export interface LinkingPlace {
   readonly device: Device;

@@ -3,22 +3,14 @@ import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { Device } from "../core/device.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import { goneKey, outKey } from "./signed-out.ts";
+import { goneKey } from "./signed-out.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
+import { outKey, deviceNameKey, type OwnDevice } from "../api/devices.ts";
 
-export interface OwnDevice {
-  readonly device: DeviceId;
-  readonly name: string;
-  readonly isThis: boolean;
-  readonly isHere: boolean;
-  /** Another device has signed it out, and it has not heard of it. */
-  readonly isTold: boolean;
-  /** Undefined for one that has never said. */
-  readonly seenAtMs: number | undefined;
-}
+/** @public */
+export { deviceNameKey, type OwnDevice } from "../api/devices.ts";
 
-export const deviceNameKey = (device: DeviceId): string => `device/${device}/name`;
 const seenKey = (device: DeviceId): string => `device/${device}/seen`;
 
 /** What is told stays in the log for good, so it is told seldom. */

@@ -1,8 +1,10 @@
 /** What a person's devices say to each other when one of them is to forget everything: settings, by the device. */
 import type { DeviceId } from "@skein/shared/id/id.ts";
+import { outKey } from "../api/devices.ts";
 
-/** When another device signed it out. */
-export const outKey = (device: DeviceId): string => `device/${device}/out`;
+/** @public */
+export { outKey } from "../api/devices.ts";
+
 /** When it let go of everything. */
 export const goneKey = (device: DeviceId): string => `device/${device}/gone`;
 

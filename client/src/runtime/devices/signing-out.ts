@@ -8,9 +8,10 @@ import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { Device } from "../core/device.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import { goneKey, isSignedOut, outKey } from "./signed-out.ts";
+import { goneKey, isSignedOut } from "./signed-out.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
+import { outKey } from "../api/devices.ts";
 
 export interface SigningOut {
   readonly device: Device;

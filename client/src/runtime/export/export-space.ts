@@ -13,11 +13,10 @@ import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
-import type { SpaceFiles } from "../files/files.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import type { LiveSpace } from "../compose/space.ts";
+import type { OpenSpace } from "../core/open-space.ts";
 import { commentsMarkdown, readComments } from "./comments.ts";
 import { fileNames, splitName } from "../../model/export/file-names.ts";
 import { addressIn, channelMarkdown } from "../../model/export/message-markdown.ts";
@@ -36,39 +35,25 @@ import {
   spaceFileVersion,
   spaceFormat,
 } from "../../model/export/space-file.ts";
+import type { SpaceFiles } from "../api/files.ts";
+import {
+  type ExportTarget,
+  type ExportOptions,
+  type Exported,
+  ExportRefused,
+} from "../api/transfer.ts";
 
-/** Nothing was written; the message says why. */
-export class ExportRefused extends Error {
-  override readonly name = "ExportRefused";
-}
-
-/** Where an export goes: a folder, an archive. */
-export interface ExportTarget {
-  /**
-   * Under a path with slashes, whole or not at all: rejects with what `bytes` throws, and then nothing stands
-   * there.
-   */
-  write(path: string, bytes: string | AsyncIterable<Uint8Array>): Promise<void>;
-}
-
-export interface ExportOptions {
-  /** Has a file fetched that is not on this device. False if nobody in reach has it. */
-  readonly bring?: (files: SpaceFiles, object: ObjectRef) => Promise<boolean>;
-  /** With each that was fetched, once it is written. */
-  readonly after?: (files: SpaceFiles, object: ObjectRef) => Promise<unknown>;
-}
-
-export interface Exported {
-  readonly name: string;
-  /** Files that nobody in reach had. */
-  readonly missing: number;
-  /** Others were known to have entries that had not come yet. */
-  readonly isBehind: boolean;
-}
+/** @public */
+export {
+  type ExportTarget,
+  type ExportOptions,
+  type Exported,
+  ExportRefused,
+} from "../api/transfer.ts";
 
 /** Writes what the database has now. */
 export async function exportSpace(
-  space: LiveSpace,
+  space: OpenSpace,
   target: ExportTarget,
   options: ExportOptions = {},
 ): Promise<Exported> {
@@ -98,7 +83,7 @@ export async function exportSpace(
 }
 
 async function exportNotes(
-  space: LiveSpace,
+  space: OpenSpace,
   target: ExportTarget,
   writer: FileWriter,
 ): Promise<Pick<SpaceFile, "notes" | "folders">> {
@@ -194,7 +179,7 @@ const foldersMax = 12;
 
 /** Those that its text names, once each. */
 async function exportNoteFiles(
-  { core }: LiveSpace,
+  { core }: OpenSpace,
   note: DocumentId,
   content: readonly SavedNode[],
   writer: FileWriter,
@@ -213,7 +198,7 @@ async function exportNoteFiles(
 }
 
 async function exportChannels(
-  space: LiveSpace,
+  space: OpenSpace,
   target: ExportTarget,
   files: FileWriter,
 ): Promise<SpaceFile["channels"]> {

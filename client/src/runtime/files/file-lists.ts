@@ -12,23 +12,10 @@ import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import type { ListedFile, FilePage } from "../api/files.ts";
 
-export interface ListedFile {
-  /** Or the note that it stands in. */
-  readonly channel: DocumentId;
-  /** For `OpenChannel.reach`; empty in a note. */
-  readonly message: string;
-  readonly file: AttachedFile;
-  readonly authorName: string;
-  readonly atMs: number;
-}
-
-export interface FilePage {
-  /** The newest first. */
-  readonly files: readonly ListedFile[];
-  /** Where the next page begins; undefined after the last. */
-  readonly before: OrderKey | undefined;
-}
+/** @public */
+export { type ListedFile, type FilePage, roomOf } from "../api/files.ts";
 
 const pageFiles = 60;
 /** Rows that are read at once where all are looked through. */
@@ -122,7 +109,3 @@ async function filesThat(
   }
   return files.sort((a, b) => b.file.object.size - a.file.object.size);
 }
-
-/** Bytes that a file takes up here, its preview aside. */
-export const roomOf = (files: readonly ListedFile[]): number =>
-  files.reduce((sum, { file }) => sum + file.object.size, 0);

@@ -19,15 +19,7 @@ import type { Standstill, Transfer } from "@skein/shared/device/file-transfers.t
 import type { OrderKey } from "@skein/shared/chat/order-key.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { pieceIdOf } from "@skein/shared/log/blob.ts";
-import {
-  changesFiles,
-  type FilePage,
-  filesIn,
-  filesOf,
-  filesWhere,
-  hasAny,
-  type ListedFile,
-} from "./file-lists.ts";
+import { changesFiles, filesIn, filesOf, filesWhere, hasAny } from "./file-lists.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import {
   Cell,
@@ -38,28 +30,27 @@ import {
   Soon,
 } from "../../platform/observable.ts";
 import { partsEveryMs, type SpaceCore } from "../core/space-core.ts";
+import type {
+  Readable,
+  FilePlace,
+  SpaceFiles as SpaceFilesApi,
+  FilePage,
+  ListedFile,
+} from "../api/files.ts";
 
-/** Of a file that somebody looks at. */
-export type FilePlace =
-  | { readonly kind: "looking" }
-  /** All of it is on this device. */
-  | { readonly kind: "here" }
-  /** Undefined unless it is on its way. */
-  | { readonly kind: "away"; readonly transfer: Transfer | undefined };
+/** @public */
+export type { Readable } from "../api/files.ts";
 
-/** What can be read in parts: a `File`, or bytes in a test. */
-export type Readable = Pick<Blob, "size" | "slice">;
+/** @public */
+export type { FilePlace } from "../api/files.ts";
 
-export class SpaceFiles {
+export class SpaceFiles implements SpaceFilesApi {
   readonly #core: SpaceCore;
   readonly #link: LeaderLink;
   readonly #shelf: FileShelf;
   readonly #drafts: DraftFiles;
-  /** Counts what may have changed the lists of files. */
   readonly changes = new Cell(0);
-  /** Another tab has changed the draft of that channel, or its files were sent. */
   readonly onDraft = new Events<DocumentId>();
-  /** Somebody has stopped fetching that file, in whichever tab. */
   readonly onLeft = new Events<BlobId>();
   readonly #isHere = new Map<BlobId, Cell<boolean | undefined>>();
   /** What somebody looks at in this tab, and is not here yet. */
@@ -100,10 +91,6 @@ export class SpaceFiles {
     });
   }
 
-  /**
-   * Reads, seals and keeps it on this device; nothing of it leaves before its message is sent. Rejects if it
-   * cannot be read or kept, or with `signal`.
-   */
   async keep(file: Readable, onBytes: (bytes: number) => void, signal: AbortSignal) {
     // On some disks a folder has no size. Its slices are empty; only to read the whole fails.
     if (file.size === 0 && file instanceof Blob) await file.arrayBuffer();
@@ -136,7 +123,6 @@ export class SpaceFiles {
     return object;
   }
 
-  /** What was chosen for the next message in a channel, as far as it is still here. */
   async draft(channel: DocumentId): Promise<readonly AttachedFile[]> {
     const files = await this.#drafts.of(channel);
     const kept = await Promise.all(
@@ -145,23 +131,17 @@ export class SpaceFiles {
     return files.filter((_, at) => isWhole(kept[at]));
   }
 
-  /**
-   * It stays there, whatever becomes of this tab, until it is discarded or its message is committed.
-   * @param place orders the files of a draft.
-   */
   async intoDraft(channel: DocumentId, file: AttachedFile, place: number): Promise<void> {
     await this.#drafts.put(channel, file, place);
     this.#tellDraft(channel);
   }
 
-  /** A chosen file is not to be sent after all, unless it is already. */
   async discard(channel: DocumentId, file: AttachedFile): Promise<void> {
     await this.#drafts.drop(channel, [file]);
     this.#tellDraft(channel);
     for (const object of objectsOf(file)) await this.#shelf.drop(object, "chosen");
   }
 
-  /** Their message is on the disk. */
   async sent(channel: DocumentId, files: readonly AttachedFile[]): Promise<void> {
     await this.#drafts.drop(channel, files);
     this.#tellDraft(channel);
@@ -173,11 +153,6 @@ export class SpaceFiles {
     this.#core.device.tabs.post({ kind: "draft", space: this.#core.tag, channel });
   }
 
-  /**
-   * Before the message that has them is posted: from here on they go out, whatever becomes of this tab. If
-   * this device has let go of some since they were chosen it returns those, and none goes out.
-   * @param goes `later`: with the next ones, or when this tab says `sendOut`.
-   */
   async say(
     files: readonly AttachedFile[],
     goes: "now" | "later" = "now",
@@ -195,12 +170,10 @@ export class SpaceFiles {
     return [];
   }
 
-  /** What was to go later goes now. */
   sendOut(): void {
     this.#link.wish({ kind: "send files", space: this.#core.tag, files: [] });
   }
 
-  /** Where it is. Looking alone fetches nothing. */
   place(object: ObjectRef): Observable<FilePlace> {
     const name = nameOfObject(object);
     const isHere = this.#cellOf(name);
@@ -215,7 +188,6 @@ export class SpaceFiles {
     );
   }
 
-  /** On its way out, or undefined. Its message waits for a preview, too. */
   sending(file: AttachedFile): Observable<Transfer | undefined> {
     return derived(
       [this.#transfers, this.#core.outgoing],
@@ -230,7 +202,6 @@ export class SpaceFiles {
     );
   }
 
-  /** Tells, until what this returns is called, the names of the files that do not go out for that reason. */
   watchStanding(stands: Standstill, onNames: (names: readonly string[]) => void): () => void {
     const standing = derived(
       [this.#transfers, this.#core.outgoing],
@@ -260,7 +231,6 @@ export class SpaceFiles {
     };
   }
 
-  /** Whichever tab leads, until it is here or nobody looks at it any more: then call what this returns. */
   fetch(object: ObjectRef): () => void {
     const wanted = { object };
     this.#wanted.add(wanted);
@@ -278,7 +248,6 @@ export class SpaceFiles {
     }
   }
 
-  /** What has come of it stays for the next time. */
   leave(object: ObjectRef): void {
     this.#left(object);
     this.#link.wish({ kind: "leave file", space: this.#core.tag, object });
@@ -289,7 +258,6 @@ export class SpaceFiles {
     this.onLeft.emit(nameOfObject(object));
   }
 
-  /** What it holds; undefined where it is not here in whole, or is not what its message says. */
   async open(object: ObjectRef, type: string): Promise<Blob | undefined> {
     const parts: Blob[] = [];
     const pieces = this.read(object);
@@ -305,7 +273,6 @@ export class SpaceFiles {
     }
   }
 
-  /** The same piece by piece, and at the end whether that was all of it. */
   async *read(
     object: ObjectRef,
   ): AsyncGenerator<Uint8Array, "whole" | "lacking" | "something else"> {
@@ -340,25 +307,18 @@ export class SpaceFiles {
     this.#cellOf(nameOfObject(object)).set(false);
   }
 
-  /** A page of the files in a channel; `changes` tells when to ask again. */
   list(channel: DocumentId, before?: OrderKey): Promise<FilePage> {
     return filesIn(this.#core, channel, before);
   }
 
-  /** Files of messages that this device has in whole. Their previews are small, and stay. */
   here(): Promise<readonly ListedFile[]> {
     return filesWhere(this.#core, this.#shelf, true);
   }
 
-  /** Those that it would have to fetch, or has in part. */
   missing(): Promise<readonly ListedFile[]> {
     return filesWhere(this.#core, this.#shelf, false);
   }
 
-  /**
-   * Lets go of what a relay has as well, which is asked first: it is fetched again when somebody looks.
-   * Resolves with what was let go of; undefined if no relay answers.
-   */
   async free(objects: readonly ObjectRef[]): Promise<readonly BlobId[] | undefined> {
     const { tag, device } = this.#core;
     const files = await this.#link.freeFiles(tag, objects);

@@ -9,10 +9,11 @@ import { filesAfter, filesBefore } from "@skein/shared/device/file-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import type { NoteFiles as NoteFilesApi } from "../api/files.ts";
 
 const readAtOnce = 256;
 
-export class NoteFiles {
+export class NoteFiles implements NoteFilesApi {
   readonly #core: SpaceCore;
   readonly #note: DocumentId;
   readonly #known = new Map<string, AttachedFile>();
@@ -22,7 +23,6 @@ export class NoteFiles {
     this.#note = note;
   }
 
-  /** Before the text names them: `SpaceFiles.say` was told of them. */
   async attach(files: readonly AttachedFile[]): Promise<void> {
     // There is no message that they belong to.
     const operations = files.map((file, at) =>
@@ -32,7 +32,6 @@ export class NoteFiles {
     this.#learn(files);
   }
 
-  /** Undefined if nobody has put it into this space. What was copied from another note is that one's. */
   async find(name: string): Promise<AttachedFile | undefined> {
     const { device, tag } = this.#core;
     if (this.#known.has(name)) return this.#known.get(name);

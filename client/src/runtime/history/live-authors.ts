@@ -10,16 +10,16 @@ import type { OpenNote } from "../api/notes.ts";
 import { Events } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { Authorship, type Written } from "../../model/history/authorship.ts";
-import type { Author } from "./note-history.ts";
 import { movedLetters, writersOf } from "../notes/past.ts";
+import type { WrittenBy, LiveAuthors as LiveAuthorsApi, Author } from "../api/history.ts";
 
-export type WrittenBy = readonly [count: number, author: Author | undefined];
+/** @public */
+export type { WrittenBy } from "../api/history.ts";
 
 /** Ids under which one tab writes in a note: mostly one. */
 const ownPeersMax = 8;
 
-export class LiveAuthors {
-  /** Somebody is known now who was not. */
+export class LiveAuthors implements LiveAuthorsApi {
   readonly onKnown = new Events<void>();
   readonly #core: SpaceCore;
   readonly #note: DocumentId;
@@ -53,7 +53,6 @@ export class LiveAuthors {
     }
   }
 
-  /** Of all letters as they stand now, in the order of reading. */
   now(): readonly WrittenBy[] {
     const written: [number, Author | undefined][] = [];
     const authors = new Map<string, Author>();

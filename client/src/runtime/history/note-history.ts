@@ -7,7 +7,7 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { keyOfId, type RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { KeptOperation } from "@skein/shared/device/operation-rows.ts";
 import { versionText } from "@skein/shared/device/version-rows.ts";
-import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import {
   encodeNamedVersion,
   encodeVersionName,
@@ -25,41 +25,16 @@ import { Cell, Soon } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import { type PastText, type PastVersion, readPast, sinceEver } from "../notes/past.ts";
+import type {
+  Author,
+  NoteVersion,
+  VersionContent,
+  Restored,
+  NoteHistory as NoteHistoryApi,
+} from "../api/history.ts";
 
-export interface NoteVersion {
-  /** Stays the same while the version goes on. */
-  readonly key: string;
-  /** Whose changes made it out of the version before; of a named one who gave it the name. */
-  readonly people: readonly Author[];
-  /** Undefined for what the note said when this device began to know it. */
-  readonly fromMs: number | undefined;
-  readonly toMs: number;
-  /** Undefined for those that nobody has named. */
-  readonly name: string | undefined;
-  /** Somebody else had a part in it since this person last looked at the note. */
-  readonly isNew: boolean;
-  /** Whose device has told of it, where this one was not there; `own`: another one of this person. */
-  readonly toldBy: Author | "own" | undefined;
-}
-
-export interface Author {
-  /** Undefined where nobody knows any more. */
-  readonly id: MemberId | undefined;
-  readonly name: string;
-}
-
-export interface VersionContent {
-  readonly content: Content;
-  /** Who wrote its letters, in the order of reading. Undefined for named versions, which tell nothing of it. */
-  readonly written: readonly (readonly [count: number, author: Author | undefined])[] | undefined;
-}
-
-export type Restored =
-  /** `takeBack` leaves what others wrote since. */
-  | { readonly kind: "restored"; readonly takeBack: () => Promise<void> }
-  | { readonly kind: "same" }
-  /** This person may only read, or a newer version of the app wrote the note. */
-  | { readonly kind: "refused" };
+/** @public */
+export type { Author, NoteVersion, VersionContent, Restored } from "../api/history.ts";
 
 export interface NoteHistoryOptions {
   readonly core: SpaceCore;
@@ -76,10 +51,8 @@ const readAfterMs = 500;
 /** Entries of this very device are applied within moments while any tab leads. */
 const ownWithinMs = 1_500;
 
-export class NoteHistory {
-  /** The newest first: that is what the note says now. */
+export class NoteHistory implements NoteHistoryApi {
   readonly versions = new Cell<readonly NoteVersion[]>([]);
-  /** The newest first. */
   readonly named = new Cell<readonly NoteVersion[]>([]);
   readonly #options: NoteHistoryOptions;
   readonly #undo: (() => void)[];
@@ -114,7 +87,6 @@ export class NoteHistory {
     ];
   }
 
-  /** Undefined if it is not there any more. */
   async read(key: string): Promise<VersionContent | undefined> {
     const named = this.#named.get(key);
     if (named !== undefined) {
@@ -128,10 +100,6 @@ export class NoteHistory {
     return { content: text.content, written };
   }
 
-  /**
-   * Makes the note say what it said then, as an edit of this person: it can be undone, and what others write at
-   * the same time stays. Rejects where the version cannot be read.
-   */
   async restore(key: string): Promise<Restored> {
     const version = await this.read(key);
     if (version === undefined) throw new Error("the version cannot be read");
@@ -146,7 +114,6 @@ export class NoteHistory {
     };
   }
 
-  /** For everybody: it stays for as long as it has a name. False if the note is too long for that. */
   async name(key: string, name: string): Promise<boolean> {
     const named = this.#named.get(key);
     if (named !== undefined) {
@@ -173,7 +140,6 @@ export class NoteHistory {
     return true;
   }
 
-  /** It has none any more, for nobody. Resolves with the way back. */
   async unname(key: string): Promise<() => Promise<void>> {
     const named = this.#named.get(key);
     if (named === undefined) return async () => {};

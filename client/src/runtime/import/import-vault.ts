@@ -6,13 +6,11 @@
 import { type AttachedFile, fileNameOf, nameOfObject } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { tagsMax } from "@skein/shared/space/catalog-view.ts";
-import type { SavedComment, SavedNode } from "../../model/export/space-file.ts";
-import { contentOf } from "../../model/export/space-file.ts";
+import { type SavedComment, type SavedNode, contentOf } from "../../model/export/space-file.ts";
 import { previewOf } from "../../model/files/preview.ts";
 import type { FileAttributes } from "../../model/note/note-file.ts";
 import type { NotePlan, SpaceCatalog } from "../catalog/catalog.ts";
-import type { SpaceFiles } from "../files/files.ts";
-import { writeFirstText } from "../notes/first-text.ts";
+import { writeFirstText } from "./first-text.ts";
 import type { NotePeers } from "../notes/note-peers.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { counted } from "../../model/text/list-words.ts";
@@ -35,36 +33,17 @@ import {
   VaultMap,
   withoutNotionId,
 } from "../../model/import/vault-map.ts";
+import type { SpaceFiles } from "../api/files.ts";
+import type { ImportOptions, ImportReport } from "../api/transfer.ts";
+
+/** @public */
+export type { ImportOptions, ImportProgress, ImportReport } from "../api/transfer.ts";
 
 export interface ImportPlace {
   readonly core: SpaceCore;
   readonly catalog: SpaceCatalog;
   readonly files: SpaceFiles;
   readonly peers: NotePeers;
-}
-
-export interface ImportProgress {
-  readonly done: number;
-  readonly total: number;
-  /** What is being read. */
-  readonly name: string;
-}
-
-export interface ImportOptions {
-  readonly signal: AbortSignal;
-  readonly onProgress: (progress: ImportProgress) => void;
-  /** Larger files stay away. */
-  readonly fileBytesMax: number;
-}
-
-export interface ImportReport {
-  /** Where it all stands: a folder, or the one note that there was. Undefined if there was nothing. */
-  readonly top: DocumentId | undefined;
-  readonly notes: number;
-  readonly files: number;
-  readonly remarks: readonly Remark[];
-  /** The note that has all remarks. */
-  readonly remarksNote: DocumentId | undefined;
 }
 
 /** Texts that are read at the same time: they may wait for pictures. */

@@ -3,11 +3,10 @@
  * anteroom of each link by which one asks, and leaves the answers there. What is open follows from the space's log
  * and from the anteroom, so another tab, or another owner, goes on where this one ends.
  */
-import type { Malformed } from "@skein/shared/bytes/malformed.ts";
-import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { type Malformed, isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { type Role, seedBytes, seedsForRole } from "@skein/shared/crypto/access-keys.ts";
 import type { AgreementPair } from "@skein/shared/crypto/suite.ts";
-import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import {
   answerTopic,
   anteroomOf,
@@ -30,22 +29,13 @@ import { addressesToHand, keysToHand } from "../core/key-record.ts";
 import { codeOfGiven } from "./invite-rows.ts";
 import { type Observable, Soon } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import type { AskerFact, DeskFact } from "../core/status.ts";
+
+/** @public */
+export type { AskerFact, DeskFact } from "../core/status.ts";
 
 /** A request that nobody has answered is over then, for both sides. */
 export const requestLifeMs = 30 * 86_400_000;
-
-export interface DeskFact {
-  readonly invite: InviteId;
-  readonly asking: readonly AskerFact[];
-}
-
-export interface AskerFact {
-  readonly asker: ReplicaId;
-  readonly member: MemberId;
-  readonly name: string;
-  readonly atMs: number;
-  readonly role: Role;
-}
 
 export interface FrontDeskOptions {
   readonly device: Device;

@@ -15,8 +15,13 @@ import { Cell } from "../../platform/observable.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import type { Cost } from "../../model/backup/sealed-file.ts";
 import { isPlaceKey } from "../../platform/place-keys.ts";
-import type { Marks, Platform } from "../compose/platform.ts";
 import type { KeysUnderPassphrase } from "../../model/backup/passphrase.ts";
+import type { Marks } from "../../platform/ports.ts";
+import type { Platform } from "../core/device.ts";
+import type { LockedDoor } from "../api/devices.ts";
+
+/** @public */
+export type { LockedDoor } from "../api/devices.ts";
 
 interface StoredLock {
   readonly sealed?: KeysUnderPassphrase;
@@ -31,16 +36,6 @@ interface StoredLock {
 export interface LockState {
   readonly hasPassphrase: boolean;
   readonly idleMinutes: number | undefined;
-}
-
-/** What stands before a locked device. */
-export interface LockedDoor {
-  /** False for a wrong passphrase. */
-  open(passphrase: string): Promise<boolean>;
-  /** Resolves when it is open, or another tab of this device was opened. */
-  readonly opened: Promise<void>;
-  /** Takes away all that is stored here, and begins anew. */
-  erase(): Promise<void>;
 }
 
 export interface DeviceLockOptions {

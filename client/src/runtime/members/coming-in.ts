@@ -10,8 +10,8 @@ import type { Replica } from "@skein/shared/replica.ts";
 import { encodeMembershipOperation } from "@skein/shared/space/membership-operation.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
-import { hasLeftBy } from "../spaces/leaving.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { hasLeftBy } from "./members.ts";
 
 /** Of a space that takes longer to come, a newcomer does not know everything when they come in. */
 const comesInAfterMs = 10_000;

@@ -11,6 +11,8 @@ import { isVerified, namesakesIn } from "./safety.ts";
 import { goneKey } from "../devices/signed-out.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus, PresenceFact } from "../core/status.ts";
+import type { Plain } from "@skein/shared/log/plain.ts";
+import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 
 export const removedMembers = (core: SpaceCore): Observable<readonly RemovedMember[]> =>
   derived(
@@ -162,3 +164,10 @@ const byPresence = (a: PresenceFact, b: PresenceFact): number =>
 
 const latest = (facts: readonly PresenceFact[]): PresenceFact | undefined =>
   facts.toSorted((a, b) => b.heardAtMs - a.heardAtMs)[0];
+
+/**
+ * Of who may only read, by what their register says. `hasLeft` alone may rest on an entry that had not gone out when
+ * they were lowered; the register alone may be older than a role that they were given.
+ */
+export const hasLeftBy = (core: SpaceCore, introduction: Plain | undefined): boolean =>
+  introduction?.operations.at(-1)?.kind === membershipKinds.remove && core.hasLeft;

@@ -8,6 +8,9 @@ import type { MemberRow } from "../api/members.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
+/** @public */
+export { toldApart } from "../api/members.ts";
+
 export const verifiedValue = "1";
 
 /** A member's id follows from their keys, so this says nothing of who comes with others. */
@@ -56,13 +59,6 @@ export function namesakesIn(core: SpaceCore): Namesakes {
     });
   namesakesBySpace.set(space, known);
   return known.get();
-}
-
-/** For where nothing but a name stands for somebody. */
-export function toldApart(member: Pick<MemberRow, "name" | "namesake" | "isVerified">): string {
-  const { name, namesake } = member;
-  if (namesake === undefined || member.isVerified) return name;
-  return namesake === "here" ? `another ${name}` : `${name} (other keys)`;
 }
 
 /** Names that look the same to somebody who does not look twice. */

@@ -6,7 +6,12 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { changeNote } from "../notes/change-note.ts";
 import { Element } from "../../model/content/content.ts";
 import { merge } from "../../model/content/merge.ts";
-import type { FoundMentions, NoteRow } from "../api/notes.ts";
+import type {
+  Mentions,
+  LinkedMention,
+  NoteMentions as NoteMentionsApi,
+  NoteRow,
+} from "../api/notes.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import { Cell, type Observable, Soon } from "../../platform/observable.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
@@ -15,18 +20,8 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { naming } from "../../model/text/words.ts";
 import { linkWords } from "../../model/mentions/link-words.ts";
 
-export type Mentions =
-  | { readonly kind: "looking" }
-  /** No tab answers that could look. */
-  | { readonly kind: "failed" }
-  | { readonly kind: "found"; readonly found: FoundMentions };
-
-export type LinkedMention =
-  | { readonly kind: "linked"; readonly takeBack: () => Promise<void> }
-  /** It says so no longer. */
-  | { readonly kind: "gone" }
-  /** This person may only read, or a newer version of the app wrote the note. */
-  | { readonly kind: "refused" };
+/** @public */
+export type { Mentions, LinkedMention } from "../api/notes.ts";
 
 export interface NoteMentionsOptions {
   readonly core: SpaceCore;
@@ -40,7 +35,7 @@ export interface NoteMentionsOptions {
 const askAgainAfterMs = 700;
 const linkingOrigin = "links a mention";
 
-export class NoteMentions {
+export class NoteMentions implements NoteMentionsApi {
   readonly mentions = new Cell<Mentions>({ kind: "looking" });
   readonly #options: NoteMentionsOptions;
   readonly #undo: readonly (() => void)[];
@@ -72,7 +67,6 @@ export class NoteMentions {
     void this.#askNow();
   }
 
-  /** In `from`, the first words that say its title. */
   async linkIn(from: DocumentId): Promise<LinkedMention> {
     const { core, notes, note } = this.#options;
     const title = this.#titleNow;

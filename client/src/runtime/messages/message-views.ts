@@ -4,7 +4,7 @@
  */
 import { compareStamps, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type FileOperation, wordsSaid } from "@skein/shared/chat/file.ts";
-import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { MemberId } from "@skein/shared/id/id.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import { expiresAtMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
@@ -12,10 +12,12 @@ import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import type { Message, Quote } from "../api/chat.ts";
 import type { ChannelAmendments } from "./channel-amendments.ts";
-import type { WindowRow } from "../chat/channel-window.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+
+/** @public */
+export { stampOfName } from "../api/chat.ts";
 
 interface View {
   readonly message: Message;
@@ -206,12 +208,12 @@ const noFiles: readonly FileOperation[] = [];
 /** For `OpenChannel.reach`: of a stamp as amendments have it, by the replica that signed. */
 export const nameOfStamp = ({ id, lamport }: Stamp): string => `${lamport}@${keyOfId(id)}`;
 
-/** Undefined for what is no such name. */
-export function stampOfName(name: string): Stamp | undefined {
-  const [, lamport, replica, seq, index] = /^(\d+)@([0-9a-f]+):(\d+):(\d+)$/.exec(name) ?? [];
-  if (replica === undefined) return undefined;
-  const id = { replica: replica as ReplicaId, seq: Number(seq), index: Number(index) };
-  return { id, lamport: Number(lamport) };
-}
-
 const isSame = (a: Stamp, b: Stamp): boolean => compareStamps(a, b) === 0;
+
+export interface WindowRow {
+  readonly key: string;
+  /** Undefined while it is not committed. */
+  readonly stored: StoredMessage | undefined;
+  readonly text: string;
+  readonly timeMs: number;
+}

@@ -12,9 +12,10 @@ import type { TakenBack } from "../api/sync.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { whileAway } from "./handing.ts";
 import { tellHollow } from "./hollow-entries.ts";
-import { nameOfStamp, stampOfName } from "../messages/message-views.ts";
+import { nameOfStamp } from "../messages/message-views.ts";
 import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { stampOfName } from "../api/chat.ts";
 
 /** While a tab leads, entries of this device are applied within moments. */
 const appliedWithinMs = 1_500;

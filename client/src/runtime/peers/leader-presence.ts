@@ -22,7 +22,7 @@ import {
 } from "@skein/shared/gossip/whisper-content.ts";
 import type { Addressee } from "@skein/shared/device/receipt-post.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
-import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { Gossiper, type Outgoing } from "@skein/shared/presence/gossiper.ts";
 import type { OwnPresence } from "@skein/shared/presence/voice.ts";
@@ -38,18 +38,14 @@ import { forgottenAfterMs } from "../core/attention-desk.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { IgnoredBecause, PresenceFact } from "../core/status.ts";
 import type { Attention } from "../core/tabs.ts";
+import type { AwarenessNews } from "../core/leader-link.ts";
+
+/** @public */
+export type { AwarenessNews } from "../core/leader-link.ts";
 
 const strangersMax = 64;
 /** Nothing has come back on a direct connection for so long. */
 const silentAfterMs = 1_000;
-
-export interface AwarenessNews {
-  readonly document: DocumentId;
-  readonly from: ReplicaId;
-  /** Of the writer session that sent it: its client ids derive from it. */
-  readonly nonce: Uint8Array;
-  readonly update: Uint8Array;
-}
 
 export interface LeaderPresenceOptions {
   readonly core: SpaceCore;

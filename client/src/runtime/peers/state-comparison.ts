@@ -15,9 +15,9 @@ import {
 import type { ShownContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
-import { enginesOf } from "../spaces/leader-snapshots.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { ComparedDevice, Comparison, DifferentDocument } from "../api/sync.ts";
+import type { SnapshotEngines } from "@skein/shared/device/snapshot/checkpoint.ts";
 
 /** More devices than that nobody waits for: the others are asked the next time. */
 const askedMax = 32;
@@ -239,4 +239,13 @@ function differencesOf(
     const [here, there] = [words(own.get(document)), words(theirs.get(document))];
     return here === there ? [] : [{ document, here, there }];
   });
+}
+
+/** Those of the space's documents, loaded when they are needed. */
+export async function enginesOf({ device, documents }: SpaceCore): Promise<SnapshotEngines> {
+  const [{ snapshotEngines }] = await Promise.all([
+    import("@skein/shared/device/snapshot/engines.ts"),
+    device.platform.loadAutomerge(),
+  ]);
+  return snapshotEngines(device.suite, documents.catalog);
 }

@@ -6,13 +6,10 @@
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { signerOf } from "@skein/shared/log/branch.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
+import type { ForkFact } from "../core/status.ts";
 
-export interface ForkFact {
-  /** Whose log it is. */
-  readonly replica: ReplicaId;
-  /** Both branches are held here, and reach everybody. */
-  readonly healed: boolean;
-}
+/** @public */
+export type { ForkFact } from "../core/status.ts";
 
 /** Healing takes comparisons, which are seconds apart, and where nobody writes a minute. */
 const unhealedToldAfterMs = 120_000;

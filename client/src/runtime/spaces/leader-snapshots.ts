@@ -4,7 +4,6 @@
  * owner's keys.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import type { SnapshotEngines } from "@skein/shared/device/snapshot/checkpoint.ts";
 import { topicName } from "@skein/shared/device/register-board.ts";
 import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
 import { type KeptReplica, SnapshotKeeper } from "@skein/shared/device/snapshot/keeper.ts";
@@ -24,6 +23,10 @@ import { LeaderPasts } from "../history/leader-pasts.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SnapshotFacts } from "../core/status.ts";
+import { enginesOf } from "../peers/state-comparison.ts";
+
+/** @public */
+export { enginesOf } from "../peers/state-comparison.ts";
 
 export interface LeaderSnapshotsOptions {
   readonly core: SpaceCore;
@@ -189,15 +192,6 @@ export class LeaderSnapshots {
     const order = encodeTruncation({ ...statement, signature });
     return (await request({ type: "truncate", order })).kind === "done";
   }
-}
-
-/** Those of the space's documents, loaded when they are needed. */
-export async function enginesOf({ device, documents }: SpaceCore): Promise<SnapshotEngines> {
-  const [{ snapshotEngines }] = await Promise.all([
-    import("@skein/shared/device/snapshot/engines.ts"),
-    device.platform.loadAutomerge(),
-  ]);
-  return snapshotEngines(device.suite, documents.catalog);
 }
 
 /** What a `snapshot` register is called in the space. */

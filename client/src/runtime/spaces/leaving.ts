@@ -2,9 +2,7 @@
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { Standstill } from "@skein/shared/device/file-transfers.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
-import type { Plain } from "@skein/shared/log/plain.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
-import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import { isListed } from "../devices/own-spaces.ts";
 import { leave } from "../keys/key-change.ts";
 import { derived, nested, type Observable, until } from "../../platform/observable.ts";
@@ -13,6 +11,10 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { recordAfter } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { untilWritten } from "../core/until-written.ts";
+import { hasLeftBy } from "../members/members.ts";
+
+/** @public */
+export { hasLeftBy } from "../members/members.ts";
 
 const registerGoesOutMs = 3_000;
 /** Why a file may stand still and go out all the same, with nothing done about it. */
@@ -102,13 +104,6 @@ function isShutOut({ tag }: SpaceCore, status: Observable<LeaderStatus>): boolea
 
 const untilShutOut = (core: SpaceCore, status: Observable<LeaderStatus>): Promise<void> =>
   until(status, () => isShutOut(core, status));
-
-/**
- * Of who may only read, by what their register says. `hasLeft` alone may rest on an entry that had not gone out when
- * they were lowered; the register alone may be older than a role that they were given.
- */
-export const hasLeftBy = (core: SpaceCore, introduction: Plain | undefined): boolean =>
-  introduction?.operations.at(-1)?.kind === membershipKinds.remove && core.hasLeft;
 
 /** A register goes out a moment after it was written, if somebody is there. */
 async function untilLeftAsReader(core: SpaceCore, { status }: Around): Promise<void> {

@@ -7,7 +7,7 @@ import type {
   NotificationPort,
   NotifyPermission,
   SystemNotification,
-} from "../compose/platform.ts";
+} from "../../platform/ports.ts";
 
 /** After a first visit the worker is still being installed. */
 const installedWithinMs = 10_000;

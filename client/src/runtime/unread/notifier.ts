@@ -28,13 +28,13 @@ import {
   deviceNotifiesOf,
   isQuietAt,
   quietHoursOf,
-} from "./notify-settings.ts";
+} from "../../model/settings/notify-settings.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
 import type { Onlookers } from "../core/onlookers.ts";
-import type { NotificationPort, SystemNotification } from "../compose/platform.ts";
-import type { LiveSpace } from "../compose/space.ts";
+import type { OpenSpace } from "../core/open-space.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { putTold, readTold, type Told } from "./told-rows.ts";
+import type { NotificationPort, SystemNotification } from "../../platform/ports.ts";
 
 /** What comes together is told together. */
 const gatherMs = 1_000;
@@ -54,7 +54,7 @@ export interface NotifierOptions {
   readonly quiet: Observable<string | undefined>;
   /** Resolves when the settings are read. */
   readonly settled: () => Promise<void>;
-  readonly spaces: Observable<readonly LiveSpace[]>;
+  readonly spaces: Observable<readonly OpenSpace[]>;
   readonly summaries: Observable<readonly SpaceSummary[]>;
   readonly status: Observable<LeaderStatus>;
   readonly port: NotificationPort;
@@ -68,11 +68,11 @@ interface Asked {
 
 export class Notifier {
   readonly #options: NotifierOptions;
-  readonly #watched = new Map<LiveSpace, readonly (() => void)[]>();
+  readonly #watched = new Map<OpenSpace, readonly (() => void)[]>();
   /** Spaces in which something may have changed. */
-  readonly #asked = new Map<LiveSpace, Asked>();
+  readonly #asked = new Map<OpenSpace, Asked>();
   /** Those that were there when this tab began to lead. */
-  readonly #old: WeakSet<LiveSpace>;
+  readonly #old: WeakSet<OpenSpace>;
   readonly #undo: (() => void)[];
   /** One that was swept away does not come back with the next message. */
   readonly #toldAskers = new Set<string>();
@@ -145,7 +145,7 @@ export class Notifier {
     port.badge(unread);
   }
 
-  #ask(space: LiveSpace, afterMs?: number): void {
+  #ask(space: OpenSpace, afterMs?: number): void {
     const sinceMs = this.#options.device.env.clock.now();
     if (!this.#asked.has(space)) this.#asked.set(space, { sinceMs, missing: 0 });
     this.#lookSoon(afterMs);
@@ -180,7 +180,7 @@ export class Notifier {
   }
 
   /** More comes all the time. What never comes, since nobody has it any more, is not waited for. */
-  #isCatchingUp({ tag }: LiveSpace, asked: Asked): boolean {
+  #isCatchingUp({ tag }: OpenSpace, asked: Asked): boolean {
     const { device, status } = this.#options;
     if (device.env.clock.now() - asked.sinceMs > catchUpMsMax) return false;
     const { missing = 0, snapshots } = status.get().spaces.get(tag) ?? {};
@@ -189,7 +189,7 @@ export class Notifier {
     return isComing || snapshots?.phase === "loading";
   }
 
-  async #tell(space: LiveSpace): Promise<void> {
+  async #tell(space: OpenSpace): Promise<void> {
     const { device, leaderEpoch, port, onlookers, settled } = this.#options;
     const { core, tag } = space;
     await Promise.all([core.ready, settled()]);
@@ -260,7 +260,7 @@ export class Notifier {
   }
 
   /** Somebody wants to come in, and this person may let them. */
-  #askingOf(space: LiveSpace): SystemNotification | undefined {
+  #askingOf(space: OpenSpace): SystemNotification | undefined {
     const askers = space.askers.get();
     const newest = askers.at(-1);
     if (newest === undefined) return undefined;
@@ -284,7 +284,7 @@ export class Notifier {
 
   /** The notification that says all that is new in a channel; undefined if nothing is. */
   async #newsOf(
-    space: LiveSpace,
+    space: OpenSpace,
     channel: DocumentId,
     now: {
       readonly seen: VersionVector;
@@ -345,7 +345,7 @@ export class Notifier {
   }
 }
 
-function isLookedAtElsewhere({ members }: LiveSpace): boolean {
+function isLookedAtElsewhere({ members }: OpenSpace): boolean {
   const me = members.get().find(({ isMe }) => isMe);
   return me?.presence === "online" && me.where !== undefined;
 }

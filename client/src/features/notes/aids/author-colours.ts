@@ -4,10 +4,9 @@
  */
 import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
-import type { LiveAuthors, WrittenBy } from "../../../runtime/history/live-authors.ts";
-import type { Author } from "../../../runtime/history/note-history.ts";
 import { hueClass } from "../../../ui/hue.ts";
 import { keepPainted, type Painting, rangeIn } from "./painting.ts";
+import type { LiveAuthors, WrittenBy, Author } from "../../../runtime/api/history.ts";
 
 export interface Passage {
   readonly from: number;

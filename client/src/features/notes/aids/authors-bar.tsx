@@ -2,7 +2,6 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import { X } from "lucide-react";
-import type { LiveAuthors } from "../../../runtime/history/live-authors.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import { useSpace } from "../../common/app-context.ts";
 import { IconButton } from "../../../ui/button.tsx";
@@ -17,6 +16,7 @@ import {
   type Passage,
 } from "./author-colours.ts";
 import { Floating } from "./floating.tsx";
+import type { LiveAuthors } from "../../../runtime/api/history.ts";
 import "./authors-bar.css";
 
 export interface AuthorsBarProps {

@@ -4,12 +4,12 @@ import { createPortal } from "react-dom";
 import type { Editor } from "@tiptap/core";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { NoteLink } from "../../chat/note-link.tsx";
-import type { NoteFiles } from "../../../runtime/files/note-files.ts";
 import { Failure } from "../../../ui/failure.tsx";
 import { useObservable } from "../../../ui/observable.ts";
 import { Meanwhile } from "../../../ui/later.tsx";
 import { type Island, islandsOf } from "../../../model/note/islands.ts";
 import { NoteFile } from "./note-file.tsx";
+import type { NoteFiles } from "../../../runtime/api/files.ts";
 import "../../chat/message-words.css";
 
 export interface IslandsProps {

@@ -8,8 +8,6 @@ import { FileCard, PictureState } from "../../files/message-files.tsx";
 import { previewPixelsMax } from "../../../model/files/picture-kind.ts";
 import { usePicture } from "../../files/use-picture.ts";
 import { useSpaceFiles } from "../../files/use-space-files.ts";
-import type { SpaceFiles } from "../../../runtime/files/files.ts";
-import type { NoteFiles } from "../../../runtime/files/note-files.ts";
 import { useSpace } from "../../common/app-context.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -21,6 +19,7 @@ import { Menu } from "../../../ui/menu.tsx";
 import { useObservable } from "../../../ui/observable.ts";
 import type { Island } from "../../../model/note/islands.ts";
 import type { FileAttributes } from "../../../model/note/note-file.ts";
+import type { NoteFiles, SpaceFiles } from "../../../runtime/api/files.ts";
 
 const PictureDialog = later(
   async () => (await import("../../files/picture-dialog.tsx")).PictureDialog,

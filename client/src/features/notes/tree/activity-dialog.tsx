@@ -1,6 +1,5 @@
 /** What people did to the tree of notes, newest first, and the way back from it. */
 import { useEffect, useState } from "react";
-import type { NoteActivity } from "../../../runtime/catalog/note-activity.ts";
 import { useSpace } from "../../common/app-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
@@ -9,6 +8,7 @@ import { tell } from "../../../ui/notices.tsx";
 import { useNow, useObservable } from "../../../ui/observable.ts";
 import { momentWords } from "../../../ui/time-words.ts";
 import { activityWords } from "./activity-words.ts";
+import type { NoteActivity } from "../../../runtime/api/notes.ts";
 import "./activity-dialog.css";
 
 const atOnce = 100;

@@ -18,14 +18,12 @@ import { type NoteSort, sorted } from "../../../model/note/note-sort.ts";
 import { NotesMore } from "./notes-more.tsx";
 import { openFolders, setOpen } from "./open-folders.ts";
 import { pathOf, type Place } from "../../../model/places/place.ts";
+import type { ListProps } from "../../common/list-props.ts";
+
+/** @public */
+export type { ListProps } from "../../common/list-props.ts";
 
 const noTimes = new Cell<ReadonlyMap<DocumentId, number>>(new Map());
-
-export interface ListProps {
-  readonly place: Place;
-  /** On phones the list is a page and its title the page's heading. */
-  readonly heading?: boolean;
-}
 
 interface Shown {
   readonly tree: NoteTree;

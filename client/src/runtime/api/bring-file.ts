@@ -1,6 +1,6 @@
 /** Files that are not on this device, fetched for whoever is about to read them: one after the other. */
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import type { SpaceFiles } from "../files/files.ts";
+import type { SpaceFiles } from "./files.ts";
 
 const lookEveryMs = 50;
 /** Until it is known whether anybody has it. */

@@ -8,9 +8,9 @@ import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { type NoteOperation, NoteSession } from "@skein/shared/note/note-session.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
-import { placeSaid, type SaidComment } from "../import/saved-comments.ts";
-import { noteEntries } from "./note-entries.ts";
-import type { NotePeer, NotePeers } from "./note-peers.ts";
+import { placeSaid, type SaidComment } from "./saved-comments.ts";
+import { noteEntries } from "../notes/note-entries.ts";
+import type { NotePeer, NotePeers } from "../notes/note-peers.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 export interface FirstText {

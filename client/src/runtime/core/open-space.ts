@@ -1,0 +1,17 @@
+import type { Space } from "../api/space.ts";
+import type { SpaceCore } from "./space-core.ts";
+import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { SpaceSummary } from "../api/app.ts";
+import type { ConversationRow } from "../api/chat.ts";
+import type { Cell, Observable } from "../../platform/observable.ts";
+
+/** A composed space, as the services that work across spaces see it. */
+export interface OpenSpace extends Space {
+  readonly core: SpaceCore;
+  readonly catalog: { untilCurrent(): Promise<void> };
+  readonly summary: Observable<SpaceSummary>;
+  readonly conversationAlone: Observable<ConversationRow | undefined>;
+  readonly numberedName: Cell<string | undefined>;
+  readMark(document: DocumentId): VersionVector;
+}

@@ -1,0 +1,69 @@
+/** The layers of the client and the relay (docs/architecture.md). Type imports count. */
+import { importsOf, resolve, type Sources, testFile } from "./imports.ts";
+
+const within = (parent: string, folders: string): string[] =>
+  folders.split(/\s+/).map((folder) => `${parent}/${folder}`);
+
+/** A folder imports only from those listed before it, which also rules out cycles. */
+const order: readonly string[] = [
+  ...within("client/src", "platform storage transport"),
+  ...within(
+    "client/src/model",
+    "text places settings files chat note content search mentions history export import backup",
+  ),
+  ...within(
+    "client/src/runtime",
+    `api crypto core messages search catalog invites devices members outbox peers files receipts
+     bridge notes comments history mentions unread chat conversations keys lock backup export
+     import spaces compose`,
+  ),
+  ...within("client/src", "sdk ui"),
+  ...within(
+    "client/src/features",
+    `common unread channels files safety chat invites notes comments history mentions devices
+     presence lock import export sync settings spaces find`,
+  ),
+  ...within("client/src", "lab worker headless app main.tsx"),
+  ...within("server/src", "base limits net blobs store bus sync yjs http admin serve.ts main.ts"),
+];
+
+/** Imports that the order alone would allow. */
+const boundaries: readonly (readonly [from: RegExp, to: RegExp, reason: string])[] = [
+  [/^client\/src\/model\//, /^(react|wouter|lucide)/, "the model does not use React"],
+  [/^client\/src\/ui\//, /^client\/src\/(runtime|storage|transport)\//, "ui knows no spaces"],
+  [
+    /^client\/src\/features\//,
+    /^client\/src\/(runtime\/(?!api\/)|storage\/|transport\/)/,
+    "views reach the runtime through runtime/api",
+  ],
+  [
+    /^server\/src\/(sync\/|yjs\/|http\/|serve\.ts)/,
+    /^server\/src\/(store\/(sqlite|postgres)|bus\/redis)/,
+    "adapters are passed in by an entry point",
+  ],
+];
+
+const rankOf = (path: string): number =>
+  order.findIndex((layer) => path === layer || path.startsWith(`${layer}/`));
+
+/** One line for each file outside the layers and each import against their direction. */
+export function layerViolations(sources: Sources): string[] {
+  return [...sources].flatMap(([path, text]) => {
+    if (path.startsWith("shared/") || testFile.test(path)) return [];
+    if (rankOf(path) < 0) return [`${path} is in no layer`];
+    return importsOf(text).flatMap(({ specifier }) => {
+      const reason = reasonAgainst(path, specifier);
+      return reason === undefined ? [] : [`${path} imports ${specifier}: ${reason}`];
+    });
+  });
+}
+
+function reasonAgainst(path: string, specifier: string): string | undefined {
+  // The bundler replaces this with a URL string. No code or type is imported.
+  if (specifier.endsWith("?worker&url")) return undefined;
+  const target = resolve(path, specifier) ?? specifier;
+  // Imports between packages are checked in imports.ts.
+  const isSamePackage = target.split("/")[0] === path.split("/")[0];
+  if (isSamePackage && rankOf(target) > rankOf(path)) return "it is in a higher layer";
+  return boundaries.find(([from, to]) => from.test(path) && to.test(target))?.[2];
+}
