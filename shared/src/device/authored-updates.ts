@@ -10,11 +10,8 @@ import type { DocumentId, ReplicaId } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { decodeNoteUpdate } from "../note/note-operation.ts";
 import type { TailUpdate } from "./tail-rows.ts";
+import { changeKind, updateKind } from "./operation-kinds.ts";
 
-/** Of the catalog: an Automerge change (docs/protocol.md section 4.2). */
-const changeKind = 0x20;
-/** Of a note: a Yjs update. */
-const updateKind = 0x40;
 /** Of one note: an editing session writes many updates under few ids. */
 const clientsMax = 1_024;
 

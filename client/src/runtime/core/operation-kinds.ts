@@ -1,5 +1,1 @@
-/** Kinds of operations that the runtime itself looks at (docs/protocol.md section 4.2). */
-/** Of the catalog: an Automerge change. */
-export const changeKind = 0x20;
-/** Of a note: a Yjs update. */
-export const updateKind = 0x40;
+export { changeKind, updateKind } from "@skein/shared/device/operation-kinds.ts";
