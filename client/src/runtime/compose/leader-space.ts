@@ -24,19 +24,16 @@ import {
 import type {
   DocumentId,
   EpochId,
-  MemberId,
   RegisterName,
   ReplicaId,
   SpaceTag,
 } from "@skein/shared/id/id.ts";
-import type { LogHead, Split, StoredRegister } from "@skein/shared/log/store.ts";
-import type { Mode } from "@skein/shared/protocol/messages.ts";
+import type { Split, StoredRegister } from "@skein/shared/log/store.ts";
 import type { Signal } from "@skein/shared/protocol/signal.ts";
 import { readReplicaBase, Replica, type ReplicaHost } from "@skein/shared/replica.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import type { Listed } from "@skein/shared/sync/comparison.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { Member } from "@skein/shared/space/membership.ts";
 import type { Handover } from "@skein/shared/space/handover.ts";
 import { PassingOn } from "@skein/shared/sync/passing-on.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
@@ -47,13 +44,10 @@ import { ComingIn } from "../members/coming-in.ts";
 import { ConnectionWatch } from "../peers/connection-watch.ts";
 import { LeaderPresence } from "../peers/leader-presence.ts";
 import { LeaderExpiry } from "../chat/leader-expiry.ts";
-import { ForkWatch } from "../spaces/leader-forks.ts";
-import { HoleWatch } from "../spaces/leader-holes.ts";
 import { LeaderFiles } from "../files/leader-files.ts";
 import { FirstDevices } from "../members/further-devices.ts";
 import { Handing } from "../outbox/handing.ts";
 import { KeptReceipts } from "../receipts/kept-receipts.ts";
-import { shownKeys } from "../core/key-record.ts";
 import { LeaderKeys } from "../keys/leader-keys.ts";
 import { LeaderMarks } from "../receipts/leader-marks.ts";
 import { LeaderReceipts } from "../receipts/leader-receipts.ts";
@@ -67,6 +61,11 @@ import { type StateComparison, stateComparisonOf } from "../peers/state-comparis
 import type { PeerFacts, SpaceStatus } from "../core/status.ts";
 import type { Wish } from "../core/tabs.ts";
 import type { AwarenessNews } from "../core/leader-link.ts";
+import { LeaderServices } from "../core/leader-service.ts";
+import { SyncProgress } from "../spaces/sync-progress.ts";
+import { PresentDevices } from "../spaces/present-devices.ts";
+import { spaceAccess } from "../spaces/space-access.ts";
+import { LogDamage } from "../spaces/log-damage.ts";
 
 export interface LeaderSpaceHost {
   /** The status may be another. */
@@ -148,18 +147,15 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   readonly #effects: Effects;
   readonly #desk: RegisterDesk;
   readonly #receipts: LeaderReceipts;
-  readonly #keptReceipts: KeptReceipts;
   readonly #comingIn: ComingIn;
-  readonly #sight: LeaderSight;
   readonly #firstDevices: FirstDevices;
   /** Own registers by their opaque name, as far as they were written or read back. */
   readonly #topics: Map<RegisterName, RegisterTopic>;
-  readonly #forks = new ForkWatch();
-  readonly #holes = new HoleWatch();
+  readonly #services = new LeaderServices();
+  readonly #progress: SyncProgress;
+  readonly #devices: PresentDevices;
+  readonly #damage: LogDamage;
   readonly #passingOn: PassingOn;
-  #lookedAtMs = Number.NEGATIVE_INFINITY;
-  readonly #undo: (() => void)[] = [];
-  #closed = false;
 
   /** Reads what the database holds of the space. */
   static async begin(
@@ -208,7 +204,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#firstDevices = new FirstDevices(
       core,
       () => host.personal(),
-      () => this.replica.isAtRest && this.#isLevel,
+      () => this.replica.isAtRest && this.#progress.isLevel,
     );
     const shelf = new SnapshotShelf(device.kv, tag);
     this.replica = new Replica(
@@ -231,15 +227,17 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       },
       base,
     );
+    this.#progress = new SyncProgress(core, this.replica);
+    this.#damage = new LogDamage(core, this.replica, () => host.onChanged());
     this.#comingIn = new ComingIn({
       core,
       desk,
       replica: this.replica,
       effects: this.#effects,
-      isMet: () => this.#isMet,
+      isMet: () => this.#progress.isMet,
       hasAll: () => {
-        const { missing, unknownDevices } = this.#backlog();
-        return missing + unknownDevices === 0 && this.#isLevel;
+        const { missing, unknownDevices } = this.#progress.backlog();
+        return missing + unknownDevices === 0 && this.#progress.isLevel;
       },
       onChanged: () => host.onChanged(),
     });
@@ -257,7 +255,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       request: (request) => host.request(request),
     });
     const onSignal = (from: ReplicaId, signal: Signal) => {
-      if (this.#isWelcome(from)) host.onSignal(from, signal);
+      if (this.#devices.isWelcome(from)) host.onSignal(from, signal);
     };
     this.carried = new CarriedSignals({
       core,
@@ -295,18 +293,19 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       onConnections: (from, content) => this.connections.hear(from, content),
       onShown: (from, content) => this.#effects.start(this.#states.hear(from, content), () => {}),
     });
+    this.#devices = new PresentDevices(core, this.presence);
     this.connections = new ConnectionWatch({
       clock: env.clock,
       self: core.replica,
       sessions: () => this.replica.exchange.sessions,
-      present: () => this.#present(),
+      present: () => this.#devices.present(),
       whisper: (to, content) => this.presence.tell(to, content),
       onChanged: () => host.onChanged(),
     });
     this.#states = stateComparisonOf({
       core,
       version: () => this.replica.applied.version,
-      present: () => this.#present(),
+      present: () => this.#devices.present(),
       whisper: (to, content) => this.presence.tell(to, content),
       onChanged: () => host.onChanged(),
     });
@@ -328,25 +327,26 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       parent: host.parentOf(core),
       onAccess: () => host.onAccess(this),
       reconsider: () => this.replica.reconsider(),
-      othersFirst: (but) => this.#ownersFirst(but),
+      othersFirst: (but) => this.#devices.ownersFirst(but),
       ownersHere: () =>
         new Set(
-          this.#present().flatMap((replica) =>
-            this.#isOwners(replica) ? (core.memberOf(replica) ?? []) : [],
-          ),
+          this.#devices
+            .present()
+            .flatMap((replica) =>
+              this.#devices.isOwners(replica) ? (core.memberOf(replica) ?? []) : [],
+            ),
         ),
       onChanged: () => host.onChanged(),
-      isLevel: () => this.#isLevel && this.#backlog().coming === 0,
-      hasStrangers: () => this.#backlog().unknownDevices > 0,
+      isLevel: () => this.#progress.isLevel && this.#progress.backlog().coming === 0,
+      hasStrangers: () => this.#progress.backlog().unknownDevices > 0,
       locked: () => (this.replica.exchange.sessions.size > 0 ? this.replica.unknownEpochs : noLogs),
-      othersHere: () => this.#present().length,
-      hasRelay: () => this.#hasRelay,
+      othersHere: () => this.#devices.present().length,
+      hasRelay: () => this.#progress.hasRelay,
       whisper: (to, content) => this.#whisperToAll(to, content),
       request: (request) => host.request(request),
       onDue: () => host.onDue(),
     });
     this.#receipts = new LeaderReceipts({ core, desk, presence: this.presence });
-    this.#sight = new LeaderSight(core);
     this.handing = new Handing(core, () => this.replica.exchange.sessions);
     this.marks = new LeaderMarks({
       core,
@@ -363,35 +363,40 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       keep: (document, vector) => host.keepMark(document, vector),
     });
     this.#firstDevices.look();
-    this.#keptReceipts = new KeptReceipts(core, leaderEpoch);
-    this.#undo.push(
-      indexEarlierAnswers(core),
-      core.onWritten.on(({ head, run }) => this.replica.ownAppended(head, run)),
-      core.device.platform.page.onHide(() => this.replica.beforeLeaving()),
-      core.membership.subscribe(() => this.#firstDevices.look()),
+    const { keeper } = this.#snapshots;
+    this.#services.register(
+      this.replica,
+      this.presence,
+      this.#snapshots,
+      { wakeAtMs: () => keeper.wakeAtMs(), tick: () => keeper.tick() },
+      this.#files,
+      this.#expiry,
+      this.keys,
+      this.carried,
+      {
+        wakeAtMs: () => (this.#progress.isMet ? this.#receipts.wakeAtMs() : Infinity),
+        tick: () => {
+          if (this.#progress.isMet) this.#receipts.tick();
+        },
+        close: () => this.#receipts.close(),
+      },
+      this.#comingIn,
+      this.#damage,
+      this.handing,
+      this.marks,
+      new LeaderSight(core),
+      this.#effects,
+      new KeptReceipts(core, leaderEpoch),
+      { close: indexEarlierAnswers(core) },
+      { close: core.onWritten.on(({ head, run }) => this.replica.ownAppended(head, run)) },
+      { close: device.platform.page.onHide(() => this.replica.beforeLeaving()) },
+      { close: core.membership.subscribe(() => this.#firstDevices.look()) },
     );
   }
 
   /** What opens the space at a relay. */
-  async access(isPeer = false): Promise<SpaceAccess> {
-    const { device, tag, sealer, replica } = this.core;
-    const record = this.core.record.get();
-    const { seeds, certificates } = isPeer ? record : shownKeys(record);
-    const mode: Mode = seeds.role === "reader" ? "read" : "write";
-    const seed = seeds.role === "reader" ? seeds.read : seeds.write;
-    const { secret } = await device.suite.signingPairFromSeed(seed);
-    return {
-      tag,
-      mode,
-      certificates,
-      accessKey: secret,
-      replica,
-      replicaPublicKey: sealer.publicKey,
-      replicaKey: sealer.secret,
-      exchange: this.replica.exchange,
-      ...(this.keys.plea && { plea: this.keys.plea }),
-      isUnasked: record.admission.kind === "named",
-    };
+  access(isPeer = false): Promise<SpaceAccess> {
+    return spaceAccess(this.core, this.replica.exchange, this.keys, isPeer);
   }
 
   /** What reaches other devices without a relay, once there is something to reach them by. */
@@ -400,7 +405,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       access: await this.access(true),
       standing: {
         mayWrite: (replica) => {
-          const member = this.#memberAt(replica);
+          const member = this.#devices.memberAt(replica);
           // They may have been given another role since, which only they can tell us.
           if (member === undefined || (member.role === "reader" && !member.hasLeft))
             return undefined;
@@ -408,13 +413,13 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
         },
         newestCertificate: () => this.core.record.get().certificates.at(-1),
       },
-      isWelcome: (replica) => this.#isWelcome(replica),
+      isWelcome: (replica) => this.#devices.isWelcome(replica),
       memberOf: (replica) => this.core.memberOf(replica),
       present: () =>
-        [...new Set([...this.#present(), ...this.carried.reachable()])].filter((replica) =>
-          this.#isWelcome(replica),
+        [...new Set([...this.#devices.present(), ...this.carried.reachable()])].filter((replica) =>
+          this.#devices.isWelcome(replica),
         ),
-      hasRelay: () => this.#hasRelay,
+      hasRelay: () => this.#progress.hasRelay,
       whisper: (to, signal) => {
         if (this.carried.send(to, signal)) return;
         const plain = encodeWhisperContent({ kind: "signal", signal });
@@ -427,15 +432,11 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     };
   }
 
-  get #hasRelay(): boolean {
-    return [...this.replica.exchange.sessions].some(({ withRelay }) => withRelay);
-  }
-
   /** Whether that party has said what it holds, and all of it that counts is applied here. */
   hasAllOf(session: Session): boolean {
     return (
       session.isFollowing &&
-      session.missing + this.#backlog().missing === 0 &&
+      session.missing + this.#progress.backlog().missing === 0 &&
       this.replica.isAtRest &&
       this.#telling === 0
     );
@@ -443,16 +444,15 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
 
   status(network: Network, peers: PeerFacts): SpaceStatus {
     const sessions = [...this.replica.exchange.sessions];
-    const { missing, unknownDevices } = this.#backlog();
+    const { missing, unknownDevices } = this.#progress.backlog();
     return {
       network,
       sent: this.core.sent.get(),
       missing: Math.max(0, ...sessions.map((session) => session.missing)) + missing,
       equal: missing === 0 && sessions.some((session) => session.equal),
       unknownDevices,
-      forks: this.#forks.facts(this.#logs, (log) => this.#isForked(log), this.#nowMs()),
+      ...this.#damage.facts,
       ownLog: this.replica.ownLog,
-      holes: this.#holes.facts(this.replica.exchange.holes, this.replica.applied.vector),
       snapshots: this.#snapshots.facts,
       presence: this.presence.facts(),
       ignored: this.presence.ignored,
@@ -476,48 +476,11 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#effects.start(sealed, (whisper) => this.presence.forward(whisper));
   }
 
-  /** Other devices that are here. */
-  #present(): readonly ReplicaId[] {
-    return this.presence
-      .facts()
-      .flatMap(({ replica, presence }) => (presence === "offline" ? [] : [replica]));
-  }
-
-  /** Who has gone is connected with no more. */
-  #isWelcome(replica: ReplicaId): boolean {
-    return this.#memberAt(replica)?.hasLeft !== true;
-  }
-
-  #memberAt(replica: ReplicaId): Member | undefined {
-    const member = this.core.memberOf(replica);
-    return member && this.core.membership.get().members.get(member);
-  }
-
-  /** Owners' devices that are here and come before this one. */
-  #ownersFirst(but: readonly MemberId[] = []): number {
-    const { core } = this;
-    return this.#present().filter((replica) => {
-      const member = core.memberOf(replica);
-      const isExcepted = member !== undefined && but.includes(member);
-      return this.#isOwners(replica) && !isExcepted && replica < core.replica;
-    }).length;
-  }
-
-  #isOwners(replica: ReplicaId): boolean {
-    const { role, hasLeft } = this.#memberAt(replica) ?? {};
-    return role === "owner" && hasLeft === false;
-  }
-
-  /** Somebody who is there holds what we hold. */
-  get #isLevel(): boolean {
-    return [...this.replica.exchange.sessions].some((session) => session.equal);
-  }
-
   #answer(from: ReplicaId, plea: Plea): void {
     // One answer is enough; a second owner's device is there in case the first one is not, and others now and then
     // in case both do not want to.
     const { random } = this.core.device.env;
-    if (this.#ownersFirst() > 1 && random.fraction() > othersAnswer) return;
+    if (this.#devices.ownersFirst() > 1 && random.fraction() > othersAnswer) return;
     this.keys.answer(from, plea);
   }
 
@@ -590,55 +553,15 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   }
 
   wakeAtMs(): number {
-    return Math.min(
-      this.replica.wakeAtMs(),
-      this.presence.wakeAtMs(),
-      this.#snapshots.keeper.wakeAtMs(),
-      this.#files.wakeAtMs(),
-      this.#expiry.wakeAtMs(),
-      this.keys.wakeAtMs(),
-      this.carried.wakeAtMs(),
-      this.#isMet ? this.#receipts.wakeAtMs() : Number.POSITIVE_INFINITY,
-      this.#comingIn.wakeAtMs(),
-      this.#holes.wakeAtMs(),
-      this.#forks.wakeAtMs(this.#lookedAtMs),
-    );
+    return this.#services.wakeAtMs();
   }
 
   tick(): void {
-    this.replica.tick();
-    this.presence.tick();
-    this.#snapshots.keeper.tick();
-    this.#files.tick();
-    this.#expiry.tick();
-    this.keys.tick();
-    this.carried.tick();
-    if (this.#isMet) this.#receipts.tick();
-    this.#comingIn.tick();
-    const now = this.#nowMs();
-    if (this.#holes.tick(now)) this.#host.onChanged();
-    const isForkDue = this.#forks.wakeAtMs(this.#lookedAtMs) <= now;
-    this.#lookedAtMs = now;
-    if (isForkDue) this.#host.onChanged();
+    this.#services.tick();
   }
 
   close(): void {
-    if (this.#closed) return;
-    this.#closed = true;
-    this.#keptReceipts.close();
-    for (const undo of this.#undo) undo();
-    this.#effects.close();
-    this.presence.close();
-    this.#receipts.close();
-    this.#sight.close();
-    this.marks.close();
-    this.handing.close();
-    this.#snapshots.close();
-    this.#files.close();
-    this.#expiry.close();
-    this.keys.close();
-    this.carried.close();
-    this.replica.close();
+    this.#services.close();
   }
 
   // ReplicaHost
@@ -706,8 +629,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   }
 
   onFork(replica: ReplicaId): void {
-    this.#forks.saw(this.core.signerOf(replica), this.#nowMs());
-    this.#host.onChanged();
+    this.#damage.sawFork(replica);
   }
 
   onSplit(replica: ReplicaId): void {
@@ -718,23 +640,6 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
 
   foundation(split: Split): Installation | undefined {
     return this.#snapshots.keeper.foundation(split);
-  }
-
-  /** Somebody is there to fetch from. */
-  get #isMet(): boolean {
-    return [...this.replica.exchange.sessions].some((session) => session.isFollowing);
-  }
-
-  #isForked(log: ReplicaId): boolean {
-    return this.replica.exchange.isForked(log);
-  }
-
-  get #logs(): Iterable<LogHead> {
-    return this.replica.exchange.holdings.logs.values();
-  }
-
-  #nowMs(): number {
-    return this.core.device.env.clock.now();
   }
 
   onListed(session: Session, listed: Listed): void {
@@ -763,8 +668,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   }
 
   onHoles(replica: ReplicaId): void {
-    this.#holes.saw(replica, this.replica.exchange.holes.has(replica), this.#nowMs());
-    this.#host.onChanged();
+    this.#damage.sawHoles(replica);
     // The next comparison tries again.
     this.#effects.start(
       this.#bringBack(),
@@ -779,32 +683,6 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
 
   onDeposed(): void {
     this.#host.onDeposed();
-  }
-
-  /**
-   * Entries that are held and not applied: on their way, some of them under keys that this device lacks, or of an
-   * author nobody knows. Those that do not count, since somebody was removed, are neither.
-   */
-  #backlog(): {
-    readonly missing: number;
-    /** Those of the missing that are applied in a moment, if no more keys and entries come. */
-    readonly coming: number;
-    readonly unknownDevices: number;
-  } {
-    const { core } = this;
-    const { vector } = this.replica.applied;
-    let [missing, coming, unknownDevices] = [0, 0, 0];
-    for (const { replica, to } of this.replica.exchange.holdings.logs.values()) {
-      const behind = to - (vector.get(replica) ?? 0);
-      if (behind === 0) continue;
-      if (core.memberOf(replica) === undefined) unknownDevices++;
-      else if (this.replica.unknownEpochs.has(replica)) missing += behind;
-      else if (!this.replica.isHeldBack(replica)) {
-        missing += behind;
-        if (!this.replica.waitsForOthers(replica)) coming += behind;
-      }
-    }
-    return { missing, coming, unknownDevices };
   }
 
   /** The newest of our own register that anybody here holds: what is written next goes above it. */

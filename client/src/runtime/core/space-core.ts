@@ -15,14 +15,13 @@ import {
 } from "@skein/shared/clock/version-vector.ts";
 import type { OrderKey } from "@skein/shared/chat/order-key.ts";
 import type { OpId, RawOperation } from "@skein/shared/crdt/crdt.ts";
-import { introductionPayload } from "@skein/shared/crypto/identity.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
 import { outgoingFiles } from "@skein/shared/device/file-shelf.ts";
 import type { Gate } from "@skein/shared/device/gate.ts";
-import { namesOf, RegisterBoard, type RegisterTopic } from "@skein/shared/device/register-board.ts";
+import { RegisterBoard, type RegisterTopic } from "@skein/shared/device/register-board.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
 import {
   type Appending,
@@ -36,7 +35,6 @@ import type {
   DocumentId,
   EpochId,
   MemberId,
-  RegisterName,
   ReplicaId,
   SpaceTag,
 } from "@skein/shared/id/id.ts";
@@ -45,7 +43,6 @@ import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import type { LogHead, StoredRegister } from "@skein/shared/log/store.ts";
 import type { ReceiptLedger } from "@skein/shared/receipt/ledger.ts";
 import type { Roster } from "@skein/shared/receipt/receipt.ts";
-import { signAdmission } from "@skein/shared/space/admission.ts";
 import { displayName } from "@skein/shared/space/member.ts";
 import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import {
@@ -62,15 +59,17 @@ import { HandedKeys } from "./handed-keys.ts";
 import type { OwnIdentity } from "./identity.ts";
 import { foundingOf } from "./key-record.ts";
 import { logLock } from "./log-lock.ts";
-import { Cell, Events, Soon, until } from "../../platform/observable.ts";
+import { Cell, Events, until } from "../../platform/observable.ts";
 import { type ReceiptRow, readReceiptRow } from "./receipt-rows.ts";
-import { SpaceReceipts } from "./space-receipts.ts";
 import { type SpaceRecord, SpaceRecords } from "./space-records.ts";
 import type { SentMarks } from "./status.ts";
+import { admissionOperations } from "./admission.ts";
+import { SpaceRegisters } from "./space-registers.ts";
+
+export { deviceTopics } from "./space-registers.ts";
 
 /** Who waits for a part of a snapshot asks for it again. */
 const wantAgainMs = 5_000;
-const drawnAfterMs = 50;
 /** After the database failed: nothing is lost meanwhile, it waits in memory. */
 const tryAgainMs = 3_000;
 
@@ -158,8 +157,7 @@ export class SpaceCore {
   readonly #stopHiding: () => void;
   readonly #members: MembershipGate;
   readonly #records: SpaceRecords;
-  readonly #topics = new Map<RegisterName, RegisterTopic>();
-  readonly #receipts = new SpaceReceipts(this, () => this.#topics.values());
+  readonly #registers: SpaceRegisters;
   readonly #writer: Writer;
   #appliedVersion = 0;
   #log: ReplicaId;
@@ -167,19 +165,11 @@ export class SpaceCore {
   readonly #leftLogs = new Set<ReplicaId>();
   /** Of each branch. */
   readonly #signers = new Map<ReplicaId, ReplicaId>();
-  /** Numbers of the registers by which those are known who may only read. */
-  readonly #met = new Map<ReplicaId, number>();
   #whispers = 0;
   /** Counts what was heard of own files, which may be newer than what is read meanwhile. */
   #filesHeard = 0;
-  /** All who are here tell of a message within a second or two: views are drawn anew for many at once. */
-  readonly #receiptsHeard = new Soon(
-    () => this.#registersChanged(),
-    (run) => setTimeout(run, drawnAfterMs),
-  );
   #retry: ReturnType<typeof setInterval> | undefined;
   #introduction: Promise<void> | undefined;
-  #knowing: Promise<void> = Promise.resolve();
   #isLoaded = false;
   /** Appendings that wait until this device has introduced itself. */
   #coming = 0;
@@ -226,6 +216,7 @@ export class SpaceCore {
     this.#log = this.sealer.replica;
     this.#members = new MembershipGate({ suite, space: tag, ...foundingOf(record) });
     this.membership = new Cell(this.#members.membership);
+    this.#registers = new SpaceRegisters(this, this.#members);
     this.gate = {
       know: (branch, signer) => this.#knowBranch(branch, signer),
       admitted: (replica) => this.#members.admitted(replica),
@@ -251,7 +242,7 @@ export class SpaceCore {
       return member === undefined || members.get(member)?.role !== "reader";
     };
     this.membership.subscribe(() => {
-      if (this.#receipts.noteOwn()) this.#registersChanged();
+      if (this.#registers.receipts.noteOwn()) this.#registers.changed();
     });
     // What somebody said who turns out to be removed by then stays for nobody.
     const isCut = (entry: ReadyEntry) =>
@@ -426,30 +417,13 @@ export class SpaceCore {
     this.device.tabs.post({ kind: "records" });
   }
 
-  /** Makes registers of these topics readable: their names alone tell nobody what they are about. */
   know(topics: readonly RegisterTopic[]): Promise<void> {
-    // Whoever asks for what somebody else has just asked for waits for it, too.
-    const known = this.#knowing.then(() => this.#know(topics));
-    this.#knowing = known.catch(() => {});
-    return known;
-  }
-
-  async #know(topics: readonly RegisterTopic[]): Promise<void> {
-    let news = false;
-    for (const [name, topic] of await namesOf(this.keyring, topics)) {
-      if (this.#topics.has(name)) continue;
-      this.#topics.set(name, topic);
-      news = true;
-    }
-    if (!news) return;
-    await this.board.know(topics);
-    for (const topic of topics) this.#receipts.noteAll(topic);
-    this.#registersChanged();
+    return this.#registers.know(topics);
   }
 
   /** The most that was ever known of where own entries have come. */
   get ledger(): ReceiptLedger {
-    return this.#receipts.ledger;
+    return this.#registers.receipts.ledger;
   }
 
   /** Who is who, for receipts. */
@@ -481,7 +455,7 @@ export class SpaceCore {
    * later, or anybody in the space that this conversation belongs to.
    */
   namesChanged(): void {
-    this.#registersChanged();
+    this.#registers.changed();
   }
 
   /** Resolves once own entries up to `seq` are in the read models, or after `msMax`: nobody may lead. */
@@ -613,29 +587,12 @@ export class SpaceCore {
     this.filled(document);
   }
 
-  async registered(register: StoredRegister): Promise<void> {
-    if (!(await this.board.take(register))) return;
-    const topic = this.#topics.get(register.name);
-    if (topic?.kind === "introduction") await this.#meetReaders();
-    if (topic !== undefined) this.#receipts.note(topic, register.replica);
-    // Who was away gets those of all devices at once.
-    const isReceipt = topic?.kind === "clock" || topic?.kind === "read";
-    if (isReceipt && this.memberOf(register.replica) !== this.me) this.#receiptsHeard.ask();
-    else this.#registersChanged();
+  registered(register: StoredRegister): Promise<void> {
+    return this.#registers.registered(register);
   }
 
-  /** Another device tells ahead of its registers how far it has, or has read, what was written here. */
   heardReceipts(from: ReplicaId, parts: readonly ReceiptPart[]): void {
-    const take = () => {
-      if (this.#receipts.takeParts(from, parts)) this.#receiptsHeard.ask();
-    };
-    take();
-    if (!this.ownReplicas().has(from)) return;
-    // What is unread follows from these, also where this tab has not looked yet.
-    const topics = parts.flatMap(({ document }) =>
-      document ? [{ kind: "read", document } as const] : [],
-    );
-    this.know(topics).then(take, this.device.onBug);
+    this.#registers.heardReceipts(from, parts);
   }
 
   /** As the database has it: whoever sends files may die before they tell that one was sent. */
@@ -687,14 +644,8 @@ export class SpaceCore {
     if (this.keyring.keys.length > before) this.readRegisters();
   }
 
-  /** All that the database has, whether this tab was told of it or not. */
   readRegisters(): void {
-    this.device.store
-      .registers(this.tag)
-      .then(async (registers) => {
-        for (const register of registers) await this.registered(register);
-      })
-      .catch((error: unknown) => this.device.troubles.storage(`registers ${this.tag}`, error));
+    this.#registers.readRegisters();
   }
 
   /** What was shown ahead of the disk, and is another thing or stands elsewhere. */
@@ -752,49 +703,11 @@ export class SpaceCore {
     await this.#members.restore(kept);
     this.membership.set(this.#members.membership);
     if (receipts !== undefined) this.#recall(receipts);
-    await this.#takeRegisters(registers);
+    await this.#registers.load(registers);
     // Who was named has been written for since then: nothing depends on when they say that they are here.
     if (head === undefined && this.mayWrite && this.record.get().admission.kind !== "joiner") {
       await this.#introduce();
     }
-  }
-
-  /**
-   * Others' clocks and read marks come after the first paint: in a space of hundreds they take longer than all else,
-   * and what they say of own messages the ledger has kept.
-   */
-  async #takeRegisters(registers: readonly StoredRegister[]): Promise<void> {
-    const topics = deviceTopics.filter(({ kind }) => kind !== "clock");
-    const names = new Set((await namesOf(this.keyring, topics)).map(([name]) => name));
-    const receipts = registers.filter(({ name }) => !names.has(name));
-    for (const register of registers) if (names.has(register.name)) await this.board.take(register);
-    await this.know(deviceTopics);
-    await this.#meetReaders();
-    const own = this.ownReplicas();
-    const take = (ofOwn: boolean) =>
-      Promise.all(
-        receipts.flatMap((each) =>
-          own.has(each.replica) === ofOwn ? [this.registered(each)] : [],
-        ),
-      );
-    // What is unread follows from these.
-    await take(true);
-    const { shown, troubles } = this.device;
-    shown
-      .then(() => take(false))
-      .catch((error: unknown) => troubles.storage(`registers ${this.tag}`, error));
-  }
-
-  /** Who may only read has no log that would say who they are. */
-  async #meetReaders(): Promise<void> {
-    const meetings = [...this.board.introductions].flatMap(([replica, { number, plain }]) => {
-      if (this.#met.get(replica) === number) return [];
-      this.#met.set(replica, number);
-      return [this.#members.meet(replica, number, plain)];
-    });
-    await Promise.all(meetings);
-    // Once for all of them: it goes through everybody.
-    this.membership.set(this.#members.membership);
   }
 
   /** The log's first entry; two tabs that open a new space at once write it once. */
@@ -822,34 +735,8 @@ export class SpaceCore {
   }
 
   /** What this device says when it comes in. */
-  async admission(): Promise<readonly RawOperation[]> {
-    const { device, tag: space, replica } = this;
-    const { suite } = device;
-    const { memberId: member, deviceCertificate, name } = this.identity();
-    const record = this.record.get();
-    const introduce: MembershipOperation = {
-      kind: "introduce",
-      payload: introductionPayload(deviceCertificate, record.replica.certificate),
-    };
-    const admission = { space, member, replica };
-    const { seeds } = record;
-    let comes: MembershipOperation;
-    if (record.admission.kind === "named") return [encodeMembershipOperation(introduce)];
-    if (record.admission.kind === "joiner") {
-      const { publicKey, secret } = await suite.signingPairFromSeed(record.admission.inviteSeed);
-      const signature = await signAdmission(suite, secret, "skein/join", admission);
-      comes = { kind: "join", publicKey, name, signature };
-    } else {
-      // They were lowered since: their log says how they came.
-      if (seeds.role !== "owner") return [encodeMembershipOperation(introduce)];
-      const { secret } = await suite.signingPairFromSeed(seeds.admin);
-      const signature = await signAdmission(suite, secret, "skein/genesis", admission);
-      const { kind: spaceKind, name: spaceName } = record;
-      comes = { kind: "genesis", spaceKind, spaceName, name, signature };
-    }
-    const others = record.admission.kind === "founder" ? (record.admission.others ?? []) : [];
-    const admits = others.map((member) => ({ kind: "role", member, role: "owner" }) as const);
-    return [introduce, comes, ...admits].map(encodeMembershipOperation);
+  admission(): Promise<readonly RawOperation[]> {
+    return admissionOperations(this);
   }
 
   #written(written: WrittenEntry): void {
@@ -859,16 +746,12 @@ export class SpaceCore {
   }
 
   #recall({ ledger, storedTo }: ReceiptRow): void {
-    this.#receipts.recall(ledger);
+    this.#registers.receipts.recall(ledger);
     const before = this.sent.get();
     this.sentUpTo({
       sentTo: this.ledger.storedTo(this.log),
       storedTo: Math.max(before.storedTo, storedTo),
     });
-  }
-
-  #registersChanged(): void {
-    this.registersVersion.set(this.registersVersion.get() + 1);
   }
 
   #trouble(error: unknown): void {
@@ -882,17 +765,6 @@ export class SpaceCore {
     }
   }
 }
-
-/** What every device says of itself, whatever documents there are. */
-export const deviceTopics: readonly RegisterTopic[] = [
-  { kind: "clock" },
-  { kind: "profile" },
-  { kind: "receipts" },
-  { kind: "snapshot" },
-  { kind: "past" },
-  { kind: "handovers" },
-  { kind: "introduction" },
-];
 
 function keyringOf(device: Device, tag: SpaceTag, { contentKeys }: SpaceRecord): Keyring {
   const [first, ...later] = contentKeys;

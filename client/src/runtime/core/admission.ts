@@ -1,0 +1,39 @@
+/** The operations in the first entry of a device's log: who it is, and why it is a member. */
+import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
+import { introductionPayload } from "@skein/shared/crypto/identity.ts";
+import { signAdmission } from "@skein/shared/space/admission.ts";
+import {
+  encodeMembershipOperation,
+  type MembershipOperation,
+} from "@skein/shared/space/membership-operation.ts";
+import type { SpaceCore } from "./space-core.ts";
+
+export async function admissionOperations(core: SpaceCore): Promise<readonly RawOperation[]> {
+  const { device, tag: space, replica } = core;
+  const { suite } = device;
+  const { memberId: member, deviceCertificate, name } = core.identity();
+  const record = core.record.get();
+  const introduce: MembershipOperation = {
+    kind: "introduce",
+    payload: introductionPayload(deviceCertificate, record.replica.certificate),
+  };
+  const admission = { space, member, replica };
+  const { seeds } = record;
+  let comes: MembershipOperation;
+  if (record.admission.kind === "named") return [encodeMembershipOperation(introduce)];
+  if (record.admission.kind === "joiner") {
+    const { publicKey, secret } = await suite.signingPairFromSeed(record.admission.inviteSeed);
+    const signature = await signAdmission(suite, secret, "skein/join", admission);
+    comes = { kind: "join", publicKey, name, signature };
+  } else {
+    // They were lowered since: their log says how they came.
+    if (seeds.role !== "owner") return [encodeMembershipOperation(introduce)];
+    const { secret } = await suite.signingPairFromSeed(seeds.admin);
+    const signature = await signAdmission(suite, secret, "skein/genesis", admission);
+    const { kind: spaceKind, name: spaceName } = record;
+    comes = { kind: "genesis", spaceKind, spaceName, name, signature };
+  }
+  const others = record.admission.kind === "founder" ? (record.admission.others ?? []) : [];
+  const admits = others.map((member) => ({ kind: "role", member, role: "owner" }) as const);
+  return [introduce, comes, ...admits].map(encodeMembershipOperation);
+}

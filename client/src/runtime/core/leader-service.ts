@@ -1,0 +1,29 @@
+/** Work that runs for one space while this tab leads. */
+export interface LeaderService {
+  /** When `tick` is next needed, on the device's clock; infinity for never. */
+  wakeAtMs?(): number;
+  /** Called whenever any service is due, so it may come early. */
+  tick?(): void;
+  close?(): void;
+}
+
+/** Ticks services in the order of registration and closes them in reverse. */
+export class LeaderServices implements LeaderService {
+  readonly #all: LeaderService[] = [];
+
+  register(...services: readonly LeaderService[]): void {
+    this.#all.push(...services);
+  }
+
+  wakeAtMs(): number {
+    return Math.min(...this.#all.map((service) => service.wakeAtMs?.() ?? Infinity));
+  }
+
+  tick(): void {
+    for (const service of this.#all) service.tick?.();
+  }
+
+  close(): void {
+    for (const service of this.#all.splice(0).reverse()) service.close?.();
+  }
+}

@@ -1,0 +1,145 @@
+/** Reads the registers of a space's devices: profiles, clocks, read marks and introductions. */
+import { namesOf, type RegisterTopic } from "@skein/shared/device/register-board.ts";
+import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
+import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
+import type { StoredRegister } from "@skein/shared/log/store.ts";
+import type { MembershipGate } from "@skein/shared/space/membership-gate.ts";
+import { Soon } from "../../platform/observable.ts";
+import { SpaceReceipts } from "./space-receipts.ts";
+import type { SpaceCore } from "./space-core.ts";
+
+const drawnAfterMs = 50;
+
+/** What every device says of itself, whatever documents there are. */
+export const deviceTopics: readonly RegisterTopic[] = [
+  { kind: "clock" },
+  { kind: "profile" },
+  { kind: "receipts" },
+  { kind: "snapshot" },
+  { kind: "past" },
+  { kind: "handovers" },
+  { kind: "introduction" },
+];
+
+export class SpaceRegisters {
+  readonly #core: SpaceCore;
+  readonly #members: MembershipGate;
+  readonly #topics = new Map<RegisterName, RegisterTopic>();
+  readonly receipts: SpaceReceipts;
+  /** Numbers of the registers by which those are known who may only read. */
+  readonly #met = new Map<ReplicaId, number>();
+  /** All who are here tell of a message within a second or two: views are drawn anew for many at once. */
+  readonly #receiptsHeard = new Soon(
+    () => this.changed(),
+    (run) => setTimeout(run, drawnAfterMs),
+  );
+  #knowing: Promise<void> = Promise.resolve();
+
+  constructor(core: SpaceCore, members: MembershipGate) {
+    this.#core = core;
+    this.#members = members;
+    this.receipts = new SpaceReceipts(core, () => this.#topics.values());
+  }
+
+  /** Makes registers of these topics readable: their names alone tell nobody what they are about. */
+  know(topics: readonly RegisterTopic[]): Promise<void> {
+    // Whoever asks for what somebody else has just asked for waits for it, too.
+    const known = this.#knowing.then(() => this.#know(topics));
+    this.#knowing = known.catch(() => {});
+    return known;
+  }
+
+  async registered(register: StoredRegister): Promise<void> {
+    if (!(await this.#core.board.take(register))) return;
+    const topic = this.#topics.get(register.name);
+    if (topic?.kind === "introduction") await this.#meetReaders();
+    if (topic !== undefined) this.receipts.note(topic, register.replica);
+    // Who was away gets those of all devices at once.
+    const isReceipt = topic?.kind === "clock" || topic?.kind === "read";
+    if (isReceipt && this.#core.memberOf(register.replica) !== this.#core.me)
+      this.#receiptsHeard.ask();
+    else this.changed();
+  }
+
+  /** Another device tells ahead of its registers how far it has, or has read, what was written here. */
+  heardReceipts(from: ReplicaId, parts: readonly ReceiptPart[]): void {
+    const take = () => {
+      if (this.receipts.takeParts(from, parts)) this.#receiptsHeard.ask();
+    };
+    take();
+    if (!this.#core.ownReplicas().has(from)) return;
+    // What is unread follows from these, also where this tab has not looked yet.
+    const topics = parts.flatMap(({ document }) =>
+      document ? [{ kind: "read", document } as const] : [],
+    );
+    this.know(topics).then(take, this.#core.device.onBug);
+  }
+
+  /** All that the database has, whether this tab was told of it or not. */
+  readRegisters(): void {
+    this.#core.device.store
+      .registers(this.#core.tag)
+      .then(async (registers) => {
+        for (const register of registers) await this.registered(register);
+      })
+      .catch((error: unknown) =>
+        this.#core.device.troubles.storage(`registers ${this.#core.tag}`, error),
+      );
+  }
+
+  async #know(topics: readonly RegisterTopic[]): Promise<void> {
+    let news = false;
+    for (const [name, topic] of await namesOf(this.#core.keyring, topics)) {
+      if (this.#topics.has(name)) continue;
+      this.#topics.set(name, topic);
+      news = true;
+    }
+    if (!news) return;
+    await this.#core.board.know(topics);
+    for (const topic of topics) this.receipts.noteAll(topic);
+    this.changed();
+  }
+
+  /**
+   * Others' clocks and read marks come after the first paint: in a space of hundreds they take longer than all else,
+   * and what they say of own messages the ledger has kept.
+   */
+  async load(registers: readonly StoredRegister[]): Promise<void> {
+    const topics = deviceTopics.filter(({ kind }) => kind !== "clock");
+    const names = new Set((await namesOf(this.#core.keyring, topics)).map(([name]) => name));
+    const receipts = registers.filter(({ name }) => !names.has(name));
+    for (const register of registers)
+      if (names.has(register.name)) await this.#core.board.take(register);
+    await this.know(deviceTopics);
+    await this.#meetReaders();
+    const own = this.#core.ownReplicas();
+    const take = (ofOwn: boolean) =>
+      Promise.all(
+        receipts.flatMap((each) =>
+          own.has(each.replica) === ofOwn ? [this.registered(each)] : [],
+        ),
+      );
+    // What is unread follows from these.
+    await take(true);
+    const { shown, troubles } = this.#core.device;
+    shown
+      .then(() => take(false))
+      .catch((error: unknown) => troubles.storage(`registers ${this.#core.tag}`, error));
+  }
+
+  /** Who may only read has no log that would say who they are. */
+  async #meetReaders(): Promise<void> {
+    const meetings = [...this.#core.board.introductions].flatMap(([replica, { number, plain }]) => {
+      if (this.#met.get(replica) === number) return [];
+      this.#met.set(replica, number);
+      return [this.#members.meet(replica, number, plain)];
+    });
+    await Promise.all(meetings);
+    // Once for all of them: it goes through everybody.
+    this.#core.membership.set(this.#members.membership);
+  }
+
+  changed(): void {
+    this.#core.registersVersion.set(this.#core.registersVersion.get() + 1);
+  }
+}

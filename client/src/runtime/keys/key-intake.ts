@@ -1,0 +1,169 @@
+/** Accepts new keys from the log or a relay, and chooses the key to write with. */
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { numberOfRole } from "@skein/shared/crypto/access-keys.ts";
+import type { EpochGrant } from "@skein/shared/crypto/epoch-grant.ts";
+import { isRefusal } from "@skein/shared/log/refusal.ts";
+import { checkCertificates, parseAccessCertificate } from "@skein/shared/protocol/access.ts";
+import { verifyRotation } from "@skein/shared/protocol/rotation.ts";
+import { type Epoch, type Epochs, untoldEpochs } from "@skein/shared/space/epochs.ts";
+import {
+  contentKeyOf,
+  openGrants,
+  openOlder,
+  openRotation,
+  type OwnKeys,
+} from "@skein/shared/space/rotation.ts";
+import { joinedKeys, writingKey } from "@skein/shared/space/writing-key.ts";
+import {
+  hashOf,
+  knownCertificate,
+  withContentKeys,
+  withKeysAhead,
+  withKeysOfRelay,
+  withKeysToRead,
+} from "../core/key-record.ts";
+import { unheardWords } from "./pleas.ts";
+import { SignedEpochs } from "./signed-epochs.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceRecord } from "../core/space-records.ts";
+
+export class KeyIntake {
+  readonly #core: SpaceCore;
+  readonly #signed: SignedEpochs;
+  /** Grants that were tried of each epoch, by its hash. */
+  readonly #tried = new Map<string, number>();
+
+  constructor(core: SpaceCore, signed: SignedEpochs) {
+    this.#core = core;
+    this.#signed = signed;
+  }
+
+  get #own(): OwnKeys {
+    const core = this.#core;
+    const { device, deviceId } = core.identity();
+    const [firstKey = new Uint8Array()] = core.record.get().contentKeys;
+    return { device: deviceId, agreement: device.agreement, firstKey };
+  }
+
+  async learn(epochs: Epochs): Promise<void> {
+    const core = this.#core;
+    const { suite } = core.device;
+    for (const epoch of epochs.all) {
+      const { contentKeys, certificates, seeds } = core.record.get();
+      const isNewest = epoch.hash === hashOf(suite, certificates.at(-1));
+      const given = epoch.held.get(this.#own.device);
+      const isMore =
+        isNewest && given !== undefined && numberOfRole[given] > numberOfRole[seeds.role];
+      const isKnown = contentKeyOf(suite, epoch.certificate, contentKeys) !== undefined;
+      const isTried = this.#tried.get(epoch.hash) === epoch.grants.length;
+      if (given === undefined || isTried || (isKnown && !isMore && !this.#follows(epoch))) continue;
+      this.#tried.set(epoch.hash, epoch.grants.length);
+      // Whoever invents keys would have some write under them whom others could not read.
+      if ((await this.#signed.isSigned(epochs, epoch)) === false) continue;
+      const grant = await this.#open(epoch);
+      if (grant === undefined) continue;
+      if (isNewest) {
+        await core.changeRecord((record) => ({ ...record, seeds: grant.seeds }));
+      } else await this.#goOn(epochs, epoch, grant);
+    }
+  }
+
+  async #open({ certificate, grants }: Epoch): Promise<EpochGrant | undefined> {
+    const { device, tag } = this.#core;
+    const opened = await openGrants(device.suite, tag, this.#own, certificate, grants);
+    return typeof opened === "string" ? undefined : opened;
+  }
+
+  /** Whether it may go on where this device's certificates end. */
+  #follows({ n }: Epoch): boolean {
+    const core = this.#core;
+    return n > knownCertificate(core.device.suite, core.record.get().certificates.at(-1)).n;
+  }
+
+  /** Its keys are the newest if its certificate leads on from ours; else they only open what was written. */
+  async #goOn(epochs: Epochs, epoch: Epoch, { seeds, contentKey }: EpochGrant): Promise<void> {
+    const core = this.#core;
+    const { suite } = core.device;
+    const newest = knownCertificate(suite, core.record.get().certificates.at(-1));
+    const certificates: Uint8Array[] = [];
+    let at: Epoch | undefined = epoch;
+    while (at !== undefined && at.n > newest.n) {
+      certificates.unshift(at.certificate);
+      at = epochs.get(at.previous);
+    }
+    const judged = await checkCertificates(suite, core.tag, certificates, newest);
+    const isOurs = core.logsOf(core.replica).includes(epoch.since.id.replica);
+    await core.changeRecord((record) => {
+      if (hashOf(suite, record.certificates.at(-1)) !== hashOf(suite, newest.bytes)) return record;
+      const contentKeys = [contentKey];
+      return judged.kind === "accepted" && judged.news
+        ? withKeysAhead(record, { certificates, seeds, contentKeys }, isOurs)
+        : withKeysToRead(record, contentKeys);
+    });
+  }
+
+  /** Under what this device writes, and others may have written. */
+  async choose(epochs: Epochs, isAtRelay: boolean): Promise<void> {
+    const core = this.#core;
+    const { suite } = core.device;
+    const { certificates, contentKeys } = core.record.get();
+    // What came by a relay, and the log has not told of yet, anybody may hold who has gone.
+    const told = await this.#signed.among(epochs, isAtRelay);
+    const all = [...told, ...untoldEpochs(suite, certificates, told)];
+    const membership = core.membership.get();
+    const wanted = writingKey(suite, membership, all, contentKeys);
+    const joined = joinedKeys(suite, all, contentKeys, undefined, membership);
+    const isKnown = (each: Uint8Array) => contentKeys.some((known) => equalBytes(known, each));
+    const news = joined.filter((each) => !isKnown(each));
+    const last = contentKeys.at(-1);
+    if (wanted === undefined || last === undefined) return;
+    if (equalBytes(wanted, last) && news.length === 0) return;
+    // Newer keys may have come meanwhile: this is looked at again then.
+    const isSame = (record: SpaceRecord) =>
+      hashOf(suite, record.certificates.at(-1)) === hashOf(suite, certificates.at(-1));
+    await core.changeRecord((record) =>
+      isSame(record) ? withContentKeys(record, [...news, wanted]) : withKeysToRead(record, news),
+    );
+  }
+
+  async take(bytes: Uint8Array): Promise<void> {
+    const core = this.#core;
+    const { suite } = core.device;
+    const rotation = await verifyRotation(suite, core.tag, bytes);
+    const record = core.record.get();
+    if (isRefusal(rotation)) return;
+    const { certificates } = rotation;
+    const first = parseAccessCertificate(certificates[0] ?? new Uint8Array());
+    if (isMalformed(first)) return;
+    const known = record.certificates.map((each) => knownCertificate(suite, each));
+    const at = known.findIndex(({ hash }) => equalBytes(hash, first.previous));
+    const from = known[at];
+    const before = from && contentKeyOf(suite, from.bytes, record.contentKeys);
+    const newest = hashOf(suite, certificates.at(-1));
+    // What the log has brought already is only to be shown now.
+    const isHere = known.some(({ bytes: each }) => hashOf(suite, each) === newest);
+    if (from === undefined || before === undefined || isHere) return;
+    const judged = await checkCertificates(suite, core.tag, certificates, from);
+    const handed = await openRotation(suite, before, rotation);
+    if (judged.kind === "refused" || handed === undefined) return;
+    const own = this.#own;
+    const last = certificates.at(-1) ?? new Uint8Array();
+    const grant = await openGrants(suite, core.tag, own, last, handed.grants);
+    if (typeof grant === "string") {
+      if (!handed.gone.includes(core.me)) return;
+      // Whoever made these keys may not have heard what this device has said of them. With the answer to its plea
+      // nobody is given any.
+      if (handed.grants.length > 0 && (await unheardWords(core)).length > 0) return;
+      await core.changeRecord((each) => ({ ...each, removed: each.removed ?? { by: undefined } }));
+      return;
+    }
+    const older = await openOlder(suite, core.tag, own, handed.older);
+    const coming = {
+      certificates: certificates.map((each) => each.slice()),
+      seeds: grant.seeds,
+      contentKeys: [...older, grant.contentKey],
+    };
+    await core.changeRecord((each) => withKeysOfRelay(each, at, coming));
+  }
+}

@@ -1,0 +1,101 @@
+/** Regains access after a relay refuses this device's keys, by newer keys or a key request. */
+import { codes } from "@skein/shared/protocol/codes.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
+import { isLetGo } from "@skein/shared/space/parting.ts";
+import type { Network } from "../api/sync.ts";
+import { hashOf, shownKeys } from "../core/key-record.ts";
+import { sealPlea } from "./pleas.ts";
+import { type LeaderKeysOptions, pleaMsMax, never } from "./key-options.ts";
+
+const firstPleaMs = 1_000;
+const removedPleasMax = 3;
+const toldAfterMs = 5_000;
+
+export class RelayReentry {
+  readonly #options: LeaderKeysOptions;
+  #isShutOut = false;
+  /** Since when no relay has let this device in. */
+  #outSinceMs = never;
+  #isUntold = false;
+  pleas = 0;
+  #getInAtMs = never;
+  /** What the relay was shown when it refused. */
+  #refused = "";
+  plea: Uint8Array | undefined;
+
+  constructor(options: LeaderKeysOptions) {
+    this.#options = options;
+  }
+
+  seen(network: Network): Network {
+    const isShutOut = network.kind === "refused" && network.code === codes.unproven;
+    this.#isShutOut = isShutOut;
+    if (this.#isShutOut && this.#getInAtMs === never && this.#mayPlead) {
+      this.#refused = this.shown;
+      this.#getInAtMs =
+        this.#now + (this.pleas === 0 ? 0 : Math.min(firstPleaMs * 2 ** this.pleas, pleaMsMax));
+      this.#options.onDue();
+    }
+    if (network.kind === "connected") this.#outSinceMs = never;
+    else if (this.#isShutOut) this.#outSinceMs = Math.min(this.#outSinceMs, this.#now);
+    this.#isUntold = this.#isShutOut && this.#now < this.#tellAtMs;
+    // Also for who leaves: they give up what is unsent as soon as they are told (leaving.ts).
+    const { removed } = this.#options.core.record.get();
+    const isComing = removed === undefined && this.#now < this.#tellAtMs;
+    return isShutOut && isComing ? { kind: "connecting", relay: network.relay } : network;
+  }
+
+  wakeAtMs(): number {
+    return Math.min(this.#getInAtMs, this.#isUntold ? this.#tellAtMs : never);
+  }
+
+  /** @param taking resolves once the rotations received so far are processed. */
+  async tick(taking: Promise<void>): Promise<void> {
+    const isDue = this.#now >= this.#getInAtMs;
+    if (isDue) this.#getInAtMs = never;
+    if (this.#isUntold && this.#now >= this.#tellAtMs) {
+      this.#isUntold = false;
+      this.#options.onChanged();
+    }
+    if (isDue) await this.#getIn(taking);
+  }
+
+  /** From when on people are told that this device does not get in. */
+  get #tellAtMs(): number {
+    return this.#outSinceMs + toldAfterMs;
+  }
+
+  /** By which keys the space is opened at relays. */
+  get shown(): string {
+    const { core } = this.#options;
+    const { certificates, seeds } = shownKeys(core.record.get());
+    return `${hashOf(core.device.suite, certificates.at(-1))} ${seeds.role}`;
+  }
+
+  /** Who was removed asks, in case it is no longer true, looks for an answer, and is silent then. */
+  get #mayPlead(): boolean {
+    const record = this.#options.core.record.get();
+    const { removed } = record;
+    return !isLetGo(record) && (removed === undefined || this.pleas < removedPleasMax);
+  }
+
+  async #getIn(taking: Promise<void>): Promise<void> {
+    const { core, onAccess } = this.#options;
+    await taking;
+    // Others are on their way to it already.
+    if (!this.#isShutOut || !this.#mayPlead || this.shown !== this.#refused) return;
+    // Keys that the log has brought: the relay asks for newer ones now. Of too many it would find none that it knows.
+    const { ahead, certificates, entered = 1 } = core.record.get();
+    if (ahead !== undefined && certificates.length - entered < limits.certificatesMax) {
+      await core.changeRecord((record) => ({ ...record, ahead: undefined }));
+      return;
+    }
+    this.pleas++;
+    this.plea = await sealPlea(core);
+    if (this.#isShutOut) onAccess();
+  }
+
+  get #now(): number {
+    return this.#options.core.device.env.clock.now();
+  }
+}

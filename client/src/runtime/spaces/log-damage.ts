@@ -1,0 +1,58 @@
+/** Tracks forks and gaps in a space's logs for the sync status. */
+import type { ReplicaId } from "@skein/shared/id/id.ts";
+import type { Replica } from "@skein/shared/replica.ts";
+import { ForkWatch } from "./leader-forks.ts";
+import { HoleWatch } from "./leader-holes.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceStatus } from "../core/status.ts";
+import type { LeaderService } from "../core/leader-service.ts";
+
+export class LogDamage implements LeaderService {
+  readonly #forks = new ForkWatch();
+  readonly #holes = new HoleWatch();
+  readonly #core: SpaceCore;
+  readonly #replica: Replica;
+  readonly #onChanged: () => void;
+  #lookedAtMs = Number.NEGATIVE_INFINITY;
+
+  constructor(core: SpaceCore, replica: Replica, onChanged: () => void) {
+    this.#core = core;
+    this.#replica = replica;
+    this.#onChanged = onChanged;
+  }
+
+  get facts(): Pick<SpaceStatus, "forks" | "holes"> {
+    const { exchange, applied } = this.#replica;
+    const logs = exchange.holdings.logs.values();
+    return {
+      forks: this.#forks.facts(logs, (log) => exchange.isForked(log), this.#now),
+      holes: this.#holes.facts(exchange.holes, applied.vector),
+    };
+  }
+
+  sawFork(log: ReplicaId): void {
+    this.#forks.saw(this.#core.signerOf(log), this.#now);
+    this.#onChanged();
+  }
+
+  sawHoles(log: ReplicaId): void {
+    this.#holes.saw(log, this.#replica.exchange.holes.has(log), this.#now);
+    this.#onChanged();
+  }
+
+  wakeAtMs(): number {
+    return Math.min(this.#holes.wakeAtMs(), this.#forks.wakeAtMs(this.#lookedAtMs));
+  }
+
+  tick(): void {
+    const now = this.#now;
+    if (this.#holes.tick(now)) this.#onChanged();
+    const isForkDue = this.#forks.wakeAtMs(this.#lookedAtMs) <= now;
+    this.#lookedAtMs = now;
+    if (isForkDue) this.#onChanged();
+  }
+
+  get #now(): number {
+    return this.#core.device.env.clock.now();
+  }
+}

@@ -1,0 +1,47 @@
+/** The other devices that are online in a space, and their roles. */
+import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { Member } from "@skein/shared/space/membership.ts";
+import type { LeaderPresence } from "../peers/leader-presence.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+export class PresentDevices {
+  readonly #core: SpaceCore;
+  readonly #presence: LeaderPresence;
+
+  constructor(core: SpaceCore, presence: LeaderPresence) {
+    this.#core = core;
+    this.#presence = presence;
+  }
+
+  /** Other devices that are here. */
+  present(): readonly ReplicaId[] {
+    return this.#presence
+      .facts()
+      .flatMap(({ replica, presence }) => (presence === "offline" ? [] : [replica]));
+  }
+
+  /** Who has gone is connected with no more. */
+  isWelcome(replica: ReplicaId): boolean {
+    return this.memberAt(replica)?.hasLeft !== true;
+  }
+
+  memberAt(replica: ReplicaId): Member | undefined {
+    const member = this.#core.memberOf(replica);
+    return member && this.#core.membership.get().members.get(member);
+  }
+
+  /** Owners' devices that are here and come before this one. */
+  ownersFirst(but: readonly MemberId[] = []): number {
+    const core = this.#core;
+    return this.present().filter((replica) => {
+      const member = core.memberOf(replica);
+      const isExcepted = member !== undefined && but.includes(member);
+      return this.isOwners(replica) && !isExcepted && replica < core.replica;
+    }).length;
+  }
+
+  isOwners(replica: ReplicaId): boolean {
+    const { role, hasLeft } = this.memberAt(replica) ?? {};
+    return role === "owner" && hasLeft === false;
+  }
+}

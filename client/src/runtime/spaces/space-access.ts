@@ -1,0 +1,31 @@
+/** The credentials that open a space at a relay or a peer. */
+import type { SpaceAccess } from "@skein/shared/device/link.ts";
+import type { Mode } from "@skein/shared/protocol/messages.ts";
+import { shownKeys } from "../core/key-record.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+export async function spaceAccess(
+  core: SpaceCore,
+  exchange: SpaceAccess["exchange"],
+  keys: { readonly plea: Uint8Array | undefined },
+  isPeer: boolean,
+): Promise<SpaceAccess> {
+  const { device, tag, sealer, replica } = core;
+  const record = core.record.get();
+  const { seeds, certificates } = isPeer ? record : shownKeys(record);
+  const mode: Mode = seeds.role === "reader" ? "read" : "write";
+  const seed = seeds.role === "reader" ? seeds.read : seeds.write;
+  const { secret } = await device.suite.signingPairFromSeed(seed);
+  return {
+    tag,
+    mode,
+    certificates,
+    accessKey: secret,
+    replica,
+    replicaPublicKey: sealer.publicKey,
+    replicaKey: sealer.secret,
+    exchange,
+    ...(keys.plea && { plea: keys.plea }),
+    isUnasked: record.admission.kind === "named",
+  };
+}
