@@ -1,5 +1,5 @@
 /**
- * The real clock of `env.ts`, from the two that every platform has (docs/decisions: one clock). It only goes
+ * The real clock of `env.ts`, from the two that every platform has (docs/design/logs.md). It only goes
  * forward, but it follows the wall clock where that jumps ahead: the steady one stands still while a computer
  * sleeps, and a small computer without a battery starts in 1970 and learns the time from the network.
  */

@@ -287,8 +287,10 @@ it("no label of the protocol or the code is without such a test", () => {
   const sources = globSync("../{shared,server,client}/src/**/*.{ts,tsx}", { cwd: folder }).filter(
     (path) => !/\.(test|contract)\.tsx?$/.test(path),
   );
+  const pages = globSync("../docs/protocol/*.md", { cwd: folder });
+  expect(pages).not.toEqual([]);
   const labels = new Set(
-    ["../docs/protocol.md", ...sources].flatMap(
+    ["../docs/protocol.md", ...pages, ...sources].flatMap(
       (path) => read(path).match(/(?<=["'`])skein\/[a-z0-9/-]+/g) ?? [],
     ),
   );

@@ -1,6 +1,6 @@
 /**
  * A short run of everything that is fuzzed, from one seed, and proof that the fuzzer would notice: it
- * is given decoders with a bug each. `pnpm fuzz` is the long run (docs/fuzzing.md).
+ * is given decoders with a bug each. `pnpm fuzz` is the long run (docs/testing.md).
  */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";

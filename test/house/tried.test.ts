@@ -7,7 +7,7 @@ const root = join(import.meta.dirname, "../..");
 
 it("every attack in docs/security.md names tests that exist", () => {
   const page = readFileSync(join(root, "docs/security.md"), "utf8");
-  const [, section = ""] = /^## What was tried$(.*?)^## /msu.exec(page) ?? [];
+  const [, section = ""] = /^## Tested attacks$(.*?)(?:^## |(?!.))/msu.exec(page) ?? [];
   const rows = section.split("\n").filter((line) => line.startsWith("| ") && line.includes("`"));
   expect(rows.length).toBeGreaterThan(35);
   for (const row of rows) {

@@ -1,6 +1,6 @@
 /**
  * What really happened in a world, written down from outside, and what everybody says about it. Each
- * check stands where the claim is made, at that moment; docs/simulation.md lists them. Nothing in here
+ * check stands where the claim is made, at that moment; docs/testing.md lists them. Nothing in here
  * asks the code under test what is true: disks are watched by their transactions, writes by the
  * hand that made them.
  */

@@ -2,7 +2,7 @@
  * The loss that the design permits, and what must hold all the same: it is told on the device that has
  * it, its log stays as it is everywhere else, and nobody else is disturbed. Own entries whose second
  * copy was damaged, too, before anybody else had them cannot come back, and what the device writes behind
- * them stays on it (docs/decisions/2026-11-21-own-entries-twice.md).
+ * them stays on it (docs/design/logs.md).
  */
 import { KvDeviceStore } from "@skein/shared/device/device-store.ts";
 import { damageOf, mostElsewhere } from "./rot.ts";

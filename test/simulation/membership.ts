@@ -427,7 +427,7 @@ export class World {
    * Who is a member if all that honest people have written counts, also what they could bring to nobody yet: where
    * devices hear of each other at the relay alone, those who are let in may know nothing of it. Who is no member even
    * so is let in by nobody, so what they have told nobody never counts
-   * (docs/decisions/2026-12-24-words-that-reach-nobody.md).
+   * (docs/design/membership.md).
    */
   async #judge(): Promise<Membership> {
     const known = this.#witness?.gate.membership.members;

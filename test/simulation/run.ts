@@ -1,6 +1,6 @@
 /**
  * One seed from beginning to end: faults on; heal and require convergence; activity again, and
- * require it once more; in some seeds a quiet time in which nothing may happen. docs/simulation.md
+ * require it once more; in some seeds a quiet time in which nothing may happen. docs/testing.md
  * lists what must hold.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";

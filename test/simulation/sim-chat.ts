@@ -1,7 +1,7 @@
 /**
  * What people do to messages in the simulation: edit, delete, react, answer and pin, also what they may not.
- * In the end every device must show the same, and what the rules promise (docs/decisions,
- * *Messages that change*): that is read off what each author had seen, without stamps and without asking
+ * In the end every device must show the same, and what the rules promise (docs/design/chat.md,
+ * *Edits, reactions and deletion*): that is read off what each author had seen, without stamps and without asking
  * `AmendedMessage`.
  */
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";

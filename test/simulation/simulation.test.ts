@@ -18,7 +18,7 @@ const healingMix: Mix = { ...usualMix, lonelyDamage: 0, documents: 0, forks: 1, 
 
 /**
  * Seeds that found a bug, and what it was. They do so again only while the simulator rolls the same
- * dice: docs/simulation.md tells how to find them anew after it was changed.
+ * dice: docs/testing.md tells how to find them anew after it was changed.
  */
 const pinned: readonly (readonly [number, string, Mix])[] = [
   [408, "three refusals for a failing store counted as failed proofs", earlyMix],

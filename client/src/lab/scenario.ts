@@ -8,7 +8,7 @@ export const topologies = ["relay", "relays", "mesh", "ring"] as const;
 export type Topology = (typeof topologies)[number];
 
 const spaceKinds = ["note", "rich", "recorded", "channel", "catalog"] as const;
-/** What a space has, and then the data types of docs/crdt.md: each as states, some as operations, too. */
+/** What a space has, and then the data types of docs/design/crdts.md: each as states, some as operations, too. */
 export const documentKinds = [
   ...spaceKinds,
   ...["counter-operations", "counter", "set-operations", "set"],

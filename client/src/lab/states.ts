@@ -1,5 +1,5 @@
 /**
- * Every lattice of docs/crdt.md that has a value of its own, as somebody in the lab changes it: what they do to
+ * Every lattice of docs/design/crdts.md that has a value of its own, as somebody in the lab changes it: what they do to
  * it, and how it reads. What travels is the whole state.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";

@@ -225,8 +225,8 @@ test.each(["SKEIN_TLS_CERT", "SKEIN_TLS_KEY"])("%s alone asks for the other", (n
   ]);
 });
 
-test("docs/operations.md has the same table as --help", () => {
-  const page = readFileSync(join(import.meta.dirname, "../../../docs/operations.md"), "utf8");
+test("docs/configuration.md has the same table as --help", () => {
+  const page = readFileSync(join(import.meta.dirname, "../../../docs/configuration.md"), "utf8");
   const told = [...page.matchAll(/^\| `(SKEIN_\w+)` \| (.*?) \| (.*) \|$/gm)];
   const printed = [...help().matchAll(/^ {2}(SKEIN_\w+) +(.*?) {2,}(.*)$/gm)];
   expect(printed.length).toBeGreaterThan(10);

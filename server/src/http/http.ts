@@ -278,7 +278,7 @@ class Pages {
     answerText(response, isReady ? 200 : 503, words);
   }
 
-  // Headers for every answer (security.md, "Relay hardening")
+  // Headers for every answer (security.md, "Network and browser")
 
   #headers(request: IncomingMessage, visitor: Visitor): [string, string][] {
     const { origins, otherRelays, now } = this.#options;

@@ -1,5 +1,5 @@
 /**
- * Lets go of what has stayed as long as it was to (docs/decisions/2026-12-23-messages-that-disappear.md): the
+ * Lets go of what has stayed as long as it was to (docs/design/chat.md): the
  * entry becomes hollow in its log, and what it did to messages is undone, in one transaction. Whoever leads
  * does this by their own clock; what is hollow stays hollow, so doing it twice changes nothing.
  *

@@ -1,6 +1,6 @@
 /**
  * What search has made of messages and notes, in the database, so that it need not go through them again
- * (docs/decisions/2026-12-26-search-is-kept.md). Any row may be missing; none that is stale is handed out.
+ * (docs/design/search.md). Any row may be missing; none that is stale is handed out.
  *
  * A channel's words lie in stretches of Lamport time. Invariants (tests cite the numbers):
  *  1. Stretches of a channel do not overlap.

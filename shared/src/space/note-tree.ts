@@ -2,7 +2,7 @@
  * The notes of a space as the tree that people see. Stored is what was said of each note by itself: its
  * parent, its place, whether it is in the trash. The tree follows from that, the same for everybody, so that
  * whatever is done at once no note is lost and none is there twice
- * (docs/decisions/2026-12-23-the-tree-of-notes.md).
+ * (docs/design/notes.md).
  */
 import type { DocumentId } from "../id/id.ts";
 import type { CatalogNote } from "./catalog-view.ts";

@@ -1,6 +1,6 @@
 /**
  * Whose removal of a member holds, if somebody has taken that member's keys and fights it with a modified app
- * (docs/decisions/2026-12-25-new-keys-for-a-person.md).
+ * (docs/design/devices.md).
  */
 import type { MemberId } from "../id/id.ts";
 import type { Membership } from "./membership.ts";

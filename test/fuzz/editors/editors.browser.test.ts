@@ -1,6 +1,6 @@
 /**
  * Random editing by three people in a real browser. `npm test` tells a few stories, `pnpm fuzz editors` as many
- * as one likes (docs/fuzzing.md).
+ * as one likes (docs/testing.md).
  */
 import { expect, inject, it } from "vitest";
 import { shrink } from "../shrink.ts";
@@ -13,7 +13,7 @@ declare module "vitest" {
   }
 }
 
-/** Each of these has ended badly once; docs/fuzzing.md tells how. */
+/** Each of these has ended badly once. */
 const pinned = [20, 74, 84, 141, 240, 247, 248, 269, 456, 15057];
 const pinnedOfWords = [5, 11, 19, 53, 106, 265];
 const pinnedOfLeaving = [1010, 1045];

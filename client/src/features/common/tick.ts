@@ -1,6 +1,6 @@
 /**
  * How far a message of mine has come, as one glyph, a short text beside it and a sentence. The levels
- * and their order are those of docs/architecture.md.
+ * and their order are those of docs/guide.md.
  */
 import type { Receipt } from "../../runtime/api/chat.ts";
 import { faultWords } from "../../runtime/api/trouble-words.ts";

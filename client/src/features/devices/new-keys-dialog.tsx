@@ -1,6 +1,6 @@
 /**
  * For a person whose keys somebody else has: what shuts that one out of each space, and how this device begins anew
- * (docs/decisions/2026-12-25-new-keys-for-a-person.md).
+ * (docs/design/devices.md).
  */
 import { useState } from "react";
 import type { Space } from "../../runtime/api/space.ts";

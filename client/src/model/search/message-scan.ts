@@ -1,6 +1,6 @@
 /**
  * Messages, to be gone through one by one. They are found newest first and never ranked, and there may be a
- * million: an inverted index of them took many times the memory (docs/decisions: search in memory). A few hundred
+ * million: an inverted index of them took many times the memory (docs/design/search.md). A few hundred
  * of them are one text, a line each, which is what the database keeps and what `indexOf` is fast in.
  */
 import { orderKey } from "@skein/shared/chat/order-key.ts";

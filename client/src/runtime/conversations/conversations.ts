@@ -1,6 +1,6 @@
 /**
  * The conversations that some members of a space have among themselves: each is a hidden space of its own
- * (docs/decisions/2026-12-23-conversations-are-spaces.md). Here they are put together with the space that
+ * (docs/design/chat.md). Here they are put together with the space that
  * they belong to, so that people see one.
  */
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";

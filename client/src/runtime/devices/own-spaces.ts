@@ -1,7 +1,7 @@
 /**
  * The same spaces on all devices of a person, for the tab that leads: keys of those that this device is in go into
  * the personal space, sealed with everything there, and those that stand there are entered
- * (docs/decisions/2026-12-23-devices-of-one-person.md). What was left on one device is left on all (parting.ts has the table). Everything
+ * (docs/design/devices.md). What was left on one device is left on all (parting.ts has the table). Everything
  * follows from the records and the settings, so nothing of it is lost with a tab.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";

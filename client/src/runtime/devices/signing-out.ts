@@ -1,7 +1,7 @@
 /**
  * How a device that another one of its person has signed out lets go of everything (docs/protocol.md section 10.2),
  * in the tab that leads. What was written on it goes out first. It binds the app, and nobody who has copied its keys
- * (docs/decisions/2026-12-23-devices-of-one-person.md).
+ * (docs/design/devices.md).
  */
 import { outgoingFiles } from "@skein/shared/device/file-shelf.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";

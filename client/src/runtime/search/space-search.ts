@@ -2,7 +2,7 @@
  * Full text search over one space, in the tab that leads. The index lives in a worker's memory, and is filled a step
  * at a time from what earlier searches have kept and from the read models. What an answer shows is read anew from
  * the database, so that an index that lags behind never shows a text that has changed.
- * docs/decisions/2026-12-18-search-in-memory.md and 2026-12-26-search-is-kept.md say why.
+ * docs/design/search.md says why.
  */
 import { isAmendment, understandAmendment } from "@skein/shared/chat/amendment.ts";
 import { type OrderKey, stampOfKey } from "@skein/shared/chat/order-key.ts";

@@ -3,7 +3,7 @@
  * docs/protocol.md section 4.2), so nothing that is decided later changes it; edits, reactions and pins
  * say the same as the message they are about.
  *
- * docs/decisions/2026-12-23-messages-that-disappear.md has the reasons.
+ * docs/design/chat.md has the reasons.
  */
 
 export interface Expiry {

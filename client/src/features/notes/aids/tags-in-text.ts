@@ -1,6 +1,6 @@
 /**
  * Tags in the text of a note. They are words, painted over and followed by a click; whoever writes one gives it to
- * the note, so that the list of notes knows it without opening any (docs/decisions/2026-12-24-tags-in-texts.md).
+ * the note, so that the list of notes knows it without opening any (docs/design/notes.md).
  */
 import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
