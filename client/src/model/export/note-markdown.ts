@@ -244,6 +244,8 @@ const serializer: MarkdownSerializer = new MarkdownSerializer(
     link: known(marks, "link"),
     strike: { open: "~~", close: "~~", mixable: true, expelEnclosingWhitespace: true },
     underline: { open: "<u>", close: "</u>" },
+    superscript: { open: "<sup>", close: "</sup>" },
+    subscript: { open: "<sub>", close: "</sub>" },
     highlight: { open: (_, { attrs }) => markerTag(attrs["color"]), close: "</mark>" },
     textStyle: {
       open: (_, { attrs }) => lettersTag(attrs["color"]) ?? "",

@@ -36,6 +36,7 @@ import { colourMarks } from "./colour-marks.ts";
 import { Link } from "./link-mark.ts";
 import { NoteFile } from "./note-file.ts";
 import { NoteLink } from "./note-link.ts";
+import { scriptMarks } from "./script-marks.ts";
 import { NoteTable } from "./table.ts";
 import { toggleParts } from "./toggle.ts";
 
@@ -70,6 +71,7 @@ export const noteKit: Extensions = [
   Strike,
   Code.configure(unchecked),
   ...colourMarks,
+  ...scriptMarks,
   Link,
   Dropcursor.configure({ color: false, class: "drop-cursor" }),
   Gapcursor,

@@ -14,6 +14,8 @@ import {
   MessageSquarePlus,
   Palette,
   Strikethrough,
+  Subscript,
+  Superscript,
   Underline,
 } from "lucide-react";
 import { BareButton } from "../../../ui/bare-button.tsx";
@@ -32,6 +34,8 @@ const marks = [
   { mark: "underline", label: "Underline", keys: mod("U"), Icon: Underline },
   { mark: "strike", label: "Strike through", keys: mod("Shift S"), Icon: Strikethrough },
   { mark: "code", label: "Code", keys: mod("E"), Icon: Code },
+  { mark: "superscript", label: "Superscript", keys: mod("."), Icon: Superscript },
+  { mark: "subscript", label: "Subscript", keys: mod(","), Icon: Subscript },
 ] as const;
 
 export interface SelectionToolsProps {
