@@ -29,6 +29,13 @@ kvContract("SQLite", async () => {
   };
 });
 
+test("commits flush the drive's cache on macOS", async () => {
+  const database = new DatabaseSync(":memory:");
+  const disk = new SqliteDisk(database, []);
+  expect(database.prepare("PRAGMA fullfsync").get()).toEqual({ fullfsync: 1 });
+  await disk.close();
+});
+
 describe("keys as bytes", () => {
   const part = fc.oneof(
     fc.double({ noNaN: true }),

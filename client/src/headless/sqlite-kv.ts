@@ -26,6 +26,8 @@ export class SqliteDisk {
 
   /** @param database open and in WAL mode, with a table for each of `stores` (`createTables`). */
   constructor(database: DatabaseSync, stores: readonly string[]) {
+    // On macOS, plain fsync leaves the data in the drive's cache.
+    database.exec("PRAGMA fullfsync = ON");
     this.#database = database;
     this.#tables = new Map(stores.map((store) => [store, new Table(database, store)]));
   }
