@@ -2,12 +2,15 @@
  * The client's build. Everything is hashed and comes from the relay itself; nothing is inlined as a
  * `data:` address or as a script, which the content security policy would refuse.
  */
+import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { resolve } from "node:path";
 import react from "@vitejs/plugin-react";
 import { defineConfig, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
 import { classicFirstLoad } from "./classic-first-load.ts";
+import { trimTiptap } from "./trim-tiptap.ts";
 
 const icon = (size: number, purpose: "any" | "maskable" = "any") => ({
   src: `/icon-${purpose === "maskable" ? "maskable-" : ""}${size}.png`,
@@ -60,6 +63,15 @@ function emojiData(): Plugin {
       }
     },
   };
+}
+
+let outDir = "";
+
+/** During a rolling upgrade another relay may answer with another version's page. The worker must not cache that. */
+function withIntegrity<Entry extends { readonly url: string }>(entry: Entry): Entry {
+  if (entry.url !== "index.html") return entry;
+  const page = readFileSync(resolve(outDir, entry.url));
+  return { ...entry, integrity: `sha256-${hash("sha256", page, "base64")}` };
 }
 
 export default defineConfig({
@@ -124,6 +136,7 @@ export default defineConfig({
   plugins: [
     englishOnly(),
     emojiData(),
+    trimTiptap(),
     react(),
     classicFirstLoad(),
     VitePWA({
@@ -153,11 +166,15 @@ export default defineConfig({
       includeManifestIcons: false,
       injectManifest: {
         rollupFormat: "iife",
+        manifestTransforms: [(entries) => ({ manifest: entries.map(withIntegrity) })],
         globPatterns: ["**/*.{html,js,css,svg,png,wasm}", "emoji/**/*.json"],
         // The wasm is over a megabyte; the service worker keeps it when the page is idle.
         maximumFileSizeToCacheInBytes: 8_000_000,
       },
       integration: {
+        configureOptions({ root, build }) {
+          outDir = resolve(root, build.outDir);
+        },
         configureCustomSWViteBuild(config) {
           config.logLevel = "warn";
         },

@@ -2,6 +2,7 @@
  * What goes wrong on a device itself: no room, erased data, a newer version beside it. Each has words of
  * its own, nothing that was written is lost without being told, and nothing breaks.
  */
+import { hash } from "node:crypto";
 import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -311,6 +312,52 @@ test("an update waits, the old tabs go on, and a reload brings it with all that 
   }
 });
 
+test("a worker without addRoutes refuses another version's page, and installs with its own", async ({
+  browser,
+}) => {
+  const built = process.env["SKEIN_APP"] ?? join(import.meta.dirname, "../../client/dist");
+  const folder = await mkdtemp(join(tmpdir(), "skein-app-"));
+  await cp(built, folder, { recursive: true });
+  await publishNext(folder);
+  const [page, worker] = [join(folder, "index.html"), join(folder, "service-worker.js")];
+  await writeFile(
+    worker,
+    `delete globalThis.InstallEvent?.prototype.addRoutes;${await readFile(worker, "utf8")}`,
+  );
+  const newPage = await readFile(page);
+  await cp(join(built, "index.html"), page);
+  const mixed = await RelayProcess.start({ SKEIN_APP: folder });
+  try {
+    const context = await browser.newContext({ serviceWorkers: "allow" });
+    await context.addInitScript(() => {
+      const { serviceWorker } = navigator;
+      const register = serviceWorker.register.bind(serviceWorker);
+      serviceWorker.register = async (...parameters) => {
+        const registration = await register(...parameters);
+        const { installing } = registration;
+        installing?.addEventListener("statechange", () => {
+          document.body.dataset["worker"] = installing.state;
+        });
+        return registration;
+      };
+    });
+    const tab = await openTab(context, mixed.origin);
+    await expect(tab.page.locator("body")).toHaveAttribute("data-worker", "redundant");
+    await writeFile(page, newPage);
+    await mixed.down("SIGTERM");
+    await mixed.up();
+    await tab.page.reload();
+    await tab.keptForOffline();
+    await tab.page.reload();
+    expect(await versionOf(tab)).toBe("second");
+  } finally {
+    await mixed.remove();
+    await rm(folder, { recursive: true, force: true });
+  }
+});
+
+const digest = (text: string): string => hash("sha256", text, "base64");
+
 /** The next version of a built app: another page, and a service worker that knows it. */
 async function publishNext(folder: string): Promise<void> {
   const page = join(folder, "index.html");
@@ -322,7 +369,10 @@ async function publishNext(folder: string): Promise<void> {
     /"revision":"[0-9a-f]+","url":"index\.html"|"url":"index\.html","revision":"[0-9a-f]+"/;
   const next = script.replace(revision, '"revision":"second","url":"index.html"');
   if (next === script) throw new Error("the service worker does not list the page");
-  await writeFile(worker, `${next}\n// The second version.\n`);
+  await writeFile(
+    worker,
+    `${next.replace(digest(html), digest(await readFile(page, "utf8")))}\n// The second version.\n`,
+  );
   for (const file of [page, worker]) {
     for (const suffix of [".br", ".gz"]) await rm(file + suffix, { force: true });
   }
