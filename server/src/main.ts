@@ -74,6 +74,7 @@ async function main(args: readonly string[]): Promise<number> {
       ...{ config, store, yjs, bus, newRate, app, log },
       metrics: [...store.metrics, ...metrics],
       upkeep: store.upkeep,
+      registry: store.registry,
     });
   } catch (error) {
     complain(whyNotListening(error, config));

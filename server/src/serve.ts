@@ -31,6 +31,8 @@ import { Readiness } from "./http/readiness.ts";
 import { Relay, type RelayOptions } from "./sync/relay.ts";
 import { Sockets } from "./http/socket.ts";
 import { QuotaExceeded, type RelayStore, StoreUnavailable } from "./store/store.ts";
+import { blockedMessage, isBlockedError, type Registry } from "./store/registry.ts";
+import { SpaceWatch } from "./sync/space-watch.ts";
 import { newStoreTimes, timedStore } from "./store/timed.ts";
 import { relaySuite } from "./base/suite.ts";
 import { type Job, Sweeper, type Wake } from "./base/sweeper.ts";
@@ -71,6 +73,8 @@ export interface ServeOptions {
   readonly metrics?: readonly Metric[];
   /** What the store has to do now and then by itself. */
   readonly upkeep?: readonly Job[];
+  /** Of a store that `skein admin` can manage. */
+  readonly registry?: Registry;
 }
 
 export interface RunningRelay {
@@ -119,7 +123,12 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
   const now = (): number => env.clock.now();
   /** What all need that strangers speak with. */
   const door = { limits, newRate, visitorOf, origins, meter, log, now };
-  const paced = pacedStore(store, newRate("space-bytes", limits.spaceBytesPerMinute));
+  const watch = options.registry && new SpaceWatch(options.registry, env.clock);
+  const paced = pacedStore(
+    store,
+    newRate("space-bytes", limits.spaceBytesPerMinute),
+    watch?.onWrite,
+  );
   const explained = (error: unknown) => explain(error, log);
   const headTurns = new HeadTurns(env.clock, limits);
   const relay: Relay = new Relay({
@@ -182,6 +191,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
 
   const fleet = new Fleet({ bus, sockets, env, limits });
   const fleetStepMs = limits.fleetRoundMs / stepsPerRound;
+  const evict = (space: SpaceTag): void => relay.evict(space, blockedMessage);
   const sweeper = new Sweeper({
     jobs: [
       {
@@ -210,6 +220,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
         countMax: Number.POSITIVE_INFINITY,
         slice: async () => fleet.step(),
       },
+      ...(watch ? [watch.job(limits.sweepBlockedEveryMs, evict)] : []),
       ...(options.upkeep ?? []),
     ],
     wake,
@@ -247,6 +258,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
     server.closeAllConnections();
     await closed;
     await swept;
+    await watch?.flush().catch(explained);
     await bus.close();
     await store.close();
     admin?.close();
@@ -270,6 +282,9 @@ const wake: Wake = (afterMs, run) => {
 
 /** Why the store refused, for the party that was writing. */
 function explain(error: unknown, log: Log): ReturnType<RelayOptions["explain"]> {
+  if (isBlockedError(error)) {
+    return { code: codes.forbidden, retryAfterMs: 0, detail: blockedMessage };
+  }
   if (error instanceof QuotaExceeded) {
     return { code: codes.quota, retryAfterMs: 0, detail: error.message };
   }

@@ -321,8 +321,13 @@ describe("a store on PostgreSQL", () => {
     const log = new TestLog(ana);
     await (await openStore({ url })).append(spaceA, [log.run(3)]);
     // What later versions added is not there yet.
+    const later = await server.sql(
+      `SELECT string_agg(tablename, ', ') FROM pg_tables WHERE schemaname = 'skein' AND tablename !~
+         '^(version|logs|runs.*|registers|blobs|blob_bytes.*|certificates|orders|invites)$'`,
+      name,
+    );
     await server.sql(
-      `SET search_path = skein; DROP TABLE yjs_rooms, yjs_updates, yjs_snapshots, rotations;
+      `SET search_path = skein; DROP TABLE ${later}; DROP FUNCTION refuse_blocked CASCADE;
        UPDATE version SET number = 1`,
       name,
     );

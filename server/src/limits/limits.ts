@@ -119,6 +119,8 @@ export const relayLimits = {
   sweepFirstMs: 60_000,
   /** How often what nobody wants any longer is looked for. */
   sweepEveryMs: 3_600_000,
+  /** How often blocked spaces are disconnected and last activity is recorded. */
+  sweepBlockedEveryMs: 5_000,
   /** Between two slices of a sweep: the store's thread is others' meanwhile. */
   sweepPauseMs: 200,
   /** Blobs in a slice: 12 MB at most, about 20 ms of the store's thread. */

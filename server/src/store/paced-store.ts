@@ -2,6 +2,7 @@
  * The relay's store with a limit on how much is written into one space in a minute, by everybody
  * together. A write beyond it is not made; the room tells those whose it was when to come back.
  */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { bodyBytes } from "@skein/shared/log/entry.ts";
 import type { Rate } from "../limits/rate.ts";
 import { blobCost, entryCost, registerCost, type RelayStore } from "./store.ts";
@@ -16,10 +17,15 @@ export class SpaceTooFast extends Error {
   }
 }
 
-export function pacedStore(store: RelayStore, bytesBySpace: Rate): RelayStore {
-  const admit = async (space: string, bytes: number): Promise<void> => {
+export function pacedStore(
+  store: RelayStore,
+  bytesBySpace: Rate,
+  onWrite?: (space: SpaceTag) => void,
+): RelayStore {
+  const admit = async (space: SpaceTag, bytes: number): Promise<void> => {
     const retryAfterMs = await bytesBySpace.take(space, bytes);
     if (retryAfterMs > 0) throw new SpaceTooFast(retryAfterMs);
+    onWrite?.(space);
   };
   return {
     heads: (space) => store.heads(space),

@@ -27,6 +27,18 @@ const partitionsOf = (table: string): string =>
          FOR VALUES WITH (MODULUS ${partitions}, REMAINDER ${part});`,
   ).join("\n");
 
+/** Held exclusively to block a space, so that no insert that missed the block commits after it. */
+export const blockingLock = 0x53_6b_65_6a;
+
+const refuseBlocked = (...tables: readonly string[]): string =>
+  tables
+    .map(
+      (table) =>
+        `CREATE TRIGGER refuse_blocked AFTER INSERT ON ${table}
+           FOR EACH ROW EXECUTE FUNCTION refuse_blocked();`,
+    )
+    .join("\n");
+
 /**
  * Script n leads from version n to n + 1. Never changed after a release, only continued. Sealed bytes
  * are `EXTERNAL`: PostgreSQL would else try in vain to compress them. Rows that change all the time
@@ -94,6 +106,32 @@ const migrations: readonly string[] = [
    );
    ALTER TABLE rotations ALTER COLUMN bytes SET STORAGE EXTERNAL;
    CREATE INDEX rotations_by_previous ON rotations (space, previous);`,
+  // Every table needs an entry in admin/tables.ts, and one with a `space` column needs the trigger.
+  // `runs` is the exception: it only grows together with a row of `logs`.
+  `CREATE TABLE store_state (name text PRIMARY KEY, value text NOT NULL);
+   CREATE TABLE blocked_spaces (space uuid PRIMARY KEY, blocked_ms bigint NOT NULL);
+   CREATE TABLE space_activity (space uuid PRIMARY KEY, active_ms bigint NOT NULL)
+     WITH (fillfactor = 70);
+   CREATE TABLE sponsored_spaces (space uuid PRIMARY KEY, sponsor uuid NOT NULL);
+   CREATE INDEX sponsored_by_sponsor ON sponsored_spaces (sponsor);
+   INSERT INTO sponsored_spaces (space, sponsor)
+     SELECT space, space FROM certificates
+     WHERE NOT EXISTS (SELECT FROM invites WHERE invites.space = certificates.space);
+   CREATE TABLE push_keys (id bigint PRIMARY KEY CHECK (id = 1), keys text NOT NULL);
+   CREATE TABLE push_subscriptions (
+     space uuid, id text, subscription text NOT NULL, until_ms bigint NOT NULL,
+     PRIMARY KEY (space, id)
+   );
+   CREATE INDEX push_subscriptions_by_lease ON push_subscriptions (until_ms);
+   CREATE FUNCTION refuse_blocked() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+     PERFORM pg_advisory_xact_lock_shared(${blockingLock});
+     IF EXISTS (SELECT FROM skein.blocked_spaces WHERE space = NEW.space) THEN
+       RAISE check_violation USING MESSAGE = 'this relay''s operator has blocked the space';
+     END IF;
+     RETURN NULL;
+   END $$;
+   ${refuseBlocked("logs", "registers", "blobs", "certificates", "orders", "invites", "rotations")}
+   ${refuseBlocked("space_activity", "sponsored_spaces", "push_subscriptions")}`,
 ];
 
 /** "Skei": relays that start together migrate one after the other. */
@@ -114,7 +152,8 @@ export async function prepareDatabase(url: string, startingWithinMs: number): Pr
     } catch (error) {
       if (error instanceof StoreRefused) throw error;
       const isStarting = !(error instanceof DatabaseError) || error.code === sqlStates.starting;
-      if (!isStarting || performance.now() > deadlineMs)
+      // Adding triggers locks tables that running relays write to.
+      if (!(isStarting || codeOf(error) === sqlStates.deadlock) || performance.now() > deadlineMs)
         throw new StoreRefused(explain(error, url));
     } finally {
       await client.end();
@@ -123,16 +162,24 @@ export async function prepareDatabase(url: string, startingWithinMs: number): Pr
   }
 }
 
+/** Connects to an existing database as it is, even while relays use it. Throws `StoreRefused`. */
+export async function connectExisting(url: string): Promise<BytesClient> {
+  const client = new BytesClient({ connectionString: url, connectionTimeoutMillis: 10_000 });
+  client.on("error", () => {});
+  try {
+    await client.connect();
+    if (await versionOf(client)) return client;
+    throw new StoreRefused("The database of SKEIN_DATABASE_URL has no Skein tables.");
+  } catch (error) {
+    await client.end();
+    throw error instanceof StoreRefused ? error : new StoreRefused(explain(error, url));
+  }
+}
+
 async function migrate(client: BytesClient): Promise<void> {
   await client.query("BEGIN");
   await client.query(`SELECT pg_advisory_xact_lock(${migrationLock})`);
   const version = await versionOf(client);
-  if (version !== undefined && version > migrations.length) {
-    throw new StoreRefused(
-      `The database of SKEIN_DATABASE_URL was written by a newer Skein (its format is ${version}, ` +
-        `this version knows up to ${migrations.length}). Update Skein, or use another database.`,
-    );
-  }
   if (version === migrations.length) return void (await client.query("COMMIT"));
   // An owner may have made it for a user who may not.
   if (version === undefined) await client.query("CREATE SCHEMA skein");
@@ -161,13 +208,21 @@ async function versionOf(client: BytesClient): Promise<number | undefined> {
         `Skein a database of its own: createdb skein`,
     );
   }
-  const version = await client.query<{ number: string }>(`SELECT number FROM skein.version`);
-  return Number(version.rows[0]?.number);
+  const stored = await client.query<{ number: string }>(`SELECT number FROM skein.version`);
+  const version = Number(stored.rows[0]?.number);
+  if (version > migrations.length) {
+    throw new StoreRefused(
+      `The database of SKEIN_DATABASE_URL was written by a newer Skein (its format is ${version}, ` +
+        `this version knows up to ${migrations.length}). Update Skein, or use another database.`,
+    );
+  }
+  return version;
 }
 
 /** What the server says of itself, as far as there is something to do about it. */
 const sqlStates = {
   starting: "57P03",
+  deadlock: "40P01",
   wrongPassword: "28P01",
   notAllowed: "28000",
   noDatabase: "3D000",

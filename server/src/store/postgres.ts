@@ -21,6 +21,7 @@ import type {
   StoredRegister,
   VerifiedRun,
 } from "@skein/shared/log/store.ts";
+import { type Bucket, withBucket } from "../blobs/bucket.ts";
 import { LeasedBlobs } from "../blobs/leased-blobs.ts";
 import { relaySuite } from "../base/suite.ts";
 import type { Job } from "../base/sweeper.ts";
@@ -39,6 +40,9 @@ import { hashes, heads, read } from "./postgres-logs.ts";
 import { dueOrders, orderDone, putOrder, readOrder } from "./postgres-orders.ts";
 import { putRotation, rotationsAfter } from "./postgres-rotations.ts";
 import { registers } from "./postgres-registers.ts";
+import { postgresRegistry } from "./postgres-registry.ts";
+import type { Registry } from "./registry.ts";
+import { checkStore } from "./startup-checks.ts";
 import { prepareDatabase } from "./postgres-schema.ts";
 import { KnownUsages, Quotas, readUsage } from "./postgres-usage.ts";
 import { type Write, writeAll, type Written } from "./postgres-writes.ts";
@@ -64,6 +68,8 @@ import {
 
 export interface PostgresOptions extends DatabaseOptions {
   readonly random?: Random;
+  /** Stores the bytes of blobs in S3 instead. */
+  readonly bucket?: Bucket | undefined;
   readonly bounds?: SpaceBounds;
   /** So many blobs were gone or not what they should be; whoever holds them will bring them again. */
   readonly onBlobsLost?: (count: number) => void;
@@ -89,6 +95,7 @@ export class PostgresStore implements RelayStore {
   readonly yjs: YjsStore;
   /** For the relay's sweeper. */
   readonly upkeep: readonly Job[];
+  readonly registry: Registry;
   readonly #database: Database;
   readonly #blobs: LeasedBlobs;
   readonly #bounds: SpaceBounds;
@@ -108,7 +115,10 @@ export class PostgresStore implements RelayStore {
   static async open(options: PostgresOptions): Promise<PostgresStore | StoreRefused> {
     try {
       await prepareDatabase(options.url, options.startingWithinMs ?? startingWithinMsStandard);
-      return new PostgresStore(options);
+      const store = new PostgresStore(options);
+      const refused = await checkStore(store.registry, options.bucket);
+      if (refused !== undefined) await store.close();
+      return refused ?? store;
     } catch (error) {
       if (error instanceof StoreRefused) return error;
       throw error;
@@ -119,14 +129,16 @@ export class PostgresStore implements RelayStore {
     const { clock, random = systemEnv.random, bounds = noBounds, onBlobsLost: onLost } = options;
     this.#database = new Database(options);
     this.yjs = new PostgresYjsStore(this.#database);
+    this.registry = postgresRegistry(this.#database);
+    const { bytes, upkeep } = withBucket(postgresBlobBytes(this.#database), options.bucket);
     this.#blobs = new LeasedBlobs({
       table: blobTable(this.#database, bounds),
-      bytes: postgresBlobBytes(this.#database),
+      bytes,
       env: { clock, random },
       suite: relaySuite(),
       ...(onLost && { onLost }),
     });
-    this.upkeep = [this.#blobs.stocktaking];
+    this.upkeep = [this.#blobs.stocktaking, ...upkeep];
     this.#bounds = bounds;
     this.#usages = new KnownUsages(clock);
     this.#callsMax = options.waitingCallsMax ?? waitingCallsMaxStandard;

@@ -35,6 +35,10 @@ const isRead: Record<Call["verb"], boolean> = {
   peekInvite: true,
   readRoom: true,
   totalOfRooms: true,
+  blockedSpaces: true,
+  state: true,
+  recordActivity: false,
+  initState: false,
   append: false,
   begin: false,
   split: false,
@@ -177,6 +181,14 @@ export class Batches {
         return tables.peekInvite(...call.args);
       case "useInvite":
         return tables.useInvite(...call.args);
+      case "blockedSpaces":
+        return tables.blockedSpaces();
+      case "recordActivity":
+        return tables.recordActivity(...call.args);
+      case "state":
+        return tables.state(...call.args);
+      case "initState":
+        return tables.initState(...call.args);
       case "readRoom":
         return tables.readRoom(...call.args);
       case "appendToRooms":

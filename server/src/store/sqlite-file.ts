@@ -4,7 +4,7 @@
  * What can go wrong here goes wrong for the person who starts a relay, so every refusal is a
  * sentence that says what to do.
  */
-import { mkdirSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { StoreRefused } from "./store.ts";
@@ -145,6 +145,31 @@ const migrations: readonly string[] = [
      bytes BLOB NOT NULL
    ) STRICT;
    CREATE INDEX rotations_by_previous ON rotations (space, previous);`,
+  // Every table needs an entry in admin/tables.ts. An existing space without invites may be a direct
+  // conversation, so it is recorded as its own sponsor, which keeps it from sponsoring others.
+  `CREATE TABLE store_state (name TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT;
+   CREATE TABLE blocked_spaces (
+     space INTEGER PRIMARY KEY REFERENCES spaces,
+     blocked_ms INTEGER NOT NULL
+   ) STRICT;
+   CREATE TABLE space_activity (
+     space INTEGER PRIMARY KEY REFERENCES spaces,
+     active_ms INTEGER NOT NULL
+   ) STRICT;
+   CREATE TABLE sponsored_spaces (space BLOB PRIMARY KEY, sponsor BLOB NOT NULL) STRICT;
+   CREATE INDEX sponsored_by_sponsor ON sponsored_spaces (sponsor);
+   INSERT INTO sponsored_spaces (space, sponsor)
+     SELECT tag, tag FROM spaces
+     WHERE certificate IS NOT NULL AND id NOT IN (SELECT space FROM invites);
+   CREATE TABLE push_keys (id INTEGER PRIMARY KEY CHECK (id = 1), keys TEXT NOT NULL) STRICT;
+   CREATE TABLE push_subscriptions (
+     space BLOB NOT NULL,
+     id TEXT NOT NULL,
+     subscription TEXT NOT NULL,
+     until_ms INTEGER NOT NULL,
+     PRIMARY KEY (space, id)
+   ) STRICT;
+   CREATE INDEX push_subscriptions_by_lease ON push_subscriptions (until_ms);`,
 ];
 
 /** A program that backs the file up may hold a lock for a moment. */
@@ -176,6 +201,21 @@ export function openFile(folder: string): OpenedFile {
   };
 }
 
+/** Opens an existing database as it is, even while a relay uses it. Throws `StoreRefused`. */
+export function openExisting(folder: string, readOnly: boolean): DatabaseSync {
+  const path = join(folder, "skein.db");
+  if (!existsSync(path)) throw new StoreRefused(`There is no Skein database at ${path}.`);
+  let database: DatabaseSync | undefined;
+  try {
+    database = new DatabaseSync(path, { timeout: busyTimeoutMs, readOnly });
+    check(database, path);
+    return database;
+  } catch (error) {
+    database?.close();
+    throw error instanceof StoreRefused ? error : new StoreRefused(explain(error, path));
+  }
+}
+
 function makeFolder(folder: string): void {
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
@@ -189,7 +229,7 @@ function makeFolder(folder: string): void {
  * transaction on a file of its own: the system lets go of it when the process dies, however it
  * dies, and the database itself stays readable for backups.
  */
-function lockFolder(folder: string): DatabaseSync {
+export function lockFolder(folder: string): DatabaseSync {
   const path = join(folder, "skein.lock");
   let lock: DatabaseSync | undefined;
   try {

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import type { Env } from "@skein/shared/env.ts";
 import { blobId, bytesOfId } from "@skein/shared/id/id.ts";
 import { BlobFiles } from "../blobs/blob-files.ts";
+import { type Bucket, withBucket } from "../blobs/bucket.ts";
 import { type BlobTable, LeasedBlobs } from "../blobs/leased-blobs.ts";
 import { type FormerPlace, MovingBytes } from "../blobs/moving-bytes.ts";
 import { relaySuite } from "../base/suite.ts";
@@ -19,6 +20,7 @@ import type { StoreThread } from "./sqlite-thread.ts";
 export interface SqliteBlobsOptions {
   /** The store's. */
   readonly folder: string;
+  readonly bucket?: Bucket | undefined;
   readonly env: Env;
   readonly onLost?: (count: number) => void;
 }
@@ -31,12 +33,12 @@ export interface SqliteBlobs {
 
 export async function openBlobs(
   thread: StoreThread,
-  { folder, ...options }: SqliteBlobsOptions,
+  { folder, bucket, ...options }: SqliteBlobsOptions,
 ): Promise<SqliteBlobs | StoreRefused> {
   const path = join(folder, "blobs");
   const [named] = await thread.call("namedCopies", [1, undefined]);
   const [left] = await thread.call("someWithin", [1]);
-  if (named !== undefined && left === undefined && !existsSync(path)) {
+  if (bucket === undefined && named !== undefined && left === undefined && !existsSync(path)) {
     return new StoreRefused(
       `${path} is missing, and the database names files that were in it. Put the folder back, from ` +
         `the backup if need be; to go on without them make an empty one, and devices upload again ` +
@@ -49,14 +51,15 @@ export async function openBlobs(
   } catch (error) {
     return new StoreRefused(explain(error, path));
   }
+  const { bytes, upkeep } = withBucket(files, bucket);
   const place = { ...options, table: tableOf(thread), suite: relaySuite() };
   if (left === undefined) {
-    const blobs = new LeasedBlobs({ ...place, bytes: files });
-    return { blobs, upkeep: [blobs.stocktaking] };
+    const blobs = new LeasedBlobs({ ...place, bytes });
+    return { blobs, upkeep: [blobs.stocktaking, ...upkeep] };
   }
-  const moving = new MovingBytes(withinRows(thread), files);
+  const moving = new MovingBytes(withinRows(thread), bytes);
   const blobs = new LeasedBlobs({ ...place, bytes: moving });
-  return { blobs, upkeep: [movingOut(moving), whenMoved(moving, blobs.stocktaking)] };
+  return { blobs, upkeep: [movingOut(moving), whenMoved(moving, blobs.stocktaking), ...upkeep] };
 }
 
 const movingOut = (moving: MovingBytes): Job => ({

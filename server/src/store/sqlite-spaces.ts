@@ -1,10 +1,15 @@
 /** The row of a space: where everything of it hangs, and the counters of its quota. */
+import { blockedMessage } from "./registry.ts";
 import { integer, type Rows } from "./sqlite-rows.ts";
 import type { Usage } from "./store.ts";
 
-/** The id of the space's row, which is made where there is none. */
+/** The id of the space's row, which is made where there is none. Throws if the space is blocked. */
 export function makeSpace(rows: Rows, tag: Uint8Array): number {
-  const row = rows.get(`SELECT id FROM spaces WHERE tag = ?`, tag);
+  const row = rows.get(
+    `SELECT id, blocked_ms FROM spaces LEFT JOIN blocked_spaces ON space = id WHERE tag = ?`,
+    tag,
+  );
+  if (row !== undefined && row["blocked_ms"] !== null) throw new Error(blockedMessage);
   return row === undefined
     ? rows.insert(`INSERT INTO spaces (tag) VALUES (?)`, tag)
     : integer(row, "id");

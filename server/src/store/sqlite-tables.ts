@@ -38,6 +38,8 @@ import {
   putOrder,
   readOrder,
 } from "./sqlite-orders.ts";
+import type { StateName } from "./registry.ts";
+import { blockedSpaces, initState, readState, recordActivity } from "./sqlite-registry.ts";
 import { putRotation, rotationsAfter } from "./sqlite-rotations.ts";
 import { blob, integer, type Row, Rows } from "./sqlite-rows.ts";
 import { count, makeSpace, usageOf } from "./sqlite-spaces.ts";
@@ -325,6 +327,7 @@ export class Tables {
     const known = before && this.certificate(space);
     if (before && known && !equalBytes(known.hash, before)) return known;
     const { n, bytes, hash } = certificate;
+    makeSpace(this.#rows, space);
     // SQLite compares blobs as memcmp does: byte by byte, which is what "smaller hash" means.
     this.#rows.run(
       `INSERT INTO spaces (tag, certificate_n, certificate, certificate_hash) VALUES (?, ?, ?, ?)
@@ -419,6 +422,24 @@ export class Tables {
 
   orderDone(space: Uint8Array, number: number): void {
     orderDone(this.#rows, space, number);
+  }
+
+  // Registry
+
+  blockedSpaces(): Uint8Array[] {
+    return blockedSpaces(this.#rows);
+  }
+
+  recordActivity(spaces: readonly Uint8Array[], nowMs: number): void {
+    recordActivity(this.#rows, spaces, nowMs);
+  }
+
+  state(name: StateName): string | undefined {
+    return readState(this.#rows, name);
+  }
+
+  initState(name: StateName, value: string): string {
+    return initState(this.#rows, name, value);
   }
 
   // Yjs rooms

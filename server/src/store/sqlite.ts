@@ -25,12 +25,15 @@ import type {
   StoredRegister,
   VerifiedRun,
 } from "@skein/shared/log/store.ts";
+import type { Bucket } from "../blobs/bucket.ts";
 import type { LeasedBlobs } from "../blobs/leased-blobs.ts";
 import type { Job } from "../base/sweeper.ts";
 import { systemEnv } from "../base/system-env.ts";
 import { SqliteYjsStore } from "./sqlite-yjs-store.ts";
 import type { YjsStore } from "./yjs-store.ts";
 import { branchOf, branchRowOf, headOf, packRun, unpackEntries, unpackHashes } from "./packing.ts";
+import type { Registry } from "./registry.ts";
+import { checkStore } from "./startup-checks.ts";
 import { openBlobs, type SqliteBlobs } from "./sqlite-leased-blobs.ts";
 import { type AppendedRow, type BaseRow, overQuota, type RegisterRow } from "./sqlite-tables.ts";
 import { StoreThread, type ThreadOptions } from "./sqlite-thread.ts";
@@ -53,6 +56,8 @@ import {
 
 export interface SqliteOptions extends ThreadOptions {
   readonly env?: Env;
+  /** Stores the bytes of blobs in S3 instead. */
+  readonly bucket?: Bucket | undefined;
   /** The disk has spoilt or lost so many blobs; whoever holds them will bring them again. */
   readonly onBlobsLost?: (count: number) => void;
 }
@@ -64,16 +69,19 @@ export class SqliteStore implements RelayStore {
   readonly metrics = [];
   /** Rooms for any Yjs editor, in the same file. */
   readonly yjs: YjsStore;
+  readonly registry: Registry;
   readonly #thread: StoreThread;
   readonly #blobs: LeasedBlobs;
   #closed: Promise<void> | undefined;
 
   /** Opens the store in `folder`, or says why it cannot be opened. */
   static async open(options: SqliteOptions): Promise<SqliteStore | StoreRefused> {
-    const { folder, env = systemEnv, onBlobsLost: onLost } = options;
+    const { folder, bucket, env = systemEnv, onBlobsLost: onLost } = options;
     const thread = await StoreThread.open(options);
     if (thread instanceof StoreRefused) return thread;
-    const opened = await openBlobs(thread, { folder, env, ...(onLost && { onLost }) });
+    const opened =
+      (await checkStore(registryOf(thread), bucket)) ??
+      (await openBlobs(thread, { folder, bucket, env, ...(onLost && { onLost }) }));
     if (!(opened instanceof StoreRefused)) return new SqliteStore(thread, opened);
     await thread.close();
     return opened;
@@ -82,6 +90,7 @@ export class SqliteStore implements RelayStore {
   private constructor(thread: StoreThread, { blobs, upkeep }: SqliteBlobs) {
     this.#thread = thread;
     this.#blobs = blobs;
+    this.registry = registryOf(thread);
     this.upkeep = upkeep;
     this.yjs = new SqliteYjsStore(thread);
   }
@@ -298,6 +307,13 @@ export class SqliteStore implements RelayStore {
     return this.#closed;
   }
 }
+
+const registryOf = (thread: StoreThread): Registry => ({
+  blockedSpaces: async () => (await thread.call("blockedSpaces", [])).map(spaceTag),
+  recordActivity: (spaces, nowMs) => thread.call("recordActivity", [spaces.map(bytesOfId), nowMs]),
+  state: (name) => thread.call("state", [name]),
+  initState: (name, value) => thread.call("initState", [name, value]),
+});
 
 /** Cut out of the frame it came in, as in `packRun`. */
 const registerRowOf = (register: StoredRegister): RegisterRow => ({

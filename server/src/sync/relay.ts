@@ -164,6 +164,11 @@ export class Relay implements ConnectionHost {
     return count;
   }
 
+  /** Ends every session of a space. */
+  evict(space: SpaceTag, detail: string): void {
+    this.#rooms.get(space)?.evict(detail);
+  }
+
   close(): void {
     this.#effects.close();
     for (const room of this.#rooms.values()) room.close();

@@ -197,6 +197,11 @@ export class Room implements ExchangeHost {
     }
   }
 
+  /** Ends every session, for a reason that retrying does not change. */
+  evict(detail: string): void {
+    for (const session of [...this.#exchange.sessions]) session.leave(codes.forbidden, 0, detail);
+  }
+
   /** From somebody outside. */
   whisper(to: ReplicaId | "all", publicKey: Uint8Array, whisper: Uint8Array): void {
     if (!this.#options.mayWhisper(this.#options.tag, this.#copies(to))) return;

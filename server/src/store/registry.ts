@@ -1,0 +1,26 @@
+/** What a durable store records for its operator: blocked spaces, last activity and its own state. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+
+export type StateName =
+  /** Present while `skein admin` copies data in. The value identifies the source. */
+  | "import"
+  /** Random. Ties the database to its S3 bucket. */
+  | "id"
+  /** Present once blobs are stored in S3. */
+  | "bucket";
+
+export interface Registry {
+  blockedSpaces(): Promise<readonly SpaceTag[]>;
+  /** Ignores blocked spaces, and never moves a time backwards. */
+  recordActivity(spaces: readonly SpaceTag[], nowMs: number): Promise<void>;
+  state(name: StateName): Promise<string | undefined>;
+  /** Sets the value unless there is one. Returns the stored value. */
+  initState(name: StateName, value: string): Promise<string>;
+}
+
+/** The message of the database error that refuses a write. The PostgreSQL schema contains it too. */
+export const blockedMessage = "this relay's operator has blocked the space";
+
+/** Whether a store rejected a write because its space is blocked. */
+export const isBlockedError = (error: unknown): boolean =>
+  error instanceof Error && error.message.endsWith(blockedMessage);
