@@ -140,7 +140,7 @@ test("rate limits go off on this machine alone, and not without a word", () => {
   expect(problems({ SKEIN_LIMITS: "off", SKEIN_HOST: "0.0.0.0" })).toEqual([
     expect.stringMatching(/SKEIN_HOST=127.0.0.1 only/),
   ]);
-  expect(problems({ SKEIN_LIMITS: "no" })).toEqual([expect.stringMatching(/neither on nor off/)]);
+  expect(problems({ SKEIN_LIMITS: "some" })).toEqual([expect.stringMatching(/neither on nor off/)]);
 });
 
 test("metrics are served nowhere, on the machine itself, or where it is said", () => {
@@ -239,4 +239,43 @@ test("--help names every setting with its standard", () => {
     expect(text).toContain(name);
   }
   expect(text).toMatch(/SKEIN_PORT +8787 +Port to listen on/);
+});
+
+describe("values as people type them", () => {
+  test.each([
+    ["SKEIN_LOG", "INFO", { logLevel: "info" }],
+    ["SKEIN_LOG", "Warning", { logLevel: "warn" }],
+    ["SKEIN_SPACE_BYTES", "1.5G", { spaceBytesMax: 1_610_612_736 }],
+    ["SKEIN_RETENTION_DAYS", "7d", { retentionMs: 604_800_000 }],
+    ["SKEIN_RETENTION_DAYS", "2 Weeks", { retentionMs: 1_209_600_000 }],
+    ["SKEIN_DRAIN_SECONDS", "1.5min", { drainNoticeMs: 90_000 }],
+    ["SKEIN_SESSIONS", "20,000", { sessionsMax: 20_000 }],
+    ["SKEIN_PORT", '"9000"', { port: 9000 }],
+    ["SKEIN_SPACE_TOKEN", "'0123456789abcdef'", { spaceToken: "0123456789abcdef" }],
+    ["SKEIN_LIMITS", "true", { isUnlimited: false }],
+    ["SKEIN_LIMITS", "False", { isUnlimited: true }],
+    ["SKEIN_YJS", "OPEN", { yjs: { mode: "open" } }],
+  ])("%s=%s is accepted", (name, text, config) => {
+    expect(readConfig({ [name]: text })).toMatchObject({ config });
+  });
+
+  test.each([
+    ["SKEIN_YJS", "true"],
+    ["SKEIN_RETENTION_DAYS", "6m"],
+    ["SKEIN_DRAIN_SECONDS", "5ms"],
+    ["SKEIN_SPACE_BYTES", "1,500G"],
+    ["SKEIN_DATA", "node_modules/skein/data"],
+  ])("%s=%s is refused", (name, text) => {
+    expect(readConfig({ [name]: text })).toMatchObject({
+      problems: [expect.stringContaining(name)],
+    });
+  });
+
+  test.each([
+    [{ SKEIN_SPACE_TOKEN: '""' }, "SKEIN_SPACE_TOKEN is empty"],
+    [{ SKEIN_SPACE_TOKEN_FILE: "" }, "SKEIN_SPACE_TOKEN_FILE is empty"],
+    [{ SKEIN_YJS_TOKEN: "0123456789abcdef", SKEIN_YJS: "open" }, "SKEIN_YJS_TOKEN is ignored"],
+  ])("%o gets a warning", (environment, warning) => {
+    expect(readConfig(environment)).toMatchObject({ warnings: [expect.stringContaining(warning)] });
+  });
 });

@@ -6,7 +6,7 @@
 import type { BlockList } from "node:net";
 import type { LevelWithSilent } from "pino";
 import { isLoopback } from "./address.ts";
-import { readText, Wrong } from "./setting-values.ts";
+import { readText, unquote, Wrong } from "./setting-values.ts";
 import { type Setting, settings, type YjsAccess } from "./settings.ts";
 import { checkTls, type Tls } from "./tls-files.ts";
 
@@ -106,6 +106,12 @@ export function readConfig(environment: Environment): ConfigVerdict {
         "SKEIN_HOST=127.0.0.1 only",
     );
   }
+  if (config.databaseUrl === undefined && /[\\/]node_modules([\\/]|$)/.test(config.dataFolder)) {
+    problems.push(
+      `The data folder ${config.dataFolder} is inside node_modules, where the next install would ` +
+        "delete it. Choose another with --data or SKEIN_DATA",
+    );
+  }
   // A database that could not be read has been complained of already.
   if (config.redisUrl !== undefined && config.databaseUrl === undefined && problems.length === 0) {
     problems.push(
@@ -114,7 +120,11 @@ export function readConfig(environment: Environment): ConfigVerdict {
     );
   }
   if (problems.length > 0) return { kind: "refused", problems };
-  const warnings = [...unknownVariables(environment), ...(tls?.warnings ?? [])];
+  const warnings = [
+    ...unknownVariables(environment),
+    ...tokenWarnings(environment, config),
+    ...(tls?.warnings ?? []),
+  ];
   if (config.isUnlimited) {
     warnings.push(
       "RATE LIMITS ARE OFF (SKEIN_LIMITS=off): good for benchmarks, and for nothing else.",
@@ -127,6 +137,28 @@ export function readConfig(environment: Environment): ConfigVerdict {
     );
   }
   return { kind: "valid", config, warnings };
+}
+
+/** Says who may create spaces, given valid settings. */
+export function describeAccess(environment: Environment): string {
+  return textOf(settings.spaceToken, environment) === ""
+    ? "This relay is public: anyone who can reach it can create spaces. Set SKEIN_SPACE_TOKEN to restrict that."
+    : "This relay is private: creating a space requires its token.";
+}
+
+/** Tokens that look like protection but give none. */
+function tokenWarnings(environment: Environment, { yjs }: Config): string[] {
+  const warnings = [settings.spaceToken, settings.yjsToken]
+    .filter((row) => textOf(row, environment) === "")
+    .flatMap(({ name }) => [name, `${name}_FILE`])
+    .filter((name) => environment[name] !== undefined)
+    .map((name) => `${name} is empty, so no token is set.`);
+  if (yjs.mode !== "token" && textOf(settings.yjsToken, environment) !== "") {
+    warnings.push(
+      `SKEIN_YJS_TOKEN is ignored because SKEIN_YJS is ${yjs.mode}. Set SKEIN_YJS=token to require it.`,
+    );
+  }
+  return warnings;
 }
 
 /** What `--help` prints. */
@@ -147,7 +179,7 @@ export function help(): string {
     "",
     ...lines,
     "",
-    "  SKEIN_PORT=9000 SKEIN_DATA=/var/lib/skein npm start",
+    "  SKEIN_PORT=9000 SKEIN_DATA=/var/lib/skein skein serve",
     "",
   ].join("\n");
 }
@@ -170,8 +202,8 @@ function yjsAccess(
 
 /** What is set, "" if nothing is. */
 function textOf({ name, secret }: Setting<unknown>, environment: Environment): string | Wrong {
-  const text = environment[name]?.trim() ?? "";
-  const path = secret ? (environment[`${name}_FILE`]?.trim() ?? "") : "";
+  const text = unquote(environment[name] ?? "");
+  const path = secret ? unquote(environment[`${name}_FILE`] ?? "") : "";
   if (path === "") return text;
   if (text !== "") return new Wrong(`is set twice, by itself and by ${name}_FILE`);
   const content = readText(path);

@@ -4,6 +4,8 @@
  */
 import { readFileSync } from "node:fs";
 import { BlockList, isIP } from "node:net";
+import { homedir } from "node:os";
+import { resolve } from "node:path";
 
 /** Why a value was refused. */
 export class Wrong {
@@ -15,18 +17,62 @@ export class Wrong {
 }
 
 export function integerBetween(text: string, min: number, max: number): number | Wrong {
-  const value = Number(text);
-  if (!/^\d+$/.test(text) || value < min || value > max) {
+  const value = Number(text.replaceAll(/[,_]/g, ""));
+  if (!/^(\d+|\d{1,2}([,_]000)+|\d+(_\d{3})+)$/.test(text) || value < min || value > max) {
     return new Wrong(`is no whole number from ${min} to ${max}`);
   }
   return value;
 }
 
+/** Docker's `--env-file` and cmd.exe's `set` leave the quotes in a value. */
+export function unquote(text: string): string {
+  return text
+    .trim()
+    .replace(/^(?:"(.*)"|'(.*)'|“(.*)”|‘(.*)’)$/s, "$1$2$3$4")
+    .trim();
+}
+
+/** No shell expands `~` in a settings file or after `--data=`. */
+export function parsePath(text: string): string {
+  return resolve(text.replace(/^~(?=$|[\\/])/, () => homedir()));
+}
+
+export function parseSwitch(text: string): "on" | "off" | Wrong {
+  if (/^(on|true|yes|1|enabled?)$/i.test(text)) return "on";
+  return /^(off|false|no|0|disabled?)$/i.test(text) ? "off" : new Wrong("is neither on nor off");
+}
+
+const secondsPer = {
+  seconds: 1,
+  minutes: 60,
+  hours: 3_600,
+  days: 86_400,
+  weeks: 604_800,
+  years: 31_536_000,
+};
+
+/** A whole number of `unit`, written bare or with any unit of time: `30`, `30d`, `2 weeks`. */
+export function parseDuration(
+  text: string,
+  unit: keyof typeof secondsPer,
+  min: number,
+  max: number,
+): number | Wrong {
+  const [, amount, suffix] = /^(\d+(?:\.\d+)?)\s*([a-z]+)$/.exec(text.toLowerCase()) ?? [];
+  if (suffix === undefined) return integerBetween(text, min, max);
+  const start = suffix.replace(/^(sec|min)s$|^([hy])rs?$/, "$1$2");
+  const [, seconds = NaN] =
+    Object.entries(secondsPer).find(([name]) => name.startsWith(start)) ?? [];
+  const value = (Number(amount) * seconds) / secondsPer[unit];
+  if (Number.isInteger(value) && value >= min && value <= max) return value;
+  return new Wrong(`is not a whole number of ${unit} from ${min} to ${max}`);
+}
+
 export function parseBytes(text: string): number | Wrong {
-  const match = /^(\d+)\s*([kmgt]?)(i?b)?$/i.exec(text);
+  const match = /^(\d+|\d*\.\d+)\s*([kmgt]?)(i?b)?$/i.exec(text);
   if (match === null) return new Wrong("is no number of bytes");
   const power = "kmgt".indexOf((match[2] ?? "").toLowerCase()) + 1;
-  const bytes = Number(match[1]) * 1_024 ** (match[2] === "" ? 0 : power);
+  const bytes = Math.round(Number(match[1]) * 1_024 ** (match[2] === "" ? 0 : power));
   const least = 1_048_576;
   if (!Number.isSafeInteger(bytes)) return new Wrong("is more than any disk holds");
   return bytes < least ? new Wrong("is less than 1M, which no space can live with") : bytes;
@@ -96,7 +142,7 @@ export function parseStunServers(text: string): readonly string[] | Wrong {
 
 export function readText(path: string): string | Wrong {
   try {
-    return readFileSync(path, "utf8");
+    return readFileSync(parsePath(path), "utf8");
   } catch (error) {
     return new Wrong(`cannot be read (${error instanceof Error ? error.message : String(error)})`);
   }

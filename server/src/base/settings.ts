@@ -7,10 +7,13 @@ import {
   parseAddresses,
   parseBytes,
   parseDatabaseUrl,
+  parseDuration,
   parseHost,
   parseOrigins,
+  parsePath,
   parseRedisUrl,
   parseStunServers,
+  parseSwitch,
   parseToken,
   readText,
   Wrong,
@@ -64,7 +67,7 @@ export const settings = {
     what: "Folder of the database; is made if it is missing.",
     example: "/var/lib/skein",
     unset: resolve("data"),
-    parse: (text) => resolve(text),
+    parse: parsePath,
   }),
   databaseUrl: setting<string | undefined>({
     name: "SKEIN_DATABASE_URL",
@@ -154,8 +157,11 @@ export const settings = {
     what: `Level of the JSON log on standard error: ${levels.join(", ")}.`,
     example: "info",
     unset: "warn",
-    parse: (text) =>
-      isLevel(text) ? text : new Wrong(`is no level; there are ${levels.join(", ")}`),
+    parse: (text) => {
+      const level =
+        parseSwitch(text) === "off" ? "silent" : text.toLowerCase().replace(/^warning$/, "warn");
+      return isLevel(level) ? level : new Wrong(`is no level; there are ${levels.join(", ")}`);
+    },
   }),
   appFolder: setting({
     name: "SKEIN_APP",
@@ -163,7 +169,7 @@ export const settings = {
     what: "Folder of the built app.",
     example: "/srv/skein/app",
     unset: join(import.meta.dirname, "../../../client/dist"),
-    parse: (text) => resolve(text),
+    parse: parsePath,
   }),
   sessionsMax: setting({
     name: "SKEIN_SESSIONS",
@@ -195,7 +201,7 @@ export const settings = {
     what: "Days for which entries stay after an owner let go of them, since a snapshot covers them.",
     example: "90",
     unset: 30,
-    parse: (text) => integerBetween(text, 1, 3_650),
+    parse: (text) => parseDuration(text, "days", 1, 3_650),
   }),
   drainSeconds: setting({
     name: "SKEIN_DRAIN_SECONDS",
@@ -203,7 +209,7 @@ export const settings = {
     what: "Behind a load balancer: seconds it is given to notice, before people are sent to other relays.",
     example: "5",
     unset: 0,
-    parse: (text) => integerBetween(text, 0, 3_600),
+    parse: (text) => parseDuration(text, "seconds", 0, 3_600),
   }),
   limits: setting<"on" | "off">({
     name: "SKEIN_LIMITS",
@@ -211,7 +217,7 @@ export const settings = {
     what: "off lifts all rate limits: for benchmarks, and only while SKEIN_HOST is this machine itself.",
     example: "off",
     unset: "on",
-    parse: (text) => (text === "on" || text === "off" ? text : new Wrong("is neither on nor off")),
+    parse: parseSwitch,
   }),
   spaceToken: setting<string | undefined>({
     name: "SKEIN_SPACE_TOKEN",
@@ -228,10 +234,14 @@ export const settings = {
     what: "Rooms for any Yjs editor at /yjs/, NOT encrypted: off, token (see below) or open to all.",
     example: "token",
     unset: "off",
-    parse: (text) =>
-      text === "off" || text === "token" || text === "open"
-        ? text
-        : new Wrong("is neither off nor token nor open"),
+    parse: (text) => {
+      // "true" is refused: it could mean either of the other modes.
+      if (parseSwitch(text) === "off") return "off";
+      const mode = text.toLowerCase();
+      return mode === "token" || mode === "open"
+        ? mode
+        : new Wrong("is neither off nor token nor open");
+    },
   }),
   yjsToken: setting<string | undefined>({
     name: "SKEIN_YJS_TOKEN",

@@ -1,0 +1,56 @@
+/** Reads a `.env` settings file into the environment. */
+import { readFileSync, statSync } from "node:fs";
+
+/** A comment, an assignment, or any other line. Quoted values may span lines. */
+const statement =
+  /^[ \t]*(?:#.*|(?:(?:export|set)[ \t]+)?(?<name>[\w.-]+)[ \t]*=(?:[ \t]*(?<quote>["'`])(?<quoted>(?:\\\k<quote>|(?!\k<quote>)[^])*)\k<quote>[ \t]*(?:#.*)?|(?<plain>.*))|(?<other>\S.*))$/gim;
+
+/**
+ * Sets the variables that are unset or empty, and returns the problems found. Without `path` it reads
+ * `./.env` if that exists.
+ *
+ * Node's `parseEnv` is not used because it skips malformed lines silently, and a skipped token leaves
+ * the relay public. Problems never quote a line, which may hold a secret.
+ */
+export function loadEnvFile(environment: NodeJS.ProcessEnv, path?: string): string[] {
+  const file = path ?? ".env";
+  let text: string;
+  try {
+    // Python virtual environments are often folders of this name.
+    if (path === undefined && (statSync(file, { throwIfNoEntry: false })?.isDirectory() ?? true)) {
+      return [];
+    }
+    text = decode(readFileSync(file)).replaceAll(/\r\n?/g, "\n").replaceAll("\u00a0", " ");
+  } catch (error) {
+    return [`Cannot read the settings file ${file}: ${(error as Error).message}`];
+  }
+  const before = { ...environment };
+  const problems: string[] = [];
+  for (const { groups = {}, index } of text.matchAll(statement)) {
+    const { name: written, quoted, plain = "", other } = groups;
+    const name = written?.replace(/^skein_.*/i, (ours) => ours.toUpperCase());
+    const value = quoted ?? plain.replace(/\s#.*/, "").trim();
+    const place = (): string => `${file}, line ${text.slice(0, index).split("\n").length}`;
+    if (other !== undefined) problems.push(`${place()}: expected NAME=value.`);
+    else if (/^\s*["'`]/.test(plain) || /\n\s*(export )?SKEIN_\w+=/.test(quoted ?? "")) {
+      problems.push(`${place()}: the value of ${name} has an unmatched quote.`);
+    } else if (name?.startsWith("SKEIN_") && value.includes("\ufffd")) {
+      problems.push(`${place()}: save the file as UTF-8.`);
+    } else if (name !== undefined && !isSet(before, name)) {
+      environment[name] = value;
+    }
+  }
+  return problems;
+}
+
+/** A secret and its `_FILE` variant are one setting. */
+function isSet(environment: NodeJS.ProcessEnv, name: string): boolean {
+  const base = name.replace(/_FILE$/, "");
+  return [base, `${base}_FILE`].some((each) => Boolean(environment[each]?.trim()));
+}
+
+/** Windows PowerShell writes UTF-16, and Notepad may add a byte order mark. */
+function decode(bytes: Uint8Array): string {
+  const encoding = bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8";
+  return new TextDecoder(encoding).decode(bytes);
+}
