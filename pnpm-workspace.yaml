@@ -14,6 +14,8 @@ saveExact: true
 allowBuilds:
   node: true
   pnpm: true
+  # Its install script only prints a banner.
+  core-js: false
   # A database that y-websocket 1.5 can use; our conformance tests only need its client.
   leveldown: false
 patchedDependencies:

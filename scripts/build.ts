@@ -3,20 +3,21 @@
  * happens in a folder beside it that takes its place when complete: a build that is interrupted leaves
  * the old one whole, and a relay that is running never serves half of each.
  */
-import { createHash } from "node:crypto";
-import { existsSync, globSync, readFileSync } from "node:fs";
-import { rename, rm, stat, writeFile } from "node:fs/promises";
+import { globSync } from "node:fs";
+import { rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { compressFolder } from "./compress.ts";
+import { hashFiles, isCurrent, root, writeStamp } from "./workspace.ts";
 
-const root = join(import.meta.dirname, "..");
 const dist = join(root, "client/dist");
-/** What the present build was made from; the relay does not serve names that begin with a dot. */
-const stampName = ".inputs";
 
-const inputs = hashInputs();
-const stamp = join(dist, stampName);
-if (!existsSync(stamp) || readFileSync(stamp, "utf8") !== inputs) await build();
+const inputs = hashFiles([
+  "client/{*,src/**/*,public/**/*}",
+  "shared/src/**/*",
+  "pnpm-lock.yaml",
+  "scripts/{build,compress}.ts",
+]);
+if (!isCurrent(dist, inputs)) await build();
 
 async function build(): Promise<void> {
   // Standard error: a caller's standard output may be read by a program.
@@ -34,7 +35,7 @@ async function build(): Promise<void> {
       build: { outDir, emptyOutDir: true },
     });
     await compressFolder(outDir, dist);
-    await writeFile(join(outDir, stampName), inputs);
+    writeStamp(outDir, inputs);
     await replaceDist(outDir);
   } finally {
     await rm(outDir, { recursive: true, force: true });
@@ -59,28 +60,6 @@ async function replaceDist(outDir: string): Promise<void> {
 
 function ignoreMissing(error: NodeJS.ErrnoException): void {
   if (error.code !== "ENOENT") throw error;
-}
-
-function hashInputs(): string {
-  const isTest = /\.(test|contract|laws)\.tsx?$/;
-  const files = globSync(
-    [
-      "client/{*,src/**/*,public/**/*}",
-      "shared/src/**/*",
-      "pnpm-lock.yaml",
-      "scripts/{build,compress}.ts",
-    ],
-    { cwd: root, withFileTypes: true, exclude: ["client/node_modules", "client/dist"] },
-  )
-    .filter((entry) => entry.isFile() && !isTest.test(entry.name))
-    .map((entry) => join(entry.parentPath, entry.name))
-    .toSorted();
-  const hash = createHash("sha256");
-  for (const file of files) {
-    const bytes = readFileSync(file);
-    hash.update(`${file.slice(root.length)}\0${bytes.length}\0`).update(bytes);
-  }
-  return hash.digest("hex");
 }
 
 /** Clears away what builds that were killed an hour ago or more have left. */

@@ -1,9 +1,10 @@
 /**
- * Where the system's Chromium is and how tests start it. Playwright's own download is not used, so that
- * a clone needs nothing but a package of the distribution.
+ * Where Chromium is and how tests start it. An installed browser is preferred to Playwright's download.
  */
 import { accessSync, constants } from "node:fs";
+import { createRequire } from "node:module";
 import { delimiter, join } from "node:path";
+import type { BrowserType } from "playwright";
 
 /** Quiet, without a sandbox (tests run as root in containers), without a word to the network. */
 export const chromiumArgs: readonly string[] = [
@@ -21,13 +22,24 @@ const places = [
   "/usr/bin/chromium",
   "/Applications/Chromium.app/Contents/MacOS/Chromium",
   "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+  ...["ProgramFiles", "ProgramFiles(x86)", "LocalAppData"]
+    .flatMap((name) => process.env[name] ?? [])
+    .flatMap((folder) => [
+      join(folder, "Google/Chrome/Application/chrome.exe"),
+      join(folder, "Microsoft/Edge/Application/msedge.exe"),
+    ]),
 ];
 
 /** The path of a Chromium, `SKEIN_CHROMIUM` before all; undefined if there is none. */
 export function findChromium(): string | undefined {
   const asked = process.env["SKEIN_CHROMIUM"];
   if (asked !== undefined && asked !== "") return asked;
-  return [...places, ...onPath(names)].find(isExecutable);
+  return [...places, ...onPath(names)].find(isExecutable) ?? downloaded();
+}
+
+function downloaded(): string | undefined {
+  const { chromium } = createRequire(import.meta.url)("playwright") as { chromium: BrowserType };
+  return [chromium.executablePath()].find(isExecutable);
 }
 
 /** Chromium without all that is around pages: it does the same tests with a third less work. */

@@ -1,11 +1,8 @@
 # A relay with the app. From the project's root:
 #
 #   docker build --file server/deploy/Dockerfile --tag skein .
-#
-# Node runs the TypeScript as it is, but strips types only outside node_modules: so the image keeps the
-# folders of the workspace, with what the relay needs of each.
 
-FROM node:24-bookworm-slim AS workspace
+FROM node:24-bookworm-slim AS build
 WORKDIR /skein
 ENV CI=true PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD=1
 COPY package.json pnpm-workspace.yaml pnpm-lock.yaml ./
@@ -14,22 +11,17 @@ COPY server/package.json server/
 COPY shared/package.json shared/
 COPY test/package.json test/
 COPY patches patches
-
-FROM workspace AS app
+COPY scripts/run.mjs scripts/launch.mjs scripts/
 RUN npx --yes pnpm@12.21.0 install --frozen-lockfile
 COPY . .
-RUN node scripts/build.ts
-
-FROM workspace AS relay
-RUN npx --yes pnpm@12.21.0 install --frozen-lockfile --prod --no-optional --filter @skein/server...
+RUN npm pack --pack-destination /tmp
+# The optional dependencies are Node 24, which the image has, and WebRTC for `skein peer`.
+RUN npm install --prefix /opt/skein --omit=optional /tmp/skein-*.tgz
 
 FROM node:24-bookworm-slim
-WORKDIR /skein
-ENV NODE_ENV=production SKEIN_HOST=0.0.0.0 SKEIN_DATA=/data
-COPY --from=relay /skein/ ./
-COPY shared/src shared/src
-COPY server/src server/src
-COPY --from=app /skein/client/dist client/dist
+WORKDIR /opt/skein
+ENV NODE_ENV=production SKEIN_HOST=0.0.0.0 SKEIN_DATA=/data PATH=/opt/skein/node_modules/.bin:$PATH
+COPY --from=build /opt/skein ./
 # Nothing else is ever written to: the rest may be read-only.
 RUN install --directory --owner=node --group=node /data
 VOLUME /data
@@ -38,4 +30,4 @@ EXPOSE 8787
 # Whatever port and certificate it was given.
 HEALTHCHECK --interval=10s --timeout=3s --start-period=20s \
   CMD ["node", "-e", "const { SKEIN_PORT: port = 8787, SKEIN_TLS_CERT: cert } = process.env; require(cert ? 'https' : 'http').get({ host: '127.0.0.1', port, path: '/healthz', rejectUnauthorized: false }, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1)).on('error', () => process.exit(1))"]
-CMD ["node", "server/src/main.ts"]
+CMD ["skein", "serve"]

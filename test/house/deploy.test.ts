@@ -85,7 +85,7 @@ test("the image is made of what there is, with the versions that the project pin
   for (const line of installs) expect(line).toContain(`npx --yes ${packageManager} install`);
   const bases = lines.filter((line) => /^FROM \w+:/.test(line));
   for (const line of bases) expect(line).toContain(`FROM node:${node}-`);
-  expect([installs.length, bases.length]).toEqual([2, 2]);
+  expect([installs.length, bases.length]).toEqual([1, 2]);
 });
 
 test.runIf(findProgram("systemd-analyze"))("systemd finds no fault with the unit", () => {

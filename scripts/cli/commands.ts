@@ -1,0 +1,25 @@
+/** The subcommands of `skein`. Each is loaded only when it is run. */
+
+interface Subcommand {
+  /** One line for `skein --help`. */
+  readonly summary: string;
+  /** Loads `.env`, or the file named by `--env-file`, into the environment first. */
+  readonly readsEnvFile?: boolean;
+  /** Parses its own arguments, including `--help`. Resolves with the exit code, unless it sets one. */
+  readonly run: (args: string[]) => Promise<number | void>;
+}
+
+export const subcommands: Readonly<Record<string, Subcommand>> = {
+  serve: {
+    summary: "run the relay and serve the app",
+    readsEnvFile: true,
+    run: async (args) => (await import("./serve.ts")).serveMain(args),
+  },
+  peer: {
+    summary: "run a headless device that keeps, exports or imports spaces",
+    run: async (args) => {
+      process.argv.splice(2, Infinity, ...args);
+      await import("../../client/src/headless/main.ts");
+    },
+  },
+};

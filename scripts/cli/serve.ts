@@ -1,0 +1,43 @@
+/** `skein serve`: turns flags into settings and starts the relay. */
+import { Command, InvalidArgumentError } from "commander";
+import { describeAccess, help } from "../../server/src/base/config.ts";
+import { unquote, Wrong } from "../../server/src/base/setting-values.ts";
+import { type Setting, settings } from "../../server/src/base/settings.ts";
+
+const flags: Readonly<Record<string, Setting<unknown>>> = {
+  "--port <number>": settings.port,
+  "--host <address>": settings.host,
+  "--data <folder>": settings.dataFolder,
+  "--origin <url>": settings.origins,
+};
+
+export async function serveMain(args: readonly string[]): Promise<void> {
+  const command = new Command("skein serve")
+    .description("Flags override the environment, which overrides the settings file.")
+    .addHelpText("after", `\n${help()}`)
+    .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2));
+  for (const [flag, setting] of Object.entries(flags)) {
+    command.option(flag, setting.what, (text: string, earlier?: string) => {
+      const value = checked(setting, unquote(text));
+      const isRepeated = setting === settings.origins && earlier !== undefined;
+      return (process.env[setting.name] = isRepeated ? `${earlier},${value}` : value);
+    });
+  }
+  command
+    // main.ts has handled these two; they are listed for --help.
+    .option("--env-file <file>", "Settings file to read instead of ./.env.")
+    .option("--version", "Print the version.")
+    .helpOption("-h, --help", "Print this help.")
+    .parse(args, { from: "user" });
+
+  process.argv.length = 2;
+  await import("../../server/src/main.ts");
+  // Standard output holds only the address, which programs read.
+  if (process.exitCode === 0) process.stderr.write(`${describeAccess(process.env)}\n`);
+}
+
+function checked({ parse, example }: Setting<unknown>, text: string): string {
+  const value = text === "" || text.startsWith("--") ? new Wrong("needs a value") : parse(text);
+  if (!(value instanceof Wrong)) return text;
+  throw new InvalidArgumentError(`It ${value.because}. For example ${example}`);
+}

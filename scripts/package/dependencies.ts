@@ -1,0 +1,60 @@
+/**
+ * Copies dependencies into dist/node_modules as pnpm installed them, with their locked versions,
+ * patches and licences. Those in the root package.json are left for npm to install: native code, and
+ * the CRDT libraries, of which a program must load only one copy.
+ */
+import { cpSync, existsSync, realpathSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { readManifest, root } from "../workspace.ts";
+import { dist } from "./compile.ts";
+
+const { dependencies, optionalDependencies } = readManifest(root);
+const installedByNpm = { ...dependencies, ...optionalDependencies };
+const unneeded = /^(\..*|node_modules|coverage|.*\.map)$/;
+
+/** @param packages each name with a folder to resolve it from. */
+export function copyDependencies(packages: ReadonlyMap<string, string>): void {
+  const sourceOfCopy = new Map<string, string>();
+  const queue = [...packages].map(([name, from]) => ({ name, from, user: dist }));
+  for (const { name, from, user } of queue) {
+    const installed = lookUp(name, from, existsSync);
+    if (installed === undefined) throw new Error(`${from} needs ${name}, which is not installed`);
+    const source = realpathSync(installed);
+    const manifest = readManifest(source);
+    if (installedByNpm[name] === manifest.version && !source.includes("patch_hash")) continue;
+    if (name in installedByNpm) {
+      throw new Error(`${name} is patched or has another version than in the root package.json`);
+    }
+    const optional = Object.keys(manifest.optionalDependencies ?? {});
+    if (manifest.os !== undefined) {
+      throw new Error(
+        `${name} is platform-specific. List ${basename(from)} in the root package.json`,
+      );
+    }
+    const visible = lookUp(name, user, (path) => sourceOfCopy.has(path));
+    if (visible !== undefined && sourceOfCopy.get(visible) === source) continue;
+
+    const copy = join(visible === undefined ? dist : user, "node_modules", name);
+    sourceOfCopy.set(copy, source);
+    cpSync(source, copy, { recursive: true, filter: (path) => !unneeded.test(basename(path)) });
+    const needed = [
+      ...Object.keys(manifest.dependencies ?? {}),
+      ...optional.filter((each) => lookUp(each, source, existsSync) !== undefined),
+      ...Object.keys(manifest.peerDependencies ?? {}).filter(
+        (each) => !manifest.peerDependenciesMeta?.[each]?.optional,
+      ),
+    ];
+    queue.push(...needed.map((each) => ({ name: each, from: source, user: copy })));
+  }
+}
+
+/** Node's search through the node_modules of a folder and its parents. */
+function lookUp(
+  name: string,
+  folder: string,
+  exists: (path: string) => boolean,
+): string | undefined {
+  const path = join(folder, "node_modules", name);
+  if (exists(path)) return path;
+  return dirname(folder) === folder ? undefined : lookUp(name, dirname(folder), exists);
+}

@@ -1,0 +1,73 @@
+/**
+ * Builds dist/, the compiled part of the npm package. It mirrors the source tree file by file, so
+ * worker threads and other relative paths work unchanged. Node cannot run the TypeScript itself,
+ * because it does not strip types inside node_modules.
+ */
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, globSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import manifest from "../../package.json" with { type: "json" };
+import { hashFiles, isCurrent, root, toolPath, writeStamp } from "../workspace.ts";
+import { compile, dist, packagesUsedBy, rewritePaths, write, writeAliases } from "./compile.ts";
+import { copyDependencies } from "./dependencies.ts";
+
+const sdk = "client/src/sdk/index.ts";
+const sources = ["{client,server,shared}/src/**/*.{ts,tsx,css,json}", "scripts/{cli,node20}/*.ts"];
+/** Code that runs in Node. What only the views import is already in the built app. */
+const nodeSources = /^(server|shared|scripts|client\/src\/(headless|sdk|model|runtime|storage))\//;
+
+// `npm pack` runs both `prepack` and `prepare`.
+const inputs = hashFiles([
+  ...sources,
+  "client/dist/.inputs",
+  "scripts/**",
+  "{.,server,shared}/package.json",
+]);
+if (!isCurrent(dist, inputs)) await build();
+
+async function build(): Promise<void> {
+  process.stderr.write("Building the package …\n");
+  rmSync(dist, { recursive: true, force: true });
+  const files = globSync(sources, { cwd: root })
+    .map((file) => file.replaceAll("\\", "/"))
+    .filter((file) => !/\.(test|d)\.tsx?$/.test(file));
+  const entries = files.filter(
+    (file) => nodeSources.test(file) && /(?<!\.contract|\.laws)\.ts$/.test(file),
+  );
+  writeDeclarations(entries);
+  copyDependencies(packagesUsedBy(entries, await compile(files)));
+  writeAliases(files);
+
+  const { version, description, type } = manifest;
+  write("package.json", JSON.stringify({ version, description, type }));
+  if (existsSync(join(root, sdk))) {
+    const exported = `export * from "./${sdk.replace(/ts$/, "js")}";\n`;
+    write("index.js", `import "./scripts/node20/globals.js";\n${exported}`);
+    write("index.d.ts", exported);
+  }
+  for (const path of ["client/dist", "scripts/launch.mjs"]) {
+    cpSync(join(root, path), join(dist, path), { recursive: true });
+  }
+  writeStamp(dist, inputs);
+}
+
+function writeDeclarations(entries: readonly string[]): void {
+  const compilerOptions = {
+    noEmit: false,
+    noCheck: true,
+    declaration: true,
+    emitDeclarationOnly: true,
+    rootDir: "..",
+    outDir: ".",
+  };
+  const files = entries.filter((file) => !file.startsWith("scripts/")).map((file) => `../${file}`);
+  write(
+    "tsconfig.json",
+    JSON.stringify({ extends: "../tsconfig.json", compilerOptions, files, include: [] }),
+  );
+  execFileSync(process.execPath, [toolPath("tsc"), "-p", dist], { stdio: ["ignore", 2, 2] });
+  rmSync(join(dist, "tsconfig.json"));
+  for (const file of globSync("**/*.d.ts", { cwd: dist })) {
+    write(file, rewritePaths(file, readFileSync(join(dist, file), "utf8")));
+  }
+}
