@@ -42,7 +42,7 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-function nodeProject(name: string, include: string[], testTimeoutMs = 10_000) {
+function nodeProject(name: string, include: string[], testTimeoutMs = 30_000) {
   return {
     test: {
       name,
@@ -55,6 +55,7 @@ function nodeProject(name: string, include: string[], testTimeoutMs = 10_000) {
       isolate: false,
       testTimeout: testTimeoutMs,
       hookTimeout: testTimeoutMs,
+      expect: { poll: { timeout: 5_000 } },
     },
   };
 }
@@ -79,7 +80,7 @@ function browserProject(
       include: browserTests,
       setupFiles: [...setupFiles, ...ownSetupFiles],
       globalSetup: ["./test/support/open-rooms.ts"],
-      testTimeout: 20_000,
+      testTimeout: 60_000,
       // Of the windows of one Firefox only one has the focus.
       fileParallelism: name !== "firefox",
       // Below the ephemeral range; vite takes the next one if this is in use.
@@ -109,12 +110,12 @@ export default defineConfig({
       nodeProject("server", ["server/src/**/*.test.ts"]),
       nodeProject("client", ["client/src/**/*.test.{ts,tsx}"]),
       nodeProject("house", ["test/house/**/*.test.ts"]),
-      nodeProject("conformance", ["test/{conformance,fuzz}/**/*.test.ts"], 30_000),
+      nodeProject("conformance", ["test/{conformance,fuzz}/**/*.test.ts"], 90_000),
       // With PostgreSQL, Redis and HAProxy from outside, all started by the tests themselves.
-      nodeProject("cluster", ["test/cluster/**/*.test.ts"], 60_000),
+      nodeProject("cluster", ["test/cluster/**/*.test.ts"], 180_000),
       {
         test: {
-          ...nodeProject("simulation", ["test/simulation/**/*.test.ts"], 120_000).test,
+          ...nodeProject("simulation", ["test/simulation/**/*.test.ts"], 360_000).test,
           // Loaded by Node itself, as `pnpm simulate` is: vite makes a getter of every import, a tenth of the time here.
           experimental: { viteModuleRunner: false, nodeLoader: false },
         },

@@ -10,7 +10,7 @@ const launch = headlessLaunchOptions();
 const build = join(import.meta.dirname, "../../build");
 
 /** What takes longest begins first, so that all workers end together. */
-const long = ["copies", "looks", "peer-cuts", "peers", "trouble"].map(
+const long = ["copies", "looks", "package", "peer-cuts", "peers", "trouble", "upgrade"].map(
   (name) => `**/${name}.spec.ts`,
 );
 
@@ -25,9 +25,9 @@ export default defineConfig({
     { name: "others", testIgnore: long },
   ],
   retries: 0,
-  timeout: 120_000,
-  // Less than the suite's limit in scripts/test.ts, so that what ran is still reported.
-  globalTimeout: 840_000,
+  timeout: 360_000,
+  // Less than the suite's limit in scripts/test/suites.ts, so that what ran is still reported.
+  globalTimeout: 44 * 60_000,
   // A bound for a machine with other things to do, not a measure: what is slow shows in a bench.
   expect: { timeout: 25_000 },
   forbidOnly: !["", "0", "false"].includes(process.env["CI"] ?? ""),

@@ -1,0 +1,42 @@
+/** Decides which suites, and which files of them, a test command runs. */
+import type { Suite } from "./suites.ts";
+
+export interface Step extends Suite {
+  readonly filters: readonly string[];
+  readonly excluded: readonly string[];
+}
+
+interface Choice {
+  readonly only?: string;
+  readonly full?: boolean;
+  readonly rest?: boolean;
+  readonly filters: readonly string[];
+}
+
+/** The steps, or what is wrong with the choice. */
+export function plan(
+  suites: readonly Suite[],
+  { only, full, rest, filters }: Choice,
+): Step[] | string {
+  const known = suites.map(({ name }) => name);
+  const wanted = only?.split(",");
+  const unknown = wanted?.filter((name) => !known.includes(name)) ?? [];
+  if (unknown.length > 0)
+    return `There is no suite ${unknown.join(", ")}; there are ${known.join(", ")}.`;
+  return suites
+    .filter(({ name, isExtra }) => wanted?.includes(name) ?? !isExtra)
+    .flatMap((suite): Step | [] => {
+      const { quick } = suite;
+      const step = { ...suite, filters, excluded: [] };
+      if (rest) return quick === "all" ? [] : { ...step, excluded: quick ?? [] };
+      if (full || wanted) return step;
+      if (quick === undefined) return [];
+      const needs = (suite.needs ?? []).filter((tool) => tool === "chromium");
+      return {
+        ...step,
+        needs,
+        prefers: [],
+        filters: quick === "all" || filters.length > 0 ? filters : quick,
+      };
+    });
+}

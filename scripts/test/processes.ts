@@ -1,0 +1,147 @@
+/** Starts the programs of a test run, and makes sure that none outlives it. */
+import { type ChildProcess, spawn, spawnSync } from "node:child_process";
+import { readdirSync, readFileSync } from "node:fs";
+import { delimiter, dirname, join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { root } from "../workspace.ts";
+import { seconds } from "./report.ts";
+
+/** Marks every process of this run, so that leftovers can be found. */
+const runId = `${process.pid}-${Date.now()}`;
+/** Reports, and what a browser test left to look at; kept if something failed. */
+export const runFolder = join(root, "build", runId);
+
+/** The programs that are running; a signal to us ends them, then us. */
+const running = new Set<ChildProcess>();
+let isStopped = false;
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
+  process.on(signal, () => {
+    isStopped = true;
+    const stopped = [...running].map(({ pid }) => stopTree(pid));
+    void Promise.all(stopped).finally(() => process.exit(130));
+  });
+}
+
+/** Runs a Node script at the root. At the deadline it is ended with all its children; `late` says so. */
+export async function run(
+  { deadlineMs }: { readonly deadlineMs: number },
+  script: string,
+  args: readonly string[],
+  { quiet = false, env = {} }: { quiet?: boolean; env?: NodeJS.ProcessEnv } = {},
+): Promise<{ code: number; output: string; late?: string }> {
+  // A suite that a signal has ended is followed by the next, which would outlive us.
+  if (isStopped) return { code: 1, output: "", late: "the run was stopped before it" };
+  const limitMs = deadlineMs - performance.now();
+  if (limitMs <= 0) return { code: 1, output: "", late: "the run was out of time before it" };
+
+  const path = [join(root, "node_modules/.bin"), dirname(process.execPath), process.env["PATH"]];
+  // Both streams into our standard output, so that what belongs together stays in order.
+  const stream = quiet ? "pipe" : 1;
+  const child = spawn(process.execPath, [script, ...args], {
+    cwd: root,
+    stdio: ["ignore", stream, stream],
+    env: {
+      ...process.env,
+      ...env,
+      PATH: path.join(delimiter),
+      // Tests start hundreds of relays and peers, each of which would compile the same again.
+      NODE_COMPILE_CACHE: join(root, "build/compile-cache"),
+      SKEIN_TEST_RUN: runId,
+    },
+  });
+  running.add(child);
+  let output = "";
+  for (const words of [child.stdout, child.stderr]) {
+    words?.setEncoding("utf8").on("data", (text: string) => (output += text));
+  }
+  let late: string | undefined;
+  const timer = setTimeout(() => {
+    late = `not done after ${seconds(limitMs)}`;
+    void stopTree(child.pid);
+  }, limitMs);
+  const code = await new Promise<number>((resolve) => {
+    child.on("error", (error) => {
+      output += error.message;
+      resolve(1);
+    });
+    child.on("close", (exitCode) => resolve(exitCode ?? 1));
+  });
+  clearTimeout(timer);
+  running.delete(child);
+  return { code, output, ...(late !== undefined && { late }) };
+}
+
+/** Ends a process and all below it: politely, and after three seconds for good. */
+async function stopTree(pid: number | undefined): Promise<void> {
+  if (pid === undefined) return;
+  const pids = descendants(pid);
+  signalAll([pid], "SIGTERM");
+  for (let waited = 0; waited < 30 && pids.some(isAlive); waited++) await pause(100);
+  signalAll(pids, "SIGKILL");
+}
+
+/** The process and everything it started, as far as it was not handed to somebody else. */
+function descendants(pid: number): number[] {
+  const { stdout } = spawnSync("ps", ["-A", "-o", "pid=,ppid="], { encoding: "utf8" });
+  const rows = (stdout ?? "").split("\n").map((line) => line.trim().split(/\s+/).map(Number));
+  const found = [pid];
+  for (const parent of found) {
+    for (const [child, itsParent] of rows) {
+      if (itsParent === parent && child !== undefined) found.push(child);
+    }
+  }
+  return found;
+}
+
+/**
+ * What a suite started and did not stop, found by the mark in its environment (on Linux) and ended.
+ * Browsers take a moment to go, so it looks for two seconds.
+ */
+export async function endLeftovers(): Promise<string[]> {
+  if (process.platform !== "linux") return [];
+  let found: { pid: number; what: string }[] = [];
+  for (let tries = 0; tries < 20; tries++) {
+    found = marked();
+    if (found.length === 0) return [];
+    await pause(100);
+  }
+  signalAll(
+    found.map(({ pid }) => pid),
+    "SIGKILL",
+  );
+  return found.map(({ what }) => what);
+}
+
+function marked(): { pid: number; what: string }[] {
+  const mark = `SKEIN_TEST_RUN=${runId}`;
+  return readdirSync("/proc").flatMap((name) => {
+    if (!/^\d+$/.test(name)) return [];
+    try {
+      if (!readFileSync(`/proc/${name}/environ`, "latin1").split("\0").includes(mark)) return [];
+      const words = readFileSync(`/proc/${name}/cmdline`, "utf8").split("\0");
+      return [{ pid: Number(name), what: words.join(" ").trim().slice(0, 120) }];
+    } catch {
+      // Gone, or somebody else's.
+      return [];
+    }
+  });
+}
+
+function signalAll(pids: readonly number[], signal: NodeJS.Signals): void {
+  for (const pid of pids) {
+    try {
+      process.kill(pid, signal);
+    } catch {
+      // Gone already, which is what was wanted.
+    }
+  }
+}
+
+function isAlive(pid: number): boolean {
+  try {
+    process.kill(pid, 0);
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,185 @@
+/** Runs each kind of test tool and reads its report. */
+import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import { basename, dirname, join, resolve } from "node:path";
+import { root, toolPath } from "../workspace.ts";
+import { run, runFolder } from "./processes.ts";
+import { failure, nothing, type Outcome, say, sayName } from "./report.ts";
+
+/** One execution of a suite. */
+interface SuiteRun {
+  readonly name: string;
+  /** On the clock of `performance.now()`. */
+  readonly deadlineMs: number;
+  /** Parts of the paths of the files to run; all files if empty. */
+  readonly filters: readonly string[];
+  /** Paths of files to leave out. */
+  readonly excluded: readonly string[];
+}
+
+/** With `isAside`, another suite is printing, so output is held back until the end. */
+export type Runner = (suite: SuiteRun, isAside: boolean) => Promise<Outcome>;
+
+/** A program that is silent or right; its words are shown when it is not. */
+export function check(command: string, ...args: string[]): Runner {
+  return async (suite, isAside) => {
+    const { code, output, late } = await run(suite, toolPath(command), args, { quiet: true });
+    if (code === 0) return { ...nothing, passed: 1 };
+    if (isAside) sayName(suite.name);
+    say(output.trim());
+    return failure(`${suite.name}: ${late ?? `\`${[command, ...args].join(" ")}\` finds fault`}`);
+  };
+}
+
+/** Type-checks the source files of every project. Tests are checked by the linter. */
+export async function types(suite: SuiteRun): Promise<Outcome> {
+  const patterns = ["tsconfig.json", "{client,server,shared}/{,src/**/}tsconfig{,.node}.json"];
+  const projects = globSync(patterns, { cwd: root }).values();
+  const wrong: string[] = [];
+  const checkNext = async (): Promise<void> => {
+    for (const project of projects) {
+      // Several checkers for one project do a third of the work twice.
+      const args = ["-p", await withoutTests(suite, project), "--checkers", "1"];
+      const { code, output, late } = await run(suite, toolPath("tsc"), args, { quiet: true });
+      if (code === 0) continue;
+      say(`${project}:\n${output.trim()}`);
+      wrong.push(late ?? project);
+    }
+  };
+  await Promise.all(Array.from({ length: availableParallelism() }, checkNext));
+  if (wrong.length === 0) return { ...nothing, passed: 1 };
+  return failure(`types: ${wrong.join(", ")}`);
+}
+
+/** Writes a copy of a project without its tests. The original keeps them for editors and the linter. */
+async function withoutTests(suite: SuiteRun, project: string): Promise<string> {
+  const shown = await run(suite, toolPath("tsc"), ["-p", project, "--showConfig"], { quiet: true });
+  if (shown.code !== 0) return project;
+  const files = (JSON.parse(shown.output) as { files: string[] }).files
+    .filter((file) => !/\.(test|contract|laws)\.tsx?$/.test(file))
+    .map((file) => resolve(root, dirname(project), file));
+  const copy = join(runFolder, project.replaceAll(/[\\/]/g, "-"));
+  writeFileSync(copy, JSON.stringify({ extends: join(root, project), files, include: [] }));
+  return copy;
+}
+
+/** What we read of vitest's `json` reporter. */
+interface VitestReport {
+  readonly testResults: readonly {
+    readonly name: string;
+    readonly status: string;
+    readonly message: string;
+    readonly assertionResults: readonly { readonly status: string; readonly fullName: string }[];
+  }[];
+}
+
+/** As many workers as vitest.config.ts says, or more where tests wait for timers and disks. */
+export function vitest(projects: readonly string[], workers?: number): Runner {
+  return async (suite, isAside) => {
+    const file = join(runFolder, `${suite.name}.json`);
+    // It colours its words wherever CI is set, whoever reads them.
+    const env = process.stdout.isTTY ? {} : { NO_COLOR: "1" };
+    const args = [
+      "run",
+      ...projects.map((project) => `--project=${project}`),
+      ...(workers === undefined ? [] : [`--maxWorkers=${workers}`]),
+      "--passWithNoTests",
+      "--reporter=default",
+      "--reporter=json",
+      `--outputFile.json=${file}`,
+      ...suite.excluded.map((path) => `--exclude=${path}`),
+      ...suite.filters,
+    ];
+    const { code, late, output } = await run(suite, toolPath("vitest"), args, {
+      env,
+      quiet: isAside,
+    });
+    if (isAside) {
+      sayName(suite.name);
+      say(output);
+    }
+    let passed = 0;
+    let skipped = 0;
+    const failures: string[] = [];
+    const found = readReport<VitestReport>(file);
+    for (const result of found?.testResults ?? []) {
+      const path = result.name.replace(`${root}/`, "");
+      let failedHere = 0;
+      for (const test of result.assertionResults) {
+        if (test.status === "passed") passed++;
+        else if (test.status !== "failed") skipped++;
+        else failedHere = failures.push(`${path}: ${test.fullName}`);
+      }
+      // A file that could not be loaded, or a hook that threw.
+      if (result.status === "failed" && failedHere === 0) failures.push(`${path}: does not run`);
+    }
+    failures.push(...troubleBeside(suite, failures.length, code, found, late));
+    return { passed, failed: failures.length, skipped, failures };
+  };
+}
+
+/** What we read of Playwright's `json` reporter. */
+interface PlaywrightReport {
+  readonly stats: { readonly expected: number; readonly skipped: number };
+  readonly suites: readonly PlaywrightSuite[];
+}
+
+interface PlaywrightSuite {
+  readonly title: string;
+  readonly suites?: readonly PlaywrightSuite[];
+  readonly specs: readonly {
+    readonly title: string;
+    readonly tests: readonly { readonly status: string }[];
+  }[];
+}
+
+export function playwright(config: string): Runner {
+  return async (suite) => {
+    const built = await run(suite, join(root, "scripts/build.ts"), []);
+    if (built.code !== 0) return failure(`${suite.name}: the client does not build`);
+
+    const file = join(runFolder, `${suite.name}.json`);
+    const output = join(runFolder, suite.name);
+    const args = ["test", `--config=${config}`, `--output=${output}`, "--pass-with-no-tests"];
+    if (suite.excluded.length > 0) {
+      args.push(`--grep-invert=(^| )(${suite.excluded.map((path) => basename(path)).join("|")})`);
+    }
+    const env = { PLAYWRIGHT_JSON_OUTPUT_FILE: file };
+    const { code, late } = await run(suite, toolPath("playwright"), [...args, ...suite.filters], {
+      env,
+    });
+    const found = readReport<PlaywrightReport>(file);
+    const failures = (found?.suites ?? []).flatMap((inner) => failedSpecs(inner, "test/browser"));
+    failures.push(...troubleBeside(suite, failures.length, code, found, late));
+    const { expected = 0, skipped = 0 } = found?.stats ?? {};
+    return { passed: expected, failed: failures.length, skipped, failures };
+  };
+}
+
+function failedSpecs(suite: PlaywrightSuite, path: string): string[] {
+  const here = `${path}${path === "test/browser" ? "/" : " › "}${suite.title}`;
+  const inner = (suite.suites ?? []).flatMap((child) => failedSpecs(child, here));
+  const failed = suite.specs.flatMap((spec) =>
+    spec.tests
+      .filter(({ status }) => status !== "expected" && status !== "skipped")
+      .map(() => `${here}: ${spec.title}`),
+  );
+  return [...failed, ...inner];
+}
+
+/** What no test of the report stands for: a crash, an unhandled rejection, a late end, no report. */
+function troubleBeside(
+  suite: SuiteRun,
+  failuresKnown: number,
+  code: number,
+  found: unknown,
+  late: string | undefined,
+): string[] {
+  if (late !== undefined) return [`${suite.name}: ${late}`];
+  if (found === undefined) return [`${suite.name}: there is no report`];
+  return code !== 0 && failuresKnown === 0 ? [`${suite.name}: see above`] : [];
+}
+
+function readReport<Report>(file: string): Report | undefined {
+  return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Report) : undefined;
+}

@@ -1,0 +1,90 @@
+/** The test suites, in the order in which they run. */
+import { check, playwright, type Runner, types, vitest } from "./runners.ts";
+import type { ToolName } from "./tools.ts";
+
+export interface Suite {
+  readonly name: string;
+  /** The files that `npm test` runs. They may need no outside program but Chromium. */
+  readonly quick?: "all" | readonly string[];
+  readonly needs?: readonly ToolName[];
+  /** Installed if possible; the suite also runs without them. */
+  readonly prefers?: readonly ToolName[];
+  /** A guard against hanging, with room for a machine three times slower than two quiet cores. */
+  readonly limitMinutes: number;
+  /** Runs only when `--only` names it. */
+  readonly isExtra?: boolean;
+  /** Runs at the same time as that suite, which leaves processors idle. */
+  readonly beside?: string;
+  readonly run: Runner;
+}
+
+export const suites: readonly Suite[] = [
+  { name: "types", quick: "all", limitMinutes: 12, run: types },
+  { name: "lint", quick: "all", limitMinutes: 12, run: check("oxlint") },
+  {
+    name: "format",
+    quick: "all",
+    limitMinutes: 3,
+    beside: "lint",
+    run: check("oxfmt", "--check", "."),
+  },
+  { name: "knip", limitMinutes: 9, beside: "lint", run: check("knip", "--no-progress") },
+  { name: "unit", quick: "all", limitMinutes: 24, run: vitest(["shared", "server", "client"]) },
+  { name: "house", quick: "all", limitMinutes: 18, run: vitest(["house"]) },
+  {
+    name: "conformance",
+    quick: [
+      "command",
+      "frames",
+      "offline-chat",
+      "replica",
+      "vectors-crypto",
+      "vectors-pinned",
+      "vectors-protocol",
+    ].map((name) => `test/conformance/${name}.test.ts`),
+    limitMinutes: 24,
+    run: vitest(["conformance"], 6),
+  },
+  {
+    name: "cluster",
+    needs: ["postgres", "redis", "haproxy"],
+    limitMinutes: 24,
+    // Runs alone: its clients write for as long as a trial takes, so any slowdown makes more work.
+    run: vitest(["cluster"]),
+  },
+  {
+    name: "chromium",
+    needs: ["chromium"],
+    prefers: ["headlessShell"],
+    limitMinutes: 18,
+    run: vitest(["chromium"]),
+  },
+  {
+    name: "simulation",
+    quick: ["test/simulation/quick.test.ts"],
+    limitMinutes: 24,
+    run: vitest(["simulation"]),
+  },
+  {
+    name: "browser",
+    quick: ["test/browser/journey.spec.ts"],
+    needs: ["chromium"],
+    prefers: ["headlessShell", "postgres", "redis"],
+    limitMinutes: 45,
+    run: playwright("test/browser/playwright.config.ts"),
+  },
+  {
+    name: "firefox",
+    needs: ["firefox"],
+    limitMinutes: 30,
+    isExtra: true,
+    run: vitest(["firefox"]),
+  },
+  {
+    name: "firefox-app",
+    needs: ["firefox"],
+    limitMinutes: 45,
+    isExtra: true,
+    run: playwright("test/browser/firefox.config.ts"),
+  },
+];

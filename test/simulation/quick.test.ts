@@ -1,0 +1,10 @@
+/** The sample of the simulation that `npm test` runs. */
+import { expect, it } from "vitest";
+import { optionsOf, usualMix } from "./options.ts";
+import { run } from "./run.ts";
+
+it("keeps every invariant in 20 seeds of the usual faults", async () => {
+  for (let seed = 1; seed <= 20; seed++) {
+    expect((await run(optionsOf(seed, usualMix))).violations, `seed ${seed}`).toEqual([]);
+  }
+});
