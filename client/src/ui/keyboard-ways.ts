@@ -1,8 +1,15 @@
 /** What helps people around who go by keys, in the whole page. The first paint does without it. */
+import { isComposing } from "./keys.ts";
 import { watchLostFocus } from "./lost-focus.ts";
 import { watchRegions } from "./regions.ts";
 
 export function watchKeyboardWays(): void {
   watchRegions();
   watchLostFocus();
+  addEventListener("keydown", leaveEscapeToInputMethod, { capture: true });
+}
+
+/** Escape cancels a composition. It must not also close the bar, panel or dialog around the field. */
+function leaveEscapeToInputMethod(event: KeyboardEvent): void {
+  if (event.key === "Escape" && isComposing(event)) event.stopImmediatePropagation();
 }

@@ -89,6 +89,10 @@ function withMark(words: ReactNode, [mark, value]: readonly [string, unknown]): 
       return <code>{words}</code>;
     case "underline":
       return <u>{words}</u>;
+    case "superscript":
+      return <sup>{words}</sup>;
+    case "subscript":
+      return <sub>{words}</sub>;
     case "highlight":
       return <mark data-color={wordsIn(color)}>{words}</mark>;
     case "textStyle":

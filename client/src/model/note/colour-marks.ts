@@ -3,7 +3,7 @@
  * value: the page gives it one that can be read, in light and in dark. The names are CSS's own, so another editor
  * that a note is published to, and a browser that opens an export, show something like it.
  */
-import { Mark, markInputRule, mergeAttributes } from "@tiptap/core";
+import { Mark, mergeAttributes } from "@tiptap/core";
 
 /** By the names under which they stand in a note, what people call them. */
 export const letterColours: ReadonlyMap<string, string> = new Map([
@@ -74,9 +74,6 @@ const Highlight = Mark.create({
   renderHTML: ({ HTMLAttributes }) => ["mark", mergeAttributes(HTMLAttributes), 0],
   addKeyboardShortcuts() {
     return { "Mod-Shift-h": () => this.editor.commands.toggleMark(this.name) };
-  },
-  addInputRules() {
-    return [markInputRule({ find: /(?:^|\s)(==(?!\s)([^=]*[^=\s])==)$/u, type: this.type })];
   },
 });
 

@@ -64,10 +64,13 @@ export const LinkKeys = Extension.create<LinkKeysOptions>({
           if (type === undefined || link?.href === undefined) return null;
           const start = range.from + whole.indexOf(typed);
           if (state.doc.rangeHasMark(start, start + link.text.length, type)) return null;
-          state.tr
-            .addMark(start, start + link.text.length, type.create({ href: link.href }))
-            .insertText(whole.at(-1) ?? " ", range.to)
-            .removeStoredMark(type);
+          state.tr.addMark(start, start + link.text.length, type.create({ href: link.href }));
+          if (whole.endsWith("\n")) {
+            // Enter still has to start a new paragraph or list item.
+            this.editor.view.dispatch(state.tr);
+            return null;
+          }
+          state.tr.insertText(whole.at(-1) ?? " ", range.to).removeStoredMark(type);
           return undefined;
         },
       }),

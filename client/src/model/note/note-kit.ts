@@ -43,6 +43,9 @@ import { toggleParts } from "./toggle.ts";
 /** Code is in no dictionary. */
 const unchecked = { HTMLAttributes: { spellcheck: "false" } };
 
+/** Tiptap's rules delete asterisks and underscores that are not markup. The editor has its own (emphasis.ts). */
+const withoutRules = { addInputRules: () => [], addPasteRules: () => [] };
+
 export const noteKit: Extensions = [
   Document,
   Paragraph,
@@ -53,7 +56,8 @@ export const noteKit: Extensions = [
   HardBreak,
   HorizontalRule,
   BulletList,
-  OrderedList,
+  // Its plugin turns any pasted "A. Smith" into a list, even on Ctrl+Shift+V.
+  OrderedList.extend({ addProseMirrorPlugins: () => [] }),
   ListItem,
   ListKeymap,
   TaskList,
@@ -66,10 +70,10 @@ export const noteKit: Extensions = [
   ...toggleParts,
   NoteLink,
   NoteFile,
-  Bold,
-  Italic,
-  Strike,
-  Code.configure(unchecked),
+  Bold.extend(withoutRules),
+  Italic.extend(withoutRules),
+  Strike.extend(withoutRules),
+  Code.extend(withoutRules).configure(unchecked),
   ...colourMarks,
   ...scriptMarks,
   Link,

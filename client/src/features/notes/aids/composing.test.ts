@@ -2,15 +2,15 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { holdWhileComposing } from "./composing.ts";
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
+afterEach(() => void vi.useRealTimers().unstubAllGlobals());
 
 function bench() {
   const text = new EventTarget();
   let isHeld = false;
   const end = holdWhileComposing(text, { hold: (now) => void (isHeld = now) });
   /** Whether others' changes wait so long after this. */
-  const after = (event: "update" | "end", ms: number) => {
-    text.dispatchEvent(new Event(`composition${event}`));
+  const after = (event: "update" | "end", ms: number, data = "word") => {
+    text.dispatchEvent(Object.assign(new Event(`composition${event}`), { data }));
     vi.advanceTimersByTime(ms);
     return isHeld;
   };
@@ -23,7 +23,18 @@ it("others' changes wait until a word is composed, also between its syllables", 
   expect(held).toEqual([true, true, true, false]);
 });
 
-it("they do not wait for somebody who rests in a word, until that one writes on", () => {
+it.each([
+  ["Linux", "かいぎ"],
+  ["Linux", "huiyi"],
+  ["Android", "かいぎ"],
+])("on %s they wait through any pause in %s", (userAgent, data) => {
+  vi.stubGlobal("navigator", { userAgent });
+  const { after } = bench();
+  expect([after("update", 3_600_000, data), after("end", 50)]).toEqual([true, false]);
+});
+
+it("on Android they do not wait for somebody who rests in a word, until that one writes on", () => {
+  vi.stubGlobal("navigator", { userAgent: "Android" });
   const { after } = bench();
   expect([after("update", 5_000), after("update", 100)]).toEqual([false, true]);
 });

@@ -41,7 +41,9 @@ export async function keepPictures(putting: PuttingFiles, html: string): Promise
     const [address, alt] = [attributeOf(tag, "src"), attributeOf(tag, "alt")];
     // Some pages have pictures for emoji, and some count by invisible ones who reads them.
     if (isEmoji(alt)) parts.push(alt);
-    else if (/\s(?:width|height)\s*=\s*["']?[01]\b/iu.test(tag)) continue;
+    else if (/\s(?:width|height)\s*=\s*["']?[01](?![\w.])/iu.test(tag)) continue;
+    // Google Docs draws the box of a task as an image.
+    else if (attributeOf(tag, "aria-roledescription") === "checkbox") continue;
     else if (isLinkAddress(address)) {
       const words = escaped(alt.trim() || nameIn(address));
       const link = isInLink ? words : `<a href="${escaped(address)}">${words}</a>`;

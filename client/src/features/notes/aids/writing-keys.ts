@@ -15,7 +15,7 @@ export function addWritingKeys(editor: Editor, onUp: () => void): () => void {
   const handleKeyDown = keydownHandler({
     "Mod-Enter": tickOrFold,
     Enter: intoToggle,
-    Backspace: plainHeading,
+    Backspace: (state, dispatch) => !editor.can().undoInputRule() && plainHeading(state, dispatch),
     Tab: indentCode(true),
     "Shift-Tab": indentCode(false),
     ArrowUp: (state, _, view) => {

@@ -6,12 +6,15 @@ import type { Awareness } from "y-protocols/awareness";
 import { Carets, type CaretsOptions } from "./carets.ts";
 import { EmptyNote } from "./empty-note.ts";
 import { Enter } from "./enter.ts";
+import { InlineRules } from "./inline-rules.ts";
 import { LinkKeys } from "../../../model/note/links.ts";
 import { noteKit } from "../../../model/note/note-kit.ts";
 import { LargePastes, type PasteNews, type PasteOptions } from "./paste.ts";
 import { Stranger, StrangerMark } from "./patient-schema.ts";
 import { QuietBinding } from "./quiet-binding.ts";
 import { SettledCaret } from "./settled-caret.ts";
+import { BlockDirection } from "./text-direction.ts";
+import { UndoSelection } from "./undo-selection.ts";
 
 export interface NoteParts {
   readonly fragment: Y.XmlFragment;
@@ -34,6 +37,9 @@ export function noteExtensions({
 }: NoteParts): Extensions {
   return [
     ...noteKit,
+    InlineRules,
+    UndoSelection,
+    BlockDirection,
     EmptyNote,
     Stranger,
     StrangerMark,

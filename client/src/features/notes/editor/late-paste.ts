@@ -14,6 +14,7 @@ import {
 } from "../../../model/note/paste-slices.ts";
 import type { PasteOptions } from "./paste.ts";
 import { Place, placeInEditor } from "./place.ts";
+import { undoStateOf } from "./undo-selection.ts";
 
 export type Pasted =
   | { readonly markdown: string }
@@ -40,16 +41,13 @@ export async function putPasted(
 ): Promise<void> {
   if (editor.isDestroyed) return;
   const { schema, view } = editor;
-  const putParts = (parts: readonly (Fragment | string)[], plain = false) =>
-    inPlaceOf(editor, meant, () => insertInParts(editor, parts, plain, onNews));
-  if ("blocks" in pasted) return putParts(partsOf(pasted.blocks));
-  if ("markdown" in pasted) {
-    const { readMarkdown } = await import("../../../model/export/read-markdown.ts");
-    const { content } = schema.nodeFromJSON(readMarkdown(pasted.markdown).toJSON());
-    const read = new Slice(content, 0, 0);
-    const cleaned = view.someProp("transformPasted", (clean) => clean(read, view, false));
-    return putParts(partsOf((cleaned ?? read).content));
+  const putParts = (parts: readonly (Fragment | string)[]) =>
+    inPlaceOf(editor, meant, () => insertInParts(editor, parts, onNews));
+  if ("blocks" in pasted) {
+    await putParts(partsOf(pasted.blocks));
+    return onNews({ kind: "done", plain: false });
   }
+  if ("markdown" in pasted) return putMarkdown(editor, meant, pasted.markdown, onNews);
   const { text, html, hasPictures, isDropped } = pasted;
   const rest = hasPictures ? await onPictures?.(html) : undefined;
   // What looked like a picture may have been none.
@@ -59,13 +57,60 @@ export async function putPasted(
       view.pasteHTML(rest);
     });
   }
-  if (text === "") return onNews({ kind: "refused", chars: html.length });
+  const plain = meant.selection.$from.parent.type.spec.code !== true && html !== "";
+  if (text === "" && plain) return onNews({ kind: "refused", chars: html.length });
   const slices = pasteSlices(text);
   const parts =
     meant.selection.$from.parent.type.spec.code === true
       ? slices.map((lines, index) => (index === 0 ? "" : "\n") + lines.join("\n"))
       : slices.map((lines) => paragraphs(schema, lines));
-  return putParts(parts, html !== "");
+  await putParts(parts);
+  const imagesLost = html.match(/<img\s/giu)?.length;
+  onNews({ kind: "done", plain, ...(imagesLost !== undefined && { imagesLost }) });
+}
+
+async function putMarkdown(
+  editor: Editor,
+  meant: Meant,
+  text: string,
+  onNews: PasteOptions["onNews"],
+): Promise<void> {
+  const { schema, view } = editor;
+  const { readPastedMarkdown } = await import("../../../model/export/pasted-markdown.ts");
+  const json = readPastedMarkdown(text);
+  return inPlaceOf(editor, meant, async () => {
+    if (json === undefined) return void view.pasteText(text);
+    const read = new Slice(schema.nodeFromJSON(json).content, 0, 0);
+    const cleaned = view.someProp("transformPasted", (clean) => clean(read, view, false));
+    const parts = partsOf((cleaned ?? read).content);
+    const { undoManager } = undoStateOf(view.state);
+    undoManager.stopCapturing();
+    const depth = undoManager.undoStack.length;
+    // The offer undoes the paste, so any other local edit ends it.
+    const events = ["stack-item-added", "stack-item-updated"] as const;
+    let edits = 0;
+    const onEdit = (): void => {
+      if (++edits <= parts.length) return;
+      for (const event of events) undoManager.off(event, onEdit);
+      onNews({ kind: "done", plain: false });
+    };
+    for (const event of events) undoManager.on(event, onEdit);
+    await insertInParts(editor, parts, onNews);
+    const asPlainText = (): void => {
+      if (!view.editable) return;
+      // Yjs skips a step that others have deleted, and would undo an earlier one instead.
+      const earlier = undoManager.undoStack.splice(0, depth);
+      while (undoManager.canUndo()) undoManager.undo();
+      undoManager.undoStack = earlier;
+      view.focus();
+      view.pasteText(text);
+    };
+    onNews(
+      edits === parts.length
+        ? { kind: "done", plain: false, asPlainText }
+        : { kind: "done", plain: false },
+    );
+  });
 }
 
 /** Has `put` find that selected when it begins. Whoever is elsewhere by now stays there. */
@@ -139,7 +184,6 @@ function partsOf(content: Fragment): Fragment[] {
 async function insertInParts(
   editor: Editor,
   parts: readonly (Fragment | string)[],
-  plain: boolean,
   onNews: PasteOptions["onNews"],
 ): Promise<void> {
   const { view, schema } = editor;
@@ -163,7 +207,6 @@ async function insertInParts(
     end = place.now;
   }
   view.dispatch(view.state.tr.scrollIntoView());
-  onNews({ kind: "done", plain });
 }
 
 /** Behind what was put in. */

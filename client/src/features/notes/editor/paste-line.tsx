@@ -1,6 +1,7 @@
-/** What became of something large that was pasted. */
+/** What became of a paste that was large or was read as Markdown. */
 import { useEffect } from "react";
-import { bytesInWords } from "../../../model/text/list-words.ts";
+import { Button } from "../../../ui/button.tsx";
+import { bytesInWords, counted } from "../../../model/text/list-words.ts";
 import type { PasteNews } from "./paste.ts";
 
 export function PasteLine({
@@ -17,7 +18,19 @@ export function PasteLine({
     return () => clearTimeout(timer);
   }, [news, words, onClose]);
   if (words === undefined) return null;
-  return <output className="editor-news">{words}</output>;
+  // At the edge of the window: the top of a long note is out of sight.
+  return (
+    <output className="notices">
+      <div className="notice">
+        <span>{words}</span>
+        {"asPlainText" in news && (
+          <Button size="small" look="quiet" onPress={news.asPlainText}>
+            Paste as plain text
+          </Button>
+        )}
+      </div>
+    </output>
+  );
 }
 
 function pasteWords(news: PasteNews): string | undefined {
@@ -25,6 +38,9 @@ function pasteWords(news: PasteNews): string | undefined {
     case "pasting":
       return `Pasting a large text, ${Math.floor(news.share * 100)} %`;
     case "done":
+      if ("asPlainText" in news) return "Pasted as Markdown.";
+      if (news.imagesLost !== undefined)
+        return `Pasted as plain text, without ${counted(news.imagesLost, "image")}.`;
       return news.plain
         ? "That was a lot of formatted text: it was pasted as plain text."
         : undefined;

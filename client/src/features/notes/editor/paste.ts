@@ -4,7 +4,14 @@
  * to ProseMirror, and cleaned.
  */
 import { type Editor, Extension } from "@tiptap/core";
-import { DOMParser, Fragment, Slice, type Node, type ParseOptions } from "@tiptap/pm/model";
+import {
+  DOMParser,
+  Fragment,
+  Slice,
+  type Node,
+  type ParseOptions,
+  type ResolvedPos,
+} from "@tiptap/pm/model";
 import { Plugin, TextSelection } from "@tiptap/pm/state";
 import type { EditorView } from "@tiptap/pm/view";
 import { getRelativeSelection, ySyncPluginKey } from "@tiptap/y-tiptap";
@@ -18,10 +25,14 @@ import {
 import { gapsOf, isTaken } from "../../../model/note/attributes.ts";
 import type { Pasted } from "./late-paste.ts";
 import { gapsAmong } from "../../../model/note/table.ts";
+import { carriedStyle, normalizeHtml } from "../../../model/note/normalize-html.ts";
+import { letterOf } from "../../../ui/keys.ts";
 
 export type PasteNews =
   | { readonly kind: "pasting"; readonly share: number }
-  | { readonly kind: "done"; readonly plain: boolean }
+  | { readonly kind: "done"; readonly plain: boolean; readonly imagesLost?: number }
+  /** The text was read as Markdown. The offer holds until the next news. */
+  | { readonly kind: "done"; readonly plain: false; readonly asPlainText: () => void }
   | { readonly kind: "refused"; readonly chars: number };
 
 export interface PasteOptions {
@@ -61,21 +72,32 @@ export const LargePastes = Extension.create<PasteOptions>({
         props: {
           transformPastedHTML: carryStyles,
           transformPasted: (slice) => flattened(cleaned(slice)),
+          clipboardTextParser: textAsLines,
           clipboardParser: new StyleBearingParser(
             editor.schema,
             DOMParser.fromSchema(editor.schema).rules,
           ),
           handleDOMEvents: {
-            keydown: (_, { key, shiftKey }) => {
+            keydown: (_, event) => {
               // Ctrl+Shift+V: the letters as they are.
-              if (key.toLowerCase() === "v") isPlain = shiftKey;
+              isPlain =
+                event.shiftKey && (event.ctrlKey || event.metaKey) && letterOf(event) === "v";
             },
-            paste: (_, event) =>
-              (!isPlain && takeMarkdown(editor, event, options)) ||
-              take(editor, event.clipboardData, event, {
-                ...options,
-                ...(isPlain && { onPictures: undefined }),
-              }),
+            paste: (view, event) => {
+              const literal = isPlain ? (event.clipboardData?.getData("text/plain") ?? "") : "";
+              isPlain = false;
+              if (literal === "")
+                return (
+                  takeMarkdown(editor, event, options) ||
+                  take(editor, event.clipboardData, event, options)
+                );
+              const data = new DataTransfer();
+              data.setData("text/plain", literal);
+              event.preventDefault();
+              return (
+                !view.editable || take(editor, data, event, options) || view.pasteText(literal)
+              );
+            },
             drop: (view, event) => {
               // Moving text inside the note is ProseMirror's business.
               if (view.dragging !== null) return false;
@@ -94,27 +116,37 @@ export const LargePastes = Extension.create<PasteOptions>({
   },
 });
 
+/** One paragraph per line. ProseMirror's own parser drops blank lines. */
+function textAsLines(text: string, $at: ResolvedPos): Slice {
+  const { schema } = $at.doc.type;
+  const lines = text
+    .split(/\r\n?|\n/u)
+    .map((line) =>
+      schema.node("paragraph", null, line === "" ? [] : [schema.text(line, $at.marks())]),
+    );
+  return new Slice(Fragment.from(lines), 1, 1);
+}
+
 /**
  * Formatting that a paste carries in style attributes (bold in Google Docs, for one) and that the content
  * security policy takes away when the HTML is parsed: carried over under another name, and set again
  * on the parsed elements, which the policy allows.
  */
-const carried = "data-carried-style";
-
 function carryStyles(html: string): string {
   return html.replace(/<[a-z][^<>]*>/giu, (tag) =>
     tag
       .replace(/\son[a-z]+\s*=\s*(?:"[^"]*"|'[^']*'|[^\s>]+)/giu, "")
-      .replace(/\sstyle\s*=/giu, ` ${carried}=`),
+      .replace(/\sstyle\s*=/giu, ` ${carriedStyle}=`),
   );
 }
 
 class StyleBearingParser extends DOMParser {
   override parseSlice(dom: globalThis.Node, options?: ParseOptions): Slice {
     if (dom instanceof Element) {
-      for (const element of dom.querySelectorAll<HTMLElement>(`[${carried}]`)) {
-        element.style.cssText = element.getAttribute(carried) ?? "";
-        element.removeAttribute(carried);
+      normalizeHtml(dom);
+      for (const element of dom.querySelectorAll<HTMLElement>(`[${carriedStyle}]`)) {
+        element.style.cssText = element.getAttribute(carriedStyle) ?? "";
+        element.removeAttribute(carriedStyle);
       }
     }
     return super.parseSlice(dom, options);
@@ -223,7 +255,10 @@ function take(
   const text = data.getData("text/plain");
   const html = data.getData("text/html");
   // A picture that is copied from a page comes with HTML that only names it.
-  if (text === "" && data.files.length > 0) {
+  if (
+    data.files.length > 0 &&
+    (text === "" || (at !== undefined && html.replaceAll(/<[^<>]*>/gu, "").trim() === ""))
+  ) {
     event.preventDefault();
     onFiles([...data.files], at);
     return true;
@@ -234,8 +269,9 @@ function take(
     return true;
   }
   const isGrid = (html.match(/<t[dh][\s>]/giu)?.length ?? 0) > pasteCellsMax;
-  const inCode = view.state.selection.$from.parent.type.spec.code === true;
-  const hasPictures = onPictures !== undefined && !inCode && /<img\s/iu.test(html);
+  const $at = view.state.doc.resolve(at ?? view.state.selection.from);
+  const inCode = $at.parent.type.spec.code === true;
+  const hasPictures = onPictures !== undefined && /<img\s/iu.test(html);
   // Pictures that stand in it are long, and taken out before it is parsed.
   const markup = hasPictures ? html.replaceAll(/"data:[^"<>]*"/gu, "") : html;
   const isLong = markup.length > pasteHtmlCharsMax;
@@ -244,7 +280,7 @@ function take(
   if (isDirect) return false;
   event.preventDefault();
   selectPlace(view, at);
-  const pasted = { text, html, hasPictures: isRich, isDropped: at !== undefined };
+  const pasted = { text, html, hasPictures: isRich && !inCode, isDropped: at !== undefined };
   attempt(pasteLate(editor, pasted, options), pasteFailed);
   return true;
 }

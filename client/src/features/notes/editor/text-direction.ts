@@ -1,0 +1,59 @@
+/**
+ * Gives lists, items and quotes the direction of their first letter. `dir="auto"` cannot: it skips nested blocks
+ * that have the attribute, reads the English label of a checkbox, and turns an empty item left to right.
+ */
+import { Extension } from "@tiptap/core";
+import type { Node } from "@tiptap/pm/model";
+import { Plugin } from "@tiptap/pm/state";
+import { Decoration, DecorationSet } from "@tiptap/pm/view";
+
+type Direction = "ltr" | "rtl";
+/** A block whose direction differs from its parent's. */
+type Turn = readonly [from: number, to: number, dir: Direction];
+
+const rightToLeft =
+  /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
+const directed = /(?:List|Item|blockquote|callout|details)$/u;
+
+function directionOf({ text, children }: Node): Direction | undefined {
+  const letter = text?.match(/\p{L}/u)?.[0];
+  if (letter !== undefined) return rightToLeft.test(letter) ? "rtl" : "ltr";
+  for (const child of children) {
+    const direction = directionOf(child);
+    if (direction !== undefined) return direction;
+  }
+  return undefined;
+}
+
+/** Nodes are immutable, so a keystroke revisits only the blocks that contain it. */
+const cache = { ltr: new WeakMap<Node, Turn[]>(), rtl: new WeakMap<Node, Turn[]>() };
+
+/** Positions count from the start of the node's content. */
+function turnsIn(node: Node, inherited: Direction): readonly Turn[] {
+  const known = cache[inherited].get(node);
+  if (known !== undefined) return known;
+  const own = (directed.test(node.type.name) ? directionOf(node) : undefined) ?? inherited;
+  const turns: Turn[] = own === inherited ? [] : [[-1, node.nodeSize - 1, own]];
+  node.forEach((child, offset) => {
+    if (child.isTextblock) return;
+    for (const [from, to, dir] of turnsIn(child, own))
+      turns.push([offset + 1 + from, offset + 1 + to, dir]);
+  });
+  cache[inherited].set(node, turns);
+  return turns;
+}
+
+export const BlockDirection = Extension.create({
+  name: "blockDirection",
+  addProseMirrorPlugins: () => [
+    new Plugin({
+      props: {
+        decorations: ({ doc }) =>
+          DecorationSet.create(
+            doc,
+            turnsIn(doc, "ltr").map(([from, to, dir]) => Decoration.node(from, to, { dir })),
+          ),
+      },
+    }),
+  ],
+});
