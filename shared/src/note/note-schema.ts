@@ -20,11 +20,15 @@ const broughtBy2: ReadonlySet<string> = new Set([
 const marksBroughtBy4: ReadonlySet<string> = new Set(["underline", "highlight", "textStyle"]);
 
 /** Names that schema version 6 added. An attribute is listed as `element.attribute`. */
-const elementsAddedIn6: ReadonlySet<string> = new Set([]);
+const elementsAddedIn6: ReadonlySet<string> = new Set(["footnote"]);
 
-const marksAddedIn6: ReadonlySet<string> = new Set(["superscript", "subscript"]);
+const marksAddedIn6: ReadonlySet<string> = new Set(["superscript", "subscript", "source"]);
 
-const attributesAddedIn6: ReadonlySet<string> = new Set([]);
+const attributesAddedIn6: ReadonlySet<string> = new Set([
+  ...["taskList.firstNumber", "taskItem.status", "hardBreak.soft", "callout.marker"],
+  ...["codeBlock.info", "codeBlock.targets", "file.anchor", "file.syntax"],
+  ...["noteLink.anchor", "noteLink.label", "noteLink.syntax"],
+]);
 
 const copiesRoot = "copies";
 
