@@ -4,7 +4,7 @@
  * disk, real sockets, and the app's own runtime; only the devices' disks are memory.
  */
 import { createHash } from "node:crypto";
-import { nodePlatform } from "@skein/client/headless/node-platform.ts";
+import { nodePlatform } from "@skein/client/node/node-platform.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";

@@ -4,7 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import { decodeChange, encodeChange } from "@automerge/automerge/slim";
-import { loadAutomerge } from "@skein/client/headless/node-platform.ts";
+import { loadAutomerge } from "@skein/client/node/node-platform.ts";
 import { concatBytes, fromHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";

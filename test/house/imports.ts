@@ -46,7 +46,7 @@ const sharedOrder = [
 const sealed = ["shared/src/crypto/", "shared/src/crdt/"];
 
 /** The app's runtime in Node. */
-const headless = "client/src/headless/";
+const headless = /^client\/src\/(node|sdk|headless)\//;
 
 /** Worlds in one process, with ciphers that keep nothing secret. */
 const simulated = "shared/src/simulated/";
@@ -112,7 +112,7 @@ function wrongWith(
   if (specifier.startsWith("(")) return "a computed import cannot be checked";
 
   if (target === undefined) {
-    const hasNode = isTest || from === "server" || path.startsWith(headless);
+    const hasNode = isTest || from === "server" || headless.test(path);
     return !isNode(specifier) || hasNode ? undefined : `${from} runs without Node`;
   }
   const to = target.slice(0, target.indexOf("/"));
@@ -120,7 +120,7 @@ function wrongWith(
   if (to !== from && to !== "shared" && !isLabsRelay) return `${from} does not know ${to}`;
   if (isTest) return undefined;
   if (testFile.test(target)) return "it is part of a test";
-  if (target.startsWith(headless) && !path.startsWith(headless)) return "a page has no Node";
+  if (headless.test(target) && !headless.test(path)) return "a page has no Node";
   const isSimulated = path.startsWith(lab) || path.startsWith(simulated);
   if (target.startsWith(simulated) && !isSimulated) return "its ciphers keep nothing secret";
   if (from === "shared") return orderWrong(path, target);

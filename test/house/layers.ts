@@ -17,7 +17,7 @@ const order: readonly string[] = [
      bridge notes comments history mentions unread chat conversations keys lock backup export
      import spaces compose`,
   ),
-  ...within("client/src", "sdk ui"),
+  ...within("client/src", "node sdk ui"),
   ...within(
     "client/src/features",
     `common unread channels files safety chat invites notes comments history mentions devices

@@ -4,7 +4,7 @@
  */
 import { webcrypto } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { loadAutomerge } from "@skein/client/headless/node-platform.ts";
+import { loadAutomerge } from "@skein/client/node/node-platform.ts";
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";

@@ -1,7 +1,7 @@
 /** Somebody who uses the app in this process, with real sockets and without a screen. */
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
-import { nodePlatform } from "@skein/client/headless/node-platform.ts";
+import { nodePlatform } from "@skein/client/node/node-platform.ts";
 import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
 

@@ -5,30 +5,25 @@
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { nameFault } from "@skein/shared/space/name.ts";
 import { parseInviteLink } from "@skein/shared/space/invite-link.ts";
-import { type LiveApp, openApp } from "../runtime/compose/app.ts";
-import { DeviceSettingsRecord } from "../runtime/core/device-settings.ts";
+import type { LiveApp } from "../runtime/compose/app.ts";
 import { untilFilesAreSent } from "../runtime/spaces/forget-space.ts";
-import type { LiveSpace } from "../runtime/compose/space.ts";
-import { SpaceRecords } from "../runtime/core/space-records.ts";
-import { type RelayOrigin, relayOrigin } from "../transport/address.ts";
+import { relayOrigin } from "../transport/address.ts";
 import { counted } from "../model/text/list-words.ts";
 import { bringer } from "../runtime/api/bring-file.ts";
 import { exportSpace } from "../runtime/export/export-space.ts";
 import { fileNames } from "../model/export/file-names.ts";
 import { readExports, writeExport } from "./export-folder.ts";
 import { importSpace } from "./import-space.ts";
-import { join, UsedLinks } from "./joining.ts";
-import { nodePeerSockets } from "./node-peer-socket.ts";
-import { type NodePlatform, nodePlatform } from "./node-platform.ts";
+import { join, UsedLinks } from "../node/joining.ts";
 import { help, machineName, type PeerOptions, type PeerTask, readOptions } from "./options.ts";
-import { FolderRefused, openFolder, type PeerFolder, readFolder } from "./peer-folder.ts";
+import { FolderRefused, openFolder, type PeerFolder, readFolder } from "../node/peer-folder.ts";
 import { watchDevice, watchSpaces } from "./watch.ts";
 import { ExportRefused } from "../runtime/api/transfer.ts";
+import { SkeinError } from "../sdk/errors.ts";
+import { NodeDevice, ownRelay, spacesOf, untilAccepted } from "../sdk/device.ts";
 
 const failed = 1;
 const wronglyCalled = 2;
-/** Sockets say goodbye, so that others see at once that this device is gone. */
-const lastWordsMs = 200;
 const endsWithinMs = 5_000;
 const inviteLifeMs = 7 * 86_400_000;
 
@@ -63,7 +58,7 @@ async function main(args: readonly string[]): Promise<number> {
     await run(options);
     return 0;
   } catch (error) {
-    const isExplained = [Refused, FolderRefused, ExportRefused].some(
+    const isExplained = [Refused, FolderRefused, ExportRefused, SkeinError].some(
       (each) => error instanceof each,
     );
     complain(isExplained && error instanceof Error ? error.message : wordsOf(error));
@@ -149,10 +144,6 @@ async function exportAll(options: PeerOptions, target: string): Promise<void> {
   });
 }
 
-function spacesOf(app: LiveApp): LiveSpace[] {
-  return app.spaces.get().flatMap(({ tag }) => app.space(tag) ?? []);
-}
-
 function openOrRead(folder: string): PeerFolder {
   try {
     return openFolder(folder);
@@ -175,7 +166,7 @@ async function importAll(
       const { file } = found;
       const space = await importSpace(app, found, { namesAuthors });
       say(`“${file.name}” is on this disk; it goes to its relay now`);
-      await untilTaken(app, space.tag);
+      await untilAccepted(app, space, process.env["SKEIN_SPACE_TOKEN"] ?? "");
       await space.core.untilSent(space.core.head.get());
       await untilFilesAreSent(kv, space.tag);
       const expiresMs = Date.now() + inviteLifeMs;
@@ -185,28 +176,6 @@ async function importAll(
     }
     stopWatching();
   });
-}
-
-/** Shows the relay its operator's token, if it asks for one. */
-async function untilTaken(app: LiveApp, tag: Parameters<LiveApp["space"]>[0]): Promise<void> {
-  const space = app.space(tag);
-  for (;;) {
-    const kind = space?.sync.get().network.kind;
-    if (kind === "connected") return;
-    if (app.troubles.get().some((trouble) => trouble.kind === "token needed")) {
-      const token = process.env["SKEIN_SPACE_TOKEN"] ?? "";
-      if (token === "") {
-        throw new Refused(
-          "The relay takes new spaces only with its operator's token: set SKEIN_SPACE_TOKEN.",
-        );
-      }
-      const answer = await app.enterToken(tag, token);
-      if (answer === "wrong token") {
-        throw new Refused("SKEIN_SPACE_TOKEN is not this relay's token.");
-      }
-    }
-    await new Promise((done) => setTimeout(done, 200));
-  }
 }
 
 interface RunningDevice {
@@ -225,8 +194,11 @@ async function withDevice(
 ): Promise<void> {
   const folder = open(data);
   const { kv, isReader } = folder;
-  let platform: NodePlatform | undefined;
-  let app: LiveApp | undefined;
+  const device = new NodeDevice(folder, {
+    data,
+    relayOnly,
+    onError: (error) => complain(wordsOf(error)),
+  });
   try {
     const relay = (await ownRelay(kv)) ?? relayOrigin(origin ?? "");
     if (relay === undefined) {
@@ -234,27 +206,12 @@ async function withDevice(
         `The peer in ${data} is in no space yet. Start it with --link and an invite link, address and all.`,
       );
     }
-    const newPeerSocket = isReader ? undefined : await nodePeerSockets();
-    platform = nodePlatform({ kv, relay, newPeerSocket, isReader });
-    if (!isReader && relayOnly !== undefined) {
-      await new DeviceSettingsRecord(kv).change({ relayOnly });
-    }
-    app = await openApp({ platform, onBug: (error) => complain(wordsOf(error)) });
-    await task({ app, kv, isReader });
+    await task({ app: await device.start(relay), kv, isReader });
   } finally {
     const hanging = setTimeout(() => process.exit(failed), endsWithinMs);
-    platform?.leave();
-    app?.close();
-    await folder.close();
-    if (!isReader) await new Promise((done) => setTimeout(done, lastWordsMs));
+    await device.close();
     clearTimeout(hanging);
   }
-}
-
-/** That of the space it has been in for longest. */
-async function ownRelay(kv: Kv): Promise<RelayOrigin | undefined> {
-  const records = (await new SpaceRecords(kv).all()).map(({ value }) => value);
-  return records.toSorted((a, b) => a.sinceMs - b.sinceMs)[0]?.relays[0];
 }
 
 function say(line: string): void {

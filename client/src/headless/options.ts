@@ -1,5 +1,4 @@
 /** What the person who starts a headless peer wants of it. */
-import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type RelayOrigin, relayOrigin } from "../transport/address.ts";
@@ -42,7 +41,7 @@ export const help = `A device without a screen: keeps a whole copy of your space
 A relay that takes new spaces only with a token is shown SKEIN_SPACE_TOKEN by --import.
 `;
 
-export const machineName = (): string => hostname().split(".")[0] || "Backup";
+export { machineName } from "../sdk/names.ts";
 
 /** A sentence that says what is wrong with the arguments, or "help". */
 export function readOptions(args: readonly string[]): PeerOptions | string {

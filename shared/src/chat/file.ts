@@ -19,7 +19,7 @@ import { sha256 } from "../crypto/sha256.ts";
 import { type BlobId, blobId, bytesOfId } from "../id/id.ts";
 
 export const fileKind = 0x38;
-const fileBytesMax = 250_000_000;
+export const fileBytesMax = 250_000_000;
 const fileNameBytesMax = 255;
 /** What fits into one entry beside a message of any length: files, and the pieces of all of them together. */
 export const filesMax = 10;

@@ -8,7 +8,7 @@ import { mkdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type BrowserContext, chromium, type Page } from "@playwright/test";
-import { nodePlatform } from "@skein/client/headless/node-platform.ts";
+import { nodePlatform } from "@skein/client/node/node-platform.ts";
 import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { pathOf } from "@skein/client/model/places/place.ts";

@@ -254,7 +254,11 @@ export class SpaceCatalog {
   close(): void {
     this.#closed = true;
     for (const undo of this.#undo) undo();
-    void this.#engine?.then((engine) => engine.close());
+    // A failed load has nothing to close, and was reported to its caller.
+    this.#engine?.then(
+      (engine) => engine.close(),
+      () => {},
+    );
   }
 
   async #edit(gesture: Gesture): Promise<void> {

@@ -18,6 +18,7 @@ export class Conversations {
   readonly rows: Observable<readonly ConversationRow[]>;
   readonly unread: Observable<number>;
   readonly #all = new Cell<readonly OpenSpace[]>([]);
+  readonly all: Observable<readonly OpenSpace[]> = this.#all;
   /** What those are called that share their name with an earlier one. */
   readonly #numbered = derived(
     [each(this.#all, ({ conversationAlone }) => conversationAlone), this.#all],

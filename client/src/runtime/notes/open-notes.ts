@@ -101,7 +101,11 @@ export class OpenNotes {
   close(): void {
     for (const undo of this.#undo) undo();
     for (const { opening } of this.#open.values()) {
-      void opening.then((live) => live.close());
+      // A failed load has nothing to close, and was reported to its caller.
+      opening.then(
+        (live) => live.close(),
+        () => {},
+      );
     }
     this.#open.clear();
   }

@@ -14,6 +14,9 @@ export class FolderRefused extends Error {
   override readonly name = "FolderRefused";
 }
 
+/** Another process, or another device in this process, holds the folder. */
+export class FolderInUse extends FolderRefused {}
+
 export interface PeerFolder {
   readonly kv: Kv;
   /** Whatever would be written is refused. */
@@ -99,7 +102,7 @@ function lockFolder(folder: string): DatabaseSync {
   } catch (error) {
     lock.close();
     if (codeOf(error) !== busy) throw error;
-    throw new FolderRefused(
+    throw new FolderInUse(
       `Another peer is at work in ${folder}. Stop it first, or give this one a folder of its own with --data.`,
     );
   }

@@ -17,6 +17,8 @@ const key = "peer";
 interface PeerRecord {
   /** SHA-256 of each, in hexadecimal. */
   readonly usedLinks: readonly string[];
+  /** The space that a link led to, by the same hash. */
+  readonly spaces?: Readonly<Record<string, string>>;
 }
 
 export class UsedLinks {
@@ -36,9 +38,14 @@ export class UsedLinks {
     return record?.usedLinks.includes(hashOf(link)) ?? false;
   }
 
-  async add(link: string): Promise<void> {
+  async spaceOf(link: string): Promise<string | undefined> {
+    return (await this.#records.get(key))?.spaces?.[hashOf(link)];
+  }
+
+  async add(link: string, space?: string): Promise<void> {
     await this.#records.update(key, (record) => ({
       usedLinks: [...(record?.usedLinks ?? []), hashOf(link)],
+      spaces: { ...record?.spaces, ...(space !== undefined && { [hashOf(link)]: space }) },
     }));
   }
 }
@@ -77,7 +84,7 @@ export async function join(options: JoiningOptions): Promise<string | undefined>
   return undefined;
 }
 
-const isPassing = ({ reason }: InviteRefusal): boolean =>
+export const isPassing = ({ reason }: InviteRefusal): boolean =>
   reason === "relay unreachable" || reason === "other host unreachable" || reason === "too fast";
 
 function pause(ms: number, signal: AbortSignal): Promise<void> {

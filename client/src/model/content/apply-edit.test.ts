@@ -1,0 +1,14 @@
+import { expect, it } from "vitest";
+import { applyEdit } from "./apply-edit.ts";
+import { Element, keyOf, Text } from "./content.ts";
+
+const cell = (text: string, attributes = {}) =>
+  new Element("cell", attributes, [new Text([{ text, marks: {} }])]);
+
+it("keeps attributes that the copy lacks on unchanged and edited blocks, and deletes removed ones", () => {
+  const original = [cell("a", { width: 1 }), cell("b", { width: 2 }), cell("c", { width: 3 })];
+  const edited = [cell("b"), cell("c!", { align: "right" })];
+  expect(keyOf(applyEdit(original, [cell("a"), cell("b"), cell("c")], edited))).toBe(
+    keyOf([cell("b", { width: 2 }), cell("c!", { width: 3, align: "right" })]),
+  );
+});

@@ -1,0 +1,90 @@
+/** Finds a space's channels and reads single messages from them. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { OpenChannel, Message as Row } from "../runtime/api/chat.ts";
+import type { LiveApp } from "../runtime/compose/app.ts";
+import type { LiveSpace } from "../runtime/compose/space.ts";
+import { SkeinError } from "./errors.ts";
+import type { Channel, Message } from "./types.ts";
+
+export interface LiveChannelRow extends Channel {
+  readonly id: DocumentId;
+  /** A private or direct conversation is a space of its own. */
+  readonly home: LiveSpace;
+}
+
+/** @param wanted an id or name. If it is listed already, the catalog is not refreshed first. */
+export async function channelsOf(
+  app: LiveApp,
+  space: LiveSpace,
+  wanted?: string,
+): Promise<LiveChannelRow[]> {
+  await space.core.ready;
+  const isListed = space.channels.get().some(({ id, name }) => id === wanted || name === wanted);
+  if (!isListed) await space.catalog.untilCurrent();
+  return [
+    ...space.channels
+      .get()
+      .map(({ id, name }) => ({ id, name, kind: "public" as const, home: space })),
+    ...conversationsOf(app, space),
+  ];
+}
+
+function conversationsOf(app: LiveApp, space: LiveSpace): LiveChannelRow[] {
+  return space.conversations.get().flatMap(({ space: tag, channel, name, kind }) => {
+    const home = app.space(tag);
+    return home === undefined ? [] : [{ id: channel, name, kind, home }];
+  });
+}
+
+export async function withChannel<Result>(
+  { id, home }: LiveChannelRow,
+  task: (open: OpenChannel) => Promise<Result>,
+): Promise<Result> {
+  const open = await home.openChannel(id);
+  return task(open).finally(() => open.close());
+}
+
+export async function findRow(open: OpenChannel, id: string): Promise<Row | undefined> {
+  const key = await open.reach(id);
+  return open.messages.get().find((row) => row.key === key && !row.isDeleted);
+}
+
+export async function requireRow(open: OpenChannel, id: string): Promise<Row> {
+  const row = await findRow(open, id);
+  if (row === undefined)
+    throw new SkeinError("not-found", `There is no message ${id} in this channel.`);
+  return row;
+}
+
+export const messageOf = (open: OpenChannel, row: Row): Message => ({
+  id: open.nameOf(row.key) ?? row.key,
+  channel: open.id,
+  author: { id: row.author, name: row.authorName },
+  isMine: row.isMine,
+  text: row.text,
+  sentAt: new Date(row.atMs),
+  replyTo: row.answers?.message,
+  files: row.files.map(({ name, object }) => ({ name, size: object.size })),
+});
+
+/** Oldest first. */
+export async function newestMessages(open: OpenChannel, limit: number): Promise<Message[]> {
+  await open.toNewest();
+  const found = new Map<string, Message>();
+  for (;;) {
+    const rows = open.messages.get();
+    for (const row of rows.toReversed()) {
+      if (!row.isDeleted && found.size < limit) found.set(row.key, messageOf(open, row));
+    }
+    if (found.size >= limit || !open.hasOlder.get()) break;
+    await open.loadOlder();
+    // Older history has not arrived yet.
+    if (open.messages.get()[0]?.key === rows[0]?.key) break;
+  }
+  return [...found.values()].reverse();
+}
+
+export function checkWritable({ core, name }: LiveSpace): void {
+  if (!core.mayWrite)
+    throw new SkeinError("read-only", `This device cannot write in "${name.get()}".`);
+}

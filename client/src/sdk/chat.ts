@@ -1,0 +1,157 @@
+/** Sending and reading messages, their receipts and their attachments. */
+import {
+  type AttachedFile,
+  fileBytesMax,
+  fileNameOf,
+  filePiecesMax,
+  filesMax,
+} from "@skein/shared/chat/file.ts";
+import { draftPost } from "@skein/shared/chat/post.ts";
+import { pieceBytes } from "@skein/shared/crypto/sealed-object.ts";
+import type { OpenChannel } from "../runtime/api/chat.ts";
+import type { LiveApp } from "../runtime/compose/app.ts";
+import type { LiveSpace } from "../runtime/compose/space.ts";
+import {
+  channelsOf,
+  checkWritable,
+  messageOf,
+  newestMessages,
+  requireRow,
+  withChannel,
+} from "./channels.ts";
+import { SkeinError } from "./errors.ts";
+import { type Lifetime, when } from "./lifetime.ts";
+import { pick } from "./names.ts";
+import type { SkeinSpace } from "./types.ts";
+
+type Chat = Pick<
+  SkeinSpace,
+  "channels" | "send" | "messages" | "waitFor" | "markRead" | "download"
+>;
+
+const levels: readonly string[] = ["sent", "delivered", "read"];
+
+export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat {
+  const inChannel = async <Result>(
+    wanted: string,
+    task: (open: OpenChannel, home: LiveSpace) => Promise<Result>,
+  ): Promise<Result> => {
+    const channel = pick("channel", await channelsOf(app, space, wanted), wanted);
+    return withChannel(channel, (open) => task(open, channel.home));
+  };
+  return {
+    channels: () =>
+      life.run(async () =>
+        (await channelsOf(app, space)).map(({ id, name, kind }) => ({ id, name, kind })),
+      ),
+    messages: (channel, { limit = 50 } = {}) =>
+      life.run(() => inChannel(channel, (open) => newestMessages(open, limit))),
+    send: (channel, text, { replyTo, files = [] } = {}) =>
+      life.write((signal) =>
+        inChannel(channel, async (open, home) => {
+          checkWritable(home);
+          checkMessage(text, files);
+          if (replyTo !== undefined) await requireRow(open, replyTo);
+          await open.toNewest();
+          const posted = await open.post(text, replyTo, await attach(home, files, signal));
+          if (posted.kind !== "posted")
+            throw new SkeinError("storage", "The message was not stored.");
+          await when(open.messages, () => open.nameOf(posted.message) !== undefined, signal);
+          const message = messageOf(open, await requireRow(open, posted.message));
+          await home.core.untilApplied(home.core.head.get());
+          return message;
+        }),
+      ),
+    waitFor: ({ id, channel }, level, { signal } = {}) =>
+      life.run(
+        (ended) =>
+          inChannel(channel, async (open) => {
+            const { key, isMine } = await requireRow(open, id);
+            if (!isMine || !levels.includes(level)) {
+              throw new SkeinError(
+                "invalid-input",
+                `waitFor takes an own message and one of: ${levels.join(", ")}.`,
+              );
+            }
+            const settled = ["failed", ...levels.slice(levels.indexOf(level))];
+            let receipt = open.receipt(key).get();
+            while (!settled.includes(receipt.level)) {
+              // A message that newer ones push out of the window reads as "saving" until it is reached again.
+              const row = await requireRow(open, id);
+              receipt = await when(
+                open.receipt(row.key),
+                (now) => now.level === "saving" || settled.includes(now.level),
+                ended,
+              );
+            }
+            if (receipt.level !== "failed") return;
+            throw new SkeinError("refused", `The message cannot be sent: ${receipt.reason?.kind}.`);
+          }),
+        signal,
+      ),
+    markRead: ({ id, channel }) =>
+      life.write(() =>
+        inChannel(channel, async (open) => open.markRead((await requireRow(open, id)).key)),
+      ),
+    download: ({ id, channel }, index, { signal } = {}) =>
+      life.run(
+        (ended) =>
+          inChannel(channel, async (open, home) => {
+            const file = (await requireRow(open, id)).files[index];
+            if (file === undefined)
+              throw new SkeinError("not-found", `The message has no file ${index}.`);
+            const store = await home.files();
+            const stop = store.fetch(file.object);
+            await when(store.place(file.object), ({ kind }) => kind === "here", ended).finally(
+              stop,
+            );
+            const blob = await store.open(file.object, "");
+            if (blob === undefined) throw new SkeinError("storage", `${file.name} is corrupted.`);
+            return new File([blob], file.name);
+          }),
+        signal,
+      ),
+  };
+}
+
+/** Runs before any file is stored, so that a refused message uploads nothing. */
+function checkMessage(text: string, files: readonly File[]): void {
+  const draft = draftPost(text, 0);
+  if (draft.kind === "refused" && (draft.reason !== "empty" || files.length === 0)) {
+    const limit =
+      draft.reason === "too long" ? ` (${draft.bytes} bytes; the limit is ${draft.bytesMax})` : "";
+    throw new SkeinError("invalid-input", `The message is ${draft.reason}${limit}.`);
+  }
+  const pieces = files.reduce(
+    (sum, { size }) => sum + Math.max(1, Math.ceil(size / pieceBytes)),
+    0,
+  );
+  if (
+    files.length > filesMax ||
+    pieces > filePiecesMax ||
+    files.some(({ size }) => size > fileBytesMax)
+  ) {
+    const totalMb = Math.floor((filePiecesMax * pieceBytes) / 1e6);
+    throw new SkeinError(
+      "invalid-input",
+      `A message can have ${filesMax} files of ${fileBytesMax / 1e6} MB each, and ${totalMb} MB in total.`,
+    );
+  }
+}
+
+async function attach(
+  space: LiveSpace,
+  files: readonly File[],
+  signal: AbortSignal,
+): Promise<AttachedFile[]> {
+  if (files.length === 0) return [];
+  const store = await space.files();
+  const attached: AttachedFile[] = [];
+  for (const file of files) {
+    const object = await store.keep(file, () => {}, signal);
+    attached.push({ name: fileNameOf(file.name), object, preview: undefined });
+  }
+  const [lost] = await store.say(attached);
+  if (lost !== undefined) throw new SkeinError("storage", `${lost.name} was not stored.`);
+  return attached;
+}

@@ -1,0 +1,96 @@
+/** Runs the app's runtime on a device folder. Shared by the SDK and the headless peer. */
+import { randomBytes } from "node:crypto";
+import { setTimeout as pause } from "node:timers/promises";
+import type { Kv } from "@skein/shared/device/kv.ts";
+import { nodePeerSockets } from "../node/node-peer-socket.ts";
+import { type NodePlatform, nodePlatform } from "../node/node-platform.ts";
+import type { PeerFolder } from "../node/peer-folder.ts";
+import { type LiveApp, openApp } from "../runtime/compose/app.ts";
+import type { LiveSpace } from "../runtime/compose/space.ts";
+import { DeviceSettingsRecord } from "../runtime/core/device-settings.ts";
+import { SpaceRecords } from "../runtime/core/space-records.ts";
+import type { RelayOrigin } from "../transport/address.ts";
+import { SkeinError } from "./errors.ts";
+import type { SkeinOptions } from "./types.ts";
+
+/** Time for sockets to close cleanly, so that others see at once that this device is gone. */
+const goodbyeMs = 200;
+const retryMs = 200;
+
+export class NodeDevice {
+  readonly #folder: PeerFolder;
+  readonly #options: SkeinOptions;
+  #platform: NodePlatform | undefined;
+  #starting: Promise<LiveApp> | undefined;
+  #isClosed = false;
+
+  constructor(folder: PeerFolder, options: SkeinOptions) {
+    this.#folder = folder;
+    this.#options = options;
+  }
+
+  /** Only the first call counts. @param relay for new spaces. */
+  start(relay: RelayOrigin): Promise<LiveApp> {
+    return (this.#starting ??= this.#start(relay));
+  }
+
+  async #start(relay: RelayOrigin): Promise<LiveApp> {
+    const { kv, isReader } = this.#folder;
+    const { relayOnly, onError = warn } = this.#options;
+    const newPeerSocket = isReader ? undefined : await nodePeerSockets();
+    // Locks and broadcast channels are named after it. Two folders in one process must not share them.
+    const replica = randomBytes(8).toString("hex");
+    this.#platform = { ...nodePlatform({ kv, relay, newPeerSocket, isReader }), replica };
+    if (!isReader && relayOnly !== undefined)
+      await new DeviceSettingsRecord(kv).change({ relayOnly });
+    const onBug = (error: unknown): void => {
+      // Closing interrupts background reads by closing the database under them.
+      if (!this.#isClosed) onError(error);
+    };
+    return openApp({ platform: this.#platform, onBug });
+  }
+
+  async close(): Promise<void> {
+    const [started] = await Promise.allSettled([this.#starting]);
+    this.#isClosed = true;
+    this.#platform?.leave();
+    if (started.status === "fulfilled") started.value?.close();
+    await this.#folder.close();
+    if (!this.#folder.isReader) await pause(goodbyeMs);
+  }
+}
+
+const warn = (error: unknown): void =>
+  process.emitWarning(error instanceof Error ? error : String(error));
+
+/** The relay of the folder's oldest space. */
+export async function ownRelay(kv: Kv): Promise<RelayOrigin | undefined> {
+  const records = (await new SpaceRecords(kv).all()).map(({ value }) => value);
+  return records.toSorted((a, b) => a.sinceMs - b.sinceMs)[0]?.relays[0];
+}
+
+export const spacesOf = (app: LiveApp): LiveSpace[] =>
+  app.spaces.get().flatMap(({ tag }) => app.space(tag) ?? []);
+
+/** Waits until the relay accepts a new space, and presents `token` if it asks for one. */
+export async function untilAccepted(
+  app: LiveApp,
+  space: LiveSpace,
+  token: string,
+  signal?: AbortSignal,
+): Promise<void> {
+  while (space.sync.get().network.kind !== "connected") {
+    if (app.troubles.get().some(({ kind }) => kind === "token needed")) {
+      if (token === "") {
+        throw new SkeinError(
+          "refused",
+          "The relay takes new spaces only with its operator's token: set SKEIN_SPACE_TOKEN.",
+        );
+      }
+      if ((await app.enterToken(space.tag, token)) === "wrong token") {
+        throw new SkeinError("refused", "SKEIN_SPACE_TOKEN is not this relay's token.");
+      }
+    }
+    await pause(retryMs, undefined, { signal });
+  }
+}

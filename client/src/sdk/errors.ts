@@ -1,0 +1,23 @@
+export type SkeinErrorCode =
+  | "ambiguous"
+  | "closed"
+  | "folder-in-use"
+  | "invalid-input"
+  | "invite-refused"
+  | "no-relay"
+  | "not-found"
+  | "read-only"
+  | "refused"
+  | "storage"
+  | "unreachable";
+
+/** An expected failure. `code` is stable; `message` is for people. */
+export class SkeinError extends Error {
+  override readonly name = "SkeinError";
+  readonly code: SkeinErrorCode;
+
+  constructor(code: SkeinErrorCode, message: string, options?: ErrorOptions) {
+    super(message, options);
+    this.code = code;
+  }
+}

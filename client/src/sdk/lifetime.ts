@@ -1,0 +1,82 @@
+/** Ties calls and waits to an open device, so that closing settles all of them. */
+import { setMaxListeners } from "node:events";
+import { KvFailure } from "@skein/shared/device/kv.ts";
+import type { Observable } from "../platform/observable.ts";
+import { SkeinError } from "./errors.ts";
+
+/** Closing gives up when no write has finished for this long: the disk has failed. */
+const stalledAfterMs = 60_000;
+
+export class Lifetime {
+  readonly #ending = new AbortController();
+  readonly signal: AbortSignal = this.#ending.signal;
+  #writes: Promise<unknown> = Promise.resolve();
+  /** Set once closing has begun. */
+  #stalled: NodeJS.Timeout | undefined;
+
+  constructor() {
+    setMaxListeners(0, this.signal);
+  }
+
+  get isClosing(): boolean {
+    return this.#stalled !== undefined;
+  }
+
+  /** Runs `task`, and rejects early when `signal` aborts or the device closes. */
+  async run<Result>(
+    task: (signal: AbortSignal) => Promise<Result>,
+    signal?: AbortSignal,
+  ): Promise<Result> {
+    if (this.isClosing) throw closedError();
+    const either = signal === undefined ? this.signal : AbortSignal.any([this.signal, signal]);
+    either.throwIfAborted();
+    try {
+      return await abortable(task(either), either);
+    } catch (error) {
+      if (!(error instanceof KvFailure)) throw error;
+      throw new SkeinError("storage", error.message, { cause: error });
+    }
+  }
+
+  /** Like `run`, but in call order, and finished before the device closes. */
+  write<Result>(task: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
+    const earlier = this.#writes;
+    const written = this.run((signal) => earlier.then(() => task(signal)));
+    this.#writes = Promise.allSettled([earlier, written]).then(() => this.#stalled?.refresh());
+    return written;
+  }
+
+  async close(): Promise<void> {
+    this.#stalled = setTimeout(() => this.#ending.abort(closedError()), stalledAfterMs);
+    await this.#writes;
+    clearTimeout(this.#stalled);
+    this.#ending.abort(closedError());
+  }
+}
+
+const closedError = (): SkeinError => new SkeinError("closed", "The device is closed.");
+
+async function abortable<Result>(work: Promise<Result>, signal: AbortSignal): Promise<Result> {
+  const aborted = Promise.withResolvers<never>();
+  const abort = (): void => aborted.reject(signal.reason);
+  signal.addEventListener("abort", abort);
+  if (signal.aborted) abort();
+  return Promise.race([work, aborted.promise]).finally(() =>
+    signal.removeEventListener("abort", abort),
+  );
+}
+
+/** Resolves with the first value of `source` that passes `test`. */
+export function when<Value>(
+  source: Observable<Value>,
+  test: (value: Value) => boolean,
+  signal: AbortSignal,
+): Promise<Value> {
+  const found = Promise.withResolvers<Value>();
+  const check = (): void => {
+    if (test(source.get())) found.resolve(source.get());
+  };
+  const stop = source.subscribe(check);
+  check();
+  return abortable(found.promise, signal).finally(stop);
+}

@@ -1,0 +1,132 @@
+/** The SDK's public types. They name nothing from the runtime, so that it can change freely. */
+
+export interface SkeinOptions {
+  /** The device folder. It is created if missing, and holds the device's keys. */
+  readonly data: string;
+  /** The name that other members see. Default: the stored name, or at first the host name. */
+  readonly name?: string | undefined;
+  /** The relay for new spaces. Default: that of the oldest space, or of the first invite link. */
+  readonly relay?: string | undefined;
+  /** Disables direct connections, which show members this machine's address. Stored in the folder. */
+  readonly relayOnly?: boolean | undefined;
+  /** Receives errors from background work. Default: `process.emitWarning`. */
+  readonly onError?: ((error: unknown) => void) | undefined;
+}
+
+export interface WaitOptions {
+  /** Ends the wait, which then rejects with the signal's reason. Stored changes still sync. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** One device. Its methods and those of its spaces fail with `SkeinError`. */
+export interface Skein {
+  spaces(): readonly SkeinSpace[];
+  /** Finds a space by id or name. Without an argument, returns the only one. */
+  space(space?: string): SkeinSpace;
+  /** Works offline. With a private relay's `token`, it waits until the relay accepts the space. */
+  createSpace(
+    name: string,
+    options?: WaitOptions & { readonly token?: string },
+  ): Promise<SkeinSpace>;
+  /** Joins and waits for the history. A link that this folder has used before returns at once. */
+  join(link: string, options?: WaitOptions): Promise<SkeinSpace>;
+  /** Stores pending changes, ends all waits and releases the folder. It does not wait for the relay. */
+  close(): Promise<void>;
+}
+
+/** Channels and notes are addressed by id or name. Writes resolve once they are on this disk. */
+export interface SkeinSpace {
+  readonly id: string;
+  readonly name: string;
+  /** Creates an invite link. Needs the relay. Default: an editor, any number of uses, seven days. */
+  invite(options?: InviteOptions): Promise<string>;
+  /** Waits until this device and a relay or peer have exchanged all their changes. */
+  sync(options?: WaitOptions): Promise<void>;
+  /** The members and their current presence. */
+  members(): Promise<readonly Member[]>;
+  /** Calls `listener` when members or their presence change. Returns a function that stops it. */
+  onPresence(listener: (members: readonly Member[]) => void): () => void;
+  /** Includes the private channels and direct conversations that this device is in. */
+  channels(): Promise<readonly Channel[]>;
+  send(channel: string, text: string, options?: SendOptions): Promise<Message>;
+  /** The newest `limit` messages (default 50), oldest first, without deleted ones. */
+  messages(channel: string, options?: { readonly limit?: number }): Promise<readonly Message[]>;
+  /** Messages that arrive from now on, own ones included. Ends on abort and on `close`. */
+  subscribe(
+    options?: WaitOptions & { readonly channel?: string | undefined },
+  ): AsyncIterable<Message>;
+  /** Waits until an own message has reached `level`, as its ticks in the app show it. */
+  waitFor(message: MessageRef, level: ReceiptLevel, options?: WaitOptions): Promise<void>;
+  /** Sends a read receipt. */
+  markRead(message: MessageRef): Promise<void>;
+  /** Fetches a message's attachment by its index in `files`. */
+  download(message: MessageRef, index: number, options?: WaitOptions): Promise<File>;
+  /** All notes outside the trash. */
+  notes(): Promise<readonly Note[]>;
+  createNote(title: string, markdown?: string): Promise<Note>;
+  /** The note's body as Markdown. */
+  readNote(note: string): Promise<string>;
+  /**
+   * Writes only the difference, so concurrent edits merge. Pass a function of the current Markdown,
+   * or new Markdown and the `base` it was edited from (default: the current text).
+   */
+  updateNote(
+    note: string,
+    markdown: string | ((current: string) => string),
+    options?: { readonly base?: string | undefined },
+  ): Promise<void>;
+}
+
+export type Role = "owner" | "editor" | "reader";
+export type ReceiptLevel = "sent" | "delivered" | "read";
+
+export interface InviteOptions extends WaitOptions {
+  readonly role?: Role;
+  readonly uses?: number;
+  readonly expiresAt?: Date;
+}
+
+export interface SendOptions {
+  /** The id of a message in the same channel. */
+  readonly replyTo?: string | undefined;
+  /** At most 10 files of 250 MB each, sent byte for byte. */
+  readonly files?: readonly File[];
+}
+
+export interface Member {
+  readonly id: string;
+  readonly name: string;
+  readonly role: Role;
+  readonly isMe: boolean;
+  readonly presence: "online" | "away" | "offline";
+}
+
+export interface Channel {
+  readonly id: string;
+  readonly name: string;
+  readonly kind: "public" | "private" | "direct";
+}
+
+export interface Note {
+  readonly id: string;
+  readonly title: string;
+}
+
+export interface MessageRef {
+  /** The same on every device. */
+  readonly id: string;
+  /** The channel's id. */
+  readonly channel: string;
+}
+
+export interface Message extends MessageRef {
+  /** Members choose their own names: authorise by `id`. */
+  readonly author: { readonly id: string | undefined; readonly name: string };
+  readonly isMine: boolean;
+  readonly text: string;
+  /** By the author's clock. Order does not depend on it. */
+  readonly sentAt: Date;
+  readonly replyTo: string | undefined;
+  /** Sizes are in bytes. */
+  readonly files: readonly { readonly name: string; readonly size: number }[];
+}
