@@ -1,6 +1,6 @@
 /**
  * The bytes of what changes messages after they were said: docs/protocol.md section 4.2, kinds `0x31` to
- * `0x37` and `0x39`. What they mean, also at the same time, is told in crdt/op/amendment.ts. Versions that know none
+ * `0x37`, `0x39` and `0x3a`. What they mean, also at the same time, is told in crdt/op/amendment.ts. Versions that know none
  * of them park them, and show the messages as they were first said.
  */
 import { fromHex } from "../bytes/bytes.ts";
@@ -23,10 +23,11 @@ const kinds = {
   pin: 0x36,
   unpin: 0x37,
   expire: 0x39,
+  erase: 0x3a,
 } as const satisfies Record<Amendment["kind"], number>;
 
 export const isAmendment = (kind: number): boolean =>
-  (kind >= kinds.edit && kind <= kinds.unpin) || kind === kinds.expire;
+  (kind >= kinds.edit && kind <= kinds.unpin) || kind === kinds.expire || kind === kinds.erase;
 
 /** Reactions of one member with one emoji that a removal can name: one for each device, and some. */
 export const observedMax = 64;
@@ -46,11 +47,11 @@ export function encodeAmendment(op: Amendment): RawOperation {
     const payload = writer.varint(op.writtenMs).varint(op.days).finish();
     return { kind: kinds.expire, payload };
   }
-  const { message } = op;
-  writeId(writer.varint(message.lamport), message.id);
+  writeStamp(writer, op.message);
   if (op.kind === "edit") writer.varint(op.timeMs).text(op.text);
   if (op.kind === "react" || op.kind === "unreact") writer.text(op.emoji);
   if (op.kind === "unreact") writer.list(op.observed.slice(-observedMax), writeId);
+  if (op.kind === "erase") writer.varint(op.timeMs).list(op.parent ? [op.parent] : [], writeStamp);
   return { kind: kinds[op.kind], payload: writer.finish() };
 }
 
@@ -79,8 +80,7 @@ function readAmendment(kind: number, reader: Reader): Amendment {
     if (days === 0 || days > expiryDaysMax) throw new Malformed(`a message of ${days} days`);
     return { kind: "expire", writtenMs, days };
   }
-  const lamport = reader.varint();
-  const message = { lamport, id: readId(reader) };
+  const message = readStamp(reader);
   switch (kind) {
     case kinds.edit: {
       const timeMs = reader.varint();
@@ -90,6 +90,13 @@ function readAmendment(kind: number, reader: Reader): Amendment {
     }
     case kinds.delete:
       return { kind: "delete", message };
+    case kinds.erase:
+      return {
+        kind: "erase",
+        message,
+        timeMs: reader.varint(),
+        parent: reader.list(1, readStamp)[0],
+      };
     case kinds.react:
       return { kind: "react", message, emoji: readEmoji(reader) };
     case kinds.unreact: {
@@ -106,6 +113,11 @@ function readAmendment(kind: number, reader: Reader): Amendment {
       throw new Malformed(`no amendment is of kind ${kind}`);
   }
 }
+
+const writeStamp = (writer: Writer, { lamport, id }: Stamp): void =>
+  writeId(writer.varint(lamport), id);
+
+const readStamp = (reader: Reader): Stamp => ({ lamport: reader.varint(), id: readId(reader) });
 
 function writeId(writer: Writer, { replica, seq, index }: OpId): void {
   writer.fixed(fromHex(replica), idBytes.replica).varint(seq).u8(index);

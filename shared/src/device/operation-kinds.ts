@@ -66,7 +66,7 @@ const table: readonly KindRule[] = [
   { kinds: [epoch, remove, role, name, setKind], model: "whole", inManifest: true },
   { kinds: [membershipKinds.seen, membershipKinds.close, membershipKinds.witness], model: "whole" },
   { kinds: [namedVersionKind, versionNameKind], model: "whole" },
-  { kinds: [0x31, 0x32, 0x33, 0x34, 0x35, 0x36, 0x37, 0x39], model: "amendment" },
+  { kinds: [0x31, 0x32, 0x33, 0x34, 0x35, 0x36, 0x37, 0x39, 0x3a], model: "amendment" },
   { kinds: [fileKind], model: "file" },
 ];
 

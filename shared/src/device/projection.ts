@@ -17,6 +17,7 @@ import {
   type PlacedOperation,
 } from "./entry-effects.ts";
 import { amendmentStores, keepAmendment } from "./amendment-rows.ts";
+import { queueErasure } from "./erasure-queue.ts";
 import { keepExpiry } from "./expiry-rows.ts";
 import { keepFile } from "./file-rows.ts";
 import { beginningWith, partOf } from "./key.ts";
@@ -119,6 +120,9 @@ async function place(
   const channels = new Set([...messages.keys(), ...files.keys(), ...amendments.keys()]);
   await Promise.all([
     ...[...channels].map((channel) => forgetWords(tx, space, channel, reworded(channel))),
+    ...[...amendments].flatMap(([channel, list]) =>
+      list.map((each) => queueErasure(tx, space, channel, each)),
+    ),
     ...[...messages].map(([channel, batch]) => insertMessages(tx, space, channel, batch)),
     ...[...updates].map(([document, batch]) => appendUpdates(tx, space, document, batch)),
   ]);

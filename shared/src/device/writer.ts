@@ -26,7 +26,7 @@ import { ifBranch } from "../log/branch.ts";
 import { zeroHash } from "../log/chain.ts";
 import { DamagedEntries } from "../log/damage.ts";
 import { bodyBytes, type WriterSession } from "../log/entry.ts";
-import { clockKind, dependenciesMax, lamportMax } from "../log/plain.ts";
+import { clockKind, dependenciesMax, lamportMax, type PlainDependency } from "../log/plain.ts";
 import { isSameHead, type LogHead, type VerifiedRun } from "../log/store.ts";
 import { type Opening, openEntries } from "./opening.ts";
 import type { Dependency, DeviceStore, WriterBase } from "./store.ts";
@@ -84,6 +84,8 @@ export interface Appending {
   readonly after?: number;
   /** It may be committed in one with others that wait and may, too: all of them or none. */
   readonly shares?: boolean;
+  /** The entry names exactly these dependencies, on behalf of an entry that is about to be erased. */
+  readonly restates?: readonly PlainDependency[];
 }
 
 interface Queued extends Appending {
@@ -312,7 +314,7 @@ export class Writer {
         ? { kind: "opens", nonce: session.nonce }
         : { kind: "continues", distance: seq - session.openedAt };
 
-    const news = base.applied.frontier.filter(
+    const news = (queued.restates ? [] : base.applied.frontier).filter(
       ({ replica, seq: to }) => replica !== this.#log && to > (base.named.get(replica) ?? 0),
     );
     const deps = news.slice(0, dependenciesMax);
@@ -350,7 +352,9 @@ export class Writer {
       writer,
       nonce: session.nonce,
       plain: {
-        deps: deps.map((each) => ({ replica: prefixOf(each.replica), seq: each.seq })),
+        deps:
+          queued.restates ??
+          deps.map((each) => ({ replica: prefixOf(each.replica), seq: each.seq })),
         lamport,
         document: queued.document,
         operations,

@@ -352,7 +352,14 @@ export class LiveChannel implements OpenChannel {
     const { core, takeBack } = this.#options;
     const removal = { channel: this.id, message: this.#views.nameOf(stored) };
     noteRemoval(core, removal);
-    if (!this.#amendments.of(stored).isDeleted) await this.#amend(stored, "delete");
+    const { isDeleted, expiry, answers: parent } = this.#amendments.of(stored);
+    if (!isDeleted) {
+      const message = this.#amendments.stampOf(stored);
+      const timeMs = expiry ? 0 : stored.timeMs;
+      const erase = encodeAmendment({ kind: "erase", message, timeMs, parent });
+      // Earlier versions only understand the first operation.
+      await this.#append(stored, encodeAmendment({ kind: "delete", message }), erase);
+    }
     // Who was never told of it need not be told that it is gone. That takes its time and may fail, so it comes second.
     if (core.sent.get().sentTo < stored.id.seq) await takeBack(stored.id);
     forgetRemoval(core, removal);
@@ -604,16 +611,15 @@ export class LiveChannel implements OpenChannel {
     this.#rows.set(this.#window.rows);
   }
 
-  #amend(stored: StoredMessage, kind: "delete" | "pin" | "unpin"): Promise<void> {
+  #amend(stored: StoredMessage, kind: "pin" | "unpin"): Promise<void> {
     const stamp = this.#amendments.stampOf(stored);
     return this.#append(stored, encodeAmendment({ kind, message: stamp }));
   }
 
   /** Resolves when it is committed; shown from then on. It stays for as long as its message does. */
-  async #append(message: StoredMessage, operation: RawOperation): Promise<void> {
+  async #append(message: StoredMessage, ...operations: RawOperation[]): Promise<void> {
     const { core, channel } = this.#options;
     const { expiry } = this.#amendments.of(message);
-    const operations = [operation];
     if (expiry !== undefined) operations.push(encodeAmendment({ ...expiry, kind: "expire" }));
     const appending = { disappears: expiry !== undefined };
     const { head, lamport, index } = await core.append(channel, () => operations, appending);

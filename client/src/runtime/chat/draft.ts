@@ -12,20 +12,27 @@ import type { SpaceCore } from "../core/space-core.ts";
 
 /** Before these disappear: an edit that is not done has all the words of its message. */
 export async function forgetEdits(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<void> {
-  const { device, tag } = core;
   for (const [channel, going] of Map.groupBy(entries, ({ plain }) => plain?.document)) {
-    if (channel === undefined) continue;
-    const without = (kept: string): string => {
-      const draft = decodeDraft(kept);
-      const isOver = going.some((entry) => isEditOf(core, draft, entry));
-      return isOver ? encodeDraft({ ...draft, edit: undefined }) : kept;
-    };
-    besideDatabase(core, channel, (marks, key) => {
-      const left = marks.getItem(key);
-      if (left !== null) marks.setItem(key, without(left));
-    });
-    await device.models.changeDraft(tag, channel, without);
+    if (channel !== undefined) await forgetEditsIn(core, channel, going);
   }
+}
+
+export async function forgetEditsIn(
+  core: SpaceCore,
+  channel: DocumentId,
+  going: readonly Pick<OpenedEntry, "replica" | "seq">[],
+): Promise<void> {
+  const { device, tag } = core;
+  const without = (kept: string): string => {
+    const draft = decodeDraft(kept);
+    const isOver = going.some((entry) => isEditOf(core, draft, entry));
+    return isOver ? encodeDraft({ ...draft, edit: undefined }) : kept;
+  };
+  besideDatabase(core, channel, (marks, key) => {
+    const left = marks.getItem(key);
+    if (left !== null) marks.setItem(key, without(left));
+  });
+  await device.models.changeDraft(tag, channel, without);
 }
 
 /** Whether it edits a message of that entry. */

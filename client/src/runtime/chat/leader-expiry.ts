@@ -1,11 +1,13 @@
 /**
  * Messages of one space that disappear, in the leading tab: lets go of each when it is due
- * (shared/device/expiring.ts), tells whoever shows it, and has the relay do the same.
+ * (shared/device/expiring.ts), tells whoever shows it, and has the relay do the same. Deleted messages take the same
+ * path (erase-deleted.ts).
  */
-import { expiryOf } from "@skein/shared/chat/amendment.ts";
+import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind } from "@skein/shared/chat/file.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
+import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { expire, type ExpiringOptions, stillToGo } from "@skein/shared/device/expiring.ts";
 import { leftEntries, nextExpiryMs } from "@skein/shared/device/expiry-rows.ts";
@@ -14,15 +16,22 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
 import { dropKeyIn, mayOrderDrops } from "./body-drops.ts";
 import { forgetEdits } from "./draft.ts";
+import { eraseDeleted } from "./erase-deleted.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** What could not be read or told is tried again then: the disk, or the relay, may be back. */
 const againAfterMs = 3_600_000;
+/** Erasures that have to wait are retried at most this often. */
+const retryErasingMs = 500;
+/** An edit may belong to a message that is already erased. */
+const wakingKinds: ReadonlySet<string | undefined> = new Set(["expire", "erase", "edit"]);
 
 export interface LeaderExpiryOptions {
   readonly core: SpaceCore;
   /** Drops what only these messages need. */
   readonly beforeGoing: (entries: readonly OpenedEntry[]) => Promise<void>;
+  /** Drops the files of deleted messages, unless another message has them. */
+  readonly dropFiles?: (objects: readonly ObjectRef[]) => Promise<void>;
   readonly request: (request: RelayRequest) => Promise<Answer>;
   /** `wakeAtMs` is another. */
   readonly onDue: () => void;
@@ -30,17 +39,30 @@ export interface LeaderExpiryOptions {
 
 export class LeaderExpiry implements Sleeper {
   readonly #options: LeaderExpiryOptions;
-  readonly #undo: () => void;
+  readonly #undo: readonly (() => void)[];
   #wakeAtMs = 0;
   #busy = false;
+  #isErasing = false;
   #closed = false;
 
   constructor(options: LeaderExpiryOptions) {
     this.#options = options;
-    this.#undo = options.core.onApplied.on((entries) => {
-      const comes = ({ operations }: (typeof entries)[number]) => operations.some(expiryOf);
-      if (entries.some(comes)) this.#wake(0);
-    });
+    const { core } = options;
+    const soon = (): void => this.#wake(core.device.env.clock.now() + retryErasingMs);
+    const retry = (): void => {
+      if (this.#isErasing) soon();
+    };
+    this.#undo = [
+      core.onApplied.on((entries) => {
+        const comes = ({ operations }: (typeof entries)[number]) =>
+          operations.some((operation) => wakingKinds.has(amendmentOf(operation)?.kind));
+        if (entries.some(comes)) this.#wake(0);
+        else retry();
+      }),
+      core.sent.subscribe(retry),
+      core.onFilled.on(soon),
+      core.onMissed.on(soon),
+    ];
   }
 
   /** A relay is there: it may have to be told. */
@@ -85,7 +107,7 @@ export class LeaderExpiry implements Sleeper {
 
   close(): void {
     this.#closed = true;
-    this.#undo();
+    for (const undo of this.#undo) undo();
   }
 
   /** Answers when there is more to do. */
@@ -95,6 +117,8 @@ export class LeaderExpiry implements Sleeper {
     const next = async () => (await nextExpiryMs(kv, core.tag)) ?? Number.POSITIVE_INFINITY;
     const isDue = (await next()) <= nowMs;
     if (isDue) await this.#letGo(nowMs);
+    this.#isErasing = true;
+    this.#isErasing = !(await eraseDeleted({ ...this.#options, isClosed: () => this.#closed }));
     const [left] = await leftEntries(kv, core.tag, nowMs, 1);
     let isTold = true;
     if (left !== undefined && !this.#closed) {

@@ -319,6 +319,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#expiry = new LeaderExpiry({
       core,
       beforeGoing: (entries) => this.#files.dropOf(entries),
+      dropFiles: (objects) => this.#files.dropUnnamed(objects),
       request: (request) => host.request(request),
       onDue: () => host.onDue(),
     });

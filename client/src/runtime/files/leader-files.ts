@@ -206,7 +206,12 @@ export class LeaderFiles implements Sleeper {
         }
       }
     }
-    if (deleted.length > 0) await this.#drop(await this.#unnamed(deleted));
+    await this.dropUnnamed(deleted);
+  }
+
+  /** Drops those that only deleted messages have. */
+  async dropUnnamed(objects: readonly ObjectRef[]): Promise<void> {
+    if (objects.length > 0) await this.#drop(await this.#unnamed(objects));
   }
 
   /** Those of which no message that stands names a piece: a member may name, and delete, another's file. */

@@ -4,6 +4,7 @@
  * owner's keys.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import { readErasures } from "@skein/shared/device/erasing.ts";
 import { topicName } from "@skein/shared/device/register-board.ts";
 import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
 import { type KeptReplica, SnapshotKeeper } from "@skein/shared/device/snapshot/keeper.ts";
@@ -19,6 +20,7 @@ import {
   truncationStatement,
 } from "@skein/shared/log/truncation.ts";
 import { lacksOldKeys } from "../core/key-record.ts";
+import { authorsIn } from "../messages/channel-amendments.ts";
 import { LeaderPasts } from "../history/leader-pasts.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -88,6 +90,8 @@ export class LeaderSnapshots {
         mayWrite: () => core.record.get().seeds.role !== "reader",
         isOwner: () => core.record.get().seeds.role === "owner",
         memberOf: this.#memberOf,
+        authorOf: (log) => authorsIn(core).memberOf(log),
+        erasures: () => readErasures(device.kv, core.tag),
         onOwnAtStake: options.onOwnAtStake,
         beforeInstalling: async (vector) => {
           await this.#keepPasts();
@@ -132,6 +136,8 @@ export class LeaderSnapshots {
       core.onWritten.on(() => {
         this.#writtenAtMs = env.clock.now();
       }),
+      // Erasing announces its channel in the same way as a snapshot part does.
+      core.onFilled.on(() => this.keeper.onErased()),
       this.#coming.subscribe(onChanged),
     );
   }

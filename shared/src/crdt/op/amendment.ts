@@ -1,7 +1,7 @@
 /**
  * What becomes of a message after it was said. Everything that happens to it is an operation that names it
  * and stays; what is shown is read off all of them together, so the order in which they come cannot matter.
- * The rules (docs/decisions/2026-12-18-messages-that-change.md; tests cite the numbers):
+ * The rules (docs/design/chat.md; tests cite the numbers):
  *
  *  1. Of several edits the newest stamp counts, and the earlier texts stay to be looked at.
  *  2. Who deletes wins over who edits, whenever that was.
@@ -40,6 +40,15 @@ export type Amendment =
     }
   /** The operation before it in its entry is a post, and answers `message`. */
   | { readonly kind: "answer"; readonly message: Stamp }
+  /** Follows a deletion and orders the content erased. It carries what the placeholder needs (erasure.ts). */
+  | {
+      readonly kind: "erase";
+      readonly message: Stamp;
+      /** When the message was written; 0 if it leaves no placeholder. */
+      readonly timeMs: number;
+      /** The message it replied to. */
+      readonly parent: Stamp | undefined;
+    }
   /** Its whole entry is gone by then. */
   | ({ readonly kind: "expire" } & Expiry);
 
@@ -106,7 +115,9 @@ export class AmendedMessage {
 
   /** Rule 2. */
   get isDeleted(): boolean {
-    return this.amendments.some((each) => each.op.kind === "delete" && this.mayChange(each));
+    return this.amendments.some(
+      (each) => (each.op.kind === "delete" || each.op.kind === "erase") && this.mayChange(each),
+    );
   }
 
   /** All texts it has had, the one that counts last. Rule 1. */

@@ -40,7 +40,7 @@ interface Cutting<Segment> {
 }
 
 /**
- * The segments of a channel with `batch` (in order, none of them held) in it. Opens and makes those that
+ * The segments of a channel with `batch` (in order; a held message is replaced) in it. Opens and makes those that
  * change, one at a time, and hands over the others as they are.
  */
 export async function cutIn<Segment extends { readonly first: OrderKey }>(
@@ -124,11 +124,12 @@ function* merged(a: readonly Message[], b: readonly Message[]): Generator<Messag
   for (const message of a) {
     for (;;) {
       const other = b[next];
-      if (other === undefined || compareStamps(other, message) > 0) break;
+      if (other === undefined || compareStamps(other, message) >= 0) break;
       yield other;
       next++;
     }
-    yield message;
+    const other = b[next];
+    if (other === undefined || compareStamps(other, message) !== 0) yield message;
   }
   yield* b.slice(next);
 }

@@ -6,7 +6,7 @@
  *
  * Invariants:
  *  1. The manifest follows from the entries under its vector alone: whatever order delivery took and
- *     in however many steps, its canonical digest is the same.
+ *     in however many steps, its canonical digest is the same. After an erasure, its content is (erased-content.ts).
  *  2. Only what entries touch is opened and sealed anew; all other references are carried over.
  *  3. A step holds at most `entriesMax` delivered entries, a run of each log that waits for another,
  *     and one part at a time.
@@ -14,11 +14,13 @@
  */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { isMalformed, type Malformed } from "../../bytes/malformed.ts";
-import { orderKey } from "../../chat/order-key.ts";
+import { type OrderKey, orderKey } from "../../chat/order-key.ts";
 import { sortBatch } from "../../chat/segment.ts";
 import { seqOf, type VersionVector } from "../../clock/version-vector.ts";
 import { compareStamps } from "../../crdt/crdt.ts";
+import type { Authors } from "../../crdt/op/amendment.ts";
 import type { Message } from "../../crdt/op/channel.ts";
+import { type Erasure, placeholdersFor, stampsOf } from "../../crdt/op/erasure.ts";
 import type { Keyring } from "../../crypto/keyring.ts";
 import {
   type Blob,
@@ -34,6 +36,7 @@ import { type Branch, ifBranch, signerOf } from "../../log/branch.ts";
 import { chainHashes, zeroHash } from "../../log/chain.ts";
 import { DamagedEntries } from "../../log/damage.ts";
 import { lastSeq, type Run } from "../../log/entry.ts";
+import { operationsMax } from "../../log/plain.ts";
 import type { LogHead } from "../../log/store.ts";
 import { parentOf } from "../branch-parent.ts";
 import { type DeliveredEntry, Delivery, readyOf } from "../delivery.ts";
@@ -54,6 +57,7 @@ import {
   encodeSessions,
   type SnapshotOperation,
 } from "./contents.ts";
+import { withoutErased } from "./erased-content.ts";
 import {
   appliedStateOf,
   type ChannelPart,
@@ -112,6 +116,8 @@ export interface CheckpointPorts {
   readonly gate: Pick<Gate, "admitted" | "passes" | "examine">;
   readonly engines: SnapshotEngines;
   readonly random: Random;
+  /** Who wrote a log. Without it, only the device that wrote a message can erase it. */
+  readonly authorOf?: Authors["memberOf"] | undefined;
   /** Others only where tests cut small channels. */
   readonly cutLimits?: CutLimits;
 }
@@ -190,6 +196,10 @@ class Step {
   /** Hash of the newest entry that was read, by log. */
   readonly #hashes = new Map<ReplicaId, Uint8Array>();
   readonly #stuck = new Map<ReplicaId, StuckLog["because"]>();
+  readonly #authors: Authors = {
+    memberOf: (log) => this.#ports.authorOf?.(log),
+    signerOf: (log) => this.#branches.get(log)?.signer ?? log,
+  };
 
   constructor(ports: CheckpointPorts, base: Manifest | undefined) {
     this.#ports = ports;
@@ -408,12 +418,16 @@ class Step {
     for (const [document, updates] of effects.updates) {
       put(await this.#foldEngine(document, held("engine", document), updates));
     }
+    const { vector, frontier, lamport } = this.#delivery.state;
     for (const kind of ["operations", "parked"] as const) {
-      for (const [document, operations] of effects[kind]) {
-        put(await this.#foldOperations(kind, document, held(kind, document), operations));
+      for (const [document, added] of effects[kind]) {
+        const all = await this.#mergeOperations(held(kind, document), added);
+        const { operations, due } = withoutErased(this.#authors, vector, all);
+        put({ kind, document, ...(await this.#seal(document, encodeOperations(operations))) });
+        const channel = await this.#erase(document, held("channel", document), due, vector);
+        if (channel !== undefined) put(channel);
       }
     }
-    const { frontier, lamport } = this.#delivery.state;
     const logs = this.#logs(entries, heads, clocks);
     return {
       space: this.#ports.keyring.space,
@@ -455,10 +469,42 @@ class Step {
     return this.#seal(undefined, encodeSessions(this.#sessions));
   }
 
+  /** The channel with placeholders for these messages; undefined if there are none. */
+  async #erase(
+    document: DocumentId,
+    held: ChannelPart | undefined,
+    erasures: readonly Erasure[],
+    vector: VersionVector,
+  ): Promise<ChannelPart | undefined> {
+    let open: { readonly segment: SegmentPart; readonly messages: readonly Message[] } | undefined;
+    const find = async (key: OrderKey): Promise<Message[]> => {
+      const segment = held?.segments.findLast(({ first }) => first <= key);
+      if (segment === undefined) return [];
+      if (open?.segment !== segment)
+        open = { segment, messages: this.#read(decodeMessages(await this.#open(segment))) };
+      return open.messages.filter((message) => orderKey(message) === key);
+    };
+    const added: Message[] = [];
+    const replaced: Message[] = [];
+    for (const erasure of erasures.toSorted((a, b) => compareStamps(a.op.message, b.op.message))) {
+      const stamps = stampsOf(this.#authors, vector, erasure);
+      const stored: Message[] = [];
+      for (const stamp of stamps) stored.push(...(await find(orderKey(stamp))));
+      (stored.length > 0 ? replaced : added).push(...placeholdersFor(erasure, stamps, stored));
+    }
+    // A manifest that gives a log more messages than its entries can hold would not decode.
+    const possible = [...Map.groupBy(added, ({ id }) => id.replica)].flatMap(([log, messages]) =>
+      messages.slice(0, seqOf(vector, log) * operationsMax - (held?.authors.get(log)?.count ?? 0)),
+    );
+    if (possible.length + replaced.length === 0) return undefined;
+    return this.#foldChannel(document, held, possible, replaced);
+  }
+
   async #foldChannel(
     document: DocumentId,
     held: ChannelPart | undefined,
     batch: readonly Message[],
+    replacements: readonly Message[] = [],
   ): Promise<ChannelPart> {
     const messages = sortBatch(batch);
     const { suite } = this.#ports.keyring;
@@ -475,7 +521,7 @@ class Step {
         ...(this.#ports.cutLimits && { limits: this.#ports.cutLimits }),
       },
       held?.segments ?? [],
-      messages,
+      replacements.length === 0 ? messages : sortBatch([...messages, ...replacements]),
     );
     const before: ChannelCounts | undefined = held && { ...held, count: messagesIn(held) };
     const { newest, authors } = counted(before, messages);
@@ -501,16 +547,13 @@ class Step {
     return { kind: "engine", document, vector, digest: state.digest, object };
   }
 
-  async #foldOperations(
-    kind: OperationsPart["kind"],
-    document: DocumentId,
+  async #mergeOperations(
     held: OperationsPart | undefined,
     operations: readonly SnapshotOperation[],
-  ): Promise<OperationsPart> {
+  ): Promise<SnapshotOperation[]> {
     const replicas = [...this.#delivery.state.vector.keys()];
     const before = held ? this.#read(decodeOperations(await this.#open(held), replicas)) : [];
-    const all = [...before, ...operations].sort(compareStamps);
-    return { kind, document, ...(await this.#seal(document, encodeOperations(all))) };
+    return [...before, ...operations].sort(compareStamps);
   }
 
   // Objects

@@ -20,6 +20,7 @@ import type { BlobShelf } from "../../sync/blob-line.ts";
 import type { Exchange } from "../../sync/exchange.ts";
 import type { Listed } from "../../sync/comparison.ts";
 import type { Session } from "../../sync/session.ts";
+import type { DoneErasure } from "../erasing.ts";
 import type { Gate } from "../gate.ts";
 import { KvFailure } from "../kv.ts";
 import type { ReadModels } from "../read-models.ts";
@@ -59,6 +60,10 @@ export interface KeeperHost {
   isOwner(): boolean;
   /** As the members' record says, which `KeeperOptions.gate` keeps. */
   readonly memberOf: MemberOf;
+  /** Like `memberOf`, but includes removed members. */
+  readonly authorOf?: MemberOf;
+  /** The messages that this device has erased. */
+  erasures?(): Promise<readonly DoneErasure[]>;
   /** A snapshot would take the place of own entries that nobody else may have: our log has forked. */
   onOwnAtStake(): void;
   /** What is derived from entries is about to be replaced: the last chance to keep more of it. */
@@ -168,6 +173,11 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     this.#options.host.onChanged();
   }
 
+  /** A message was erased: the snapshots stored here may contain it. */
+  onErased(): void {
+    this.#upkeep.checkAgain();
+  }
+
   /** See `Upkeep`. */
   renewOffered(relay: Session): Promise<boolean> {
     return this.#upkeep.renewOffered(relay);
@@ -212,6 +222,10 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
 
   get memberOf(): MemberOf {
     return this.#options.host.memberOf;
+  }
+
+  erasures(): Promise<readonly DoneErasure[]> {
+    return this.#options.host.erasures?.() ?? Promise.resolve([]);
   }
 
   get ownStoredTo(): number {
@@ -298,6 +312,7 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
       gate,
       engines: await this.#engines,
       random: env.random,
+      authorOf: host.authorOf,
       ...(cutLimits && { cutLimits }),
     };
   }

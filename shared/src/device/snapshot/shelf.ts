@@ -80,7 +80,7 @@ export class SnapshotShelf implements SnapshotBlobs {
     await this.#change((row) => ({ held: undefined, ...row, checkpoint }));
   }
 
-  async hold(held: HeldSnapshot): Promise<void> {
+  async hold(held: HeldSnapshot | undefined): Promise<void> {
     await this.#change((row) => ({ checkpoint: undefined, ...row, held }));
   }
 

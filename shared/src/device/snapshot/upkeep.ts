@@ -25,9 +25,11 @@ import { ifBranch, ownFirst, signerOf } from "../../log/branch.ts";
 import type { TruncationRow } from "../../log/truncation.ts";
 import { limits } from "../../protocol/limits.ts";
 import type { Session } from "../../sync/session.ts";
+import type { DoneErasure } from "../erasing.ts";
 import type { RegisterBoard } from "../register-board.ts";
 import type { RegisterDesk } from "../register-desk.ts";
 import { advance, type CheckpointPorts } from "./checkpoint.ts";
+import { hasSameContent, predatesErasure } from "./erased-content.ts";
 import {
   blobsOf,
   canonicalDigest,
@@ -69,6 +71,8 @@ export interface UpkeepHost {
   readonly mayWrite: boolean;
   readonly isOwner: boolean;
   readonly memberOf: MemberOf;
+  /** The messages that this device has erased. */
+  erasures?(): Promise<readonly DoneErasure[]>;
   /** Engines, loaded now that they are needed. */
   checkpointPorts(): Promise<CheckpointPorts>;
   /** Signs the order and sends it to every relay that is connected. */
@@ -131,6 +135,11 @@ export class Upkeep {
 
   /** A log was taken apart: a snapshot from before may have its branch under the log's id. */
   onSplit(): void {
+    this.checkAgain();
+  }
+
+  /** The snapshots stored here may be out of date. */
+  checkAgain(): void {
     this.#splits++;
     this.look();
   }
@@ -324,7 +333,31 @@ export class Upkeep {
     const manifest = held && decodeManifest(suite, space, held.manifest);
     const isKnown = manifest !== undefined && !isMalformed(manifest);
     if (isKnown && !(await this.#isOfOurLogs(manifest))) this.withdraw();
+    if (!(await this.#replaceErased())) return false;
     this.#splitsChecked = splits;
+    return true;
+  }
+
+  /** Replaces the snapshots that contain erased messages. A new notice takes the old one's key from the relay. */
+  async #replaceErased(): Promise<boolean> {
+    const { desk, shelf, suite, space, host } = this.#options;
+    const erasures = (await host.erasures?.()) ?? [];
+    if (erasures.length === 0) return true;
+    const isStale = (bytes: Uint8Array | undefined): boolean => {
+      const manifest = bytes && decodeManifest(suite, space, bytes);
+      return (
+        manifest !== undefined && !isMalformed(manifest) && predatesErasure(manifest, erasures)
+      );
+    };
+    if (isStale(await shelf.checkpoint())) {
+      const replayed = await this.#replay(await this.#base(), host.applied);
+      if (replayed === undefined) return false;
+    }
+    if (this.#closed || !isStale((await shelf.held())?.manifest)) return true;
+    // An offer is never just withdrawn: the relay may have pruned the entries that it covers.
+    if (desk.notice.published !== undefined) return !host.mayWrite || this.#publish();
+    await shelf.hold(undefined);
+    await this.#sweep();
     return true;
   }
 
@@ -500,7 +533,11 @@ export class Upkeep {
       if (await this.#isForkKnown(replayed, manifest)) this.#useless.add(offerKey(offer));
       return pass(this.#againAtMs(patience));
     }
-    const agrees = equalBytes(canonicalDigest(suite, replayed), offer.digest);
+    const agrees =
+      equalBytes(canonicalDigest(suite, replayed), offer.digest) ||
+      (await this.#agreesAfterErasure(replayed, manifest));
+    if (agrees === "never known") return pass();
+    if (agrees === undefined) return pass(this.#againAtMs(patience));
     if (taken !== undefined) {
       // As yet this would say no more than that one author agrees with themselves.
       if (!this.#isOfAnother(offer, taken)) return pass(this.#againAtMs(patience));
@@ -514,6 +551,19 @@ export class Upkeep {
     host.onChanged();
     if (!agrees) host.onTrouble({ kind: "disputed", author: offer.author, digest: offer.digest });
     return true;
+  }
+
+  /** For snapshots whose digests differ. Undefined if it cannot be decided yet. */
+  async #agreesAfterErasure(
+    ours: Manifest,
+    theirs: Manifest,
+  ): Promise<boolean | "never known" | undefined> {
+    const { suite, source, host } = this.#options;
+    const erasures = (await host.erasures?.()) ?? [];
+    if (predatesErasure(theirs, erasures)) return "never known";
+    return (
+      erasures.length > 0 && hasSameContent(suite, ours, theirs, (ref) => source.object(ref, false))
+    );
   }
 
   /** Every log in which the two differ is known to have forked. */

@@ -1,0 +1,68 @@
+/** Erases a space's deleted messages in the leading tab, together with their files and unfinished edits. */
+import { Writer } from "@skein/shared/bytes/writer.ts";
+import { objectsOf } from "@skein/shared/chat/file.ts";
+import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import { type Erased, eraseQueued } from "@skein/shared/device/erasing.ts";
+import { disappears } from "@skein/shared/device/expiring.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { clockKind } from "@skein/shared/log/plain.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { authorsIn } from "../messages/channel-amendments.ts";
+import { tellHollow } from "../outbox/hollow-entries.ts";
+import { mayOrderDrops } from "./body-drops.ts";
+import { forgetEditsIn } from "./draft.ts";
+
+interface EraseOptions {
+  readonly core: SpaceCore;
+  readonly dropFiles?: (objects: readonly ObjectRef[]) => Promise<void>;
+  readonly isClosed: () => boolean;
+}
+
+/** Resolves with false if some erasures have to wait. */
+export async function eraseDeleted({ core, dropFiles, isClosed }: EraseOptions): Promise<boolean> {
+  const { kv, store, env } = core.device;
+  const changed = new Set<DocumentId>();
+  const isDone = await eraseQueued(
+    {
+      kv,
+      store,
+      keyring: core.keyring,
+      authors: authorsIn(core),
+      mayOrder: (log) => mayOrderDrops(core, log),
+      async beforeErasing(erased) {
+        const { channel, erasure, stamps, files } = erased;
+        // Until it is sent, the deletion may be taken back together with its message, leaving no placeholder.
+        const isUnsent = erasure.id.replica === core.log && erasure.id.seq > core.sent.get().sentTo;
+        if (isUnsent || isClosed()) return false;
+        if (files.length > 0) await dropFiles?.(files.flatMap(({ file }) => objectsOf(file)));
+        await forgetEditsIn(
+          core,
+          channel,
+          stamps.map(({ id }) => id),
+        );
+        await restateDependencies(core, erased);
+        return !isClosed();
+      },
+      onErased({ channel, entries }) {
+        tellHollow(core, entries.filter(disappears));
+        changed.add(channel);
+      },
+    },
+    env.clock.now(),
+  );
+  for (const channel of changed) core.tellFilled(channel);
+  return isDone;
+}
+
+/**
+ * A hollow entry names no dependencies. Late entries of a removed member are delivered only if something depends on
+ * them, so the author's devices name the same dependencies again.
+ */
+async function restateDependencies(core: SpaceCore, { channel, entries }: Erased): Promise<void> {
+  for (const { replica, plain } of entries) {
+    const restates = plain?.deps ?? [];
+    if (restates.length === 0 || !core.mayWrite || !core.ownReplicas().has(replica)) continue;
+    const payload = new Writer().varint(core.device.env.clock.now()).finish();
+    await core.append(channel, () => [{ kind: clockKind, payload }], { restates });
+  }
+}

@@ -1,0 +1,62 @@
+/**
+ * Which content an `erase` operation removes. Device stores and snapshots apply the same rules, so that a device that
+ * saw the message and one that only received its hollow entry end up with the same placeholder.
+ */
+import type { VersionVector } from "../../clock/version-vector.ts";
+import type { ReplicaId } from "../../id/id.ts";
+import { compareStamps, type Delivered, type Stamp } from "../crdt.ts";
+import type { Amendment, Authors } from "./amendment.ts";
+import type { Message } from "./channel.ts";
+
+export type Erasure = Delivered<Extract<Amendment, { readonly kind: "erase" }>>;
+
+function isByAuthor(authors: Authors, log: ReplicaId, message: Stamp): boolean {
+  if (authors.signerOf(log) === message.id.replica) return true;
+  const member = authors.memberOf(log);
+  return member !== undefined && member === authors.memberOf(message.id.replica);
+}
+
+/** Only the author erases a message, from any of their devices. */
+export function isErasure(authors: Authors, amendment: Delivered<Amendment>): amendment is Erasure {
+  const { id, lamport, op } = amendment;
+  if (op.kind !== "erase") return false;
+  const { message, parent } = op;
+  // A reply's reference to its parent is the next operation, and 255 is the last index.
+  if (parent !== undefined && message.id.index === 255) return false;
+  return (
+    message.id.seq > 0 && message.lamport < lamport && isByAuthor(authors, id.replica, message)
+  );
+}
+
+/** Whether `amendment` is an edit by which the author changed `message`. */
+export const isEditOf = (
+  authors: Authors,
+  message: Stamp,
+  { id, op }: Delivered<Amendment>,
+): boolean =>
+  op.kind === "edit" &&
+  compareStamps(op.message, message) === 0 &&
+  isByAuthor(authors, id.replica, message);
+
+/**
+ * The stamps under which the message may be stored, the likeliest first: several if its log has forked, none until
+ * its entry is applied.
+ */
+export function stampsOf(authors: Authors, applied: VersionVector, { id, op }: Erasure): Stamp[] {
+  const { message } = op;
+  return [...applied]
+    .filter(([log, seq]) => authors.signerOf(log) === message.id.replica && seq >= message.id.seq)
+    .map(([log]) => log)
+    .sort((a, b) => Number(b === id.replica) - Number(a === id.replica) || (a < b ? -1 : 1))
+    .map((replica) => ({ id: { ...message.id, replica }, lamport: message.lamport }));
+}
+
+/** What replaces the `stored` copies of the message, or stands for it if there are none. */
+export function placeholdersFor(
+  { op }: Erasure,
+  [stamp]: readonly Stamp[],
+  stored: readonly Message[],
+): Message[] {
+  if (stored.length > 0) return stored.map((message) => ({ ...message, text: "" }));
+  return stamp === undefined || op.timeMs === 0 ? [] : [{ ...stamp, timeMs: op.timeMs, text: "" }];
+}

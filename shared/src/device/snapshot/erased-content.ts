@@ -1,0 +1,108 @@
+/** Keeps erased messages out of snapshots, and compares snapshots of devices that did and did not see them. */
+import { equalBytes } from "../../bytes/bytes.ts";
+import { isMalformed } from "../../bytes/malformed.ts";
+import { amendmentOf } from "../../chat/amendment.ts";
+import { fileKind, fileOf } from "../../chat/file.ts";
+import { type OrderKey, orderKey } from "../../chat/order-key.ts";
+import { covers, type VersionVector } from "../../clock/version-vector.ts";
+import { type Authors, signedId } from "../../crdt/op/amendment.ts";
+import { type Erasure, isEditOf, isErasure, stampsOf } from "../../crdt/op/erasure.ts";
+import type { ObjectRef } from "../../crypto/sealed-object.ts";
+import type { VerifyingSuite } from "../../log/suite.ts";
+import type { DoneErasure } from "../erasing.ts";
+import { decodeOperations, encodeOperations, type SnapshotOperation } from "./contents.ts";
+import {
+  canonicalDigest,
+  type Manifest,
+  type Part,
+  partDigest,
+  type Stored,
+  vectorOf,
+} from "./manifest.ts";
+
+/**
+ * A channel's parked operations without the edits, files and reply references of erased messages, and the erasures
+ * that are still to be applied to its messages. An applied erasure is stored without a time, so one in a checkpoint
+ * of an earlier version is applied, too.
+ */
+export function withoutErased(
+  authors: Authors,
+  applied: VersionVector,
+  all: readonly SnapshotOperation[],
+): { readonly operations: readonly SnapshotOperation[]; readonly due: readonly Erasure[] } {
+  const erased = new Set<OrderKey>();
+  const due: Erasure[] = [];
+  const marked = all.map((operation) => {
+    const op = amendmentOf(operation);
+    if (op?.kind !== "erase") return operation;
+    const erasure = { ...operation, op };
+    if (!isErasure(authors, erasure)) return operation;
+    erased.add(orderKey(op.message));
+    if (operation.timeMs === undefined || stampsOf(authors, applied, erasure).length === 0)
+      return operation;
+    due.push(erasure);
+    return { ...operation, timeMs: undefined };
+  });
+  const isErased = (operation: SnapshotOperation): boolean => {
+    const { id, lamport, kind } = operation;
+    const op = amendmentOf(operation);
+    if (op?.kind === "edit")
+      return erased.has(orderKey(op.message)) && isEditOf(authors, op.message, { id, lamport, op });
+    const file = kind === fileKind ? fileOf(operation) : undefined;
+    const back = op?.kind === "answer" ? 1 : file?.back;
+    if (back === undefined) return false;
+    return erased.has(
+      orderKey({ id: signedId(authors, { ...id, index: id.index - back }), lamport }),
+    );
+  };
+  return { operations: erased.size === 0 ? all : marked.filter((each) => !isErased(each)), due };
+}
+
+/** Whether the snapshot was made between a message and its erasure, and so may contain it. */
+export function predatesErasure(manifest: Manifest, erasures: readonly DoneErasure[]): boolean {
+  const vector = vectorOf(manifest);
+  return erasures.some(
+    ({ id, message }) =>
+      covers(vector, message.replica, message.seq) && !covers(vector, id.replica, id.seq),
+  );
+}
+
+/**
+ * Whether two snapshots of the same entries have the same content. A hollow entry no longer shows its dependencies
+ * or clocks, so the frontier, the latest Lamport time and the wall-clock times of operations are not compared.
+ * Undefined if an object cannot be fetched.
+ */
+export async function hasSameContent(
+  suite: VerifyingSuite,
+  ours: Manifest,
+  theirs: Manifest,
+  open: (object: ObjectRef) => Promise<Uint8Array | "void" | undefined>,
+): Promise<boolean | undefined> {
+  const replicas = ours.logs.map(({ replica }) => replica);
+  const withoutTimes = async ({
+    object,
+    digest,
+  }: Stored): Promise<Uint8Array | "void" | undefined> => {
+    const bytes = await open(object);
+    if (!(bytes instanceof Uint8Array)) return bytes;
+    const operations = decodeOperations(bytes, replicas);
+    if (isMalformed(operations) || !equalBytes(partDigest(suite, bytes), digest)) return "void";
+    return encodeOperations(operations.map((each) => ({ ...each, timeMs: undefined })));
+  };
+  const parts: Part[] = [];
+  for (const [at, part] of ours.parts.entries()) {
+    const other = theirs.parts[at];
+    const hasTimes = part.kind === "operations" || part.kind === "parked";
+    if (!hasTimes || other?.kind !== part.kind || equalBytes(part.digest, other.digest)) {
+      parts.push(part);
+      continue;
+    }
+    const [a, b] = await Promise.all([withoutTimes(part), withoutTimes(other)]);
+    if (a === undefined || b === undefined) return undefined;
+    if (a === "void" || b === "void" || !equalBytes(a, b)) return false;
+    parts.push({ ...part, digest: other.digest });
+  }
+  const logs = ours.logs.map((log, at) => ({ ...log, timeMs: theirs.logs[at]?.timeMs }));
+  const aligned = { ...ours, logs, parts, frontier: theirs.frontier, lamport: theirs.lamport };
+  return equalBytes(canonicalDigest(suite, aligned), canonicalDigest(suite, theirs));
+}

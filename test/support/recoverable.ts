@@ -1,0 +1,78 @@
+/** Everything that somebody with a space's keys can read from a device's or a relay's store, as one text. */
+import type { SpaceCore } from "@skein/client/runtime/core/space-core.ts";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { type ObjectRef, openObject } from "@skein/shared/crypto/sealed-object.ts";
+import { openHeld } from "@skein/shared/device/opening.ts";
+import { RegisterBoard } from "@skein/shared/device/register-board.ts";
+import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
+import { SnapshotShelf } from "@skein/shared/device/snapshot/shelf.ts";
+import type { DeviceStore } from "@skein/shared/device/store.ts";
+import { deviceStores } from "@skein/shared/device/stores.ts";
+import type { BlobId } from "@skein/shared/id/id.ts";
+import type { LogStore } from "@skein/shared/log/store.ts";
+import type { RelayStore } from "@skein/server/store/store.ts";
+
+type GetBlob = (id: BlobId) => Promise<Uint8Array | undefined>;
+
+export const asText = (...parts: readonly Uint8Array[]): string =>
+  Buffer.concat(parts).toString("latin1");
+
+function textIn(value: unknown): string {
+  if (value instanceof Uint8Array) return asText(value);
+  if (typeof value !== "object" || value === null) return String(value);
+  return (value instanceof Map ? [...value] : Object.values(value)).map(textIn).join(" ");
+}
+
+export async function recoverableOnDevice(core: SpaceCore): Promise<string> {
+  const { kv, store } = core.device;
+  const all = { from: Number.MIN_SAFE_INTEGER, before: ["\uffff"] };
+  const rows = await kv.read(deviceStores, (tx) =>
+    Promise.all(deviceStores.map((name) => tx.range(name, all))),
+  );
+  const shelf = new SnapshotShelf(kv, core.tag);
+  const manifests = [await shelf.checkpoint(), (await shelf.held())?.manifest];
+  const opened = await decrypted(core, store, (id) => shelf.get(id), manifests);
+  return textIn([rows, opened]);
+}
+
+export const recoverableAtRelay = async (core: SpaceCore, store: RelayStore): Promise<string> =>
+  asText(...(await decrypted(core, store, (id) => store.blob(core.tag, id), [])));
+
+async function decrypted(
+  { keyring, tag, device }: SpaceCore,
+  logs: LogStore,
+  getBlob: GetBlob,
+  manifests: (Uint8Array | undefined)[],
+): Promise<Uint8Array[]> {
+  const found: Uint8Array[] = [];
+  const store = {
+    read: logs.read.bind(logs),
+    hashes: logs.hashes.bind(logs),
+    sessionNonce: device.store.sessionNonce.bind(device.store),
+  } as DeviceStore;
+  for (const { replica, from, to } of await logs.heads(tag)) {
+    for (let seq = from; seq <= to; seq++) {
+      const [entry] = await openHeld({ keyring, store }, replica, seq, 1);
+      found.push(...(entry?.plain?.operations.map(({ payload }) => payload) ?? []));
+    }
+  }
+  const open = async (ref: ObjectRef) => {
+    const bytes = await openObject(keyring.suite, ref, getBlob);
+    return bytes instanceof Uint8Array ? [bytes] : [];
+  };
+  const board = new RegisterBoard(keyring);
+  await board.know([{ kind: "snapshot" }]);
+  for (const register of await logs.registers(tag)) await board.take(register);
+  for (const { published } of board.notices.values()) {
+    if (published !== undefined) manifests.push(...(await open(published.root)));
+  }
+  for (const bytes of manifests) {
+    const manifest = bytes && decodeManifest(keyring.suite, tag, bytes);
+    if (isMalformed(manifest)) throw manifest;
+    for (const part of manifest?.parts ?? []) {
+      for (const { object } of part.kind === "channel" ? part.segments : [part])
+        found.push(...(await open(object)));
+    }
+  }
+  return found;
+}
