@@ -270,6 +270,8 @@ function check(database: DatabaseSync, path: string): void {
 function prepare(database: DatabaseSync): void {
   database.exec("PRAGMA journal_mode = WAL");
   database.exec("PRAGMA synchronous = FULL");
+  // On macOS, plain fsync leaves the data in the drive's cache.
+  database.exec("PRAGMA fullfsync = ON");
   // After a burst the log shrinks to this again.
   database.exec("PRAGMA journal_size_limit = 67108864");
   database.exec("PRAGMA cache_size = -32768");

@@ -207,6 +207,7 @@ describe("the SQLite store", () => {
       expect(database.prepare("PRAGMA journal_mode").get()).toEqual({ journal_mode: "wal" });
       const full = 2;
       expect(database.prepare("PRAGMA synchronous").get()).toEqual({ synchronous: full });
+      expect(database.prepare("PRAGMA fullfsync").get()).toEqual({ fullfsync: 1 });
     });
 
     test("refuses a second relay on the same folder until the first has closed", async () => {
