@@ -124,7 +124,7 @@ export default defineConfig({
             },
             {
               name: "panels",
-              test: /app[\\/]side-content\.tsx$|tree[\\/]arrange-notes\.ts$|notes[\\/]note-tags\.tsx$/,
+              test: /app[\\/]side-content\.tsx$|tree[\\/]arrange-notes\.ts$|notes[\\/]note-tags\.tsx$|storage-actions\.tsx$/,
             },
             { name: "dialogs", test: /app[\\/]dialogs\.tsx$/ },
           ],

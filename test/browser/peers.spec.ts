@@ -19,6 +19,7 @@ async function arrive(browser: Browser, name: string): Promise<DeviceTab> {
   const context = await browser.newContext(keepsApp);
   await context.addInitScript(() => {
     Object.defineProperty(performance, "memory", { value: undefined });
+    navigator.storage.persisted = async () => true;
   });
   const tab = await openTab(context, relay.origin);
   await tab.introduce(name);

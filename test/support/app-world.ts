@@ -49,6 +49,8 @@ async function stall(): Promise<void> {
 }
 
 export class AppWorld {
+  /** What `storage.persisted()` answers in every browser. */
+  isPersistent = true;
   /** Of browsers that are made from now on. */
   snapshots: SnapshotPolicy | undefined;
   /** Likewise. */
@@ -211,7 +213,7 @@ export class Browser {
       keepsFiles: this.#world.keepsFiles,
       storage: {
         estimate: async () => ({ usedBytes: 1, quotaBytes: 2 }),
-        persisted: async () => false,
+        persisted: async () => this.#world.isPersistent,
         persist: async () => true,
         isPrivate: async () => false,
       },

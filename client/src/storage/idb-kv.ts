@@ -47,6 +47,10 @@ export interface OpeningOptions {
    * know how. The opening goes on by itself when that tab is closed.
    */
   readonly onBlocked: () => void;
+  /** For a database that reopens (reopening-kv.ts): transactions wait until `reopened` resolves. */
+  readonly onLost?: (reopened: Promise<void>) => void;
+  /** Whether a reopened database is still this device's. If not, it ends as "erased" before anything is written. */
+  readonly isIntact?: (kv: Kv) => Promise<boolean>;
   /** Other than the app's own only in tests. */
   readonly migrations?: readonly Migration[];
 }

@@ -7,10 +7,17 @@
  * of the newest leader in the same breath, so that a tab that was frozen while another took over
  * finds itself fenced and leaves nothing behind (invariant 3).
  */
+import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
 import { covers } from "../clock/version-vector.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
-import { isSameHead, type Split, type StoredRegister, type VerifiedRun } from "../log/store.ts";
+import {
+  isSameHead,
+  type Split,
+  type StoredRegister,
+  type LogHead,
+  type VerifiedRun,
+} from "../log/store.ts";
 import { signerOf } from "../log/branch.ts";
 import type { Run } from "../log/entry.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
@@ -37,6 +44,7 @@ import { dropSpares, putSpare } from "./spares.ts";
 import { stores } from "./stores.ts";
 import { replaceTail } from "./tail-rows.ts";
 import { writerRow, type WriterRow } from "./writer-rows.ts";
+import { hashAt, headRow } from "./segment-rows.ts";
 
 const leaderEpochKey = "epoch";
 
@@ -95,7 +103,11 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
     if (first === undefined) throw new Error("no own entries");
     const { replica } = first;
     const scope = [...appendingStores, stores.spares, stores.writers];
+    let attempted: LogHead | undefined;
     return this.#kv.write(scope, "strict", async (tx) => {
+      // A connection lost during the commit hides its outcome. "moved" would have the entries written twice.
+      if (attempted !== undefined && (await this.#holds(tx, space, attempted)))
+        return { kind: "appended", head: attempted };
       const [writer, head] = await Promise.all([
         writerRow(tx, space, replica),
         readHead(tx, space, replica),
@@ -113,8 +125,15 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
       const row: WriterRow = { lamport, named };
       tx.put(stores.writers, [space, replica], row);
       for (const run of runs) putSpare(tx, this.#suite, space, signerOf(run), run);
+      attempted = last.head;
       return { kind: "appended", head: last.head };
     });
+  }
+
+  async #holds(tx: Reading, space: SpaceTag, { replica, to, hash }: LogHead): Promise<boolean> {
+    const head = await headRow(tx, space, replica);
+    if (head === undefined || head.to < to) return false;
+    return equalBytes(await hashAt({ tx, suite: this.#suite, space, replica, head }, to), hash);
   }
 
   async readSpares(

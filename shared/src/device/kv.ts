@@ -48,7 +48,8 @@ export interface Kv {
    * own reads (an IndexedDB transaction commits itself otherwise). Write transactions over a
    * common store run one after the other, across all tabs. Resolves with the body's value once
    * committed (`strict`: on disk); rejects with `KvFailure` and without effect otherwise. A body
-   * that only reads may be run again, so it changes nothing outside itself.
+   * may be run again, so it changes nothing outside itself. After a lost connection that includes
+   * one that writes, whose first run may even have been committed.
    */
   read<T>(stores: readonly string[], body: (tx: Reading) => Promise<T>): Promise<T>;
   write<T>(

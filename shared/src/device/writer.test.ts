@@ -58,6 +58,32 @@ describe("a writer", () => {
     expect(writer.pending).toBe(0);
   });
 
+  it.each([true, false])(
+    "appends once when a transaction is run again (committed before: %s)",
+    async (isCommitted) => {
+      const disk = new MemoryDisk(deviceStores).open();
+      let isLost = true;
+      const writer = await newWriter(() => {}, undefined, {
+        read: (scope, body) => disk.read(scope, body),
+        close: () => disk.close(),
+        async write(scope, durability, body) {
+          if (isLost)
+            await disk
+              .write(scope, durability, async (tx) => {
+                await body(tx);
+                if (!isCommitted) throw new Error("aborted");
+              })
+              .catch(() => {});
+          isLost = false;
+          return disk.write(scope, durability, body);
+        },
+      });
+      const append = () =>
+        writer.append(document, () => [{ kind: 0x30, payload: new Uint8Array(3) }]);
+      expect([(await append()).head.to, (await append()).head.to]).toEqual([1, 2]);
+    },
+  );
+
   it("stands behind what people see here, also where that is not applied yet", async () => {
     const writer = await newWriter(() => {}, undefined, undefined, { lamportSeen: () => 40 });
     const { lamport } = await writer.append(document, () => [

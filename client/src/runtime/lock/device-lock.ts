@@ -86,6 +86,9 @@ export class DeviceLock {
   readonly #records: Records<string, StoredLock>;
   readonly #channel: BroadcastChannel;
   readonly #opened = Promise.withResolvers<void>();
+  /** Opens and seals the rows of another connection to the same database. */
+  over = (kv: Kv): Kv => kv;
+  #stored: StoredLock | undefined;
   #rows: Omit<Kv, "close">;
   #keys: readonly Uint8Array[] | undefined;
   #seal: RowSeal | undefined;
@@ -163,16 +166,21 @@ export class DeviceLock {
     const isNew = held?.sealed === undefined;
     const keys = isNew ? [...before, platform.env.random.bytes(rowKeyBytes)] : before;
     const sealed = await sealKeys(platform.env.random, passphrase, keys, cost);
-    await this.#records.update(recordKey, (stored) => ({
+    this.#stored = await this.#records.update(recordKey, (stored) => ({
       ...{ sealed, idleMinutes: stored?.idleMinutes },
       isWhole: !isNew && stored?.isWhole === true,
     }));
     await this.#use(keys);
     this.#tellState({ hasPassphrase: true, idleMinutes: held?.idleMinutes });
-    if (!isNew) return;
+    if (!isNew) return this.#post({ kind: "read again" });
     this.#post({ kind: "begin anew" });
     // A tab that sleeps may write a row or two before it hears of it: the next start looks once more.
     await this.#sealRest(false);
+  }
+
+  /** Gives a database that the browser has erased the same passphrase again. */
+  copyInto(tx: Writing): void {
+    if (this.#stored !== undefined) this.#records.put(tx, recordKey, this.#stored);
   }
 
   /** Whether that is the one. */
@@ -185,7 +193,7 @@ export class DeviceLock {
 
   async removePassphrase(): Promise<void> {
     const keys = this.#keys ?? [];
-    await this.#records.update(recordKey, (stored) => ({
+    this.#stored = await this.#records.update(recordKey, (stored) => ({
       keys,
       isWhole: stored?.isWhole ?? false,
     }));
@@ -194,7 +202,10 @@ export class DeviceLock {
   }
 
   async setIdleMinutes(idleMinutes: number | undefined): Promise<void> {
-    await this.#records.update(recordKey, (stored) => stored && { ...stored, idleMinutes });
+    this.#stored = await this.#records.update(
+      recordKey,
+      (stored) => stored && { ...stored, idleMinutes },
+    );
     this.#tellState({ ...this.state.get(), idleMinutes });
     this.#post({ kind: "read again" });
   }
@@ -210,6 +221,7 @@ export class DeviceLock {
 
   async #begin(): Promise<void> {
     const stored = await this.#records.get(recordKey);
+    this.#stored = stored;
     if (stored === undefined) return;
     const { idleMinutes } = stored;
     if (stored.keys !== undefined) await this.#use(stored.keys);
@@ -301,8 +313,10 @@ export class DeviceLock {
   async #use(keys: readonly Uint8Array[]): Promise<void> {
     if (keys.length === 0) return;
     const { sealedKv } = await loadSealed();
-    this.#seal = await this.#sealOf(keys);
-    this.#rows = sealedKv(this.#options.kv, this.#seal, isClearRow);
+    const seal = await this.#sealOf(keys);
+    this.#seal = seal;
+    this.over = (kv) => sealedKv(kv, seal, isClearRow);
+    this.#rows = this.over(this.#options.kv);
     this.#keys = keys;
     this.#isWaiting = false;
     this.#opened.resolve();
@@ -366,6 +380,7 @@ export class DeviceLock {
 
   async #readAgain(): Promise<void> {
     const stored = await this.#records.get(recordKey);
+    this.#stored = stored;
     if (this.#isWaiting || stored === undefined) return;
     const { sealed, idleMinutes } = stored;
     this.#tellState({ hasPassphrase: sealed !== undefined, idleMinutes });

@@ -4,9 +4,9 @@
  * a note that contains such things is shown as plain text instead.
  */
 import * as Y from "yjs";
+import { depthMax } from "../../../model/content/plain-text.ts";
 
-/** Far beyond what people nest, far below what recursion bears. */
-const depthMax = 60;
+export { plainTextOf } from "../../../model/content/plain-text.ts";
 
 export function isBindable(fragment: Y.XmlFragment): boolean {
   return fragment.toArray().every((child) => child instanceof Y.XmlElement && fits(child, 1));
@@ -42,21 +42,4 @@ function depthOf(type: Y.AbstractType<unknown>): number {
   let depth = 0;
   for (let at = type; at.parent !== null && depth <= depthMax; at = at.parent) depth++;
   return depth;
-}
-
-/** All there is to read in it, one block a line. */
-export function plainTextOf(fragment: Y.XmlFragment): string {
-  const lines: string[] = [];
-  const collect = (type: Y.XmlFragment, depth: number) => {
-    if (depth > depthMax) return;
-    for (const child of type.toArray() as unknown[]) {
-      if (child instanceof Y.XmlElement) collect(child, depth + 1);
-      else if (child instanceof Y.XmlText) {
-        const delta = child.toDelta() as { readonly insert: unknown }[];
-        lines.push(delta.map(({ insert }) => (typeof insert === "string" ? insert : "")).join(""));
-      }
-    }
-  };
-  collect(fragment, 0);
-  return lines.join("\n");
 }

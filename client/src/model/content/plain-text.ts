@@ -1,0 +1,22 @@
+/** The text of a note, read without an editor. */
+import * as Y from "yjs";
+
+/** Far beyond what people nest, far below what recursion bears. */
+export const depthMax = 60;
+
+/** All there is to read in it, one block a line. */
+export function plainTextOf(fragment: Y.XmlFragment): string {
+  const lines: string[] = [];
+  const collect = (type: Y.XmlFragment, depth: number) => {
+    if (depth > depthMax) return;
+    for (const child of type.toArray() as unknown[]) {
+      if (child instanceof Y.XmlElement) collect(child, depth + 1);
+      else if (child instanceof Y.XmlText) {
+        const delta = child.toDelta() as { readonly insert: unknown }[];
+        lines.push(delta.map(({ insert }) => (typeof insert === "string" ? insert : "")).join(""));
+      }
+    }
+  };
+  collect(fragment, 0);
+  return lines.join("\n");
+}
