@@ -1,0 +1,196 @@
+/**
+ * Generates a set of upgrade fixtures by using a release as a person would. CHECKOUT must be built,
+ * and its interface must have the labels that this tree's browser tests use.
+ *
+ *   node test/upgrade/main.ts CHECKOUT
+ */
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { chromium, expect as baseExpect } from "@playwright/test";
+import { headlessLaunchOptions } from "../../scripts/chromium.ts";
+import { type DeviceTab, keepToRelays, openTab } from "../browser/harness/device.ts";
+import { UserCommand } from "../support/command.ts";
+import { findProgram } from "../support/local-server.ts";
+import { PostgresServer } from "../support/postgres.ts";
+import { makeKeysExtractable, saveBrowserData } from "./browser-data.ts";
+import {
+  exportFrom,
+  type Files,
+  fixtures,
+  origin,
+  passphrase,
+  port,
+  readFiles,
+  zip,
+} from "./fixture.ts";
+
+const expect = baseExpect.configure({ timeout: 30_000 });
+const checkout = resolve(process.argv[2] ?? ".");
+const commit = execFileSync("git", ["-C", checkout, "rev-parse", "--short=8", "HEAD"]);
+const target = join(fixtures, String(commit).trim());
+const scratch = mkdtempSync(join(tmpdir(), "skein-fixtures-"));
+const started: UserCommand[] = [];
+const browser = await chromium.launch(headlessLaunchOptions());
+const postgres = await PostgresServer.start();
+
+try {
+  mkdirSync(target, { recursive: true });
+  await withSqlite();
+  await withPostgres();
+  writeFileSync(join(target, "created.txt"), `${new Date().toISOString()}\n`);
+} finally {
+  await Promise.all([browser.close(), ...started.map((each) => each.stop())]);
+  await postgres.dispose();
+  rmSync(scratch, { recursive: true });
+}
+
+async function withSqlite(): Promise<void> {
+  const relay = await startRelay({});
+  const ana = await fillSpace("sqlite");
+  const { page } = ana;
+  const peer = start("client/src/headless/main.ts", [
+    "--link",
+    await ana.invite(),
+    "--name=Shed",
+    "--relay-only",
+  ]);
+  await expect(ana.members).toContainText("Shed");
+  const sent = await exportFrom(page);
+  await expect(async () => {
+    await start("client/src/headless/main.ts", ["--export=copy"]).output();
+    expect(readFiles(join(scratch, "copy"))["Garden/space.json"]?.length).toBe(
+      sent["Garden/space.json"]?.length,
+    );
+  }).toPass({ timeout: 60_000 });
+  await peer.stop();
+  await relay.stop();
+  await save("sqlite-export", sent);
+  await save("peer", readFiles(join(scratch, "peer")));
+  await save("sqlite", readFiles(join(scratch, "data")));
+
+  await ana.openNote("Plan");
+  await ana.type(" Written offline.");
+  await ana.openChannel();
+  await ana.say("Not sent yet");
+  // The app loads its dialogs from the relay, but must not sync with it again.
+  await page.context().routeWebSocket(/.*/, (socket) => socket.close());
+  await page.goto("about:blank");
+  const appServer = await startRelay({ SKEIN_DATA: "empty" });
+  await page.goto(origin);
+  await save("device-export", await exportFrom(page));
+  await saveDevice("device", ana);
+
+  await page.getByRole("button", { name: /settings$/i }).click();
+  await page.getByRole("button", { name: "Back up" }).click();
+  await page.getByLabel("Passphrase").fill(passphrase);
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Make the backup" }).click();
+  await (await download).saveAs(join(target, "backup.skein"));
+
+  await page.reload();
+  await page.getByRole("button", { name: /settings$/i }).click();
+  await page.getByRole("button", { name: "Set a passphrase" }).click();
+  for (const label of ["Passphrase", "Once more"])
+    await page.getByLabel(label, { exact: true }).fill(passphrase);
+  await page.getByRole("button", { name: "Set it" }).click();
+  await expect(page.getByText("asks for the passphrase from now on")).toBeVisible();
+  await saveDevice("locked-device", ana);
+  await page.close();
+  await appServer.stop();
+}
+
+async function withPostgres(): Promise<void> {
+  const relay = await startRelay({ SKEIN_DATABASE_URL: postgres.url });
+  const ana = await fillSpace("postgres");
+  await save("postgres-export", await exportFrom(ana.page));
+  await relay.stop();
+  const dump = execFileSync(findProgram("pg_dump") ?? "pg_dump", ["--inserts", postgres.url]);
+  // Without psql's own commands, any client can run it.
+  await save("postgres", { "dump.sql": Buffer.from(String(dump).replaceAll(/^\\.*/gm, "")) });
+}
+
+/** Ben joins and goes offline. His saved device can get what Ana then writes only from the store. */
+async function fillSpace(store: string): Promise<DeviceTab> {
+  const [ana, ben] = [await arrive("Ana"), await arrive("Ben")];
+  const { page } = ana;
+  await ana.createSpace("Garden");
+  await ben.join(await ana.invite());
+  await ben.openChannel();
+  await ben.say("Hello from Ben");
+  await ana.openChannel();
+  await expect(ana.message("Hello from Ben")).toBeVisible();
+  await ben.page.close();
+  await saveDevice(`${store}-member`, ben);
+
+  await writeNote(ana);
+  await page.getByRole("button", { name: "New conversation" }).click();
+  await page.getByRole("checkbox", { name: "Ben" }).check();
+  await page.keyboard.press("Enter");
+  await expect(ana.composer).toHaveAccessibleName("Message to Ben");
+  await ana.say("Just between us");
+  await expect(ana.tick("Just between us")).toHaveAccessibleName(/Sent/);
+
+  await ana.openChannel();
+  await expect(ana.composer).toHaveAccessibleName("Message to general");
+  const file = { name: "seeds.txt", mimeType: "text/plain", buffer: Buffer.from("Beans, peas\n") };
+  await page.getByLabel("Files to send", { exact: true }).first().setInputFiles(file);
+  await expect(
+    page.getByRole("list", { name: "Files to send" }).locator("[aria-busy=false]"),
+  ).toHaveCount(1);
+  await ana.say("The list 🌱");
+  await expect(ana.tick("The list")).toHaveAccessibleName(/Sent/);
+  return ana;
+}
+
+async function writeNote(tab: DeviceTab): Promise<void> {
+  await tab.newNote("Plan");
+  await tab.editor.evaluate((editor) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData(
+      "text/plain",
+      "## Beds\n\n| Crop | Rows |\n|---|---|\n| Beans | 3 |\n| Peas | 2 |\n\n- [x] Dig\n- [ ] Sow\n\nWater **daily** at dawn",
+    );
+    editor.dispatchEvent(new ClipboardEvent("paste", { clipboardData, cancelable: true }));
+  });
+  await expect(tab.editor.locator("td")).toHaveCount(4);
+  await tab.editor.getByText("daily").dblclick();
+  await tab.page.getByRole("button", { name: "Comment", exact: true }).click();
+  await tab.page.getByLabel("Comment on these words").fill("Not when it rains");
+  await tab.page.keyboard.press("Control+Enter");
+  await expect(tab.page.getByRole("list", { name: "Open comments" })).toContainText("rains");
+}
+
+async function arrive(name: string): Promise<DeviceTab> {
+  const context = await browser.newContext({ serviceWorkers: "block" });
+  await keepToRelays(context);
+  await makeKeysExtractable(context);
+  const tab = await openTab(context, origin);
+  await tab.introduce(name);
+  return tab;
+}
+
+function start(script: string, args: string[], environment = {}): UserCommand {
+  const command = new UserCommand(
+    scratch,
+    [process.execPath, join(checkout, script), ...args],
+    environment,
+  );
+  started.push(command);
+  return command;
+}
+
+async function startRelay(environment: NodeJS.ProcessEnv): Promise<UserCommand> {
+  const relay = start("server/src/main.ts", [], { SKEIN_PORT: String(port), ...environment });
+  await relay.address();
+  return relay;
+}
+
+async function saveDevice(name: string, { page }: DeviceTab): Promise<void> {
+  await save(name, { "browser.json": Buffer.from(await saveBrowserData(page.context(), origin)) });
+}
+
+async function save(name: string, files: Files): Promise<void> {
+  writeFileSync(join(target, `${name}.zip`), await zip(files));
+}
