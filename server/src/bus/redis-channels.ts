@@ -9,6 +9,7 @@
  *     ▲ ▲──── refused, or not in time ───┐           │
  *     └── after a wait ◀─────────────────┴───────────┘ broken, silent, or a command refused
  */
+import { isIP } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
 import { Histogram } from "prom-client";
 import { createClient } from "redis";
@@ -279,6 +280,10 @@ class Channel {
 }
 
 function newClient(url: string, { busOpenWithinMs }: RelayLimits) {
+  const { protocol, hostname } = new URL(url);
+  // Node sends SNI only when given a server name, and an IP address is not a valid one.
+  const hasName = protocol === "rediss:" && isIP(hostname.replace(/^\[|\]$/g, "")) === 0;
+  const socket = { reconnectStrategy: false, connectTimeout: busOpenWithinMs } as const;
   return createClient({
     url,
     // Published and heard over one connection, which only version 3 of its protocol allows.
@@ -286,7 +291,7 @@ function newClient(url: string, { busOpenWithinMs }: RelayLimits) {
     // As operators find it in CLIENT LIST. Telling more takes a command that they would have to allow.
     name: "skein",
     disableClientInfo: true,
-    socket: { reconnectStrategy: false, connectTimeout: busOpenWithinMs },
+    socket: hasName ? { ...socket, tls: true, servername: hostname } : socket,
     disableOfflineQueue: true,
     maintNotifications: "disabled",
   });

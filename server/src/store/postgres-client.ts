@@ -6,6 +6,7 @@
 import { EventEmitter } from "node:events";
 import { Client, type ClientConfig } from "pg";
 import { parse } from "pg-protocol";
+import { tlsConfig } from "./postgres-tls.ts";
 import { parserOf } from "./postgres-values.ts";
 
 /** What `pg` does on a connection's stream; its types do not tell. */
@@ -16,7 +17,7 @@ interface Listening {
 export class BytesClient extends Client {
   constructor(config?: ClientConfig) {
     const bytes = { binary: true, types: { getTypeParser: parserOf } };
-    super({ ...config, ...bytes } as ClientConfig);
+    super({ ...config, ...tlsConfig(config?.connectionString), ...bytes } as ClientConfig);
     const connection = this.connection as unknown as EventEmitter & Listening;
     connection.attachListeners = (stream) => listen(connection, stream);
   }

@@ -2,6 +2,9 @@
  * The way to PostgreSQL for all who keep something there: statements that are prepared once on each
  * connection, transactions, a deadline on everything, and a circuit breaker, so that a database that
  * is down or frozen costs a relay no more than a moment. What fails here fails as `StoreUnavailable`.
+ *
+ * Behind a pooler such as PgBouncer, each transaction may run on a different server connection.
+ * There, statements are not prepared and every transaction carries its own settings.
  */
 import { DatabaseError, Pool, type PoolClient } from "pg";
 import { Gauge, type Metric } from "prom-client";
@@ -34,6 +37,8 @@ export interface DatabaseOptions {
   readonly deadlineMs?: number;
   /** Connections beside the one of the group commit. */
   readonly connectionsMax?: number;
+  /** Shown in `pg_stat_activity`. */
+  readonly name?: string;
 }
 
 /** The group commit waits for nobody's reads. */
@@ -57,12 +62,12 @@ export class Database {
   /** For the operator. */
   readonly metrics: readonly Metric[];
 
-  constructor({ url, clock, deadlineMs, connectionsMax }: DatabaseOptions) {
+  constructor({ url, clock, deadlineMs, connectionsMax, name = "skein" }: DatabaseOptions) {
     this.#deadlineMs = deadlineMs ?? deadlineMsStandard;
     const breaker = new CircuitBreaker({ clock, failuresMax, pauseMs, isFailure: isOutage });
     this.#breaker = breaker;
     this.metrics = [breakerGauge(breaker)];
-    const pool = (max: number) => newPool(url, max, this.#deadlineMs);
+    const pool = (max: number) => newPool(url, name, max, this.#deadlineMs);
     this.#pools = { commits: pool(1), others: pool(connectionsMax ?? connectionsMaxStandard) };
   }
 
@@ -71,7 +76,10 @@ export class Database {
     sql: Statement<Row>,
     ...values: readonly Value[]
   ): Promise<Row[]> {
-    return this.#again("others", (client) => new Session(client).query(sql, ...values));
+    const work = (session: Session): Promise<Row[]> => session.query(sql, ...values);
+    return this.#again("others", (client) =>
+      pooledSettings.has(client) ? inOneRoundTrip(client, work) : work(new Session(client)),
+    );
   }
 
   /**
@@ -93,12 +101,7 @@ export class Database {
    * a relay that dies or freezes.
    */
   transactAtOnce<T>(work: (session: Session) => Promise<T>, lane: Lane = "others"): Promise<T> {
-    return this.#again(lane, (client) =>
-      inTransaction(client, async (session) => {
-        const [value] = await Promise.all([work(session), session.commit()]);
-        return value;
-      }),
-    );
+    return this.#again(lane, (client) => inOneRoundTrip(client, work));
   }
 
   /** Resolves if it answers and, as far as it knows or with `write` is seen, takes writes. */
@@ -155,7 +158,7 @@ const breakerGauge = (breaker: CircuitBreaker): Metric =>
     },
   });
 
-const askRole = statement<readonly [isStandby: boolean]>(`SELECT pg_is_in_recovery()`);
+const askRole = statement<readonly [isStandby: boolean]>(`SELECT pg_is_in_recovery() FROM version`);
 const tryWriting = statement<readonly [isStandby: boolean]>(`
   UPDATE version SET number = number RETURNING false`);
 
@@ -176,7 +179,8 @@ export class Session {
     ...values: readonly Value[]
   ): Promise<Row[]> {
     this.#cork();
-    const config = { name, text, values: [...values], rowMode: "array" } as const;
+    const mode = pooledSettings.has(this.#client) ? { queryMode: "extended" } : { name };
+    const config = { ...mode, text, values: [...values], rowMode: "array" } as const;
     return (await this.#answerOf(this.#client.query<Row & unknown[]>(config))).rows;
   }
 
@@ -187,19 +191,23 @@ export class Session {
 
   begin(): void {
     this.#cork();
-    this.#later(this.#answerOf(this.#client.query("BEGIN ISOLATION LEVEL READ COMMITTED")));
+    const begin = `BEGIN ISOLATION LEVEL READ COMMITTED;${pooledSettings.get(this.#client) ?? ""}`;
+    this.#later(this.#answerOf(this.#client.query(begin)));
   }
 
   async commit(): Promise<void> {
     this.#cork();
     const committed = this.#answerOf(this.#client.query("COMMIT"));
-    await Promise.all([...this.#sent, committed]);
+    this.#later(committed);
+    await Promise.all(this.#sent);
     const { command } = await committed;
     if (command !== "COMMIT") throw failed(new Error(`COMMIT was answered with ${command}`));
   }
 
   /** Where it fails the connection is broken, and not used again. */
   async rollBack(): Promise<void> {
+    // A pooler hands the server connection on after a COMMIT, so nothing may be queued behind one.
+    await Promise.allSettled(this.#sent);
     await this.#client.query("ROLLBACK").catch(() => {});
   }
 
@@ -246,6 +254,15 @@ async function inTransaction<T>(
   }
 }
 
+const inOneRoundTrip = <T>(
+  client: PoolClient,
+  work: (session: Session) => Promise<T>,
+): Promise<T> =>
+  inTransaction(client, async (session) => {
+    const [value] = await Promise.all([work(session), session.commit()]);
+    return value;
+  });
+
 /** By then its connection is cut: the database takes back what was not committed. */
 async function withDeadline<T>(
   client: Pick<PoolClient, "connection">,
@@ -266,26 +283,38 @@ async function withDeadline<T>(
   }
 }
 
-function newPool(url: string, max: number, deadlineMs: number): Pool {
+function newPool(url: string, name: string, max: number, deadlineMs: number): Pool {
   const pool = new Pool({
     connectionString: url,
     max,
     Client: BytesClient,
     pipeline: true,
     keepAlive: true,
-    application_name: "skein",
+    application_name: name,
     connectionTimeoutMillis: deadlineMs,
     idleTimeoutMillis: idleMs,
     // It is waited for, though the types do not say so; and for ever, whatever the time for connecting.
     onConnect: (client) =>
       withDeadline(client as BytesClient, deadlineMs, () =>
-        client.query(sessionSettings(deadlineMs)),
+        configure(client as BytesClient, deadlineMs),
       ) as unknown as undefined,
   });
   // Whoever uses a connection hears that it broke from its own call; nobody else needs to.
   pool.on("error", () => {});
   pool.on("connect", (client) => client.on("error", () => {}));
   return pool;
+}
+
+/** For connections to a pooler: the settings that begin each transaction. */
+const pooledSettings = new WeakMap<object, string>();
+
+/** A pooler shows in the process id that it announces, which is not the server's. */
+async function configure(client: BytesClient, deadlineMs: number): Promise<void> {
+  const { rows } = await client.query<{ pid: string }>("SELECT pg_backend_pid() AS pid");
+  const settings = sessionSettings(deadlineMs);
+  if ("processID" in client && client.processID === Number(rows[0]?.pid)) {
+    await client.query(`${settings}; SET plan_cache_mode = force_generic_plan`);
+  } else pooledSettings.set(client, settings.replaceAll("SET ", "SET LOCAL "));
 }
 
 /**
@@ -296,7 +325,6 @@ function newPool(url: string, max: number, deadlineMs: number): Pool {
 const sessionSettings = (deadlineMs: number): string =>
   `SET search_path = skein;
    SET synchronous_commit = on;
-   SET plan_cache_mode = force_generic_plan;
    SET enable_seqscan = off;
    SET enable_hashjoin = off;
    SET enable_mergejoin = off;
