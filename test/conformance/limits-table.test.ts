@@ -23,6 +23,7 @@ type OwnPace =
 const sockets = "test/conformance/relay-limits.test.ts";
 const http = "server/src/http/http.test.ts";
 const yjs = "test/conformance/yjs-limits.test.ts";
+const hocuspocus = "test/conformance/hocuspocus.test.ts";
 const yjsRooms = "server/src/yjs/rooms.test.ts";
 const compactor = "server/src/yjs/compactor.test.ts";
 const blobs = "test/conformance/blobs-http.test.ts";
@@ -91,6 +92,8 @@ const hitIn: Record<Exclude<keyof RelayLimits, OwnPace>, readonly [file: string,
   yjsSilenceMs: [yjsRooms, "hears something every 15 s, is asked for a sign, and given up"],
   yjsPingAfterMs: [yjsRooms, "hears something every 15 s, is asked for a sign, and given up"],
   yjsDeadAfterMs: [yjs, "nothing, not even a sign of life, is given up"],
+  yjsTokenWithinMs: [hocuspocus, "a socket that shows no token gets nothing and is closed"],
+  yjsDocumentsPerSocketMax: [hocuspocus, "a refused document leaves the others"],
   yjsDeniedMs: ["test/conformance/yjs-rooms.test.ts", "and tells others that they may not"],
 };
 

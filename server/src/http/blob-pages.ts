@@ -46,12 +46,13 @@ export interface BlobPagesOptions {
 /** What a path names: one blob, or something to be done with many. */
 type Target =
   | { readonly kind: "blob"; readonly space: SpaceTag; readonly id: BlobId }
-  | { readonly kind: "keep" | "drop"; readonly space: SpaceTag };
+  | { readonly kind: "keep" | "drop" | "probe"; readonly space: SpaceTag };
 
 const methods: Readonly<Record<Target["kind"], readonly string[]>> = {
   blob: ["GET", "HEAD", "PUT"],
   keep: ["POST"],
   drop: ["POST"],
+  probe: ["PUT"],
 };
 
 export class BlobPages {
@@ -95,7 +96,9 @@ export class BlobPages {
       clearTimeout(slow);
       this.#count(address, -1);
     });
-    await this.#admit(target, request, response);
+    // For `skein doctor`: the body is read and discarded, so it needs no pass.
+    if (target.kind === "probe") await this.#serve(target, request, response);
+    else await this.#admit(target, request, response);
   }
 
   /**
@@ -149,6 +152,8 @@ export class BlobPages {
         return this.#put(space, target.id, body, response);
       case "keep":
         return this.#keepMany(space, body, response);
+      case "probe":
+        return void response.writeHead(204).end();
       case "drop":
         return this.#drop(space, body, response);
     }
@@ -226,6 +231,7 @@ const bodyBytesMax: Readonly<Record<Target["kind"], number>> = {
   blob: blobBytesMax,
   keep: blobListBytesMax,
   drop: blobDropBytesMax,
+  probe: blobBytesMax,
 };
 
 const statusOfCode: ReadonlyMap<Code, number> = new Map([
@@ -235,10 +241,11 @@ const statusOfCode: ReadonlyMap<Code, number> = new Map([
 ]);
 
 function targetOf({ url = "" }: IncomingMessage): Target | undefined {
-  const [, space, last] = /^\/blobs\/([0-9a-f]{32})\/([0-9a-f]{64}|keep|drop)$/.exec(url) ?? [];
+  const [, space, last] =
+    /^\/blobs\/([0-9a-f]{32})\/([0-9a-f]{64}|keep|drop|probe)$/.exec(url) ?? [];
   if (space === undefined || last === undefined) return undefined;
   const tag = spaceTag(fromHex(space));
-  return last === "keep" || last === "drop"
+  return last === "keep" || last === "drop" || last === "probe"
     ? { kind: last, space: tag }
     : { kind: "blob", space: tag, id: blobId(fromHex(last)) };
 }

@@ -28,6 +28,7 @@ import {
   STATUS_CODES,
 } from "../net/node-http.ts";
 import type { Origins } from "../net/origins.ts";
+import { proxyWarnings } from "../net/proxy-warnings.ts";
 import type { Readiness, Verdict } from "./readiness.ts";
 import type { NewRate, Rate } from "../limits/rate.ts";
 import type { FoundInvite, RelayStore } from "../store/store.ts";
@@ -100,8 +101,11 @@ export function requestHandler(
 ): (request: IncomingMessage, response: ServerResponse) => void {
   const pages = new Pages(options);
   const { log, meter, visitorOf } = options;
+  const warn = proxyWarnings(log, options.now);
   return (request, response) => {
     const { id } = visitorOf(request);
+    // A WebSocket handshake ends up here only if it lost its Upgrade header on the way.
+    if (request.headers["sec-websocket-key"] !== undefined) warn("upgrade");
     // Who was answered oddly can tell the operator where to look.
     response.setHeader("X-Request-Id", id);
     response.once("finish", () => {
@@ -346,6 +350,7 @@ const page = (title: string, ...paragraphs: string[]): string =>
 const notFound = page(
   "There is nothing here",
   'Skein is <a href="/">at the start page</a>. Was that an invite? Check that the whole link was copied.',
+  "Setting up a proxy? Skein needs a host name or port of its own. It does not work under a sub-path.",
 );
 
 const notBuilt = page(

@@ -28,7 +28,7 @@ export class Readiness {
   readonly #options: ReadinessOptions;
   #storeAnsweredAtMs = Number.NEGATIVE_INFINITY;
   /** Under way, however many ask: whether the store has answered. */
-  #asking: Promise<boolean> | undefined;
+  #asking: Promise<boolean | undefined> | undefined;
 
   constructor(options: ReadinessOptions) {
     this.#options = options;
@@ -37,8 +37,9 @@ export class Readiness {
   async look(): Promise<Verdict> {
     const { bus, clock, limits, isUnlimited, isDraining } = this.#options;
     if (isDraining()) return { isReady: false, words: "draining" };
-    this.#asking ??= this.#askStore();
-    const hasAnswered = (await within(limits.readyWithinMs, this.#asking)) === true;
+    // One deadline per ping: during a stall, only the first probe waits at all.
+    this.#asking ??= within(limits.readyWithinMs, this.#askStore());
+    const hasAnswered = (await this.#asking) === true;
     const silentMs = clock.now() - this.#storeAnsweredAtMs;
     if (silentMs > limits.storeSilentMs) {
       return { isReady: false, words: "the store does not answer" };

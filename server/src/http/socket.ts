@@ -22,6 +22,7 @@ import type { Meter, UpgradeRefusal } from "../base/meter.ts";
 import { STATUS_CODES } from "../net/node-http.ts";
 import type { Origins } from "../net/origins.ts";
 import { Outgoing, paces } from "../net/outgoing.ts";
+import { proxyWarnings, type WarnOfProxy } from "../net/proxy-warnings.ts";
 import type { NewRate, Rate } from "../limits/rate.ts";
 import type { Visitor, VisitorOf } from "../net/visitor.ts";
 import type { YjsRooms } from "../yjs/rooms.ts";
@@ -76,6 +77,7 @@ export class Sockets {
   readonly #messages: Rate;
   readonly #bytes: Rate;
   readonly #ticking: NodeJS.Timeout;
+  readonly #warn: WarnOfProxy;
   #round = 0;
 
   constructor(options: SocketsOptions) {
@@ -89,9 +91,16 @@ export class Sockets {
       maxFragments: limits.fragmentsMax,
       closeTimeout: limits.closeMs,
     };
+    this.#warn = proxyWarnings(options.log, () => options.env.clock.now());
     this.#rates = lineRates(limits);
     this.#server = new WebSocketServer(settings);
-    this.#yjsServer = new WebSocketServer({ ...settings, maxPayload: limits.yjsMessageBytesMax });
+    this.#yjsServer = new WebSocketServer({
+      ...settings,
+      maxPayload: limits.yjsMessageBytesMax,
+      // The same number of fragments per byte. Chromium sends at most 128 KiB in each.
+      maxFragments:
+        limits.fragmentsMax * Math.ceil(limits.yjsMessageBytesMax / settings.maxPayload),
+    });
     this.#upgrades = newRate("upgrades", limits.upgradesPerMinute);
     this.#messages = newRate("messages", limits.addressMessagesPerMinute);
     this.#bytes = newRate("bytes", limits.addressBytesPerMinute);
@@ -202,8 +211,10 @@ export class Sockets {
       return { reason: "too_often", status: 429, words, retryAfterMs };
     }
     const { url = "" } = request;
-    const isYjs = yjs !== undefined && url.startsWith("/yjs/");
-    if (!isYjs && url.split("?", 1)[0] !== "/sync") {
+    const [path] = url.split("?", 1);
+    const isHocuspocus = path === "/yjs";
+    const isYjs = yjs !== undefined && (isHocuspocus || url.startsWith("/yjs/"));
+    if (!isYjs && path !== "/sync") {
       return { reason: "wrong_path", status: 404, words: "Not here." };
     }
     // Editors of any origin may use Yjs rooms: what opens them is the token, which no browser adds.
@@ -226,7 +237,9 @@ export class Sockets {
     this.#opening++;
     const speak = await yjs?.admit(url).finally(() => this.#opening--);
     if (typeof speak === "function") {
-      return { server: this.#yjsServer, outBytesMax: limits.yjsOutBytesMax, speak };
+      // A Hocuspocus socket is sent many documents at once.
+      const outBytesMax = isHocuspocus ? limits.outBytesMax : limits.yjsOutBytesMax;
+      return { server: this.#yjsServer, outBytesMax, speak };
     }
     const reason = speak ?? "no_store";
     const words = {
@@ -242,10 +255,12 @@ export class Sockets {
     const origin = origins.reachedAt(visitor, now);
     if (origin === undefined) {
       const words = "This relay does not know itself under that name.";
+      this.#warn("host");
       return { reason: "foreign_host", status: 403, words };
     }
     if (!origins.admits(request.headers.origin, now)) {
       const words = "Pages of that origin may not connect.";
+      this.#warn("origin");
       return { reason: "foreign_origin", status: 403, words };
     }
     const speak = (line: Line, id: string): Speaker => {

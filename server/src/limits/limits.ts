@@ -108,8 +108,8 @@ export const relayLimits = {
   invitesPerMinute: 30,
   /** Tries at the operator's token for new spaces, per address and minute. */
   newSpacesPerMinute: 60,
-  /** How long a probe waits for the store: load balancers wait little longer for its answer. */
-  readyWithinMs: 400,
+  /** How long probes wait for the store. Must stay well below `timeout check` in haproxy.cfg. */
+  readyWithinMs: 200,
   /** A store that restarts is back by then; a relay without one leaves the load balancer. */
   storeSilentMs: 15_000,
 
@@ -222,6 +222,10 @@ export const relayLimits = {
   yjsDeadAfterMs: 60_000,
   /** Who may not come in is sent away after so long: many versions come back at once. */
   yjsDeniedMs: 1_000,
+  /** A Hocuspocus client sends its token after connecting, and may have to fetch it first. */
+  yjsTokenWithinMs: 10_000,
+  /** Documents open on one Hocuspocus socket. */
+  yjsDocumentsPerSocketMax: 256,
 
   // The fleet
 

@@ -4,7 +4,7 @@
  * same store hear of updates once they are durable, and count them as the store does: what the bus loses
  * is read there.
  *
- * Nobody is told when an update is stored, because the protocol has no word for it. So a room never goes on
+ * y-websocket clients are not told when an update is stored: their protocol has no word for it. So a room never goes on
  * as if it held what the store has not: if that cannot be had, the room ends, and whoever comes back brings
  * what is missing.
  */
@@ -78,6 +78,9 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
   #early: Uint8Array[] | undefined = [];
   #unsaved = new MergedUpdates();
   #saving: MergedUpdates | undefined;
+  /** Who waits for `#unsaved`, and for `#saving`. */
+  #afterUnsaved: (() => void)[] = [];
+  #afterSaving: (() => void)[] = [];
   readonly #arrivals = new Arrivals();
   /** How far they were when the store was last given something. */
   #seenBefore = 0;
@@ -147,6 +150,18 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     return this.#document.isBehind;
   }
 
+  /** The message that asks a client for what the room lacks. */
+  get step1(): Uint8Array {
+    return this.#document.step1;
+  }
+
+  /** Calls back once everything received so far is stored, and never if storing fails. */
+  whenSaved(callback: () => void): void {
+    if (!this.#unsaved.isEmpty) this.#afterUnsaved.push(callback);
+    else if (this.#saving === undefined) callback();
+    else this.#afterSaving.push(callback);
+  }
+
   enter(client: YjsClient): void {
     this.#audience.add(client);
     client.send(this.#document.step1);
@@ -213,6 +228,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
   takeUnsaved(): YjsBatch {
     this.#seenBefore = this.#arrivals.through;
     this.#saving = this.#unsaved;
+    this.#afterSaving = this.#afterUnsaved.splice(0);
     this.#unsaved = new MergedUpdates();
     return { room: this.name, updates: [this.#saving.encode()] };
   }
@@ -227,6 +243,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     this.#publish(isSmall ? { kind: "updates", last, updates } : { kind: "stored", last });
     // Numbers that were given before: the store was put back to what it was then.
     if (last - updates.length < this.#seenBefore) return this.#restart();
+    for (const callback of this.#afterSaving.splice(0)) callback();
     this.#arrivals.add(last - updates.length + 1, last);
     if (this.#document.tailBytes >= this.#options.limits.yjsCompactBytes) this.#compact();
     this.#emptyPerhaps();
@@ -235,6 +252,8 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
   onNotSaved(reason: "full" | "out of reach" | "too much"): void {
     this.#saving = undefined;
     this.#unsaved = new MergedUpdates();
+    this.#afterSaving = [];
+    this.#afterUnsaved = [];
     if (reason === "out of reach") {
       this.#audience.end(closeCodes.tryAgainLater, "the relay's store is out of reach");
     } else this.#audience.refuseAll(reason === "full" ? "room" : "unsaved");

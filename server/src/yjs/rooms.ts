@@ -15,6 +15,8 @@ import { CacheBudget } from "./cache-budget.ts";
 import { DeniedClient, YjsClient, type YjsLine } from "./client.ts";
 import { Compactor } from "./compactor.ts";
 import { HeldMemory } from "./held-memory.ts";
+import { HocuspocusSocket } from "./hocuspocus.ts";
+import { isRoomName, roomNameRule } from "./room-name.ts";
 import { closeCodes } from "./protocol.ts";
 import { YjsRoom } from "./room.ts";
 import { Saver } from "./saver.ts";
@@ -115,7 +117,7 @@ export class YjsRooms {
     return this.#stored.bytes;
   }
 
-  /** For a request to open a WebSocket at `/yjs/<room>?token=…`. */
+  /** For a request to open a WebSocket at `/yjs/<room>?token=…`, or at `/yjs` for Hocuspocus. */
   async admit(url: string): Promise<Speak | NotNow> {
     const { env, limits, access } = this.#options;
     const [path = "", query = ""] = splitOnce(url, "?");
@@ -123,24 +125,25 @@ export class YjsRooms {
       (code: (typeof closeCodes)["denied" | "badRoomName"], words: string): Speak =>
       (line) =>
         new DeniedClient(line, code, words, limits.yjsDeniedMs);
-    if (access.mode === "token") {
-      const shown = new URLSearchParams(query).get("token") ?? "";
-      if (!isSameToken(shown, access.token)) {
-        return denied(closeCodes.denied, "This relay's Yjs rooms need its token, as ?token=");
-      }
+    const isValid = (token: string): boolean =>
+      access.mode !== "token" || isSameToken(token, access.token);
+    const isAdmitted = isValid(new URLSearchParams(query).get("token") ?? "");
+    if (path === "/yjs") {
+      return (line) =>
+        new HocuspocusSocket({
+          ...{ line, env, limits },
+          admits: (token) => isAdmitted || isValid(token),
+          openRoom: (name) => this.#openRoom(name),
+          onFailed: (error) => this.#failed(error),
+        }).speaker;
+    }
+    if (!isAdmitted) {
+      return denied(closeCodes.denied, "This relay's Yjs rooms need its token, as ?token=");
     }
     const name = roomName(path.slice("/yjs/".length));
-    if (name === undefined) {
-      return denied(closeCodes.badRoomName, "A room's name has 1 to 200 visible characters");
-    }
-    if (!this.#rooms.has(name) && !this.#memory.hasRoom) return "yjs_full";
-    let room: YjsRoom;
-    try {
-      room = await this.#enter(name);
-    } catch (error) {
-      this.#failed(error);
-      return "no_store";
-    }
+    if (name === undefined) return denied(closeCodes.badRoomName, roomNameRule);
+    const room = await this.#openRoom(name);
+    if (typeof room === "string") return room;
     return (line) => {
       const client = new YjsClient({ line, host: room, env, limits });
       if (room.closed) client.end(closeCodes.tryAgainLater, "the room has just closed");
@@ -152,6 +155,16 @@ export class YjsRooms {
   async close(): Promise<void> {
     clearInterval(this.#ticking);
     await this.#compactor.close();
+  }
+
+  async #openRoom(name: string): Promise<YjsRoom | NotNow> {
+    if (!this.#rooms.has(name) && !this.#memory.hasRoom) return "yjs_full";
+    try {
+      return await this.#enter(name);
+    } catch (error) {
+      this.#failed(error);
+      return "no_store";
+    }
   }
 
   #enter(name: string): Promise<YjsRoom> {
@@ -186,8 +199,6 @@ export class YjsRooms {
   }
 }
 
-const nameLengthMax = 200;
-
 /** As it was meant by whoever wrote the address; undefined if no room can have it. */
 function roomName(path: string): string | undefined {
   let name: string;
@@ -196,8 +207,7 @@ function roomName(path: string): string | undefined {
   } catch {
     return undefined;
   }
-  const isFit = name !== "" && name.length <= nameLengthMax && !/\p{C}/u.test(name);
-  return isFit ? name : undefined;
+  return isRoomName(name) ? name : undefined;
 }
 
 function splitOnce(text: string, by: string): readonly string[] {
