@@ -15,6 +15,15 @@ export const subcommands: Readonly<Record<string, Subcommand>> = {
     readsEnvFile: true,
     run: async (args) => (await import("./serve.ts")).serveMain(args),
   },
+  admin: {
+    summary: "list, delete, back up, restore or migrate a relay's data",
+    readsEnvFile: true,
+    run: async (args) => (await import("../../server/src/admin/cli.ts")).adminMain(args),
+  },
+  doctor: {
+    summary: "check a relay's address, certificate and proxy",
+    run: async (args) => (await import("../../server/src/admin/doctor.ts")).doctorMain(args),
+  },
   peer: {
     summary: "run a headless device that keeps, exports or imports spaces",
     run: async (args) => {

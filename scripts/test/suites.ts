@@ -47,7 +47,7 @@ export const suites: readonly Suite[] = [
   },
   {
     name: "cluster",
-    needs: ["postgres", "redis", "haproxy"],
+    needs: ["postgres", "redis", "haproxy", "nginx", "caddy", "pgbouncer", "seaweedfs"],
     limitMinutes: 24,
     // Runs alone: its clients write for as long as a trial takes, so any slowdown makes more work.
     run: vitest(["cluster"]),

@@ -30,6 +30,10 @@ const tools = {
     conda: ["redis-server"],
   },
   haproxy: { find: () => findProgram("haproxy"), apt: ["haproxy"] },
+  nginx: { find: () => findProgram("nginx"), apt: ["nginx"] },
+  caddy: { find: () => findProgram("caddy"), apt: ["caddy"] },
+  pgbouncer: { find: () => findProgram("pgbouncer"), apt: ["pgbouncer"] },
+  seaweedfs: { find: () => findProgram("weed"), conda: ["seaweedfs"] },
 } satisfies Record<string, Tool>;
 
 export type ToolName = keyof typeof tools;

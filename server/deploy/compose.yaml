@@ -7,8 +7,8 @@
 # Addresses within are fixed, so that HAProxy finds a relay again that was made anew, and relays know
 # whose word for a client's address they may take.
 
-x-relay: &relay
-  image: skein
+x-relay:
+  &relay # No shared `image` name: parallel builds of one tag can fail. The layers are still built once.
   build: { context: ../.., dockerfile: server/deploy/Dockerfile }
   restart: unless-stopped
   # The first process of a container hears no signal that it does not expect yet: Node while it starts.
@@ -36,6 +36,8 @@ services:
     ports: ["${SKEIN_PORT:-8787}:8080"]
     volumes: ["./haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro"]
     environment:
+      # The image does not run as root.
+      SKEIN_KEEP_USER: "1"
       SKEIN_LISTEN: ":8080"
       SKEIN_RELAY_1: 172.30.87.11:8787
       SKEIN_RELAY_2: 172.30.87.12:8787

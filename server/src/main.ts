@@ -4,6 +4,8 @@
  *
  *   node server/src/main.ts [--help]
  */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import type { Metric } from "prom-client";
 import { readAppFiles } from "./http/app-files.ts";
@@ -89,7 +91,7 @@ async function main(args: readonly string[]): Promise<number> {
 
 /** Where all relays of a fleet keep what they have, or a single one does, which starts sooner without a fleet's parts. */
 async function openStore(
-  { databaseUrl, dataFolder: folder, spaceBytesMax, spaceFileBytesMax }: Config,
+  { databaseUrl, dataFolder: folder, s3, spaceBytesMax, spaceFileBytesMax }: Config,
   log: Log,
   onDied: (error: unknown) => void,
 ): Promise<PostgresStore | SqliteStore | StoreRefused> {
@@ -100,12 +102,21 @@ async function openStore(
   };
   const onBlobsLost = (count: number): void =>
     log.warn({ count }, "the store has lost blobs; devices bring them again");
+  const bucket = s3 && new (await import("./blobs/s3-bucket.ts")).S3Bucket(s3);
   if (databaseUrl !== undefined) {
     const { PostgresStore: Store } = await import("./store/postgres.ts");
-    return Store.open({ url: databaseUrl, bounds, clock: systemEnv.clock, onBlobsLost });
+    const { clock } = systemEnv;
+    const store = await Store.open({ url: databaseUrl, bucket, bounds, clock, onBlobsLost });
+    if (store instanceof Store && existsSync(join(folder, "skein.db"))) {
+      const { migrationHint } = await import("./admin/transfers.ts");
+      const hint = await migrationHint({ dataFolder: folder, databaseUrl, bucket }).catch(asWords);
+      if (hint !== undefined) complain(hint);
+    }
+    return store;
   }
   return SqliteStore.open({
     folder,
+    bucket,
     bounds,
     paceMs: relayLimits.commitEveryMs,
     onDied,

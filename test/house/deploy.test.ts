@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { help } from "@skein/server/base/config.ts";
+import { relayLimits } from "@skein/server/limits/limits.ts";
 import { findProgram } from "../support/local-server.ts";
 
 const root = join(import.meta.dirname, "../..");
@@ -19,6 +20,7 @@ const settingsIn = (text: string): readonly string[] => [
 ];
 
 interface Service {
+  readonly image?: string;
   readonly build?: { readonly context: string; readonly dockerfile: string };
   readonly environment?: Readonly<Record<string, string>>;
   readonly networks: { readonly fleet: { readonly ipv4_address: string } };
@@ -54,8 +56,22 @@ test("HAProxy is given settings that its configuration reads", () => {
   }
 });
 
+test("HAProxy has a connection limit, and waits longer for a probe than a relay does", () => {
+  const config = shipped("haproxy.cfg");
+  expect(config).toMatch(/^global\n( .*\n)* +maxconn /m);
+  const checkMs = Number(/timeout check (\d+)ms/.exec(config)?.[1]);
+  expect(checkMs).toBeGreaterThanOrEqual(2 * relayLimits.readyWithinMs);
+});
+
+test("no two services build the same image tag", () => {
+  const tags = Object.entries(services).flatMap(([name, { build, image }]) =>
+    build ? (image ?? name) : [],
+  );
+  expect(new Set(tags).size).toBe(relays.length);
+});
+
 test("everybody in the compose file finds the others", () => {
-  const { SKEIN_LISTEN, ...targets } = service("haproxy").environment ?? {};
+  const { SKEIN_LISTEN, SKEIN_KEEP_USER: _, ...targets } = service("haproxy").environment ?? {};
   expect(SKEIN_LISTEN).toBe(":8080");
   expect(Object.values(targets)).toEqual(relays.map((name) => `${addressOf(name)}:8787`));
   for (const name of relays) {

@@ -41,6 +41,8 @@ export class Haproxy {
       env: {
         SKEIN_LISTEN: `127.0.0.1:${port}`,
         SKEIN_STATS: `127.0.0.1:${statsPort}`,
+        // Changing its user would cancel the signal that ends it with the test.
+        SKEIN_KEEP_USER: "1",
         SKEIN_RELAY_1: one,
         SKEIN_RELAY_2: two,
         SKEIN_RELAY_3: three,

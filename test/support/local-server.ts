@@ -5,6 +5,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, globSync } from "node:fs";
+import { connect } from "node:net";
 import { delimiter, join } from "node:path";
 
 export interface LocalServerOptions {
@@ -100,4 +101,12 @@ export function findProgram(name: string): string | undefined {
   const debian = globSync("/usr/lib/postgresql/*/bin").toSorted().toReversed();
   const folders = [...(process.env["PATH"] ?? "").split(delimiter), "/usr/sbin", ...debian];
   return folders.map((folder) => join(folder, name)).find((path) => existsSync(path));
+}
+
+/** For `isReady`: rejects until a port of 127.0.0.1 accepts connections. */
+export async function isListening(port: number): Promise<boolean> {
+  const socket = connect(port, "127.0.0.1");
+  await once(socket, "connect");
+  socket.destroy();
+  return true;
 }

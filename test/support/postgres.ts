@@ -202,7 +202,7 @@ interface User {
 }
 
 /** PostgreSQL refuses to run as root; its package makes a user for it. */
-function serverUser(): User {
+export function serverUser(): User {
   if (process.getuid?.() !== 0) return { ids: undefined };
   const idOf = (flag: string): number => Number(execFileSync("id", [flag, "postgres"]));
   return { ids: { uid: idOf("-u"), gid: idOf("-g") } };

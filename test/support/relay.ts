@@ -40,6 +40,8 @@ export interface RelayStage {
   readonly bus?: Bus;
   readonly newRate?: NewRate;
   readonly yjs?: ServeOptions["yjs"];
+  readonly app?: ServeOptions["app"];
+  readonly registry?: ServeOptions["registry"];
   readonly env?: Env;
   readonly log?: ServeOptions["log"];
 }
@@ -72,7 +74,8 @@ export async function startRelay(stage: RelayStage = {}): Promise<RunningRelay> 
     ...(newRate && { newRate }),
     ...(yjs && { yjs }),
     bus,
-    app: undefined,
+    app: stage.app,
+    ...(stage.registry && { registry: stage.registry }),
     log: log ?? openLog("silent"),
     limits: { ...relayLimits, tickMs: 20, ...limits },
     env,

@@ -49,7 +49,9 @@ function tagged(tag: number, content: Buffer): Buffer {
   const length =
     content.length < 0x80
       ? Buffer.of(content.length)
-      : Buffer.of(0x82, content.length >> 8, content.length & 0xff);
+      : content.length < 0x100
+        ? Buffer.of(0x81, content.length)
+        : Buffer.of(0x82, content.length >> 8, content.length & 0xff);
   return Buffer.concat([Buffer.of(tag), length, content]);
 }
 

@@ -6,6 +6,7 @@
 import type { BlockList } from "node:net";
 import type { LevelWithSilent } from "pino";
 import { isLoopback } from "./address.ts";
+import { readS3, type S3Config } from "./s3-settings.ts";
 import { readText, unquote, Wrong } from "./setting-values.ts";
 import { type Setting, settings, type YjsAccess } from "./settings.ts";
 import { checkTls, type Tls } from "./tls-files.ts";
@@ -17,6 +18,8 @@ export interface Config {
   /** Of the PostgreSQL database that the relays of a fleet share; undefined = SQLite in the folder. */
   readonly databaseUrl: string | undefined;
   readonly redisUrl: string | undefined;
+  /** Without it, blobs are stored in the data folder or in PostgreSQL. */
+  readonly s3?: S3Config | undefined;
   /** Addresses people open, as WHATWG origins; undefined = the machine's own. */
   readonly origins: readonly string[] | undefined;
   /** Origins of other relays that the app may also talk to. */
@@ -79,6 +82,7 @@ export function readConfig(environment: Environment): ConfigVerdict {
     dataFolder: read(settings.dataFolder),
     databaseUrl: read(settings.databaseUrl),
     redisUrl: read(settings.redisUrl),
+    s3: readS3((row) => read<string>(row), problems),
     origins: read(settings.origins),
     otherRelays: read(settings.otherRelays),
     stunServers: read(settings.stunServers),

@@ -2,6 +2,7 @@
 import type { BlockList } from "node:net";
 import { join, resolve } from "node:path";
 import type { LevelWithSilent } from "pino";
+import { s3Settings } from "./s3-settings.ts";
 import {
   integerBetween,
   parseAddresses,
@@ -87,6 +88,7 @@ export const settings = {
     secret: true,
     parse: parseRedisUrl,
   }),
+  ...s3Settings,
   origins: setting<readonly string[] | undefined>({
     name: "SKEIN_ORIGIN",
     standard: "this machine's",

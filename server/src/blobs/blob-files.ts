@@ -27,8 +27,10 @@ export class BlobFiles implements BlobBytes {
   readonly #reads = new Turns(readsAtOnceMax);
 
   /** Makes the folder if it is missing. Throws the system's error if it cannot. */
-  constructor(folder: string) {
+  constructor(folder: string, { isShared = false } = {}) {
     this.#folder = folder;
+    // A second process only reads and deletes, and must leave the relay's uploads alone.
+    if (isShared) return;
     rmSync(join(folder, "new"), { recursive: true, force: true });
     mkdirSync(join(folder, "new"), { recursive: true, mode: 0o700 });
   }

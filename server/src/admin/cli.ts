@@ -1,0 +1,126 @@
+/** The `skein admin` command. Results go to standard output; progress and questions to standard error. */
+import { resolve } from "node:path";
+import { createInterface } from "node:readline";
+import { parseArgs } from "node:util";
+import { readConfig } from "../base/config.ts";
+import { AdminError } from "./admin-store.ts";
+import type { Context, Report } from "./context.ts";
+import type { Progress } from "./copy.ts";
+import { deleteSpace, listSpaces, unblockSpace } from "./spaces.ts";
+import { reportFailure, type Terminal } from "./terminal.ts";
+import { backup, migrate, restore } from "./transfers.ts";
+
+const usage = `Usage: skein admin <command> [options]
+
+While the relay runs:
+  spaces           List spaces with their size and last activity
+  delete SPACE     Delete a space and block it
+  unblock SPACE    Let members upload a deleted space again
+  backup FOLDER    Write a verified backup into a new folder
+
+With the relay stopped:
+  restore FOLDER   Replace the relay's data with a backup
+  migrate          Copy SQLite in SKEIN_DATA to PostgreSQL at SKEIN_DATABASE_URL
+
+Options:
+  --json           Print the result as JSON
+  -y, --yes        Do not ask before deleting or replacing data
+  --sponsored      delete: include the spaces that its members created on a private relay
+  --replace        migrate: discard what PostgreSQL already holds
+
+Run it as the relay's user, with the relay's SKEIN_ variables.
+An interrupted restore or migration resumes when you run it again.
+`;
+
+const options = {
+  json: { type: "boolean", default: false },
+  yes: { type: "boolean", short: "y", default: false },
+  sponsored: { type: "boolean", default: false },
+  replace: { type: "boolean", default: false },
+  help: { type: "boolean", short: "h", default: false },
+} as const;
+
+type Flags = Readonly<Record<keyof typeof options, boolean>>;
+
+interface Command {
+  readonly operand?: string;
+  readonly run: (context: Context, operand: string, flags: Flags) => Promise<Report>;
+}
+
+const commands = new Map<string, Command>(
+  Object.entries<Command>({
+    spaces: { run: listSpaces },
+    delete: {
+      operand: "SPACE",
+      run: (context, tag, flags) => deleteSpace(context, tag, flags.sponsored),
+    },
+    unblock: { operand: "SPACE", run: unblockSpace },
+    backup: { operand: "FOLDER", run: (context, folder) => backup(context, resolve(folder)) },
+    restore: { operand: "FOLDER", run: (context, folder) => restore(context, resolve(folder)) },
+    migrate: { run: (context, _, flags) => migrate(context, flags.replace) },
+  }),
+);
+
+/** Returns the exit code: 0 on success, 1 on failure, 2 for wrong arguments or settings. */
+export async function adminMain(
+  args: readonly string[],
+  terminal: Terminal = process,
+): Promise<number> {
+  let failureCode = 2;
+  try {
+    const { values: flags, positionals } = parseArgs({ args, options, allowPositionals: true });
+    const [name, ...operands] = positionals;
+    if (flags.help || name === undefined) {
+      terminal[flags.help ? "stdout" : "stderr"].write(usage);
+      return flags.help ? 0 : failureCode;
+    }
+    const command = commands.get(name);
+    if (!command) throw new AdminError(`Unknown command "${name}". See skein admin --help.`);
+    if (operands.length !== (command.operand ? 1 : 0) || operands.includes("")) {
+      throw new AdminError(`Usage: skein admin ${name} ${command.operand ?? ""}`);
+    }
+    const verdict = readConfig(terminal.env);
+    if (verdict.kind === "refused") throw new AdminError(verdict.problems.join("\n"));
+    failureCode = 1;
+    const { dataFolder, databaseUrl, s3 } = verdict.config;
+    const context: Context = {
+      dataFolder,
+      databaseUrl,
+      bucket: s3 && new (await import("../blobs/s3-bucket.ts")).S3Bucket(s3),
+      progress: progressOn(terminal),
+      confirm: async (warning) => (flags.yes ? undefined : confirm(terminal, warning)),
+    };
+    const { text, json } = await command.run(context, operands[0] ?? "", flags);
+    terminal.stdout.write(`${flags.json ? JSON.stringify(json) : text}\n`);
+    return 0;
+  } catch (error) {
+    reportFailure(terminal, args, error);
+    return failureCode;
+  }
+}
+
+async function confirm({ stdin, stderr }: Terminal, warning: string): Promise<void> {
+  if (stdin.isTTY !== true) {
+    throw new AdminError(`${warning}\nNothing was changed. Add --yes to go ahead.`);
+  }
+  stderr.write(`${warning}\nContinue? [y/N] `);
+  const lines = createInterface({ input: stdin });
+  const answer = await lines[Symbol.asyncIterator]().next();
+  lines.close();
+  if (answer.done || !/^y(es)?$/i.test(answer.value.trim())) {
+    throw new AdminError("Cancelled. Nothing was changed.");
+  }
+}
+
+/** One updating line per step on a terminal, and a line every ten percent in a log. */
+function progressOn({ stderr }: Terminal): Progress {
+  let shown = "";
+  return (step, done, total) => {
+    const percent = Math.floor((100 * done) / total);
+    const key = `${step} ${stderr.isTTY ? percent : Math.floor(percent / 10)}`;
+    if (key === shown) return;
+    shown = key;
+    const end = stderr.isTTY && done < total ? "\r" : "\n";
+    stderr.write(`${step}: ${percent}% (${done} of ${total})${end}`);
+  };
+}

@@ -1,0 +1,199 @@
+/** `skein admin backup`, `restore` and `migrate`. */
+import {
+  existsSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { randomUUID } from "node:crypto";
+import { join } from "node:path";
+import { lockFolder } from "../store/sqlite-file.ts";
+import { AdminError, type AdminStore, type StoreState } from "./admin-store.ts";
+import {
+  type Context,
+  openStore,
+  plural,
+  type Report,
+  type StoreAddress,
+  withStore,
+} from "./context.ts";
+import {
+  type Checksums,
+  type CopyResult,
+  copyStore,
+  countLostBlobs,
+  differingTables,
+  type Scan,
+  scan,
+} from "./copy.ts";
+import { blockedSpaces, certificates, yjsRooms } from "./tables.ts";
+
+interface Manifest {
+  readonly format: 1;
+  readonly createdAt: string;
+  readonly tables: Checksums;
+}
+
+const manifestName = "backup.json";
+
+/** A backup of either database is a SQLite data folder with all blobs, and a manifest. */
+export async function backup(context: Context, folder: string): Promise<Report> {
+  const { progress } = context;
+  if (existsSync(folder) && readdirSync(folder).length > 0) {
+    throw new AdminError(`${folder} is not empty. Give each backup a new folder.`);
+  }
+  const createdAt = new Date().toISOString();
+  const result = await withStore(openStore(context, "read"), async (source) => {
+    const scanned = await scan(source, "Reading", progress);
+    return withStore(openStore({ dataFolder: folder }, "exclusive"), async (target) => {
+      const copied = await copyStore({ source, scanned, target, state: {}, progress });
+      const { tables } = copied.lostBlobs === 0 ? scanned : await scan(target, "Reading", progress);
+      const manifest: Manifest = { format: 1, createdAt, tables };
+      writeFileSync(join(folder, manifestName), JSON.stringify(manifest, null, 2), { flush: true });
+      return copied;
+    });
+  });
+  rmSync(join(folder, "skein.lock"));
+  return report(`Backed up to ${folder}`, result);
+}
+
+/** Also accepts a plain copy of a data folder, which has no manifest. */
+export function restore(context: Context, folder: string): Promise<Report> {
+  const { dataFolder, databaseUrl, progress } = context;
+  return withStore(openStore({ dataFolder: folder }, "read"), async (source) => {
+    const isSqlite = databaseUrl === undefined && existsSync(dataFolder);
+    if (isSqlite && realpathSync(dataFolder) === realpathSync(folder)) {
+      throw new AdminError(`${folder} is the relay's own data folder, not a backup.`);
+    }
+    const scanned = await scan(source, "Reading", progress);
+    await checkBackup(context, source, scanned);
+    return withStore(openStore(context, "exclusive"), async (target) => {
+      if (await holdsData(target)) await confirmReplacing(context, source, target);
+      const state = await adoptBucket(context, target);
+      const result = await copyStore({ source, scanned, target, state, progress });
+      return report(`Restored ${folder} into ${target.location}`, result);
+    });
+  });
+}
+
+export async function migrate(context: Context, replace: boolean): Promise<Report> {
+  const { dataFolder, databaseUrl, bucket, progress } = context;
+  if (databaseUrl === undefined) {
+    throw new AdminError("Set SKEIN_DATABASE_URL to the PostgreSQL database to migrate to.");
+  }
+  // Whatever a relay wrote during the migration would be left behind.
+  const lock = existsSync(dataFolder) ? lockFolder(dataFolder) : undefined;
+  try {
+    return await withStore(openStore({ dataFolder, bucket }, "read"), (source) =>
+      withStore(openStore(context, "exclusive"), async (target) => {
+        if (await holdsData(target)) {
+          if (!replace) {
+            throw new AdminError(
+              `${target.location} already holds data, perhaps from a finished migration. To ` +
+                `discard it and migrate again, add --replace.`,
+            );
+          }
+          await confirmReplacing(context, source, target);
+        }
+        const state = await adoptBucket(context, source);
+        const scanned = await scan(source, "Reading", progress);
+        const result = await copyStore({ source, scanned, target, state, progress });
+        return report(`Migrated ${dataFolder} to ${target.location}`, result);
+      }),
+    );
+  } finally {
+    lock?.close();
+  }
+}
+
+/** A warning for a relay that starts on an empty PostgreSQL database beside a populated `skein.db`. */
+export async function migrationHint(address: StoreAddress): Promise<string | undefined> {
+  const { dataFolder, bucket } = address;
+  if (await withStore(openStore(address, "read"), holdsData)) return undefined;
+  if (!(await withStore(openStore({ dataFolder, bucket }, "read"), holdsData))) return undefined;
+  return (
+    `The PostgreSQL database is empty, but ${join(dataFolder, "skein.db")} holds data that this ` +
+    `relay does not use. To bring it over, stop the relay and run: skein admin migrate`
+  );
+}
+
+/** Runs before the target is touched. */
+async function checkBackup(context: Context, source: AdminStore, scanned: Scan): Promise<void> {
+  const path = join(source.location, manifestName);
+  if (!existsSync(path)) {
+    if (scanned.rows > 0) return;
+    throw new AdminError(`${source.location} holds no data and has no ${manifestName}.`);
+  }
+  const damaged = (what: string): AdminError =>
+    new AdminError(
+      `The backup is damaged: ${what}. Nothing was changed. To restore what is left of it, ` +
+        `delete ${path} and try again.`,
+    );
+  const expected = parseManifest(readFileSync(path, "utf8"));
+  if (expected === undefined) throw damaged(`${manifestName} is not a manifest of format 1`);
+  const differing = differingTables(expected, scanned.tables);
+  if (differing.length > 0) throw damaged(`wrong checksum for ${differing.join(", ")}`);
+  const lost = await countLostBlobs(source, context.progress);
+  if (lost > 0) throw damaged(`${plural(lost, "file chunk")} missing or corrupted`);
+}
+
+function parseManifest(text: string): Checksums | undefined {
+  try {
+    const { format, tables } = JSON.parse(text) as Partial<Manifest>;
+    return format === 1 && tables instanceof Object ? tables : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Not counting an unfinished import, or the keys that a relay generates when it starts. */
+async function holdsData(store: AdminStore): Promise<boolean> {
+  if ((await store.state("import")) !== undefined) return false;
+  for (const table of [certificates, yjsRooms, blockedSpaces]) {
+    if ((await store.count(table)) > 0) return true;
+  }
+  return false;
+}
+
+async function confirmReplacing(
+  context: Context,
+  source: AdminStore,
+  target: AdminStore,
+): Promise<void> {
+  const describe = async (store: AdminStore): Promise<string> =>
+    `${store.location} (${plural(await store.count(certificates), "space")})`;
+  await context.confirm(
+    `This replaces everything in ${await describe(target)} with ${await describe(source)}.`,
+  );
+}
+
+/** The state that pairs the target with the configured bucket. */
+async function adoptBucket(context: Context, expectedOwner: AdminStore): Promise<StoreState> {
+  const { bucket } = context;
+  if (bucket === undefined) return {};
+  const owner = await bucket.owner();
+  if (owner !== undefined && owner !== (await expectedOwner.state("id"))) {
+    await context.confirm(
+      `${bucket.location} already holds a relay's files. This database takes them over and will ` +
+        `delete those it does not know. No other relay may still use them.`,
+    );
+  }
+  const id = owner ?? randomUUID();
+  await bucket.setOwner(id);
+  return { id, bucket: bucket.location };
+}
+
+function report(what: string, result: CopyResult): Report {
+  const { rows, resumedRows, blobs, lostBlobs } = result;
+  const lines = [`${what}: ${plural(rows, "row")} and ${plural(blobs, "file chunk")}, verified.`];
+  if (resumedRows > 0) lines.push(`Resumed after ${plural(resumedRows, "row")}.`);
+  if (lostBlobs > 0) {
+    lines.push(
+      `Warning: left out ${plural(lostBlobs, "file chunk")}, missing or corrupted in the source. ` +
+        `Devices upload again what they still hold.`,
+    );
+  }
+  return { text: lines.join("\n"), json: result };
+}
