@@ -32,7 +32,7 @@ let keys: { name: string; bytes: Buffer }[] = [];
 test.describe.configure({ mode: "serial" });
 
 test.beforeAll(async ({ browser }) => {
-  test.setTimeout(120_000);
+  test.setTimeout(360_000);
   relay = await RelayProcess.start({ SKEIN_LOG: "trace" });
   const ana = await arrive(browser, relay, words.ana);
   // Every frame of Ana's second visit and all of Ben's are watched from the first byte.

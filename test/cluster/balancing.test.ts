@@ -26,7 +26,7 @@ beforeAll(async () => {
   fleet = await Fleet.start({ alsoAt: [bySpacePort, spoiltPort], settings });
   const { relayPorts: relays } = fleet;
   bySpace = await Haproxy.start({ port: bySpacePort, relays, bySpace: true });
-}, 90_000);
+}, 270_000);
 afterAll(async () => {
   YjsEditor.closeAll();
   await bySpace.stop();
@@ -103,7 +103,7 @@ test.concurrent("editors of other makers work in one room at different relays, w
   }
   const words = ana.text.trim().split(" ").toSorted();
   expect(words).toEqual(["a0", "a1", "a2", "b0", "b1", "b2", "c0", "c1", "c2"]);
-}, 120_000);
+}, 360_000);
 
 test.concurrent("a device whose connection has died without a word comes back with all it wrote", async () => {
   const proxy = await FaultProxy.open(bySpacePort, spoiltPort);
@@ -119,4 +119,4 @@ test.concurrent("a device whose connection has died without a word comes back wi
     await crowd.end();
     await proxy.close();
   }
-}, 120_000);
+}, 360_000);

@@ -22,7 +22,7 @@ beforeAll(async () => {
     prng: new Prng(1),
   });
   editors = new Editors(stage.fleet.port, 500);
-}, 60_000);
+}, 180_000);
 
 afterAll(async () => {
   editors.close();

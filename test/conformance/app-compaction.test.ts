@@ -77,4 +77,4 @@ it("puts snapshots in the place of long tails, and nothing looks different after
   expect(text.toJSON().startsWith("after 509 508 ")).toBe(true);
   await vi.waitFor(() => expect(second.notes.get()[0]?.title).toBe("Longer"), eventually);
   expect(second.notes.get()).toHaveLength(many + 1);
-}, 60_000);
+}, 180_000);

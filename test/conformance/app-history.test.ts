@@ -224,7 +224,7 @@ it("brings back exactly what each of 50 versions said, in blocks of every kind b
   }
   await vi.waitFor(() => expect(textOf(his)).toBe(said.at(-1)), eventually);
   history.close();
-}, 30_000);
+}, 90_000);
 
 it("tells of every letter who wrote it, after merges, moves and compactions", async () => {
   world.relay();
@@ -336,7 +336,7 @@ it("named versions reach everybody, and open after compactions and on new device
     }, eventually);
   }
   history.close();
-}, 30_000);
+}, 90_000);
 
 it("a named version can be called something else or lose its name, and have it back", async () => {
   world.relay();

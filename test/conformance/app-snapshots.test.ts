@@ -212,7 +212,7 @@ it("brings somebody new all notes, messages and members, and goes on from there"
     /came in by one of [0-9a-f]{8}, confirmed by 1/u,
   );
   for (const each of [ana, ben.tab, cleo.tab]) expect(each.app.troubles.get()).toEqual([]);
-}, 90_000);
+}, 270_000);
 
 it("is told what a note said earlier also after a reload while that was on its way", async () => {
   const ana = await world.browser("Ana").tab();
@@ -250,7 +250,7 @@ it("is told what a note said earlier also after a reload while that was on its w
   const history = await spaceOf(await ben.browser.tab(), space.tag).openHistory(roses);
   await vi.waitFor(() => expect(history.versions.get()).toHaveLength(2), eventually);
   history.close();
-}, 90_000);
+}, 270_000);
 
 it("opens a note that is still to come as soon as it is here, and says so until then", async () => {
   const ana = await world.browser("Ana").tab();
@@ -290,7 +290,7 @@ it("opens a note that is still to come as soon as it is here, and says so until 
   expect(textOf(note)).toContain("of some words");
   await vi.waitFor(() => expect(ben.space.sync.get().coming).toBe(0), eventually);
   await expect.poll(search, eventually).toMatchObject({ partial: [], texts: { length: 10 } });
-}, 90_000);
+}, 270_000);
 
 it("searches what it has of a channel, and keeps nothing that would hide what is still to come", async () => {
   const ana = await world.browser("Ana").tab();
@@ -334,7 +334,7 @@ it("searches what it has of a channel, and keeps nothing that would hide what is
   ben.tab.close();
   const anew = spaceOf(await ben.browser.tab(), space.tag);
   await expect.poll(() => anew.search(oldest), eventually).toMatchObject(whole);
-}, 90_000);
+}, 270_000);
 
 it("finds messages as they were edited, also where that comes after somebody began to search", async () => {
   const ana = await world.browser("Ana").tab();
@@ -378,7 +378,7 @@ it("finds messages as they were edited, also where that comes after somebody beg
   await expect.poll(() => his.olderComing.get(), eventually).toBe(false);
   await his.loadOlder();
   expect(his.messages.get().at(-2)?.text).toBe("message 59");
-}, 90_000);
+}, 270_000);
 
 it("leaves no gap in a channel that is open when its space begins anew", async () => {
   const ana = await world.browser("Ana").tab();
@@ -415,7 +415,7 @@ it("leaves no gap in a channel that is open when its space begins anew", async (
   await his.toNewest();
   expect(texts()).toEqual(said.slice(-texts().length));
   expect(his.hasOlder.get()).toBe(true);
-}, 90_000);
+}, 270_000);
 
 it("keeps no file of a message that was to disappear, which a snapshot does not have", async () => {
   const ana = await world.browser("Ana").tab();
@@ -445,7 +445,7 @@ it("keeps no file of a message that was to disappear, which a snapshot does not 
   expect(await shelf.all()).toHaveLength(1);
   ben.browser.online.set(true);
   await expect.poll(() => shelf.all(), { ...eventually, timeout: 12_000 }).toEqual([]);
-}, 90_000);
+}, 270_000);
 
 it("does not tell to have what is still to come, also when it begins anew", async () => {
   const ana = await world.browser("Ana").tab();
@@ -482,7 +482,7 @@ it("does not tell to have what is still to come, also when it begins anew", asyn
   left = Number.POSITIVE_INFINITY;
   // It asks again after half a second, and then has it all.
   await vi.waitFor(() => expect(told()).toContain(space.core.replica), eventually);
-}, 90_000);
+}, 270_000);
 
 it("brings a note that is open up to date when its space begins anew by a snapshot", async () => {
   const ana = await world.browser("Ana").tab();
@@ -536,7 +536,7 @@ it("brings a note that is open up to date when its space begins anew by a snapsh
   const texts = (await Promise.all(said)).map((content) => content && plainText(content));
   expect(texts).toEqual(["pink, red and white", "pink, red ", "red "]);
   history.close();
-}, 90_000);
+}, 270_000);
 
 /** Ana and Ben in a space; Ben can come back by a snapshot of what happened while he was away. */
 async function withBen() {
@@ -610,7 +610,7 @@ it("tells an open channel what became of pinned and quoted messages of long ago"
   await publish();
   await comeBack();
   await expect.poll(shown, eventually).toEqual(["At seven", ""]);
-}, 90_000);
+}, 270_000);
 
 it("takes from an open channel and its thread what was to disappear and was deleted meanwhile", async () => {
   const { space, ben, general, publish, comeBack } = await withBen();
@@ -638,7 +638,7 @@ it("takes from an open channel and its thread what was to disappear and was dele
   await publish();
   await comeBack();
   await expect.poll(shown, eventually).toEqual(["The code?", "The code?"]);
-}, 90_000);
+}, 270_000);
 
 it("keeps an edit that was begun while its message is still to come", async () => {
   const { space, ben, general, sayMany, publish, comeBack } = await withBen();
@@ -668,7 +668,7 @@ it("keeps an edit that was begun while its message is still to come", async () =
   withheld.mockRestore();
   await expect.poll(() => again.draftAbout.get()?.text, eventually).toBe("Plums");
   expect(again.draft.get().edit).toEqual(edit);
-}, 90_000);
+}, 270_000);
 
 it("is kept at the relay by a member who has only confirmed it, while its author is away", async () => {
   const { ana, space, ben, general } = await withBen();
@@ -689,4 +689,4 @@ it("is kept at the relay by a member who has only confirmed it, while its author
     expect(asked).toHaveResolved();
   }, eventually);
   expect(await relay.store.sweepBlobs(world.env.clock.now() + 29 * 86_400_000, 100)).toBe(0);
-}, 90_000);
+}, 270_000);

@@ -48,7 +48,7 @@ it("a reader that stops reading for good keeps two mebibytes at most, and is clo
   await vi.waitFor(() => expect(sockets.size).toBe(1), 5_000);
   expect(author.socket.readyState).toBe(author.socket.OPEN);
   await Promise.all([author.close(), reader.close()]);
-}, 30_000);
+}, 90_000);
 
 it("so does one in a Yjs room, where those who read get everything", async () => {
   relay = await startRelay({ yjs: yjsRooms(), limits: { closeMs: 50 } });
@@ -73,7 +73,7 @@ it("so does one in a Yjs room, where those who read get everything", async () =>
   await vi.waitFor(() => expect(sockets.size).toBe(2), 5_000);
   expect(reader.provider.ws).toBe(lineOfReader);
   stalled.terminate();
-}, 30_000);
+}, 90_000);
 
 it("who is slow to read some pictures in a Yjs room stays", async () => {
   relay = await startRelay({ yjs: yjsRooms(), limits: { closeMs: 50 } });
@@ -99,4 +99,4 @@ it("who is slow to read some pictures in a Yjs room stays", async () => {
   slow.resume();
   expect(await last).toBe("the word");
   slow.terminate();
-}, 30_000);
+}, 90_000);

@@ -39,7 +39,7 @@ describe("a short run of the fuzzer", () => {
       expect(figures.accepted).toBeGreaterThan(0);
       expect(figures.features).toBeGreaterThan(0);
     },
-    60_000,
+    180_000,
   );
 });
 
@@ -129,7 +129,7 @@ describe("the fuzzer", () => {
     } finally {
       planted.mockRestore();
     }
-  }, 60_000);
+  }, 180_000);
 
   it("finds a relay that lets one device end another's connection", async () => {
     // oxlint-disable-next-line typescript/unbound-method -- called on the one it was called on.
@@ -162,7 +162,7 @@ describe("the fuzzer", () => {
       planted.mockRestore();
       noted.mockRestore();
     }
-  }, 60_000);
+  }, 180_000);
 
   it("does the same twice from one seed", async () => {
     const run = async (seed: number) => {

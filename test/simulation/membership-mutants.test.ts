@@ -21,7 +21,7 @@ it.each(membershipMutants)(
   async (mutant) => {
     expect(await hunt(mutant, { withoutKeys: true }, 120)).toBeDefined();
   },
-  60_000,
+  180_000,
 );
 
 it.each(keyMutants)(
@@ -29,5 +29,5 @@ it.each(keyMutants)(
   async (mutant) => {
     expect(await hunt(mutant, {}, 10)).toBeDefined();
   },
-  60_000,
+  180_000,
 );

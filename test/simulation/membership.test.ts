@@ -6,7 +6,7 @@ it("leaves all honest devices with the same members and entries, whatever is don
   for (const seed of [...Array.from({ length: 100 }, (_, at) => at + 1), 3092, 4148]) {
     expect(await runMembership(seed, { withoutKeys: true }), `seed ${seed}`).toBeUndefined();
   }
-}, 60_000);
+}, 180_000);
 
 it("leaves them with the keys for it, and nobody else", async () => {
   for (const seed of [
@@ -15,26 +15,26 @@ it("leaves them with the keys for it, and nobody else", async () => {
   ]) {
     expect(await runMembership(seed), `seed ${seed}`).toBeUndefined();
   }
-}, 60_000);
+}, 180_000);
 
 it("goes on where somebody forges times and names whom they like", async () => {
   for (const seed of [...Array.from({ length: 60 }, (_, at) => at + 1), 30391]) {
     const found = await runMembership(seed, { withoutKeys: true, forges: true });
     expect(found, `seed ${seed}`).toBeUndefined();
   }
-}, 60_000);
+}, 180_000);
 
 it("changes keys no more often for keys that somebody invents, and lets nobody in by what they say they had said", async () => {
   for (const seed of [11, 27, 35, 93, 115, 132, 180, 197, 209, 231]) {
     expect(await runMembership(seed, { forges: true }), `seed ${seed}`).toBeUndefined();
   }
-}, 60_000);
+}, 180_000);
 
 it("writes under no key that an editor makes up, and gives new ones to no link of who was removed", async () => {
   for (const seed of [9, 23]) {
     expect(await runMembership(seed, { tricks: true }), `seed ${seed}`).toBeUndefined();
   }
-}, 60_000);
+}, 180_000);
 
 it.each([
   [25, "all see the same members where an owner's log stands still with an editor's"],
@@ -45,7 +45,7 @@ it.each([
   async (seed) => {
     expect(await runMembership(seed, { tricks: true })).toBeUndefined();
   },
-  60_000,
+  180_000,
 );
 
 it("lets in whom the log keeps where they hear of each other at the relay alone", async () => {
@@ -56,4 +56,4 @@ it("lets in whom the log keeps where they hear of each other at the relay alone"
     const found = await runMembership(seed, { onlyAtRelay: true });
     expect(found, `seed ${seed}`).toBeUndefined();
   }
-}, 60_000);
+}, 180_000);

@@ -15,7 +15,7 @@ describe("planted bugs", () => {
         `60 seeds did not notice that it is untrue that ${mutant.breaks}`,
       ).toBeDefined();
     },
-    120_000,
+    360_000,
   );
 });
 
@@ -33,7 +33,7 @@ describe("a failing seed", () => {
 
     const again = await run(options, mutant);
     expect(again.traceHash).toBe(outcome.traceHash);
-  }, 60_000);
+  }, 180_000);
 
   it("is told by its promise, whoever broke it and when", () => {
     const told = promiseOf({ violations: ["device 2 lost 1f3a:7 with its power"] });

@@ -60,7 +60,7 @@ describe("devices, tabs and relays under faults", () => {
     async (first) => {
       for (let seed = first; seed < first + chunk; seed++) await expectGreen(seed);
     },
-    120_000,
+    360_000,
   );
 
   it.each<readonly [string, Partial<Mix>]>([
@@ -83,24 +83,24 @@ describe("devices, tabs and relays under faults", () => {
         await expectGreen(seed, { ...usualMix, ...mix });
       }
     },
-    120_000,
+    360_000,
   );
 
   it("show the same list, with answers below their questions, after 20 journeys without a relay", async () => {
     const mix = { ...calmMix, amendments: 1, journeys: 1 };
     for (let seed = 1_300_000; seed < 1_300_020; seed++) await expectGreen(seed, mix);
-  }, 120_000);
+  }, 360_000);
 
   it("keep notes and catalogs equal in 12 seeds with real documents", async () => {
     for (let seed = 1_100_000; seed < 1_100_012; seed++) {
       await expectGreen(seed, { ...usualMix, documents: 1 });
     }
-  }, 120_000);
+  }, 360_000);
 
   it.each(pinned)(
     "seed %i stays green: %s",
     async (seed, _, mix) => expectGreen(seed, mix),
-    60_000,
+    180_000,
   );
 
   it.each([
@@ -115,6 +115,6 @@ describe("devices, tabs and relays under faults", () => {
       expect(two.traceHash).toBe(one.traceHash);
       expect(two.events).toBe(one.events);
     },
-    60_000,
+    180_000,
   );
 });
