@@ -160,8 +160,8 @@ describe("a bus whose Redis fails", () => {
     await until(() => heard.numbers.length === 1);
     // As between the nodes of a Redis cluster: taken, and passed on to nobody.
     proxy.set({ swallows: "up" });
-    say(speaker, 2);
-    await new Promise((resolve) => setTimeout(resolve, 50));
+    speaker.publish(space, Buffer.from("lost"));
+    await until(() => proxy.hasSwallowed("lost"));
     proxy.set({});
     await until(() => heard.losses > 0);
     expect(speaker.health.state).toBe("up");
@@ -179,8 +179,8 @@ describe("a bus whose Redis fails", () => {
     // Long enough for the speaker to forget how far it had counted.
     await new Promise((resolve) => setTimeout(resolve, 2_500));
     proxy.set({ swallows: "up" });
-    say(speaker, 2);
-    await new Promise((resolve) => setTimeout(resolve, 50));
+    speaker.publish(space, Buffer.from("lost"));
+    await until(() => proxy.hasSwallowed("lost"));
     proxy.set({});
     await until(() => heard.losses > 0);
     expect(heard).toEqual({ numbers: [1], losses: 1 });

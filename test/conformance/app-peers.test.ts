@@ -480,7 +480,7 @@ describe("direct connections", () => {
     await call(outsider);
     expect(hub.made).toBe(made);
     await call(core.sealer);
-    expect(hub.made).toBeGreaterThan(made);
+    await expect.poll(() => hub.made, eventually).toBeGreaterThan(made);
 
     const unheardOf = await core.sealWhisper(new Uint8Array(), to);
     const forged = unheardOf.slice();

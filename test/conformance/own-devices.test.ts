@@ -131,7 +131,12 @@ it("who has lost all devices comes back by their words", async () => {
   await ben.channel.post("The plums");
   await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
   const { seed = new Uint8Array() } = ana.space.core.identity();
-  await new Promise((done) => setTimeout(done, 1_000));
+  // Her name and list of spaces have reached the relay once another device can read them.
+  const probe = await world.browser("lost as well").tab();
+  await probe.app.link(wordsOf(seed));
+  await vi.waitFor(() => spaceOf(probe, ana.space.tag), eventually);
+  await expect.poll(() => probe.app.me.get()?.name, eventually).toBe("Ana");
+  probe.close();
   ana.tab.close();
 
   const found = await world.browser("a new one").tab();

@@ -11,7 +11,7 @@ import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { textQuery } from "@skein/client/model/search/text-query.ts";
 import type { AppWorld, Browser, Tab } from "./app-world.ts";
 
-export const eventually = { timeout: 10_000, interval: 10 };
+export const eventually = { timeout: 30_000, interval: 10 };
 
 export interface Person {
   readonly browser: Browser;

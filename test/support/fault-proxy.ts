@@ -62,6 +62,11 @@ export class FaultProxy {
     return this.#pairs.size;
   }
 
+  /** Whether an open connection has lost a chunk from its client that contains `text`. */
+  hasSwallowed(text: string): boolean {
+    return [...this.#pairs].some((pair) => pair.swallowed.includes(text));
+  }
+
   /** What is left out is healed. */
   set(faults: Partial<Faults>): void {
     this.#faults = { ...none, ...faults };
@@ -116,6 +121,10 @@ class Pair {
     }
   }
 
+  get swallowed(): string {
+    return this.#up.swallowed;
+  }
+
   set(faults: Faults): void {
     const { swallows, stallsReader } = faults;
     this.#up.set(faults, swallows === "up" || swallows === "all", false);
@@ -156,6 +165,8 @@ interface Held {
 class Line {
   /** After so many bytes more it is cut. */
   leftBytes = Number.POSITIVE_INFINITY;
+  /** The last of what was swallowed. */
+  swallowed = "";
   readonly #from: Socket;
   readonly #to: Socket;
   readonly #cut: () => void;
@@ -200,6 +211,8 @@ class Line {
   }
 
   #hold(chunk: Buffer | undefined): void {
+    if (this.#swallows && chunk)
+      this.swallowed = this.swallowed.slice(-4_096) + chunk.toString("latin1");
     if (this.#isOver || this.#swallows) return;
     this.#held.push({ chunk, dueMs: this.#dueMs(chunk) });
     this.#heldBytes += chunk?.length ?? 0;

@@ -255,10 +255,16 @@ describe("awareness", () => {
     ben.leave();
     await until(() => !ana.awareness.getStates().has(ben.doc.clientID));
     cem.show({ name: "Cem" });
+    await until(() => ana.awareness.getStates().get(cem.doc.clientID)?.["name"] === "Cem");
     aheadMs += 30_000;
-    await new Promise((resolve) => setTimeout(resolve, 20));
-    const dan = await enter(rooms);
-    expect(dan.awareness.getStates().size).toBe(1);
+    await expect
+      .poll(async () => {
+        const dan = await enter(rooms);
+        const { size } = dan.awareness.getStates();
+        dan.leave();
+        return size;
+      })
+      .toBe(1);
   });
 
   it("goes nowhere when it comes back from those who heard it", async () => {
