@@ -50,6 +50,8 @@ export function findHeadlessShell(): string | undefined {
 export interface LaunchOptions {
   readonly executablePath?: string;
   readonly args: string[];
+  readonly handleSIGTERM: boolean;
+  readonly handleSIGHUP: boolean;
 }
 
 /** As `findChromium`, but throws: Playwright would advise its own download, which is another browser to measure. */
@@ -69,7 +71,14 @@ export const headlessLaunchOptions = (): LaunchOptions =>
   launchOptions(process.env["SKEIN_CHROMIUM"] || (findHeadlessShell() ?? findChromium()));
 
 function launchOptions(executablePath: string | undefined): LaunchOptions {
-  return { ...(executablePath !== undefined && { executablePath }), args: [...chromiumArgs] };
+  return {
+    ...(executablePath !== undefined && { executablePath }),
+    args: [...chromiumArgs],
+    // Playwright's handlers close the browser but keep the process alive. Without them the signal
+    // ends the process, even in a busy loop, and the browser exits when its pipe closes.
+    handleSIGTERM: false,
+    handleSIGHUP: false,
+  };
 }
 
 function onPath(programs: readonly string[]): string[] {

@@ -4,13 +4,14 @@
  * the CRDT libraries, of which a program must load only one copy.
  */
 import { cpSync, existsSync, realpathSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
 import { readManifest, root } from "../workspace.ts";
 import { dist } from "./compile.ts";
 
 const { dependencies, optionalDependencies } = readManifest(root);
 const installedByNpm = { ...dependencies, ...optionalDependencies };
-const unneeded = /^(\..*|node_modules|coverage|.*\.map)$/;
+const unneeded =
+  /^(tests?|docs|examples?|benchmarks?|perf|coverage|node_modules)$|(^|[\\/])\.|\.map$/;
 
 /** @param packages each name with a folder to resolve it from. */
 export function copyDependencies(packages: ReadonlyMap<string, string>): void {
@@ -36,7 +37,10 @@ export function copyDependencies(packages: ReadonlyMap<string, string>): void {
 
     const copy = join(visible === undefined ? dist : user, "node_modules", name);
     sourceOfCopy.set(copy, source);
-    cpSync(source, copy, { recursive: true, filter: (path) => !unneeded.test(basename(path)) });
+    cpSync(source, copy, {
+      recursive: true,
+      filter: (path) => !unneeded.test(relative(source, path)),
+    });
     const needed = [
       ...Object.keys(manifest.dependencies ?? {}),
       ...optional.filter((each) => lookUp(each, source, existsSync) !== undefined),

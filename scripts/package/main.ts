@@ -4,17 +4,17 @@
  * because it does not strip types inside node_modules.
  */
 import { execFileSync } from "node:child_process";
-import { cpSync, existsSync, globSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, globSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import manifest from "../../package.json" with { type: "json" };
 import { hashFiles, isCurrent, root, toolPath, writeStamp } from "../workspace.ts";
 import { compile, dist, packagesUsedBy, rewritePaths, write, writeAliases } from "./compile.ts";
 import { copyDependencies } from "./dependencies.ts";
 
-const sdk = "client/src/sdk/index.ts";
 const sources = ["{client,server,shared}/src/**/*.{ts,tsx,css,json}", "scripts/{cli,node20}/*.ts"];
 /** Code that runs in Node. What only the views import is already in the built app. */
-const nodeSources = /^(server|shared|scripts|client\/src\/(headless|sdk|model|runtime|storage))\//;
+const nodeSources =
+  /^(server|shared|scripts|client\/src\/(headless|node|sdk|model|runtime|storage))\//;
 
 // `npm pack` runs both `prepack` and `prepare`.
 const inputs = hashFiles([
@@ -40,11 +40,9 @@ async function build(): Promise<void> {
 
   const { version, description, type } = manifest;
   write("package.json", JSON.stringify({ version, description, type }));
-  if (existsSync(join(root, sdk))) {
-    const exported = `export * from "./${sdk.replace(/ts$/, "js")}";\n`;
-    write("index.js", `import "./scripts/node20/globals.js";\n${exported}`);
-    write("index.d.ts", exported);
-  }
+  const sdk = 'export * from "./client/src/sdk/index.js";\n';
+  write("index.js", `import "./scripts/node20/globals.js";\n${sdk}`);
+  write("index.d.ts", sdk);
   for (const path of ["client/dist", "scripts/launch.mjs"]) {
     cpSync(join(root, path), join(dist, path), { recursive: true });
   }

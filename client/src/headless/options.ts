@@ -25,10 +25,10 @@ export type PeerTask =
 
 export const help = `A device without a screen: keeps a whole copy of your spaces, always on.
 
-  pnpm peer --link LINK        joins a space by an invite link, and stays until it is stopped
-  pnpm peer                    goes on with the spaces it has joined
-  pnpm peer --export FOLDER    writes them as Markdown and JSON, and ends; the peer may run meanwhile
-  pnpm peer --import FOLDER    makes new spaces of an export, prints links to them, and ends
+  skein peer --link LINK        joins a space by an invite link, and stays until it is stopped
+  skein peer                    goes on with the spaces it has joined
+  skein peer --export FOLDER    writes them as Markdown and JSON, and ends; the peer may run meanwhile
+  skein peer --import FOLDER    makes new spaces of an export, prints links to them, and ends
 
   --data FOLDER     where it keeps everything, its keys among it (./peer)
   --name NAME       how others see it (the name of this machine)
