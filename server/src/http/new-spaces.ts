@@ -1,31 +1,25 @@
 /**
- * New spaces at a relay that takes them only with its operator's token: whoever has it shows it once,
- * with the space's first access certificate (docs/protocol.md section 7.1). From then on the relay
- * knows the space, and everybody who holds its keys comes in as everywhere else.
+ * `POST /spaces`: a private relay takes a new space from whoever shows the operator's token or proves
+ * membership of an admitted space. From then on, everyone who holds its keys enters as on any relay.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
-import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
-import {
-  accessCertificateBytes,
-  certificateHash,
-  verifyCertificateChain,
-} from "@skein/shared/protocol/access.ts";
+import { accessCertificateBytes } from "@skein/shared/protocol/access.ts";
+import { admittedChainMax, parseMemberProof } from "@skein/shared/protocol/member-proof.ts";
 import { answerText, refuseBody, refuseMethod, setRetryAfter } from "../net/answers.ts";
 import { answeredCrossOrigin } from "../net/cross-origin.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import type { Log } from "../base/log.ts";
 import type { Origins } from "../net/origins.ts";
 import type { NewRate, Rate } from "../limits/rate.ts";
-import type { RelayStore } from "../store/store.ts";
+import { isBlockedError } from "../store/registry.ts";
 import { isSameToken } from "../base/token.ts";
 import type { VisitorOf } from "../net/visitor.ts";
+import { type AdmissionOptions, admitSpace, type Applicant } from "./space-admission.ts";
 
-export interface NewSpacesOptions {
+export interface NewSpacesOptions extends AdmissionOptions {
   /** Undefined where everybody may bring new spaces, by entering them. */
   readonly token: string | undefined;
-  readonly suite: VerifyingSuite;
-  readonly store: Pick<RelayStore, "putCertificate">;
   readonly visitorOf: VisitorOf;
   readonly origins: Origins;
   readonly limits: RelayLimits;
@@ -33,6 +27,8 @@ export interface NewSpacesOptions {
   readonly log: Log;
   readonly now: () => number;
 }
+
+const certificatesPerTry = 32;
 
 export class NewSpaces {
   readonly #options: NewSpacesOptions;
@@ -49,34 +45,49 @@ export class NewSpaces {
     const crossOrigin = { origins, nowMs: now(), methods: "POST" };
     if (answeredCrossOrigin(request, response, crossOrigin)) return undefined;
     if (request.method !== "POST") return refuseMethod(response, "POST, OPTIONS");
-    if (token === undefined) return answerText(response, 404, "New spaces need no token here.");
+    const count = Number(request.headers["content-length"]) / accessCertificateBytes;
+    const isChain = Number.isInteger(count) && count >= 1 && count <= admittedChainMax;
+    // An open relay still takes a chain, which may be too long for a hello.
+    if (token === undefined && (!isChain || count === 1)) {
+      return answerText(response, 404, "New spaces need no token here.");
+    }
 
-    const retryAfterMs = await this.#tries.take(visitorOf(request).address, 1);
+    const tries = isChain ? Math.ceil(count / certificatesPerTry) : 1;
+    const retryAfterMs = await this.#tries.take(visitorOf(request).address, tries);
     if (retryAfterMs > 0) {
       setRetryAfter(response, retryAfterMs);
       return answerText(response, 429, "Too many at once. Try again in a minute.");
     }
-    const shown = /^Bearer +(\S+)$/i.exec(request.headers.authorization ?? "")?.[1] ?? "";
-    if (!isSameToken(shown, token)) {
+    const applicant = this.#applicant(request);
+    if (applicant === undefined) {
       response.setHeader("WWW-Authenticate", "Bearer");
       return answerText(response, 401, "That is not this relay's token.");
     }
-    if (request.headers["content-length"] !== String(accessCertificateBytes)) {
-      const words = `An access certificate has ${accessCertificateBytes} bytes.`;
+    if (!isChain) {
+      const words = `Send 1 to ${admittedChainMax} access certificates of ${accessCertificateBytes} bytes.`;
       return refuseBody(request, response, 413, words);
     }
-    return this.#take(new Uint8Array(await buffer(request)), response);
+    return this.#take(applicant, new Uint8Array(await buffer(request)), response);
   }
 
-  async #take(bytes: Uint8Array, response: ServerResponse): Promise<void> {
-    const { suite, store, log } = this.#options;
-    const verdict = await verifyCertificateChain(suite, [bytes]);
-    if (verdict.kind === "refused") return answerText(response, 400, `${verdict.words}.`);
-    const { space, newest } = verdict;
+  #applicant(request: IncomingMessage): Applicant | undefined {
+    const { token, origins, visitorOf, now } = this.#options;
+    if (token === undefined) return "anyone";
+    const header = request.headers.authorization ?? "";
+    const proof = parseMemberProof(header);
+    const origin = origins.reachedAt(visitorOf(request), now());
+    if (proof !== undefined && origin !== undefined) return { ...proof, origin };
+    return isSameToken(/^Bearer +(\S+)$/i.exec(header)?.[1] ?? "", token) ? "operator" : undefined;
+  }
+
+  async #take(applicant: Applicant, body: Uint8Array, response: ServerResponse): Promise<void> {
     try {
-      await store.putCertificate(space, { n: 0, bytes, hash: certificateHash(suite, newest) });
+      const refusal = await admitSpace(this.#options, applicant, body);
+      if (refusal !== undefined) return answerText(response, refusal.status, refusal.words);
     } catch (error) {
-      log.warn({ error }, "the store did not take a new space");
+      if (isBlockedError(error))
+        return answerText(response, 403, "The operator has blocked this space.");
+      this.#options.log.warn({ error }, "the store did not take a new space");
       setRetryAfter(response, 5_000);
       return answerText(response, 503, "The store is out of reach. Try again.");
     }

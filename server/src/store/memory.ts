@@ -44,6 +44,7 @@ import {
   type StoredRotation,
   StoreUnavailable,
   type Usage,
+  type Sponsoring,
 } from "./store.ts";
 
 interface Space {
@@ -78,6 +79,7 @@ export class MemoryRelayStore implements RelayStore {
   readonly #spaces = new Map<SpaceTag, Space>();
   /** By code hash in hexadecimal. */
   readonly #invites = new Map<string, KeptInvite>();
+  readonly #sponsors = new Map<SpaceTag, SpaceTag>();
   #closed = false;
   /** The last write of logs and registers: the next begins after it. */
   #writing: Promise<unknown> = Promise.resolve();
@@ -307,6 +309,21 @@ export class MemoryRelayStore implements RelayStore {
       }
       return ended.length;
     });
+  }
+
+  async sponsorSpace(space: SpaceTag, sponsor: SpaceTag, countMax: number): Promise<Sponsoring> {
+    this.#assertOpen();
+    if (this.#sponsors.has(sponsor)) return "not a sponsor";
+    if (this.#sponsors.has(space)) return "admitted";
+    if ([...this.#sponsors.values()].filter((each) => each === sponsor).length >= countMax)
+      return "full";
+    this.#sponsors.set(space, sponsor);
+    return "admitted";
+  }
+
+  async clearSponsor(space: SpaceTag): Promise<void> {
+    this.#assertOpen();
+    this.#sponsors.delete(space);
   }
 
   async putRotation(space: SpaceTag, change: KeyChange): Promise<boolean> {

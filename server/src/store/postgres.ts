@@ -64,7 +64,9 @@ import {
   StoreRefused,
   StoreUnavailable,
   type Usage,
+  type Sponsoring,
 } from "./store.ts";
+import { clearSponsor, sponsorSpace } from "./postgres-sponsors.ts";
 
 export interface PostgresOptions extends DatabaseOptions {
   readonly random?: Random;
@@ -236,6 +238,16 @@ export class PostgresStore implements RelayStore {
     return this.#inOrder(space, certificate.bytes.length, () =>
       putCertificate(this.#database, space, certificate, before),
     );
+  }
+
+  sponsorSpace(space: SpaceTag, sponsor: SpaceTag, countMax: number): Promise<Sponsoring> {
+    return this.#inOrder(sponsor, 0, () =>
+      this.#database.transact((session) => sponsorSpace(session, space, sponsor, countMax)),
+    );
+  }
+
+  clearSponsor(space: SpaceTag): Promise<void> {
+    return this.#inOrder(space, 0, () => clearSponsor(this.#database, space));
   }
 
   putRotation(space: SpaceTag, change: KeyChange): Promise<boolean> {

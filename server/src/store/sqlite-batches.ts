@@ -53,6 +53,8 @@ const isRead: Record<Call["verb"], boolean> = {
   dropBodies: false,
   putOrder: false,
   putRotation: false,
+  sponsorSpace: false,
+  clearSponsor: false,
   orderDone: false,
   appendToRooms: false,
   compactRoom: false,
@@ -171,6 +173,10 @@ export class Batches {
         return tables.order(...call.args);
       case "dueOrders":
         return tables.dueOrders(...call.args);
+      case "sponsorSpace":
+        return tables.sponsorSpace(...call.args);
+      case "clearSponsor":
+        return tables.clearSponsor(...call.args);
       case "orderDone":
         return tables.orderDone(...call.args);
       case "putInvite":

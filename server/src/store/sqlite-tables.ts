@@ -59,7 +59,9 @@ import {
   type StoredOrder,
   type KeyChange,
   type Usage,
+  type Sponsoring,
 } from "./store.ts";
+import { clearSponsor, sponsorSpace } from "./sqlite-sponsors.ts";
 
 export type AppendedRow =
   | { readonly kind: "held"; readonly head: HeadRow; readonly news: boolean }
@@ -393,6 +395,14 @@ export class Tables {
   }
 
   // Changes of keys
+
+  sponsorSpace(space: Uint8Array, sponsor: Uint8Array, countMax: number): Sponsoring {
+    return sponsorSpace(this.#rows, space, sponsor, countMax);
+  }
+
+  clearSponsor(space: Uint8Array): void {
+    clearSponsor(this.#rows, space);
+  }
 
   putRotation(space: Uint8Array, change: KeyChange): boolean {
     const held = this.certificate(space);

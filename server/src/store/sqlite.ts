@@ -52,6 +52,7 @@ import {
   type KeyChange,
   StoreRefused,
   type Usage,
+  type Sponsoring,
 } from "./store.ts";
 
 export interface SqliteOptions extends ThreadOptions {
@@ -228,6 +229,14 @@ export class SqliteStore implements RelayStore {
       ...{ seq, hash: hash.slice(), bodyHash: bodyHash.slice() },
     }));
     await this.#thread.call("dropBodies", [bytesOfId(space), bytesOfId(log), rows]);
+  }
+
+  async sponsorSpace(space: SpaceTag, sponsor: SpaceTag, countMax: number): Promise<Sponsoring> {
+    return this.#thread.call("sponsorSpace", [bytesOfId(space), bytesOfId(sponsor), countMax]);
+  }
+
+  async clearSponsor(space: SpaceTag): Promise<void> {
+    return this.#thread.call("clearSponsor", [bytesOfId(space)]);
   }
 
   async putRotation(space: SpaceTag, change: KeyChange): Promise<boolean> {

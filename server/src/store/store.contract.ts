@@ -638,6 +638,24 @@ export function relayStoreContract(
       });
     });
 
+    test("a space sponsors up to its quota, and a sponsored one only once that is cleared", async () => {
+      const store = await freshStore();
+      await store.putCertificate(spaceA, certificate(0));
+      const sponsor = async (space: typeof spaceA, by = spaceA) =>
+        store.sponsorSpace?.(space, by, 2);
+      const tag = (digit: string) => digit.padEnd(32, "0") as typeof spaceA;
+      expect(await sponsor(spaceB)).toBe("admitted");
+      const atOnce = await Promise.all(["1", "2", "3"].map((digit) => sponsor(tag(digit))));
+      expect(atOnce).toEqual(["admitted", "full", "full"]);
+      expect(await sponsor(spaceB)).toBe("admitted");
+      expect(await sponsor(tag("4"), spaceB)).toBe("not a sponsor");
+      await store.clearSponsor?.(spaceB);
+      expect([await sponsor(tag("4"), spaceB), await sponsor(tag("5"))]).toEqual([
+        "admitted",
+        "admitted",
+      ]);
+    });
+
     describe("invites", () => {
       test("give the preview without counting, and the keys counting", async () => {
         const store = await freshStore();

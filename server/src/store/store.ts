@@ -116,6 +116,13 @@ export type PutInvite =
   /** The space has as many invites as it may. */
   | "full";
 
+export type Sponsoring =
+  /** Recorded, or it was already. */
+  | "admitted"
+  /** The sponsor was itself brought by a member. */
+  | "not a sponsor"
+  | "full";
+
 export type FoundInvite =
   | { readonly kind: "open"; readonly sealed: Uint8Array }
   /** Expired, or used as often as it may be. */
@@ -152,6 +159,15 @@ export interface RelayStore extends LogStore {
 
   /** The bytes of those that follow the certificate with that hash, oldest first. */
   rotations(space: SpaceTag, previous: Uint8Array): Promise<readonly Uint8Array[]>;
+
+  /**
+   * Records that a member of `sponsor` brought the space, unless `sponsor` has `countMax` of them. Atomic.
+   * With a store that lacks these two methods, every new space on a private relay needs the token.
+   */
+  sponsorSpace?(space: SpaceTag, sponsor: SpaceTag, countMax: number): Promise<Sponsoring>;
+
+  /** The operator's token was shown for the space: it may sponsor, and counts against no quota. */
+  clearSponsor?(space: SpaceTag): Promise<void>;
 
   usage(space: SpaceTag): Promise<Usage>;
 

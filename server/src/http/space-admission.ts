@@ -1,0 +1,92 @@
+/**
+ * Decides whether a relay stores a space that it does not know. A space that a member brought cannot
+ * sponsor others: its keys stay with that member after their removal from the sponsor.
+ */
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
+import {
+  accessCertificateBytes,
+  certificateHash,
+  parseAccessCertificate,
+  verifyCertificateChain,
+} from "@skein/shared/protocol/access.ts";
+import {
+  type MemberProof,
+  memberProofLabel,
+  memberProofMessage,
+} from "@skein/shared/protocol/member-proof.ts";
+import type { RelayStore } from "../store/store.ts";
+
+export interface AdmissionOptions {
+  readonly suite: VerifyingSuite;
+  readonly store: Pick<RelayStore, "putCertificate"> & Partial<RelayStore>;
+  /** Spaces that the members of one admitted space may bring; 2,000 by default. */
+  readonly memberSpacesMax?: number | undefined;
+}
+
+/** The caller has checked an operator's token. `origin` is where the relay was reached. */
+export type Applicant = "operator" | "anyone" | (MemberProof & { readonly origin: string });
+
+export interface AdmissionRefusal {
+  readonly status: number;
+  readonly words: string;
+}
+
+const notAMember: AdmissionRefusal = {
+  status: 403,
+  words: "Only current members of an admitted space can do that.",
+};
+
+/**
+ * Undefined if the relay has the space now. Rejects when the store does.
+ * @param body the space's access certificates from number 0 on, without a gap.
+ */
+export async function admitSpace(
+  options: AdmissionOptions,
+  applicant: Applicant,
+  body: Uint8Array,
+): Promise<AdmissionRefusal | undefined> {
+  const { suite, store, memberSpacesMax = 2_000 } = options;
+  const certificates = Array.from({ length: body.length / accessCertificateBytes }, (_, at) =>
+    body.subarray(at * accessCertificateBytes, (at + 1) * accessCertificateBytes),
+  );
+  const chain = await verifyCertificateChain(suite, certificates);
+  if (chain.kind === "refused") return { status: 400, words: `${chain.words}.` };
+  const { space, newest } = chain;
+  // Invites may leave a gap, but nothing ties the certificates behind it to this space.
+  if (newest.n !== certificates.length - 1) {
+    return { status: 400, words: "The chain of certificates has a gap." };
+  }
+  const member = typeof applicant === "string" ? undefined : applicant;
+  if (member !== undefined && store.sponsorSpace === undefined) {
+    return { status: 401, words: "This relay takes new spaces only with its token." };
+  }
+  if (member !== undefined && !(await isProven(options, member, space))) return notAMember;
+
+  if ((await store.certificate?.(space)) === undefined) {
+    // The sponsor first: a crash in between must not leave a space that looks admitted by the token.
+    const outcome = member && (await store.sponsorSpace?.(space, member.sponsor, memberSpacesMax));
+    if (outcome === "not a sponsor") return notAMember;
+    if (outcome === "full") {
+      return { status: 507, words: "The members of this space have reached SKEIN_MEMBER_SPACES." };
+    }
+    const [bytes, hash] = [body.slice(-accessCertificateBytes), certificateHash(suite, newest)];
+    // With its own hash as the predecessor, it replaces no certificate that arrived meanwhile.
+    await store.putCertificate(space, { n: newest.n, bytes, hash }, hash);
+  }
+  if (applicant === "operator") await store.clearSponsor?.(space);
+  return undefined;
+}
+
+async function isProven(
+  { suite, store }: AdmissionOptions,
+  { origin, sponsor, signature }: Exclude<Applicant, string>,
+  space: SpaceTag,
+): Promise<boolean> {
+  const stored = await store.certificate?.(sponsor);
+  const newest = stored && parseAccessCertificate(stored.bytes);
+  if (newest === undefined || isMalformed(newest)) return false;
+  const message = memberProofMessage(origin, sponsor, space);
+  return suite.verify(newest.readKey, memberProofLabel, message, signature);
+}

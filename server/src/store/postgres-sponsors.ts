@@ -1,0 +1,37 @@
+/** Which admitted space's members brought a space. */
+import { bytesOfId, type SpaceTag } from "@skein/shared/id/id.ts";
+import { type Database, type Session, statement } from "./postgres-database.ts";
+import type { Sponsoring } from "./store.ts";
+
+/** Relays that count for the same sponsor take turns. */
+const lock = statement(`SELECT n FROM certificates WHERE space = $1::uuid FOR UPDATE`);
+
+const select = statement<readonly [isDependant: boolean, isKnown: boolean, count: number]>(`
+  SELECT EXISTS (SELECT FROM sponsored_spaces WHERE space = $2::uuid),
+    EXISTS (SELECT FROM sponsored_spaces WHERE space = $1::uuid),
+    (SELECT count(*) FROM sponsored_spaces WHERE sponsor = $2::uuid)`);
+
+const insert = statement(`
+  INSERT INTO sponsored_spaces (space, sponsor) VALUES ($1::uuid, $2::uuid) ON CONFLICT DO NOTHING`);
+
+const remove = statement(`DELETE FROM sponsored_spaces WHERE space = $1::uuid`);
+
+export async function sponsorSpace(
+  session: Session,
+  space: SpaceTag,
+  sponsor: SpaceTag,
+  countMax: number,
+): Promise<Sponsoring> {
+  const tags = [bytesOfId(space), bytesOfId(sponsor)];
+  session.send(lock, bytesOfId(sponsor));
+  const [[isDependant, isKnown, count] = [true, false, 0]] = await session.query(select, ...tags);
+  if (isDependant) return "not a sponsor";
+  if (isKnown) return "admitted";
+  if (count >= countMax) return "full";
+  session.send(insert, ...tags);
+  return "admitted";
+}
+
+export async function clearSponsor(database: Database, space: SpaceTag): Promise<void> {
+  await database.query(remove, bytesOfId(space));
+}

@@ -1,0 +1,27 @@
+/** The JSON that a relay returns from `POST /connection` and `GET /invites?codes=`. */
+import { toHex } from "../bytes/bytes.ts";
+
+/**
+ * Why the relay does not accept the caller's WebSocket. `host`: it does not know itself by the name used.
+ * `origin`: the page's origin is not allowed. `upgrade`: handshakes arrive without their Upgrade header.
+ */
+export type ConnectionProblem = (typeof connectionProblems)[number];
+export const connectionProblems = ["host", "origin", "upgrade"] as const;
+
+export interface ConnectionReport {
+  readonly problem: ConnectionProblem | null;
+  /** Other relays that this relay's pages may connect to. */
+  readonly relays: readonly string[];
+}
+
+export interface InviteReport {
+  readonly state: "open" | "spent" | "unknown";
+  /** Of an open invite: see `inviteVersion`. */
+  readonly version?: string;
+}
+
+/** Invite codes in one request. */
+export const inviteReportsMax = 32;
+
+/** Differs each time an invite is sealed, so its author can tell that the relay has an older one. */
+export const inviteVersion = (preview: Uint8Array): string => toHex(preview.subarray(-8));
