@@ -12,7 +12,7 @@ import type { RegisterPace } from "@skein/shared/device/register-pace.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { Env } from "@skein/shared/env.ts";
-import { certificateHash, verifyCertificateChain } from "@skein/shared/protocol/access.ts";
+import { parseMemberProof } from "@skein/shared/protocol/member-proof.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Connection, Wire } from "@skein/shared/sync/connection.ts";
 import { type AppOptions, type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
@@ -22,6 +22,8 @@ import { Cell } from "@skein/client/platform/observable.ts";
 import { realEnv } from "@skein/client/runtime/compose/platform.ts";
 import { MemoryBusHub } from "@skein/server/bus/memory.ts";
 import { Relay } from "@skein/server/sync/relay.ts";
+import { inviteReports } from "@skein/server/http/reports.ts";
+import { admitSpace, type Applicant } from "@skein/server/http/space-admission.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import type { RelayStore } from "@skein/server/store/store.ts";
@@ -309,11 +311,15 @@ export interface Tab {
 }
 
 export class RelayHost {
-  readonly store: RelayStore;
+  /** Replace it while the relay is stopped. */
+  store: RelayStore;
   /** As it may, when there are too many. */
   losesWhispers = false;
   /** From the next start on, new spaces are for who has it. */
   token: string | undefined;
+  memberSpacesMax: number | undefined;
+  /** Relays that it allows its pages to use. */
+  otherRelays: string[] = [];
   readonly origin: string;
   readonly #hub: MemoryBusHub;
   readonly #world: AppWorld;
@@ -389,6 +395,10 @@ export class RelayHost {
   async fetch(address: string, init: RequestInit): Promise<Response> {
     if (this.#relay === undefined) throw new TypeError("Failed to fetch");
     if (address.endsWith("/spaces")) return this.#takeSpace(init);
+    if (address.endsWith("/connection"))
+      return Response.json({ problem: null, relays: this.otherRelays });
+    const asked = new URL(address).searchParams.get("codes")?.split(",");
+    if (asked) return Response.json(await inviteReports(this.store, asked, Date.now()));
     const { method = "GET" } = init;
     const codeHash = fromHex(
       /\/invites\/([0-9a-f]{32})$/.exec(new URL(address).pathname)?.[1] ?? "",
@@ -408,15 +418,19 @@ export class RelayHost {
   }
 
   async #takeSpace({ headers, body }: RequestInit): Promise<Response> {
-    if (this.token === undefined) return new Response("", { status: 404 });
-    const shown = new Headers(headers).get("authorization");
-    if (shown !== `Bearer ${this.token}`) return new Response("", { status: 401 });
-    const bytes = body as Uint8Array<ArrayBuffer>;
-    const chain = await verifyCertificateChain(relaySuite(), [bytes]);
-    if (chain.kind === "refused") return new Response("", { status: 400 });
-    const hash = certificateHash(relaySuite(), chain.newest);
-    await this.store.putCertificate(chain.space, { n: 0, bytes: bytes.slice(), hash });
-    return new Response(null, { status: 204 });
+    const shown = new Headers(headers).get("authorization") ?? "";
+    const proof = parseMemberProof(shown);
+    let applicant: Applicant | undefined = proof && { ...proof, origin: this.origin };
+    if (this.token === undefined) applicant = "anyone";
+    else if (shown === `Bearer ${this.token}`) applicant = "operator";
+    if (applicant === undefined) return new Response("", { status: 401 });
+    const options = {
+      suite: relaySuite(),
+      store: this.store,
+      memberSpacesMax: this.memberSpacesMax,
+    };
+    const refusal = await admitSpace(options, applicant, body as Uint8Array);
+    return new Response(null, { status: refusal?.status ?? 204 });
   }
 }
 

@@ -64,6 +64,10 @@ const MemberHistoryDialog = later(
   async () => (await import("../features/presence/member-history.tsx")).MemberHistoryDialog,
 );
 
+const RelayDialog = later(
+  async () => (await import("../features/sync/relay-dialog.tsx")).RelayDialog,
+);
+
 export interface DialogsProps {
   readonly overlay: Overlay;
   readonly onClose: () => void;
@@ -168,6 +172,17 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
       return <DayDialog channel={overlay.channel} atMs={overlay.atMs} onClose={onClose} />;
     case "token":
       return <TokenDialog {...overlay} onClose={onClose} />;
+    case "relay":
+      return (
+        <Meanwhile>
+          <RelayDialog
+            space={overlay.space}
+            movedTo={overlay.relay}
+            Backup={BackupDialog}
+            onClose={onClose}
+          />
+        </Meanwhile>
+      );
     case "by hand":
       return <HandDialog tag={overlay.space} given={overlay.code} onClose={onClose} />;
     case "compare":

@@ -142,6 +142,23 @@ export class RelayTransport implements Sleeper {
     this.#decide();
   }
 
+  /** Changes the relays of a space. No effect if they are the same. */
+  move(tag: SpaceTag, relays: readonly RelayOrigin[]): void {
+    const space = this.#spaces.get(tag);
+    if (space === undefined || space.relays.join() === relays.join()) return;
+    this.remove(tag);
+    this.add(space.access, relays);
+  }
+
+  /** Asks again for one space that was refused. */
+  retry(tag: SpaceTag): void {
+    const space = this.#spaces.get(tag);
+    if (space === undefined || this.session(tag) !== undefined) return;
+    space.refusedBy.clear();
+    linkOf(this.#relayOf(space))?.remove(tag);
+    this.#place(space);
+  }
+
   /** Other keys open the space: relays that refused the ones before are asked again. */
   renew(access: SpaceAccess): void {
     const space = this.#spaces.get(access.tag);

@@ -29,6 +29,8 @@ export type Overlay =
   | { readonly kind: "new keys" }
   | { readonly kind: "recovery words" }
   | { readonly kind: "backup" }
+  /** `relay`: where an owner has moved the space. */
+  | { readonly kind: "relay"; readonly space: SpaceTag; readonly relay?: string }
   | { readonly kind: "passphrase" }
   | { readonly kind: "new channel" }
   | { readonly kind: "new folder"; readonly parent: DocumentId | undefined }

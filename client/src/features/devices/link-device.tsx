@@ -233,7 +233,7 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
           <Problem
             words={
               state.needsToken
-                ? `The relay ${state.relay} serves this only for people who have its operator’s token. Your first device asks for that when you make a space there; this is tried again by itself.`
+                ? `The relay ${state.relay} is private. To link a device, first join a space there or enter the operator’s token. If you are a member, ask the operator to raise SKEIN_MEMBER_SPACES.`
                 : `The relay ${state.relay} does not answer, and both devices need it for this. It is tried again by itself.`
             }
           />

@@ -30,6 +30,12 @@ export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
           that your relay still has. Write them on paper. Whoever has them reads everything that you
           can read, and can write in your name.
         </p>
+        {shown.kind === "words" && app.isRecoveryRefused() && (
+          <p className="field-problem" role="alert">
+            The relay does not store your list of spaces yet, so these words would restore only your
+            identity. Join a space on this relay, or make a backup.
+          </p>
+        )}
         {shown.kind === "words" && (
           <ol className="recovery-words" aria-label="Recovery words">
             {shown.words.map((word, at) => (

@@ -2,7 +2,7 @@
  * Inviting: role, expiry, how often; then the link, to copy, to share or to scan, and the list of all
  * invites with what became of them. Whoever has a link can join with it, so that is said here.
  */
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { Copy, Share2 } from "lucide-react";
 import { mayInvite } from "@skein/shared/space/membership.ts";
 import type { InviteLink, InviteRow } from "../../runtime/api/invites.ts";
@@ -189,13 +189,27 @@ interface InviteListProps {
 }
 
 function InviteList({ invites, onShow }: InviteListProps) {
-  const nowMs = useNow(30_000);
+  const nowMs = useNow(10_000);
+  const space = useSpace();
+  const [missing, setMissing] = useState<readonly string[]>([]);
+  useEffect(() => {
+    space
+      .relay()
+      .then((relay) => relay.missingInvites())
+      .then(setMissing, () => {});
+  }, [space, nowMs]);
   return (
     <section className="invite-list" aria-label="Invites so far">
       <h3 className="panel-heading">Invites so far</h3>
       <ul>
         {invites.map((invite) => (
-          <InviteLine key={invite.id} invite={invite} nowMs={nowMs} onShow={onShow} />
+          <InviteLine
+            key={invite.id}
+            invite={invite}
+            isMissing={missing.includes(invite.id)}
+            nowMs={nowMs}
+            onShow={onShow}
+          />
         ))}
       </ul>
     </section>
@@ -204,15 +218,19 @@ function InviteList({ invites, onShow }: InviteListProps) {
 
 interface InviteLineProps {
   readonly invite: InviteRow;
+  readonly isMissing: boolean;
   readonly nowMs: number;
   readonly onShow: (link: InviteLink) => void;
 }
 
-function InviteLine({ invite, nowMs, onShow }: InviteLineProps) {
+function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
   const space = useSpace();
   const [busy, setBusy] = useState(false);
   const state = inviteState(invite, nowMs);
   const { id, url } = invite;
+  const validity = isMissing
+    ? "does not work: the relay does not have this link"
+    : expiryWords(invite.expiresMs, nowMs);
   return (
     <li className="invite-line">
       <span className="invite-line-words">
@@ -220,13 +238,13 @@ function InviteLine({ invite, nowMs, onShow }: InviteLineProps) {
           {roleWords(invite.role)}, {invite.asks ? "asks first" : inviteUses(invite)}
         </span>
         <span className="sync-aside">
-          {state === "open" ? expiryWords(invite.expiresMs, nowMs) : state}
+          {state === "open" ? validity : state}
           {invite.usesAllowed !== undefined &&
             invite.usesMade > invite.usesAllowed &&
             `; used ${counted(invite.usesMade - invite.usesAllowed, "time")} more than allowed`}
         </span>
       </span>
-      {state === "open" && url !== undefined && (
+      {state === "open" && !isMissing && url !== undefined && (
         <Button size="small" look="quiet" onPress={() => onShow({ kind: "link", id, url })}>
           Show
         </Button>

@@ -204,6 +204,7 @@ function TroubleLine({
           onPress={() => {
             if (action.does === "open sync") setSide({ kind: "sync" });
             else if (trouble.kind === "token needed") show({ ...trouble, kind: "token" });
+            else if (trouble.kind === "relay moved") show({ ...trouble, kind: "relay" });
             else if (trouble.kind === "update ready") trouble.reload();
             else location.reload();
           }}

@@ -9,6 +9,7 @@ import { counted } from "../../model/text/list-words.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { untilWords } from "../../ui/time-words.ts";
+import { RelayProblem } from "./relay-problem.tsx";
 
 export function Connection() {
   const { app, show } = useWays();
@@ -35,6 +36,7 @@ export function Connection() {
           </Button>
         )}
       </p>
+      {network.kind !== "connected" && !isOff && <RelayProblem key={space.tag} network={network} />}
       <p className="panel-quiet">
         {devicesDirect > 0
           ? `Directly connected with ${counted(devicesDirect, "device")}: that goes on without a relay.`
@@ -69,6 +71,9 @@ export function Connection() {
           Connect without a relay
         </Button>
       )}
+      <Button size="small" onPress={() => show({ kind: "relay", space: space.tag })}>
+        Change relay
+      </Button>
     </section>
   );
 }

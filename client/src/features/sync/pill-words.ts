@@ -136,6 +136,7 @@ const wordsByTrouble: Readonly<Record<Trouble["kind"], string | undefined>> = {
   "left out": undefined,
   "access ended": "access ended",
   "token needed": "the relay wants its token",
+  "relay moved": "a space has moved",
   fork: undefined,
   "snapshot disputed": undefined,
   damaged: undefined,

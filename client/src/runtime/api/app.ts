@@ -44,6 +44,8 @@ export interface App {
    * Twelve words by which this person comes back on a new device. Undefined for who came before there were any.
    */
   recoveryWords(): Promise<string | undefined>;
+  /** Whether the relay refuses the list of spaces that recovery words lead to. */
+  isRecoveryRefused(): boolean;
   /** Everything that this device has, sealed under a passphrase. Only for who has recovery words. */
   backUp(options: BackupOptions): Promise<Backup>;
   /** On a device that nobody uses yet. Rejects with `CannotOpen` where the file or the passphrase is wrong. */
@@ -188,7 +190,8 @@ export type Trouble =
     }
   /** The relay takes new spaces only with its operator's token, and this one is new to it. */
   | {
-      readonly kind: "token needed";
+      /** `relay moved`: an owner has moved the space to `relay`, which this device cannot reach. */
+      readonly kind: "token needed" | "relay moved";
       readonly atMs: number;
       readonly space: SpaceTag;
       readonly relay: string;

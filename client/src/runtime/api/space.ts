@@ -35,6 +35,7 @@ import type {
   ExportTarget,
 } from "./transfer.ts";
 import type { LiveAuthors, NoteHistory } from "./history.ts";
+import type { SpaceRelay } from "./relay.ts";
 
 export interface SpaceEnding {
   readonly by: string;
@@ -173,6 +174,8 @@ export interface Space {
   createInvite(
     options: InviteOptions,
   ): Promise<InviteLink | { readonly kind: "failed"; readonly detail: string }>;
+  /** For a conversation, the relay of the space that it belongs to. */
+  relay(): Promise<SpaceRelay>;
   /** An owner deletes the space for everybody: it goes from this device then. */
   readonly ending: Observable<SpaceEnding | undefined>;
   /** Only for owners. Takes it back, or says that it ends in a week. */

@@ -12,7 +12,7 @@ export interface TroubleWords {
   readonly weight: "calm" | "serious";
   /** What the button does; none for trouble that nothing in the app can mend. */
   readonly action:
-    | { readonly label: string; readonly does: "reload" | "open sync" | "enter token" }
+    | { readonly label: string; readonly does: "reload" | "open sync" | "enter token" | "move" }
     | undefined;
 }
 
@@ -127,6 +127,13 @@ export function troubleWords(
         advice: `Until then ${space} stays on this device, and nobody can be invited.`,
         weight: "serious",
         action: enterToken,
+      };
+    case "relay moved":
+      return {
+        title: `${capital(space)} has moved to ${trouble.relay}`,
+        advice: "Members there may not see what you write here.",
+        weight: "serious",
+        action: { label: "Continue there", does: "move" },
       };
     case "snapshot disputed":
       return {

@@ -24,6 +24,7 @@ import { isWholeOrMended, type Mender } from "../../model/backup/holes.ts";
 import { CannotOpen, openSealedFile, SealingFile } from "../../model/backup/sealed-file.ts";
 import { readValue, writeValue } from "@skein/shared/device/value-bytes.ts";
 import type { Backup, BackupOptions } from "../api/transfer.ts";
+import { shownKeys } from "../core/key-record.ts";
 
 /** @public */
 export type { Backup, BackupOptions } from "../api/transfer.ts";
@@ -48,6 +49,9 @@ interface SpaceHead {
   readonly sinceMs: number;
   readonly within: SpaceTag | undefined;
   readonly keys: Uint8Array;
+  /** The whole chain, which an empty relay needs and `keys` may abridge. Older files lack it, and `links`. */
+  readonly certificates?: readonly Uint8Array[];
+  readonly links?: SpaceRecord["links"];
 }
 
 /** The first value in the file; each further one is a row: store, key, value. */
@@ -75,8 +79,9 @@ export async function makeBackup(
   const head: Head = {
     ...{ database: databaseVersion, madeAtMs: env.clock.now(), name, seed },
     spaces: kept.map(({ key, value }) => {
-      const { kind, name: called, sinceMs, within } = value;
-      return { tag: key, kind, name: called, sinceMs, within, keys: encodeKeys(keysOf(value)) };
+      const { kind, name: called, sinceMs, within, links } = value;
+      const [keys, { certificates }] = [encodeKeys(keysOf(value)), shownKeys(value)];
+      return { tag: key, kind, name: called, sinceMs, within, keys, certificates, links };
     }),
   };
   await file.add(bytesOf([head]));
@@ -227,14 +232,25 @@ async function moveIn(device: Device, { name, seed, spaces }: Head): Promise<voi
   const stored = { ...(await newPerson(device, name, seed)), isFurther: true };
   const identity = await restoreIdentity(suite, stored);
   const records: (readonly [SpaceTag, SpaceRecord])[] = [];
-  for (const { tag, kind, name: called, sinceMs, within, keys } of spaces) {
+  for (const {
+    tag,
+    kind,
+    name: called,
+    sinceMs,
+    within,
+    keys,
+    certificates,
+    links = [],
+  } of spaces) {
     const opens = decodeKeys(keys);
     if (typeof opens === "string") throw new CannotOpen("newer version");
     const record: SpaceRecord = {
       ...{ kind, name: called, sinceMs, ...openedBy(device, opens) },
       replica: await newReplica(suite, identity, tag),
       admission: { kind: "named" },
-      links: [],
+      ...(certificates && { certificates }),
+      // At the same address the old device may still be renewing them.
+      links: opens.addresses.includes(device.relay) ? [] : links,
       ...(within !== undefined && { within }),
     };
     records.push([tag, record]);

@@ -280,6 +280,12 @@ export class LiveApp implements App {
     return seed && (await import("@skein/shared/space/linking-secret.ts")).wordsOf(seed);
   }
 
+  isRecoveryRefused(): boolean {
+    return (
+      this.#link.status.get().spaces.get(this.#personalSpace[0].tag)?.network.kind === "refused"
+    );
+  }
+
   async backUp(options: BackupOptions): Promise<Backup> {
     const { makeBackup } = await import("../backup/backup.ts");
     const backup = await makeBackup(this.#device, this.#me, options, {

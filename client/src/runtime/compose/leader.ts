@@ -34,6 +34,7 @@ import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
 import { StunServers } from "../peers/stun-servers.ts";
 import type { Answer, Attention, Question, Wish } from "../core/tabs.ts";
 import type { SpaceAwareness } from "../core/leader-link.ts";
+import { LeaderRelays } from "../relays/leader-relays.ts";
 
 /** @public */
 export type { SpaceAwareness } from "../core/leader-link.ts";
@@ -73,6 +74,7 @@ export class Leader {
   readonly #peers: PeerTransport;
   readonly #stun: StunServers;
   readonly #tokens: SpaceTokens;
+  readonly #relays: LeaderRelays;
   readonly #effects: Effects;
   readonly #spaces = new Map<SpaceTag, LeaderSpace>();
   readonly #beginning = new Set<SpaceTag>();
@@ -134,6 +136,10 @@ export class Leader {
       ...{ device, cores, transport: this.#transport },
       settings: new DeviceSettingsRecord(device.kv),
       onChanged: () => this.#changed(),
+    });
+    this.#relays = new LeaderRelays({
+      ...{ cores, transport: this.#transport, onChanged: () => this.#changed() },
+      isInSync: (relay) => this.#spaces.get(relay.tag)?.hasAllOf(relay) === true,
     });
     this.#handing = new HandingOver({
       ...{ device, cores, enter: options.onHandedOver },
@@ -337,6 +343,8 @@ export class Leader {
     for (const undo of [...this.#undo, ...this.#asleep.values()]) undo();
     this.#effects.close();
     this.#searches.close();
+    this.#tokens.close();
+    this.#relays.close();
     this.#handing.close();
     this.#ownSpaces.close();
     this.#frontDesk.close();
@@ -493,6 +501,7 @@ export class Leader {
   #tellAll(): void {
     if (this.#closed) return;
     this.#peers.look();
+    this.#relays.look();
     const status = this.#status();
     this.#stun.look(status.network);
     if (sameValue(status, this.status.get())) return;
@@ -511,7 +520,11 @@ export class Leader {
       const direct = [...(mesh?.links() ?? [])].map(([replica]) => replica);
       const network = space.keys.seen(this.#tokens.seen(tag, this.#transport.stateOf(tag)));
       if (network.kind !== "connected" && network.kind !== "connecting") space.handing.look();
-      spaces.set(tag, space.status(network, { direct, dropped: mesh?.dropped ?? [] }));
+      const status = space.status(this.#tokens.needsToken(tag) ?? network, {
+        direct,
+        dropped: mesh?.dropped ?? [],
+      });
+      spaces.set(tag, { ...status, movedTo: this.#relays.movedTo(tag) });
     }
     const desks = new Map([...this.#spaces.keys()].map((tag) => [tag, this.#frontDesk.facts(tag)]));
     return { network: this.#network(spaces), spaces, desks };

@@ -73,6 +73,7 @@ import type {
   ExportTarget,
 } from "../api/transfer.ts";
 import type { LiveAuthors, NoteHistory } from "../api/history.ts";
+import type { SpaceRelay } from "../api/relay.ts";
 
 export class LiveSpace implements Space {
   readonly tag: SpaceTag;
@@ -611,6 +612,11 @@ export class LiveSpace implements Space {
   ): Promise<{ readonly kind: "done" } | { readonly kind: "failed"; readonly detail: string }> {
     const { revokeInvite } = await import("../invites/invites.ts");
     return revokeInvite(this.core, this.#link, invite);
+  }
+
+  async relay(): Promise<SpaceRelay> {
+    const { spaceRelay } = await import("../relays/space-relay.ts");
+    return spaceRelay(this.core.outer?.() ?? this.core);
   }
 
   knowDevices(): Promise<void> {

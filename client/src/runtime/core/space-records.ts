@@ -35,6 +35,8 @@ export interface SpaceRecord extends Stay {
   readonly removed?: { readonly by: MemberId | undefined } | undefined;
   /** Best first, never empty. */
   readonly relays: readonly RelayOrigin[];
+  /** The relays that it had before its last move. */
+  readonly movedFrom?: readonly RelayOrigin[];
   readonly replica: OwnReplica;
   /** How this device came in: said again by the first entry of its log, until that is committed. */
   readonly admission: SpaceAdmission;
@@ -77,8 +79,12 @@ export interface OwnLink {
   readonly seed?: Uint8Array;
   /** Whoever uses it asks to come in. */
   readonly asks?: boolean;
-  /** How many certificates the space had when it was put at the relay last. */
+  /** How many certificates the space had when it was put at the relay last; 0 if the relay lost it. */
   readonly underKeys?: number;
+  /** `inviteVersion` of what was put there. */
+  readonly version?: string;
+  /** Uses that the relay no longer counts, because it lost the invite. */
+  readonly usedBefore?: number;
   /** This device has taken it away at the relay, which is for good. */
   readonly isWithdrawn?: boolean;
 }

@@ -1,118 +1,193 @@
 /**
- * Some relays take new spaces only from people who have their operator's token (docs/protocol.md section
- * 7.1). It is asked for once: this device remembers it and shows it for every further space by itself.
+ * Gets spaces admitted that their relay does not know, for the leading tab. A shared space needs the
+ * operator's token, which is asked for once and remembered. Conversations and the personal space come
+ * by membership of a shared space.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
-import { type RelayOrigin, spacesAddress } from "../../transport/address.ts";
-import type { RelayState, RelayTransport } from "../../transport/relay-transport.ts";
 import type { Observable } from "../../platform/observable.ts";
+import type { RelayState, RelayTransport } from "../../transport/relay-transport.ts";
 import type { DeviceSettingsRecord } from "./device-settings.ts";
 import type { Device } from "./device.ts";
+import {
+  bringOwn,
+  bringWithin,
+  certificatesToBring,
+  hasLongChain,
+  refused,
+  showToken,
+} from "./relay-admission.ts";
 import type { SpaceCore } from "./space-core.ts";
+import type { SpaceRecord } from "./space-records.ts";
 import type { RelayAnswer } from "./tabs.ts";
+
+/** @public */
+export { showToken };
 
 export interface SpaceTokensOptions {
   readonly device: Device;
   readonly cores: Observable<readonly SpaceCore[]>;
   readonly settings: Pick<DeviceSettingsRecord, "read" | "change">;
-  readonly transport: Pick<RelayTransport, "relayOf" | "connectNow">;
+  readonly transport: Pick<RelayTransport, "relayOf" | "connectNow"> &
+    Partial<Pick<RelayTransport, "retry">>;
   /** What `seen` says of a space is another thing now. */
   readonly onChanged: () => void;
 }
 
-const answerWithinMs = 10_000;
+type Refusal = Extract<RelayState, { kind: "refused" }>;
+
+interface Attempt {
+  readonly refusal: Refusal;
+  /** What the user is told; undefined while admission may still be a moment away. */
+  shown?: Refusal | undefined;
+  isAdmitted?: boolean;
+  needsToken?: boolean;
+  timer?: ReturnType<typeof setTimeout>;
+}
+
+/** Another member may bring the space at any time, and the relay does not announce that. */
+const retryMs = { first: 2_000, max: 60_000 };
+
+const unrootedChain = "the certificates do not lead to this space";
 
 export class SpaceTokens {
   readonly #options: SpaceTokensOptions;
-  /** Spaces that their relay does not know, and whether a remembered token may still help. */
-  readonly #tries = new Map<SpaceTag, "trying" | "tried">();
+  readonly #attempts = new Map<SpaceTag, Attempt>();
+  readonly #connected = new Set<SpaceTag>();
 
   constructor(options: SpaceTokensOptions) {
     this.#options = options;
   }
 
-  /** How a space stands with its relay, where a refusal counts only when no remembered token helps. */
+  /** How a space stands with its relay, where a refusal counts only after admission has failed. */
   seen(tag: SpaceTag, state: RelayState): RelayState {
-    if (state.kind === "connected") this.#tries.delete(tag);
-    if (state.kind !== "refused" || state.code !== codes.unknownSpace) return state;
-    if (!this.#tries.has(tag)) {
-      this.#tries.set(tag, "trying");
-      this.#tryRemembered(tag).catch(this.#options.device.onBug);
+    if (state.kind !== "connected") this.#connected.delete(tag);
+    else if (!this.#connected.has(tag)) this.#entered(tag);
+    const known = this.#attempts.get(tag);
+    // A retry that has no new reason to succeed must not make the refusal flicker.
+    if (state.kind === "connecting") {
+      const isRetry = known?.isAdmitted === false && known.refusal.code === codes.unknownSpace;
+      return (isRetry && known.shown) || state;
     }
-    // A relay that refuses once more, having taken it, is not asked for ever.
-    return this.#tries.get(tag) === "tried" ? state : { kind: "connecting", relay: state.relay };
+    if (state.kind !== "refused" || !this.#mayBeUnknown(tag, state)) {
+      this.#forget(tag);
+      return state;
+    }
+    const isSame = known?.refusal.relay === state.relay && known.refusal.code === state.code;
+    const { shown } = isSame ? known : this.#begin(tag, state);
+    // The keys may have changed instead, which the key service must hear at once.
+    if (state.code === codes.unproven) return state;
+    return shown ?? { kind: "connecting", relay: state.relay };
+  }
+
+  /** What to tell the user where an unknown space was refused for its long chain of certificates. */
+  needsToken(tag: SpaceTag): RelayState | undefined {
+    const attempt = this.#attempts.get(tag);
+    if (attempt?.needsToken !== true || attempt.refusal.code !== codes.unproven) return undefined;
+    return { ...attempt.refusal, code: codes.unknownSpace };
   }
 
   /** Something has changed: what did not help may help now. */
   tryAgain(): void {
-    this.#tries.clear();
+    for (const tag of this.#attempts.keys()) this.#forget(tag);
+  }
+
+  close(): void {
+    this.tryAgain();
   }
 
   /** Shows a relay a token that a person has entered, for this space; it helps the others, too. */
   async enter(tag: SpaceTag, token: string): Promise<RelayAnswer> {
-    const { settings, transport } = this.#options;
+    const { device, settings, transport } = this.#options;
     const relay = transport.relayOf(tag);
     if (relay === undefined) return refused(codes.unavailable, "no relay is known");
-    const answer = await this.#show(tag, relay, token);
+    const record = this.#record(this.#record(tag)?.within ?? tag);
+    if (record === undefined) return refused(codes.unknownSpace, "no such space is here");
+    const answer = await showToken(device, relay, token, certificatesToBring(device, record));
     if (answer.kind === "refused") return answer;
     const { spaceTokens } = await settings.read();
     await settings.change({ spaceTokens: { ...spaceTokens, [relay]: token } });
-    this.#tries.clear();
+    this.tryAgain();
     transport.connectNow();
     return answer;
   }
 
-  async #tryRemembered(tag: SpaceTag): Promise<void> {
-    const { settings, transport, onChanged } = this.#options;
-    const relay = transport.relayOf(tag);
+  #mayBeUnknown(tag: SpaceTag, { code, reason }: Refusal): boolean {
+    if (code !== codes.unproven) return code === codes.unknownSpace;
+    const record = this.#record(tag);
+    if (record === undefined || record.removed !== undefined) return false;
+    return reason === unrootedChain && hasLongChain(this.#options.device, record);
+  }
+
+  /** A shared space that connects can sponsor those that wait. */
+  #entered(tag: SpaceTag): void {
+    this.#connected.add(tag);
+    if (this.#record(tag)?.kind !== "shared") return;
+    for (const [other, { refusal }] of [...this.#attempts]) {
+      const record = this.#record(other);
+      if (record?.kind === "personal" || record?.within === tag) this.#begin(other, refusal);
+    }
+  }
+
+  #begin(tag: SpaceTag, refusal: Refusal): Attempt {
+    this.#forget(tag);
+    const attempt: Attempt = { refusal };
+    this.#attempts.set(tag, attempt);
+    void this.#run(tag, attempt, 0);
+    return attempt;
+  }
+
+  async #run(tag: SpaceTag, attempt: Attempt, round: number): Promise<void> {
+    const { transport, onChanged } = this.#options;
+    const { refusal } = attempt;
+    // Storage errors are reported by the services that write.
+    const answer = await this.#bring(tag).catch(() => undefined);
+    if (this.#attempts.get(tag) !== attempt) return;
+    if (this.#record(tag) === undefined) return this.#forget(tag);
+    attempt.isAdmitted = answer?.kind === "done";
+    attempt.needsToken = answer?.kind === "refused" && answer.code === codes.unproven;
+    if (!attempt.isAdmitted) {
+      const waitMs = Math.min(retryMs.first * 2 ** round, retryMs.max);
+      attempt.timer = setTimeout(() => void this.#run(tag, attempt, round + 1), waitMs);
+    }
+    attempt.shown =
+      answer?.kind === "refused" && answer.code === codes.quota
+        ? { ...refusal, code: codes.quota, reason: answer.detail }
+        : refusal;
+    if (!attempt.isAdmitted && round === 0) onChanged();
+    else if (transport.retry === undefined) transport.connectNow();
+    else transport.retry(tag);
+  }
+
+  /** Undefined if this device has nothing to show. */
+  async #bring(tag: SpaceTag): Promise<RelayAnswer | undefined> {
+    const { device, settings, transport } = this.#options;
     const { spaceTokens } = await settings.read();
-    const token = relay && spaceTokens?.[relay];
-    const answer =
-      relay === undefined || token === undefined ? undefined : await this.#show(tag, relay, token);
-    this.#tries.set(tag, "tried");
-    if (answer?.kind === "done") transport.connectNow();
-    else onChanged();
+    const [relay, record] = [transport.relayOf(tag), this.#record(tag)];
+    if (relay === undefined || record === undefined) return undefined;
+    const space = { tag, certificate: certificatesToBring(device, record) };
+    const { kind, within } = record;
+    if (kind === "personal") {
+      return bringOwn(device, relay, space, (sponsor) => this.#connected.has(sponsor));
+    }
+    if (within !== undefined) {
+      const parent = this.#connected.has(within) ? this.#record(within) : undefined;
+      return parent && bringWithin(device, relay, space, within, parent);
+    }
+    // An open relay takes a long chain without a token.
+    const token = spaceTokens?.[relay] ?? (hasLongChain(device, record) ? "" : undefined);
+    return token === undefined ? undefined : showToken(device, relay, token, space.certificate);
   }
 
-  async #show(tag: SpaceTag, relay: RelayOrigin, token: string): Promise<RelayAnswer> {
-    const { device, cores } = this.#options;
-    const core = cores.get().find((each) => each.tag === tag);
-    const [founding] = core?.record.get().certificates ?? [];
-    if (founding === undefined) return refused(codes.unknownSpace, "no such space is here");
-    return showToken(device, relay, token, founding);
+  #forget(tag: SpaceTag): void {
+    clearTimeout(this.#attempts.get(tag)?.timer);
+    this.#attempts.delete(tag);
   }
-}
 
-/** @param founding certificate 0 of the space that the relay is to take. */
-export async function showToken(
-  { platform }: Device,
-  relay: RelayOrigin,
-  token: string,
-  founding: Uint8Array,
-): Promise<RelayAnswer> {
-  try {
-    const { status } = await platform.fetch(spacesAddress(relay), {
-      method: "POST",
-      headers: { authorization: `Bearer ${token}`, "content-type": "application/octet-stream" },
-      body: founding.slice(),
-      credentials: "omit",
-      referrerPolicy: "no-referrer",
-      cache: "no-store",
-      signal: AbortSignal.timeout(answerWithinMs),
-    });
-    // 404: no token is needed there any more.
-    if (status === 204 || status === 404) return { kind: "done", relay };
-    const code = codeByStatus.get(status) ?? codes.unavailable;
-    return refused(code, `the relay answered ${status}`);
-  } catch (error) {
-    return refused(codes.unavailable, error instanceof Error ? error.message : String(error));
+  #record(tag: SpaceTag): SpaceRecord | undefined {
+    return this.#options.cores
+      .get()
+      .find((core) => core.tag === tag)
+      ?.record.get();
   }
 }
-
-const codeByStatus = new Map([
-  [401, codes.unproven],
-  [429, codes.tooFast],
-]);
-
-const refused = (code: number, detail: string): RelayAnswer => ({ kind: "refused", code, detail });

@@ -19,6 +19,8 @@ export interface LeaderStatus {
 
 export interface SpaceStatus {
   readonly network: Network;
+  /** An owner has moved the space to this relay, which this device cannot reach. */
+  readonly movedTo?: string | undefined;
   readonly sent: SentMarks;
   /** Entries known to exist that are not here or not applied yet. */
   readonly missing: number;

@@ -102,6 +102,7 @@ function subject(trouble: Trouble): string {
   if (
     trouble.kind === "access ended" ||
     trouble.kind === "token needed" ||
+    trouble.kind === "relay moved" ||
     trouble.kind === "not opened"
   )
     return `${trouble.kind} ${trouble.space}`;

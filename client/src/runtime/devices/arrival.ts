@@ -26,6 +26,8 @@ export const arrivalOf = (
       }
       if (names.length > 0) return { kind: "coming", names };
       const here = spaces.get(tag);
+      // A private relay that has never had this person's list.
+      if (here?.network.kind === "refused") return { kind: "nothing" };
       if (here?.equal === true && here.missing === 0) return { kind: "nothing" };
       return { kind: "looking", isConnected: here?.network.kind === "connected" };
     },

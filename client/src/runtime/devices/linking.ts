@@ -25,7 +25,6 @@ import { type RelayOrigin, relayName, relayOrigin } from "../../transport/addres
 import { Meeting } from "../../transport/meeting.ts";
 import { newPerson } from "./beginnings.ts";
 import type { Device } from "../core/device.ts";
-import { DeviceSettingsRecord } from "../core/device-settings.ts";
 import {
   identityRecords,
   type OwnIdentity,
@@ -37,7 +36,7 @@ import { fits } from "../invites/invites.ts";
 import { Cell } from "../../platform/observable.ts";
 import { keysOf, openedBy } from "./own-spaces.ts";
 import { newReplica, type SpaceRecord, spaceRecords } from "../core/space-records.ts";
-import { showToken } from "../core/space-tokens.ts";
+import { bringOwn } from "../core/relay-admission.ts";
 import type { LinkingView, Linking, LinkingRefusal } from "../api/devices.ts";
 
 /** @public */
@@ -95,7 +94,8 @@ class LiveLinking implements Linking {
   #meeting: Meeting | undefined;
   #said: Uint8Array | undefined;
   #lastWords = lastWords;
-  #showedToken = false;
+  #isBringing = false;
+  #isTurnedAway = false;
   #timer: ReturnType<typeof setInterval> | undefined;
 
   static async begin(place: LinkingPlace, at: MeetingPlace): Promise<LiveLinking> {
@@ -170,8 +170,11 @@ class LiveLinking implements Linking {
     if (relay?.kind === "connected") this.#answerOnce();
     const needsToken = relay?.kind === "refused" && relay.code === codes.unknownSpace;
     if (needsToken && !isOver) this.#bringSpace();
-    const wasAway = this.state.get().kind === "no relay" && relay?.kind !== "connected";
-    const isRefused = relay?.kind === "refused" && this.#showedToken;
+    const wasAway =
+      this.state.get().kind === "no relay" &&
+      relay?.kind !== "connected" &&
+      !(needsToken && !this.#isTurnedAway);
+    const isRefused = relay?.kind === "refused" && this.#isTurnedAway;
     if (isOver || !(relay?.kind === "waiting" || isRefused || wasAway)) this.state.set(party);
     else if (!wasAway) {
       const { relay: origin } = this.#meetingPlace;
@@ -187,27 +190,23 @@ class LiveLinking implements Linking {
     this.#say();
   }
 
-  /** Where new spaces take an operator's token the device that has it brings this one; the other waits for that. */
+  /** On a private relay, the device that has an identity brings the space; the other waits for that. */
   #bringSpace(): void {
-    if (this.#showedToken) return;
-    this.#showedToken = true;
-    const { device } = this.#place;
+    if (this.#isBringing) return;
+    this.#isBringing = true;
+    const { device, identity } = this.#place;
     const { relay, space } = this.#meetingPlace;
     const bring = async () => {
-      const { spaceTokens } = await new DeviceSettingsRecord(device.kv).read();
-      const token = spaceTokens?.[relay];
-      if (token !== undefined) await showToken(device, relay, token, space.certificate);
-      const again = setInterval(() => {
-        const kind = this.#meeting?.state.kind;
-        if (kind === "refused") this.#meeting?.connectNow();
-        else if (kind === "connected" || kind === "off") clearInterval(again);
-      }, tryAgainMs);
+      const answer = identity && (await bringOwn(device, relay, space));
+      this.#isTurnedAway = answer?.kind === "refused";
       this.#meeting?.connectNow();
+      setTimeout(() => (this.#isBringing = false), this.#isTurnedAway ? askAgainMs : tryAgainMs);
     };
     bring().catch((error: unknown) => device.troubles.storage("linking", error));
   }
 }
 
+const askAgainMs = 10_000;
 const tryAgainMs = 2_000;
 
 async function partyOf(

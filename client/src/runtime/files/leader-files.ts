@@ -36,6 +36,10 @@ const renewEveryMs = dayMs;
 const renewAfterMs = 10_000;
 /** Whether it is due, while a connection lasts. */
 const lookEveryMs = 3_600_000;
+/** Deletions that this device has missed usually arrive by then. */
+const restoreAfterMs = 500;
+/** As many as are uploaded in parallel. */
+const checkedPieces = 4;
 const readAtOnce = 64;
 /** Chosen, and in no draft: its tab has died. In part, and never the rest: nobody has it, or wants it. */
 const forgottenAfterMs = { chosen: dayMs, coming: 30 * dayMs } as const;
@@ -61,6 +65,7 @@ export class LeaderFiles implements Sleeper {
   readonly #options: LeaderFilesOptions;
   readonly #renewals: Records<string, number>;
   readonly #undo: () => void;
+  readonly #checkedRelays = new WeakSet<Session>();
   #stopKeeping: () => void = () => {};
   #renewAtMs = Number.POSITIVE_INFINITY;
   /** After a renewal that may not have known all files. */
@@ -110,6 +115,32 @@ export class LeaderFiles implements Sleeper {
     this.transfers.connected();
     this.#renewAgainMs = renewAfterMs;
     this.#renewWithin(renewAfterMs);
+    for (const session of this.#options.sessions()) {
+      if (!session.withRelay || session.mode !== "write" || this.#checkedRelays.has(session))
+        continue;
+      this.#checkedRelays.add(session);
+      this.#try(this.#checkForLoss(session));
+    }
+  }
+
+  /**
+   * The relay may have been wiped, restored or replaced. Asks for the pieces of each stored file that
+   * are uploaded last, and brings the daily renewal forward if one is missing.
+   */
+  async #checkForLoss(relay: Session): Promise<void> {
+    const { core, onChanged } = this.#options;
+    const unsent = new Set((await this.shelf.outgoing()).map(nameOfObject));
+    const ends = (await this.shelf.all())
+      .filter(
+        ({ as, object }) =>
+          (as === "whole" || as === "shared") && !unsent.has(nameOfObject(object)),
+      )
+      .map(({ object }) => ({ ...object, chunks: object.chunks.slice(-checkedPieces) }));
+    const lacking = await lackingAt(relay, ends);
+    if (lacking === undefined || lacking.size === 0 || this.#closed) return;
+    await this.#renewals.update(renewalOf(core), () => 0);
+    this.#renewWithin(restoreAfterMs);
+    onChanged();
   }
 
   #renewWithin(ms: number): void {
@@ -332,11 +363,25 @@ export class LeaderFiles implements Sleeper {
     const lacking = await lackingAt(relay, objects);
     if (lacking === undefined) return false;
     if (relay.mode !== "write") return true;
+    const { membership, me } = this.#options.core;
+    const own = files.filter(({ id }) => membership.get().memberByReplica.get(id.replica) === me);
+    const ownNames = new Set(own.flatMap(({ file }) => objectsOf(file).map(nameOfObject)));
     for (const object of objects) {
       if (!object.chunks.some((id) => lacking.has(id))) continue;
-      if (isWhole(await this.shelf.kept(nameOfObject(object)))) this.transfers.bringAgain(object);
+      const kept = await this.shelf.kept(nameOfObject(object));
+      if (kept?.as === "whole" && ownNames.has(nameOfObject(object))) await this.#markUnsent(kept);
+      if (isWhole(kept)) this.transfers.bringAgain(object);
     }
     return true;
+  }
+
+  /** Its message stops saying "Sent" until the relay has the file again. */
+  async #markUnsent({ object, atMs }: KeptFile): Promise<void> {
+    const { core } = this.#options;
+    if ((await this.shelf.say([object], atMs)).length > 0) return;
+    const files = [nameOfObject(object)];
+    core.filesGoOut(files);
+    core.device.tabs.post({ kind: "wish", wish: { kind: "send files", space: core.tag, files } });
   }
 
   /** A database that fails is told of elsewhere; the next leader, or the next look, does it again. */

@@ -225,10 +225,10 @@ export class Asking {
       if (found.reason === "unknown or revoked") this.#beginClosing(waiting);
       return;
     }
-    const { asking } = found;
-    if (asking === undefined || equalBytes(asking.secret, asked.anteroom)) return;
-    const moved = { ...asked, anteroom: asking.secret, desk: asking.desk };
-    await personal.set(key, encodeAsked(moved));
+    const { asking, relay } = found;
+    if (asking === undefined) return;
+    const moved = { ...asked, relay, anteroom: asking.secret, desk: asking.desk };
+    if (!isSame(moved, asked)) await personal.set(key, encodeAsked(moved));
   }
 
   #end(
@@ -255,4 +255,6 @@ export class Asking {
 }
 
 const isSame = (one: Asked, other: Asked): boolean =>
-  equalBytes(one.seed, other.seed) && equalBytes(one.anteroom, other.anteroom);
+  one.relay === other.relay &&
+  equalBytes(one.seed, other.seed) &&
+  equalBytes(one.anteroom, other.anteroom);

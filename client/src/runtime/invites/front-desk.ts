@@ -40,7 +40,8 @@ export const requestLifeMs = 30 * 86_400_000;
 export interface FrontDeskOptions {
   readonly device: Device;
   readonly cores: Observable<readonly SpaceCore[]>;
-  readonly transport: Pick<RelayTransport, "add" | "remove" | "session">;
+  readonly transport: Pick<RelayTransport, "add" | "remove" | "session"> &
+    Partial<Pick<RelayTransport, "move">>;
   readonly onChanged: () => void;
 }
 
@@ -168,7 +169,10 @@ export class FrontDesk {
         const { invite: id } = invite;
         standing.add(id);
         const held = this.#desks.get(id);
-        if (held !== undefined && sameDesk(held.desk, desk)) continue;
+        if (held !== undefined && sameDesk(held.desk, desk)) {
+          transport.move?.(held.room.access.tag, core.record.get().relays);
+          continue;
+        }
         if (held !== undefined) this.#shut(held);
         const { suite, env, onBug } = device;
         const room = await Anteroom.open({

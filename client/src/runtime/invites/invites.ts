@@ -11,6 +11,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { decodeHandCode, encodeHandCode, parseHandCode } from "@skein/shared/sync/hand-code.ts";
 import { type AccessStatement, verifyCertificateChain } from "@skein/shared/protocol/access.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
+import { inviteVersion } from "@skein/shared/protocol/relay-reports.ts";
 import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
 import { anteroomOf, type Desk, deskKey, encodeDesk, newDesk } from "@skein/shared/space/asking.ts";
 import { encodeSetting } from "@skein/shared/space/setting.ts";
@@ -51,11 +52,15 @@ import type { Role } from "../api/members.ts";
 import type { HandAnswer } from "../api/sync.ts";
 import type { Device } from "../core/device.ts";
 import { addressesToHand, keysToHand } from "../core/key-record.ts";
-import { DeviceSettingsRecord } from "../core/device-settings.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
-import { showToken } from "../core/space-tokens.ts";
+import {
+  bringWithin,
+  certificatesToBring,
+  rememberedToken,
+  showToken,
+} from "../core/relay-admission.ts";
 import { shownMs } from "../core/shown-ms.ts";
 
 /** What relays take, less what two clocks may differ. */
@@ -97,8 +102,18 @@ export async function createInvite(
   });
   if (answer.kind === "refused") return { kind: "failed", detail: answer.detail };
   const id = inviteId(publicKey);
+  // A space that had no invites when its relay was upgraded sponsors nothing until the token is shown.
+  const spaceToken = await rememberedToken(device, answer.relay);
+  if (spaceToken !== undefined) {
+    await showToken(
+      device,
+      answer.relay,
+      spaceToken,
+      certificatesToBring(device, core.record.get()),
+    );
+  }
   if (desk !== undefined) {
-    const brought = await bringAnteroom(device, answer.relay, desk);
+    const brought = await bringAnteroom(device, answer.relay, desk, core);
     if (brought.kind === "refused") {
       await link.ask({ kind: "uninvite", space: tag, codeHash });
       return { kind: "failed", detail: brought.detail };
@@ -108,7 +123,13 @@ export async function createInvite(
   await core.appendMembership({ kind: "invite", publicKey, role, expiresMs, uses, codeHash });
   const url = formatInviteLink(answer.relay, token);
   // Nobody comes in by the link itself where one asks.
-  const made = { invite: id, url, underKeys, ...(asks ? { asks } : { seed }) };
+  const made = {
+    invite: id,
+    url,
+    underKeys,
+    version: inviteVersion(preview),
+    ...(asks ? { asks } : { seed }),
+  };
   await core.changeRecord((record) => ({ ...record, links: [...record.links, made] }));
   return { kind: "link", id, url };
 }
@@ -119,11 +140,17 @@ export const tellOfDesk = (core: SpaceCore, invite: InviteId, desk: Desk) =>
     encodeSetting({ key: deskKey(invite), value: encodeDesk(desk) }),
   ]);
 
-/** Where new spaces take an operator's token, whoever asks has none. */
-export async function bringAnteroom(device: Device, relay: RelayOrigin, { secret }: Desk) {
-  const { certificate } = await anteroomOf(device.suite, secret);
-  const { spaceTokens } = await new DeviceSettingsRecord(device.kv).read();
-  return showToken(device, relay, spaceTokens?.[relay] ?? "", certificate);
+/** On a private relay, whoever asks to join cannot bring the anteroom. @param parent the space they ask for. */
+export async function bringAnteroom(
+  device: Device,
+  relay: RelayOrigin,
+  { secret }: Desk,
+  parent?: SpaceCore,
+) {
+  const anteroom = await anteroomOf(device.suite, secret);
+  return parent === undefined
+    ? showToken(device, relay, (await rememberedToken(device, relay)) ?? "", anteroom.certificate)
+    : bringWithin(device, relay, anteroom, parent.tag, parent.record.get());
 }
 
 /** A relay keeps nothing for ever; what never expires here is to be made anew after a year. */
@@ -241,11 +268,16 @@ export async function findInvite(
       ? refusal("not a link", "")
       : refusal("damaged", link.reason === "incomplete" ? "its end is missing" : "");
   }
-  const relay = link.origin === undefined ? device.relay : relayOrigin(link.origin);
+  let relay = link.origin === undefined ? device.relay : relayOrigin(link.origin);
   if (relay === undefined) return refusal("damaged", "its address cannot be read");
   const codeHash = inviteCodeHash(device.suite, link.code);
   const mine = spaceOfCode(cores, codeHash);
-  const sealed = await request(device, relay, codeHash, "GET");
+  let sealed = await request(device, relay, codeHash, "GET");
+  if (!(sealed instanceof Uint8Array) && sealed.reason === "other host unreachable") {
+    // The link may date from before the space moved here.
+    const here = await request(device, device.relay, codeHash, "GET");
+    if (here instanceof Uint8Array) [sealed, relay] = [here, device.relay];
+  }
   if (!(sealed instanceof Uint8Array)) return sealed;
   const opened = await openPreview(device.suite, link, sealed);
   if (typeof opened === "string") return refusalOfBundle(opened);

@@ -4,6 +4,7 @@
  * away there, by who has removed them and by who has made them.
  */
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
+import { inviteVersion } from "@skein/shared/protocol/relay-reports.ts";
 import { isSpent } from "@skein/shared/space/closing.ts";
 import { parseInviteLink } from "@skein/shared/space/invite-link.ts";
 import { type Invite, mayInvite } from "@skein/shared/space/membership.ts";
@@ -37,7 +38,10 @@ export async function renewInvites(
     if (inviteSeed === undefined && !asks) continue;
     if (offered === undefined || isSpent(core.membership.get(), offered)) continue;
     const { env } = core.device;
-    const { role, expiresMs, usesAllowed: uses = 0 } = offered;
+    const { role, expiresMs, usesAllowed, usesMade } = offered;
+    const { usedBefore = 0 } = link;
+    if (usesAllowed !== undefined && Math.max(usesMade, usedBefore) >= usesAllowed) continue;
+    const uses = usesAllowed === undefined ? 0 : usesAllowed - usedBefore;
     if (!mayInvite(seeds.role, role)) continue;
     if ((expiresMs ?? Number.POSITIVE_INFINITY) <= env.clock.now()) continue;
     if (!knowsWhy()) return false;
@@ -46,15 +50,15 @@ export async function renewInvites(
     const { codeHash, preview, keys, desk } = await sealInvite(core, role, expiresMs, made);
     const relay = token.origin === undefined ? undefined : relayOrigin(token.origin);
     if (desk !== undefined && relay !== undefined) {
-      if ((await bringAnteroom(core.device, relay, desk)).kind === "refused") break;
+      if ((await bringAnteroom(core.device, relay, desk, core)).kind === "refused") break;
     }
     const answer = await request({
       ...{ type: "invite", codeHash, uses, preview, keys },
       expiresMs: expiryAtRelay(env, expiresMs),
     });
-    if (answer.kind === "refused") break;
+    if (answer.kind === "refused") continue;
     if (desk !== undefined) await tellOfDesk(core, offered.invite, desk);
-    await note(core, invite, { underKeys });
+    await note(core, invite, { underKeys, version: inviteVersion(preview) });
   }
   return true;
 }

@@ -19,6 +19,12 @@ export function tellTroubles(core: SpaceCore, status: SpaceStatus, isSeen: boole
     if (author === undefined) continue;
     troubles.raise({ kind: "snapshot disputed", atMs, space, replica, author });
   }
+  const { movedTo: relay } = status;
+  troubles.over(
+    (each) => each.kind === "relay moved" && each.space === space && each.relay !== relay,
+  );
+  if (relay !== undefined)
+    troubles.raise({ kind: "relay moved", atMs: env.clock.now(), space, relay });
   tellDamage(core, status.holes);
   tellRefusal(core, status.network, isSeen);
 }
@@ -50,9 +56,8 @@ function tellRefusal(core: SpaceCore, network: Network, isSeen: boolean): void {
     const reason = code === codes.unproven ? ({ why, ...(by && { by }) } as const) : {};
     troubles.raise({ kind, atMs, space, code, detail, ...reason });
   }
-  // Who was invited has no token and needs none: their settings stay on this device, as they may, and
-  // conversations come to the relay with whoever began them.
-  const isOwn = spaceKind !== "personal" && admission.kind !== "named";
+  // The personal space, and conversations that others began, follow once a shared space is admitted.
+  const isOwn = spaceKind === "shared" || (spaceKind !== "personal" && admission.kind !== "named");
   if (kind === "token needed" && isOwn) troubles.raise({ kind, atMs, space, relay });
 }
 

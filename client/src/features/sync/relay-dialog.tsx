@@ -1,0 +1,149 @@
+/** Changes a space's relay, and explains how to continue at an address that this page cannot reach. */
+import { type ComponentType, useEffect, useState } from "react";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { SpaceRelay } from "../../runtime/api/relay.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { Switch, TextField } from "../../ui/field.tsx";
+import { tell } from "../../ui/notices.tsx";
+import { useMaybeObservable } from "../../ui/observable.ts";
+import { useApp } from "../common/app-context.ts";
+import "./relay-dialog.css";
+
+export interface RelayDialogProps {
+  readonly space: SpaceTag;
+  /** The address that an owner has announced. */
+  readonly movedTo: string | undefined;
+  /** The backup dialog, which interrupts the steps. */
+  readonly Backup: ComponentType<{ readonly onClose: () => void }>;
+  readonly onClose: () => void;
+}
+
+export function RelayDialog({ space, movedTo, Backup, onClose }: RelayDialogProps) {
+  const [target, setTarget] = useState(movedTo);
+  const [isBackingUp, setBackingUp] = useState(false);
+  if (isBackingUp) return <Backup onClose={() => setBackingUp(false)} />;
+  if (target === undefined) {
+    return <AddressDialog space={space} onUnreachable={setTarget} onClose={onClose} />;
+  }
+  return (
+    <Dialog title="Continue at the new address" onClose={onClose}>
+      <div className="dialog-content relay-move">
+        <p>
+          This page cannot connect to <b>{target}</b>. Your browser stores data separately for each
+          address, so take yours along in a backup.
+        </p>
+        <ol>
+          <li>Make a backup. It holds your identity, spaces, files and unsent changes.</li>
+          <li>
+            Open{" "}
+            <a href={target} target="_blank" rel="noreferrer">
+              {target}
+            </a>
+            . Do not enter a name. Choose “I use Skein on another device” and restore the backup.
+          </li>
+          <li>From then on, write only at the new address. Repeat this on your other devices.</li>
+        </ol>
+        <p className="panel-quiet">
+          The site where you restore a backup can read all your spaces, not only this one. Continue
+          only if you trust whoever runs it.
+        </p>
+        <div className="dialog-actions">
+          <Button look="quiet" onPress={onClose}>
+            Done
+          </Button>
+          <Button look="primary" startsFocused onPress={() => setBackingUp(true)}>
+            Make a backup
+          </Button>
+        </div>
+      </div>
+    </Dialog>
+  );
+}
+
+interface AddressDialogProps extends Pick<RelayDialogProps, "space" | "onClose"> {
+  readonly onUnreachable: (address: string) => void;
+}
+
+function AddressDialog({ space: tag, onUnreachable, onClose }: AddressDialogProps) {
+  const space = useApp().space(tag);
+  const isOwner = useMaybeObservable(space?.myRole) === "owner";
+  const [relay, setRelay] = useState<SpaceRelay>();
+  const [address, setAddress] = useState("");
+  const [forEveryone, setForEveryone] = useState(true);
+  const [isBusy, setBusy] = useState(false);
+  const [problem, setProblem] = useState<string>();
+  useEffect(() => {
+    space?.relay().then(setRelay, () => setProblem("This could not be loaded. Reload the page."));
+  }, [space]);
+  const previous = relay?.previousAddress();
+  const announces = isOwner && forEveryone;
+  const change = async (current: SpaceRelay): Promise<void> => {
+    const result = await (announces ? current.announce(address) : current.adopt(address));
+    switch (result.kind) {
+      case "invalid address":
+        return setProblem("Enter an address such as https://skein.example.org.");
+      case "not an owner":
+        return setProblem("Only an owner can move the space for everyone.");
+      case "unreachable":
+        return onUnreachable(result.address);
+      case "moved":
+        tell(`The relay is set to ${result.address}.`);
+        return onClose();
+    }
+  };
+  return (
+    <Dialog title="Change relay" onClose={onClose}>
+      <form
+        className="dialog-content relay-move"
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (relay === undefined || isBusy) return;
+          setBusy(true);
+          change(relay)
+            .catch(() => setProblem("The address could not be saved."))
+            .finally(() => setBusy(false));
+        }}
+      >
+        <p className="panel-quiet">
+          This space syncs through {relay?.address()}
+          {previous !== undefined && ` (previously ${previous})`}. Its conversations and invites
+          move with it.
+        </p>
+        <TextField
+          label="New address"
+          value={address}
+          onChange={(text) => {
+            setAddress(text);
+            setProblem(undefined);
+          }}
+          hint={
+            announces
+              ? "Members are told through the current relay. If it is gone, send them the address yourself."
+              : "Applies to this device. Use only an address from an owner or the relay’s operator."
+          }
+          problem={problem}
+          startsFocused
+        />
+        {isOwner && (
+          <Switch isOn={forEveryone} onChange={setForEveryone}>
+            Move the space for all members
+          </Switch>
+        )}
+        <div className="dialog-actions">
+          <Button look="quiet" onPress={onClose}>
+            Cancel
+          </Button>
+          <Button
+            submits
+            look="primary"
+            isBusy={isBusy}
+            isDisabled={relay === undefined || address.trim() === ""}
+          >
+            Use this address
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}

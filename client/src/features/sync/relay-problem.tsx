@@ -1,0 +1,35 @@
+/** Names the cause of a failed connection, which browsers hide from the page: the relay is asked. */
+import { useEffect, useState } from "react";
+import type { ConnectionProblem } from "@skein/shared/protocol/relay-reports.ts";
+import type { Network } from "../../runtime/api/sync.ts";
+import { useSpace } from "../common/app-context.ts";
+
+export function RelayProblem({ network }: { readonly network: Network }) {
+  const space = useSpace();
+  const [problem, setProblem] = useState<ConnectionProblem>();
+  const retryAtMs = network.kind === "waiting" ? network.retryAtMs : undefined;
+  useEffect(() => {
+    if (retryAtMs === undefined) return;
+    space
+      .relay()
+      .then((relay) => relay.diagnose())
+      .then(setProblem, () => {});
+  }, [space, retryAtMs]);
+  if (problem === undefined) return null;
+  return (
+    <p className="field-problem" role="alert">
+      {explanation(problem)}
+    </p>
+  );
+}
+
+function explanation(problem: ConnectionProblem): string {
+  switch (problem) {
+    case "upgrade":
+      return "A proxy in front of the relay drops the WebSocket Upgrade header (HTTP 426). The operator must forward the Upgrade and Connection headers.";
+    case "host":
+      return "The relay does not recognise this address (HTTP 403). The operator must add it to SKEIN_ORIGIN, and any proxy must forward the Host header.";
+    case "origin":
+      return `The relay refuses pages from the origin ${location.origin} (HTTP 403). The operator must add it to SKEIN_ORIGIN.`;
+  }
+}

@@ -1,0 +1,240 @@
+/**
+ * Keeps each space at the right relay, for the leading tab. Besides the user's own choice:
+ *  1. A shared space follows its owners' notice once this device can reach the new relay.
+ *  2. A space that came by backup, recovery words or linking, and names only relays that this page may
+ *     not use, adopts the page's relay. The user has already trusted that address with their keys.
+ *  3. Conversations follow their space. The personal space follows the last space to leave its relay.
+ * Nothing else changes a relay: no link does.
+ */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import { type Observable, sameValue } from "../../platform/observable.ts";
+import type { RelayOrigin } from "../../transport/address.ts";
+import { fetchConnectionReport, isUsableRelay } from "../../transport/relay-reports.ts";
+import type { RelayTransport } from "../../transport/relay-transport.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { type MoveNotice, readMoveNotice } from "./move-notice.ts";
+import { movedRecord } from "./moved-record.ts";
+import { restoreInvites } from "./restore-invites.ts";
+
+export interface LeaderRelaysOptions {
+  readonly cores: Observable<readonly SpaceCore[]>;
+  readonly transport: Pick<RelayTransport, "move" | "session" | "stateOf" | "relayOf" | "request">;
+  /** Whether this device has applied everything that the relay has. */
+  readonly isInSync: (relay: Session) => boolean;
+  /** Asks for another `look`. */
+  readonly onChanged: () => void;
+}
+
+const retryMs = { first: 1_000, max: 60_000 };
+
+export class LeaderRelays {
+  readonly #options: LeaderRelaysOptions;
+  readonly #followers = new Map<SpaceTag, RelayFollower>();
+
+  constructor(options: LeaderRelaysOptions) {
+    this.#options = options;
+  }
+
+  /** The announced relay of a space, while this device cannot connect there. */
+  movedTo(tag: SpaceTag): RelayOrigin | undefined {
+    return this.#followers.get(tag)?.unreachable;
+  }
+
+  /** Call after any change of a connection. It reads nothing unless there is work. */
+  look(): void {
+    const cores = new Set(this.#options.cores.get());
+    for (const [tag, follower] of this.#followers) {
+      if (cores.has(follower.core)) continue;
+      follower.close();
+      this.#followers.delete(tag);
+    }
+    for (const core of cores) {
+      const follower = this.#followers.get(core.tag) ?? new RelayFollower(core, this.#options);
+      this.#followers.set(core.tag, follower);
+      follower.look();
+    }
+  }
+
+  close(): void {
+    for (const follower of this.#followers.values()) follower.close();
+  }
+}
+
+type Job = "read notice" | "follow notice" | "follow others" | "adopt" | "invites";
+
+class RelayFollower {
+  readonly core: SpaceCore;
+  unreachable: RelayOrigin | undefined;
+  readonly #options: LeaderRelaysOptions;
+  readonly #undo: (() => void)[];
+  /** Jobs that are running, or waiting for a timer after a failure. */
+  readonly #busy = new Map<Job, ReturnType<typeof setTimeout> | undefined>();
+  readonly #failures = new Map<Job, number>();
+  readonly #invitesChecked = new WeakSet<Session>();
+  #notice: MoveNotice | undefined;
+  #isNoticeStale = true;
+  #mayAdopt = true;
+  #closed = false;
+
+  constructor(core: SpaceCore, options: LeaderRelaysOptions) {
+    this.core = core;
+    this.#options = options;
+    const reread = (): void => {
+      this.#isNoticeStale = true;
+      options.onChanged();
+    };
+    this.#undo = [core.record.subscribe(options.onChanged)];
+    if (core.record.get().kind !== "shared") return;
+    this.#undo.push(
+      core.membership.subscribe(reread),
+      core.onMissed.on(reread),
+      core.onApplied.on((entries) => {
+        if (entries.some(({ document }) => document === core.documents.settings)) reread();
+      }),
+    );
+  }
+
+  close(): void {
+    this.#closed = true;
+    for (const undo of this.#undo) undo();
+    for (const timer of this.#busy.values()) clearTimeout(timer);
+  }
+
+  look(): void {
+    const { core } = this;
+    const { transport } = this.#options;
+    const { kind, relays, within, entered, admission } = core.record.get();
+    transport.move(core.tag, relays);
+    if (transport.stateOf(core.tag).kind === "off") return;
+    const isRestored = entered === undefined && admission.kind === "named" && within === undefined;
+    if (isRestored && this.#mayAdopt && !relays.includes(core.device.relay)) {
+      this.#start("adopt", () => this.#adoptOwnRelay(relays));
+    }
+    if (kind === "shared") {
+      this.#followNotice();
+      this.#checkInvites();
+    } else this.#followOthers();
+  }
+
+  async #adoptOwnRelay(relays: readonly RelayOrigin[]): Promise<boolean> {
+    const { platform, relay: own } = this.core.device;
+    const report = await fetchConnectionReport(platform, own);
+    if (typeof report === "string") return false;
+    // A relay that this page may use is at worst down, and the other members are still there.
+    const isGone = async (relay: RelayOrigin): Promise<boolean> =>
+      !report.relays.includes(relay) &&
+      (await fetchConnectionReport(platform, relay)) === "unreachable";
+    if ((await Promise.all(relays.map(isGone))).every(Boolean)) {
+      await this.core.changeRecord((record) =>
+        record.entered === undefined && sameValue(record.relays, relays)
+          ? movedRecord(record, own)
+          : record,
+      );
+    }
+    this.#mayAdopt = false;
+    return true;
+  }
+
+  get #announced(): RelayOrigin | undefined {
+    const { relays, removed } = this.core.record.get();
+    const applies = this.#notice?.from.some((relay) => relays.includes(relay)) === true;
+    return applies && removed === undefined ? this.#notice?.to : undefined;
+  }
+
+  #followNotice(): void {
+    const { core } = this;
+    if (this.#isNoticeStale) this.#start("read notice", () => this.#readNotice());
+    const to = this.#announced;
+    if (this.unreachable !== to) this.unreachable = undefined;
+    if (to === undefined) return;
+    this.#start("follow notice", async () => {
+      const isUsable = await isUsableRelay(core.device.platform, to);
+      this.unreachable = isUsable ? undefined : to;
+      if (!isUsable || this.#announced !== to || this.#isStillSending) return false;
+      await core.changeRecord((record) => movedRecord(record, to));
+      return true;
+    });
+  }
+
+  /** Members learn of a move from the old relay, so an owner stays until it has the notice. */
+  get #isStillSending(): boolean {
+    const { tag, sent, head, mayWrite } = this.core;
+    const { kind } = this.#options.transport.stateOf(tag);
+    const isThere = kind === "connected" || kind === "connecting";
+    return isThere && mayWrite && sent.get().storedTo < head.get();
+  }
+
+  async #readNotice(): Promise<boolean> {
+    this.#isNoticeStale = false;
+    const notice = await readMoveNotice(this.core).catch((error: unknown) => {
+      this.#isNoticeStale = true;
+      throw error;
+    });
+    if (notice?.to !== this.#notice?.to) {
+      clearTimeout(this.#busy.get("follow notice"));
+      this.#busy.delete("follow notice");
+      this.#failures.delete("follow notice");
+    }
+    this.#notice = notice;
+    return true;
+  }
+
+  #followOthers(): void {
+    const { core } = this;
+    const { kind, relays } = core.record.get();
+    const wanted =
+      kind === "personal" ? this.#newHome(relays) : core.outer?.()?.record.get().relays;
+    if (wanted === undefined || sameValue(wanted, relays)) return;
+    this.#start("follow others", async () => {
+      await core.changeRecord((record) => ({ ...record, relays: wanted }));
+      return true;
+    });
+  }
+
+  #newHome([home]: readonly RelayOrigin[]): readonly RelayOrigin[] | undefined {
+    const spaces = this.#options.cores
+      .get()
+      .map(({ record }) => record.get())
+      .filter(({ kind, removed }) => kind === "shared" && removed === undefined);
+    if (home === undefined || spaces.some(({ relays }) => relays.includes(home))) return undefined;
+    return spaces.find(({ movedFrom }) => movedFrom?.includes(home))?.relays;
+  }
+
+  #checkInvites(): void {
+    const { core } = this;
+    const { transport, isInSync } = this.#options;
+    const [session, relay] = [transport.session(core.tag), transport.relayOf(core.tag)];
+    if (session?.mode !== "write" || relay === undefined) return;
+    if (this.#invitesChecked.has(session) || !isInSync(session)) return;
+    this.#start("invites", async () => {
+      const isDone = await restoreInvites(core, relay, (each) => transport.request(core.tag, each));
+      if (isDone) this.#invitesChecked.add(session);
+      return isDone;
+    });
+  }
+
+  /** Runs one of each job at a time. After `false` or an error, the job rests for a growing time. */
+  #start(job: Job, run: () => Promise<boolean>): void {
+    if (this.#busy.has(job)) return;
+    this.#busy.set(job, undefined);
+    const { onChanged } = this.#options;
+    const release = (): void => {
+      this.#busy.delete(job);
+      onChanged();
+    };
+    const settle = (isDone: boolean, error?: unknown): void => {
+      if (this.#closed) return;
+      this.core.device.troubles.storage(`relay ${job} ${this.core.tag}`, error);
+      const failures = this.#failures.get(job) ?? 0;
+      this.#failures.set(job, isDone ? 0 : failures + 1);
+      if (isDone) return release();
+      this.#busy.set(
+        job,
+        setTimeout(release, Math.min(retryMs.first * 2 ** failures, retryMs.max)),
+      );
+      onChanged();
+    };
+    run().then(settle, (error: unknown) => settle(false, error));
+  }
+}

@@ -1,0 +1,48 @@
+/** Implements api/relay.ts in any tab. The leading tab acts on what it writes (leader-relays.ts). */
+import { addressBytesMax } from "@skein/shared/space/invite-bundle.ts";
+import { type RelayOrigin, relayOrigin } from "../../transport/address.ts";
+import { fetchConnectionReport, isUsableRelay } from "../../transport/relay-reports.ts";
+import type { SpaceRelay } from "../api/relay.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { isOwner, writeMoveNotice } from "./move-notice.ts";
+import { movedRecord } from "./moved-record.ts";
+import { missingInvites } from "./restore-invites.ts";
+
+export function spaceRelay(core: SpaceCore): SpaceRelay {
+  const { platform, relay: own } = core.device;
+  const current = (): RelayOrigin => core.record.get().relays[0] ?? own;
+  return {
+    address: current,
+    previousAddress: () => core.record.get().movedFrom?.[0],
+    async adopt(text) {
+      const address = parseRelayAddress(text);
+      if (address === undefined) return { kind: "invalid address" };
+      if (!(await isUsableRelay(platform, address))) return { kind: "unreachable", address };
+      await core.changeRecord((record) => movedRecord(record, address));
+      return { kind: "moved", address };
+    },
+    async announce(text) {
+      const address = parseRelayAddress(text);
+      if (address === undefined) return { kind: "invalid address" };
+      if (!isOwner(core, core.me)) return { kind: "not an owner" };
+      const isUsable = address === current() || (await isUsableRelay(platform, address));
+      await writeMoveNotice(core, address);
+      return { kind: isUsable ? "moved" : "unreachable", address };
+    },
+    async diagnose() {
+      const report = await fetchConnectionReport(platform, current());
+      return typeof report === "string" ? undefined : (report.problem ?? undefined);
+    },
+    missingInvites: () => missingInvites(core, current()),
+  };
+}
+
+/** An address as people type it. A bare host means HTTPS, except on this machine. */
+export function parseRelayAddress(text: string): RelayOrigin | undefined {
+  const typed = text.trim();
+  // "https://ours.example@theirs.example" would read as one host and name another.
+  if (/[\s@]/.test(typed)) return undefined;
+  const scheme = /^(localhost|127\.0\.0\.1|\[::1\])([:/]|$)/i.test(typed) ? "http" : "https";
+  const origin = relayOrigin(/^[a-z]+:\//i.test(typed) ? typed : `${scheme}://${typed}`);
+  return origin !== undefined && origin.length <= addressBytesMax ? origin : undefined;
+}

@@ -1,0 +1,73 @@
+/** Asks a relay over HTTP whether it would accept this device, and which invites it has. */
+import { toHex } from "@skein/shared/bytes/bytes.ts";
+import {
+  connectionProblems,
+  type ConnectionReport,
+  type InviteReport,
+  inviteReportsMax,
+} from "@skein/shared/protocol/relay-reports.ts";
+import type { RelayOrigin } from "./address.ts";
+import type { Fetch } from "./blobs-over-http.ts";
+
+interface Http {
+  readonly fetch: Fetch;
+}
+
+const answerWithinMs = 10_000;
+
+/** `unreachable` includes addresses that the page's content security policy forbids. */
+export async function fetchConnectionReport(
+  http: Http,
+  relay: RelayOrigin,
+): Promise<ConnectionReport | "unreachable" | "no report"> {
+  const answer = await fetchJson(http, `${relay}/connection`, "POST");
+  if (answer === undefined) return "unreachable";
+  const { problem, relays } = (answer.json ?? {}) as Partial<Record<string, unknown>>;
+  if (!Array.isArray(relays)) return "no report";
+  return {
+    problem: connectionProblems.find((each) => each === problem) ?? null,
+    relays: relays.filter((each) => typeof each === "string"),
+  };
+}
+
+/** Whether a relay answers there that this device can sync through. */
+export async function isUsableRelay(http: Http, relay: RelayOrigin): Promise<boolean> {
+  const report = await fetchConnectionReport(http, relay);
+  return typeof report !== "string" && report.problem === null;
+}
+
+/** In the order of `codeHashes`; undefined if the relay does not say. */
+export async function fetchInviteReports(
+  http: Http,
+  relay: RelayOrigin,
+  codeHashes: readonly Uint8Array[],
+): Promise<readonly (InviteReport | null)[] | undefined> {
+  const reports: (InviteReport | null)[] = [];
+  for (let at = 0; at < codeHashes.length; at += inviteReportsMax) {
+    const codes = codeHashes.slice(at, at + inviteReportsMax).map((hash) => toHex(hash));
+    const json = (await fetchJson(http, `${relay}/invites?codes=${codes.join(",")}`, "GET"))?.json;
+    if (!Array.isArray(json) || json.length !== codes.length) return undefined;
+    reports.push(...(json as typeof reports));
+  }
+  return reports;
+}
+
+async function fetchJson(
+  http: Http,
+  address: string,
+  method: "GET" | "POST",
+): Promise<{ readonly json: unknown } | undefined> {
+  try {
+    const response = await http.fetch(address, {
+      method,
+      credentials: "omit",
+      referrerPolicy: "no-referrer",
+      cache: "no-store",
+      redirect: "error",
+      signal: AbortSignal.timeout(answerWithinMs),
+    });
+    return { json: await response.json().catch(() => undefined) };
+  } catch {
+    return undefined;
+  }
+}

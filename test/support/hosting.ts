@@ -1,0 +1,54 @@
+/** What an operator does to a relay of app-world.ts, and what members do afterwards. */
+import { expect, vi } from "vitest";
+import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { MemoryRelayStore } from "@skein/server/store/memory.ts";
+import { eventually, openGeneral, type Person, spaceOf, textsIn } from "./app-people.ts";
+import type { AppWorld, RelayHost, Tab } from "./app-world.ts";
+
+export const token = "three-cups-of-tea";
+
+export function restart(relay: RelayHost, changes: Partial<RelayHost> = {}): RelayHost {
+  relay.stop();
+  Object.assign(relay, changes).start();
+  return relay;
+}
+
+export const wipe = (relay: RelayHost) => restart(relay, { store: new MemoryRelayStore() });
+
+export const untilAt = (space: LiveSpace, relay: RelayHost) =>
+  expect
+    .poll(() => space.sync.get().network, eventually)
+    .toEqual({ kind: "connected", relay: new URL(relay.origin).host });
+
+export async function untilSays(space: LiveSpace, texts: readonly string[]): Promise<void> {
+  const channel = await vi.waitFor(() => openGeneral(space), eventually);
+  await expect.poll(() => textsIn(channel), eventually).toEqual(texts);
+}
+
+export const untilHas = (tab: Tab, { tag }: LiveSpace) =>
+  vi.waitFor(() => spaceOf(tab, tag), eventually);
+
+export async function directMessage(from: Person, to: Person, text: string): Promise<LiveSpace> {
+  const others = [to.space.core.me];
+  const tag = await from.tab.app.converse(from.space.tag, { kind: "direct", others });
+  const direct = spaceOf(from.tab, tag);
+  await (await openGeneral(direct)).post(text);
+  return direct;
+}
+
+export async function recoverAt(world: AppWorld, { app }: Tab, relay: RelayHost): Promise<Tab> {
+  const tab = await world.browser(`${app.me.get()?.name} recovered`, relay.origin).tab();
+  expect(await tab.app.link(await app.recoveryWords())).toBe("restored");
+  return tab;
+}
+
+/** Closes the old device. */
+export async function restoreAt(world: AppWorld, from: Person, relay: RelayHost): Promise<Person> {
+  const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
+  const { file } = await from.tab.app.backUp(cheap);
+  const browser = world.browser(`${from.tab.app.me.get()?.name} restored`, relay.origin);
+  from.tab.close();
+  const tab = await browser.tab();
+  await tab.app.restore(file, cheap);
+  return { browser, tab, space: spaceOf(tab, from.space.tag) };
+}
