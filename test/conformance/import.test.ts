@@ -83,8 +83,8 @@ describe("a vault of Obsidian", () => {
       "Vault/Garden",
       "Vault/Garden/Beds",
       "Vault/Garden/Wax works",
+      "Vault/Import report",
       "Vault/Wax",
-      "Vault/What the import could not take over",
       "Vault/files",
       "Vault/files/Files",
     ]);
@@ -97,13 +97,14 @@ describe("a vault of Obsidian", () => {
     const bees = await xmlOf(space, "Bees");
     expect(bees).toContain("author: Ana");
     expect(bees).not.toContain("<heading");
-    expect(bees).toContain(`<notelink note="${idOf("Wax")}" title="Wax">`);
-    expect(bees).toContain(`title="Beds"></notelink> › Peas and [[Nowhere]].`);
+    expect(bees).toContain(`<notelink note="${idOf("Wax")}" syntax="wiki" title="Wax">`);
+    expect(bees).toContain(`<notelink anchor="Peas" note="${idOf("Beds")}"`);
+    expect(bees).toContain("</notelink> and <source>[[Nowhere]]</source>.");
     expect(bees).toMatch(/<paragraph>Here<\/paragraph><file [^>]*name="comb.png"[^>]*><\/file>/u);
     expect(bees).toContain("<paragraph>it is. #hum</paragraph>");
     const beds = await xmlOf(space, "Beds");
     expect(beds).toMatch(
-      /<callout kind="tip"><paragraph>Why\?<\/paragraph><paragraph>Because of wax/u,
+      /<callout kind="tip" marker="\[!faq\]- "><paragraph>Why\?<\/paragraph><paragraph>Because <notelink label="of wax"/u,
     );
     expect(beds).toMatch(/<file [^>]*caption="a list" [^>]*name="list.csv"/u);
     expect(await xmlOf(space, "Wax works")).toContain(`note="${idOf("Bees")}"`);
@@ -142,7 +143,7 @@ describe("an export of Notion", () => {
     expect(await xmlOf(space, "Garden: 2024")).toMatch(
       /<callout kind="note"><paragraph>💡 Dig<\/paragraph><\/callout><paragraph><notelink [^>]*title="Beds"/u,
     );
-    expect(await xmlOf(space, "Beds")).toContain("Back to it (<notelink");
+    expect(await xmlOf(space, "Beds")).toContain('Back to <notelink label="it"');
   });
 });
 
@@ -162,7 +163,10 @@ it("an export of a space is the same notes again, in their folders", async () =>
   const { archive } = await exportArchive("Garden", (target) => space.exportTo(target, {}));
   const again = spaceOf(tab, await tab.app.createSpace("Again"));
   const report = await again.importNotes(await readArchive(archive, "x"), options);
-  expect(report.remarks.map(({ words }) => words)).toEqual(["was said in a channel"]);
+  expect(report.remarks.map(({ words }) => words)).toEqual([
+    "was said in a channel",
+    "has embedded notes, which became links",
+  ]);
   const told = "Garden/notes/";
   const paths = pathsIn(again).filter((path) => path.startsWith(told));
   const expected = pathsIn(space).map((path) => told + path);
@@ -263,7 +267,7 @@ describe("what means harm, or is broken", () => {
       "binary.md": Uint8Array.of(0, 1, 2, 0xff),
       "long.md": "word ".repeat(500_000),
       "front.md": "---\na: [\n---\nwords",
-      "script.md": "<script>alert(1)</script> [x](javascript:alert(1)) ![[../../etc/passwd]]",
+      "script.md": "<script>alert(1)</script>\n\n[x](javascript:alert(1)) ![[../../etc/passwd]]",
       "constructor.md": "[[__proto__]] > [!constructor]",
       "A.md": "one",
       "a.md": "two",
@@ -271,13 +275,14 @@ describe("what means harm, or is broken", () => {
     });
     const remarks = report.remarks.map(({ kind, of, words }) => `${kind}: ${of}: ${words}`);
     expect(remarks.toSorted()).toEqual([
+      "kept: script.md: has HTML that Skein does not display",
       "letters: old.md: was read as Windows-1252: look at letters with accents",
       "links: constructor.md: __proto__",
       "links: script.md: ../../etc/passwd",
       "long: binary.md: is no text, and came as a file",
       "long: deep.md: is nested too deeply for a note, and came as a file",
       "long: long.md: is too long for a note, and came as a file",
-      "properties: front.md: stand in the text as they are",
+      "properties: front.md: has invalid YAML, kept as typed",
     ]);
     expect(await xmlOf(space, "old")).toContain("café");
     expect(await xmlOf(space, "deep")).toContain('name="deep.md"');

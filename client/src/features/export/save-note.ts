@@ -11,7 +11,7 @@ import { pathOf } from "../../model/places/place.ts";
 import { exportArchive } from "./export-archive.ts";
 import { fileNames, splitName } from "../../model/export/file-names.ts";
 import { addressIn } from "../../model/export/message-markdown.ts";
-import { frontMatterOf } from "../../model/export/note-head.ts";
+import { noteFileText } from "../../model/export/note-head.ts";
 import {
   type Addresses,
   documentOf,
@@ -84,6 +84,8 @@ export async function savedMarkdown(space: Space, id: DocumentId): Promise<Saved
     if (blob) here.set(key, { path: `files/${nameFor(called, "files", ending)}`, blob });
   }
   const addresses: Addresses = {
+    self: id,
+    wikiName: (other) => space.tree.get().get(other as DocumentId)?.title,
     note: (other) => addressOfNote(space, other),
     file: (key) => {
       const path = here.get(key)?.path;
@@ -91,8 +93,9 @@ export async function savedMarkdown(space: Space, id: DocumentId): Promise<Saved
     },
   };
   const note = space.tree.get().get(id);
-  const head = note === undefined ? "" : frontMatterOf(note);
-  const text = `${head}${noteMarkdown(title, content, addresses)}`;
+  const text = note
+    ? noteFileText(note, content, addresses)
+    : noteMarkdown(title, content, addresses);
   const missing = files.size - here.size;
   if (here.size === 0) {
     return { name: `${name}.md`, blob: new Blob([text], { type: "text/markdown" }), missing };

@@ -8,6 +8,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { bytesInWords, counted } from "../../model/text/list-words.ts";
 import { tell } from "../../ui/notices.tsx";
+import { detectSource } from "../../model/import/detect-source.ts";
 import { NoArchive, readChosen } from "./read-archive.ts";
 import { type Remark, remarkTitles } from "../../model/import/remarks.ts";
 import type { ImportProgress, ImportReport } from "../../runtime/api/transfer.ts";
@@ -36,9 +37,8 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
       const vault = await readChosen(chosen);
       const bytes = vault.files.reduce((sum, { size }) => sum + size, 0);
       const { usedBytes = 0, quotaBytes = Number.POSITIVE_INFINITY } = app.storage.get();
-      if (vault.files.length === 0) {
-        return setState({ kind: "asking", problem: "There is nothing in it that could be read." });
-      }
+      const source = detectSource(vault);
+      if (source.kind === "refused") return setState({ kind: "asking", problem: source.message });
       if (bytes > quotaBytes - usedBytes) {
         const free = bytesInWords(Math.max(0, quotaBytes - usedBytes));
         const problem = `It needs ${bytesInWords(bytes)}, and there is room for ${free} on this device.`;
@@ -72,8 +72,8 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
         {state.kind === "asking" && (
           <>
             <p>
-              Markdown with its folders, links, pictures and tags, as Obsidian keeps it and Notion
-              exports it. Everybody in this space will see it.
+              Import notes from Obsidian, Notion, Logseq or Evernote, or Markdown, TextBundle, HTML
+              and CSV files. Everybody in this space will see it.
             </p>
             {state.problem !== undefined && (
               <p className="field-problem" role="alert">
@@ -116,7 +116,7 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
                     if (note !== undefined) go({ kind: "note", space: space.tag, note });
                   }}
                 >
-                  Show all of it
+                  Open the report
                 </Button>
               )}
               <Button look="primary" startsFocused onPress={onClose}>
@@ -152,7 +152,7 @@ function Result({ report: { notes, files, remarks } }: { readonly report: Import
     <>
       <output>
         {counted(notes, "note")} and {counted(files, "file")} came in.
-        {remarks.length > 0 && " Some of it could not be taken over as it was:"}
+        {remarks.length > 0 && " The report lists what to check:"}
       </output>
       {remarks.length > 0 && (
         <ul className="import-remarks">
@@ -172,7 +172,6 @@ function choose(isFolder: boolean, run: (files: readonly File[]) => Promise<void
   field.type = "file";
   field.multiple = true;
   field.webkitdirectory = isFolder;
-  if (!isFolder) field.accept = ".zip,.md,.markdown,.txt";
   field.addEventListener("change", () => {
     const files = [...(field.files ?? [])];
     if (files.length > 0) void run(files);
@@ -184,6 +183,6 @@ function problemWords(error: unknown): string {
   if (error instanceof NoArchive) return error.message;
   const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
   return isFull
-    ? "There is no more room on this device. What had come in stands in its folder."
-    : "It could not be read to the end. What had come in stands in its folder.";
+    ? "There is no more room on this device. The notes imported so far are in the folder."
+    : "It could not be read to the end. The notes imported so far are in the folder.";
 }

@@ -15,11 +15,15 @@ import {
   cleanPath,
   type CommentedNote,
   type LeftOut,
+  pathFault,
   Unreadable,
   type Vault,
   type VaultFile,
   withoutRoot,
 } from "../../model/import/vault-file.ts";
+import { fileNames } from "../../model/export/file-names.ts";
+import { strictly } from "../../model/import/text-of-file.ts";
+import { guessNameEncoding } from "../../model/import/zip-names.ts";
 
 // The browser unpacks by itself; a worker from a `blob:` address is what the page forbids.
 configure({ useWebWorkers: false, useCompressionStream: true });
@@ -39,22 +43,44 @@ export class NoArchive extends Error {
 /** What somebody chose: a folder, files, or archives, which are opened. Rejects with `NoArchive`. */
 export async function readChosen(chosen: readonly File[]): Promise<Vault> {
   const { files, leftOut, name } = chosenVault(chosen);
-  const areArchives = files.length > 0 && files.every(({ path }) => isArchive(path));
-  return areArchives ? joined(files, name, leftOut) : notesOfSpace({ name, files, leftOut });
+  const archives = files.filter(({ path }) => isArchive(path));
+  // In a folder of notes, an archive is an attachment.
+  if (archives.length === 0 || (name !== "" && archives.length < files.length)) {
+    return notesOfSpace({ name, files, leftOut });
+  }
+  const vault = await joined(archives, name, leftOut, 0);
+  return { ...vault, files: [...vault.files, ...files.filter(({ path }) => !isArchive(path))] };
 }
 
-const isArchive = (path: string): boolean => /\.zip$/iu.test(path);
+const archiveEnding = /\.(?:zip|textpack|bear2bk)$/iu;
+const isArchive = (path: string): boolean => archiveEnding.test(path);
+/** Archives that are nested deeper stay files. */
+const nestingMax = 2;
 
 /** Rejects with `NoArchive`, in words. */
 export async function readArchive(archive: Blob, name: string): Promise<Vault> {
+  return notesOfSpace(withoutRoot(await listed(archive, name, 0)));
+}
+
+async function listed(archive: Blob, name: string, depth: number): Promise<Vault> {
   const files: VaultFile[] = [];
   const leftOut: LeftOut[] = [];
   const inner: VaultFile[] = [];
-  for (const entry of await entriesOf(archive)) {
+  const entries = await entriesOf(archive);
+  const knownName = ({ filenameUTF8, filename, rawFilename }: Entry) =>
+    filenameUTF8 ? filename : strictly(rawFilename, "utf-8");
+  const unknown = entries.filter((entry) => knownName(entry) === undefined);
+  const encoding = guessNameEncoding(
+    unknown.map(({ rawFilename }) => rawFilename),
+    navigator.language,
+  );
+  for (const entry of entries) {
     if (entry.directory) continue;
-    const { filename, uncompressedSize: size } = entry;
+    const { rawFilename, uncompressedSize: size } = entry;
+    const known = knownName(entry);
+    const filename = known ?? encoding.decode(rawFilename);
     const path = cleanPath(filename);
-    const reason = path === undefined ? "its name leads out of the archive" : faultOf(entry);
+    const reason = path === undefined ? pathFault(filename) : faultOf(entry);
     if (path === undefined || reason !== undefined) {
       leftOut.push({ path: filename.slice(0, 500).toWellFormed(), reason: reason ?? "" });
       continue;
@@ -62,12 +88,12 @@ export async function readArchive(archive: Blob, name: string): Promise<Vault> {
     const modified = entry.lastModDate.getTime();
     const modifiedMs = modified > 0 ? modified : undefined;
     const file = { path, size, modifiedMs, open: (signal: AbortSignal) => unpacked(entry, signal) };
-    files.push(file);
+    files.push(known === undefined ? { ...file, nameEncoding: encoding.name } : file);
     if (isArchive(path)) inner.push(file);
   }
   // Notion puts archives into the one that it sends.
-  if (inner.length > 0 && inner.length === files.length) return joined(inner, name, leftOut);
-  return notesOfSpace(withoutRoot({ name, files, leftOut }));
+  const isWrapper = inner.length > 0 && inner.length === files.length && depth < nestingMax;
+  return isWrapper ? joined(inner, name, leftOut, depth + 1) : { name, files, leftOut };
 }
 
 /** Of an export of a whole space: what was said in channels is no note, and what was said about notes comes with them. */
@@ -107,19 +133,59 @@ async function joined(
   inner: readonly VaultFile[],
   name: string,
   leftOut: readonly LeftOut[],
+  depth: number,
 ): Promise<Vault> {
   const vaults: Vault[] = [];
-  for (const { path, open } of inner) {
-    const archive = await open(new AbortController().signal);
-    // Not any deeper: archives within archives are files.
-    vaults.push(await readArchive(archive, path.replace(/\.zip$/iu, "")));
+  // Notion splits a large export into parts that link to each other.
+  const exports = Map.groupBy(
+    inner,
+    ({ path }, at) => /^(.*)-Part-\d+\.zip$/u.exec(path)?.[1] ?? at,
+  );
+  for (const archives of exports.values()) {
+    const parts: Vault[] = [];
+    for (const { path, open } of archives) {
+      try {
+        const archive = await open(new AbortController().signal);
+        parts.push(await listed(archive, path.replace(archiveEnding, ""), depth));
+      } catch (error) {
+        if (!(error instanceof NoArchive || error instanceof Unreadable)) throw error;
+        throw new NoArchive(`${path}: ${error.message}`, { cause: error });
+      }
+    }
+    vaults.push(await notesOfSpace(withoutRoot(merged(parts[0]?.name ?? "", parts))));
   }
-  const [only] = vaults;
-  if (only !== undefined && vaults.length === 1) {
-    return { ...only, name: name || only.name, leftOut: [...leftOut, ...only.leftOut] };
-  }
-  const files = vaults.flatMap((vault) => vault.files);
-  return { name, files, leftOut: [...leftOut, ...vaults.flatMap((vault) => vault.leftOut)] };
+  const nameFor = fileNames();
+  const whole =
+    vaults.length === 1
+      ? merged(name || (vaults[0]?.name ?? ""), vaults)
+      : merged(
+          name,
+          vaults.map((vault) => inFolder(vault, nameFor(vault.name))),
+        );
+  return { ...whole, leftOut: [...leftOut, ...whole.leftOut] };
+}
+
+const merged = (name: string, vaults: readonly Vault[]): Vault => ({
+  name,
+  files: vaults.flatMap(({ files }) => files),
+  leftOut: vaults.flatMap(({ leftOut }) => leftOut),
+  notes: vaults.flatMap(({ notes = [] }) => notes),
+});
+
+/** Each archive gets a folder, so that equal paths in two of them stay two files. */
+function inFolder({ name, files, leftOut, notes = [] }: Vault, root: string): Vault {
+  const moved = <T extends { readonly path: string }>(item: T): T => ({
+    ...item,
+    path: `${root}/${item.path}`,
+  });
+  // A TextPack is one note, which may link to the others.
+  const isOneNote = files.some(({ path }) => path === "info.json");
+  return {
+    name,
+    files: files.map((file) => moved(isOneNote ? file : { ...file, root })),
+    leftOut: leftOut.map(moved),
+    notes: notes.map(moved),
+  };
 }
 
 async function entriesOf(archive: Blob): Promise<readonly Entry[]> {
@@ -131,7 +197,9 @@ async function entriesOf(archive: Blob): Promise<readonly Entry[]> {
   try {
     for await (const entry of reader.getEntriesGenerator()) {
       if (entries.length === filesMax) {
-        throw new NoArchive(`It has more than ${filesMax.toLocaleString()} files.`);
+        throw new NoArchive(
+          `It has more than ${filesMax.toLocaleString()} files. Import it in parts.`,
+        );
       }
       entries.push(entry);
     }
@@ -143,7 +211,7 @@ async function entriesOf(archive: Blob): Promise<readonly Entry[]> {
 }
 
 function faultOf({ encrypted, symlink, compressedSize, uncompressedSize: size }: Entry) {
-  if (encrypted) return "is encrypted";
+  if (encrypted) return "is protected by a password; unpack the archive and choose the folder";
   if (symlink) return "is a link to another file";
   const isBomb = size > ratioCountsFrom && size > compressedSize * ratioMax;
   return isBomb ? "would unpack to far more than there is in it" : undefined;

@@ -25,26 +25,35 @@ export function isGreatLoss(before: Content, now: Content): boolean {
       return countOf(before, isOne) > 0 && countOf(now, isOne) === 0;
     }) ||
     (countOf(before, isLinked) > 1 && countOf(now, isLinked) === 0) ||
-    isWithoutColoured(before, now)
+    marksOftenLacked.some((names) => isWithoutMarked(before, now, names))
   );
 }
 
-/** Lines with colours have gone, and not their colours alone. */
-function isWithoutColoured(before: Content, now: Content): boolean {
-  const coloured = textsIn(before).filter(isColoured);
-  if (coloured.length === 0 || textsIn(now).some(isColoured)) return false;
-  const left = plainText(now);
-  return !coloured.some(({ runs }) => left.includes(lettersIn(runs)));
-}
+const marksOftenLacked = [["highlight", "textStyle"], ["superscript", "subscript"], ["source"]];
 
-const isColoured = ({ runs }: Text): boolean =>
-  runs.some(({ marks }) => Object.hasOwn(marks, "highlight") || Object.hasOwn(marks, "textStyle"));
+/** The lines with these marks have gone, not only the marks. */
+function isWithoutMarked(before: Content, now: Content, names: readonly string[]): boolean {
+  const isMarked = ({ runs }: Text): boolean =>
+    runs.some(({ marks }) => names.some((name) => Object.hasOwn(marks, name)));
+  const marked = textsIn(before).filter(isMarked);
+  if (marked.length === 0 || textsIn(now).some(isMarked)) return false;
+  const left = plainText(now);
+  return !marked.some(({ runs }) => left.includes(lettersIn(runs)));
+}
 
 const textsIn = (content: Content): readonly Text[] =>
   content.flatMap((piece) => (piece instanceof Text ? [piece] : textsIn(piece.children)));
 
 /** What is in notes and not in every editor. */
-const oftenLacked = ["taskList", "table", "details", "callout", "noteLink", "file"] as const;
+const oftenLacked = [
+  "taskList",
+  "table",
+  "details",
+  "callout",
+  "noteLink",
+  "file",
+  "footnote",
+] as const;
 
 const isLinked = (piece: Piece): boolean =>
   piece instanceof Text && piece.runs.some(({ marks }) => Object.hasOwn(marks, "link"));

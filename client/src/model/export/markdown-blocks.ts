@@ -1,7 +1,9 @@
 /** Makes of markdown-it's blocks those of a note: tasks, callouts, what is folded away. Pure, from tokens to tokens. */
 import type { Token } from "markdown-it";
-import { titleTokens } from "./markdown-html.ts";
-import { type TableTag, tableTags } from "./markdown-table.ts";
+import { isActiveHtml } from "./active-content.ts";
+import type { Surroundings } from "./surroundings.ts";
+import { htmlRemark, isInlineHtml, titleTokens } from "./markdown-html.ts";
+import { splitTable, type TableTag, tableTags } from "./markdown-table.ts";
 import { type CalloutKind, isCalloutKind } from "../note/callout.ts";
 
 export type NewToken = (type: string, nesting: -1 | 0 | 1) => Token;
@@ -23,8 +25,9 @@ export function noteBlocks(
   tokens: readonly Token[],
   newToken: NewToken,
   isForeign: boolean,
+  remark?: Surroundings["remark"],
 ): Token[] {
-  const writer = new Writer(newToken, isForeign);
+  const writer = new Writer(newToken, isForeign, remark);
   return flat(writer.blocks(piecesOf(tokens)));
 }
 
@@ -49,11 +52,13 @@ const flat = (pieces: readonly Piece[]): Token[] =>
   pieces.flatMap(({ open, inside, close }) => [open, ...flat(inside), ...(close ? [close] : [])]);
 
 /** `[!tip]` on a line of its own, and the box that a task has. */
-const alert = /^\[!([a-z]+)\][^\S\n]*(?:\n|$)/iu;
+const alert = /^(\[![a-z]+\])[^\S\n]*(?:\n|$)/iu;
 const box = /^\[([ x])\](?:\s|$)/iu;
+/** Obsidian takes any character as a status. A digit is more likely a citation. */
+const foreignBox = /^\[([ a-z/<>?!*"~+=-])\](?:\s|$)/iu;
 
 /** `[!faq]- Title`, as Obsidian has it. */
-const titledAlert = /^\[!([a-z-]{1,40})\][+-]?[^\S\n]*([^\n]*)(?:\n|$)/iu;
+const titledAlert = /^(\[![\p{L}\d |_-]{1,60}\][+-]?)[^\S\n]*([^\n]*)(?:\n|$)/iu;
 const foreignKinds: ReadonlyMap<string, CalloutKind> = new Map([
   ...["hint", "success", "check", "done", "question", "help", "faq"].map(
     (kind) => [kind, "tip"] as const,
@@ -62,7 +67,16 @@ const foreignKinds: ReadonlyMap<string, CalloutKind> = new Map([
   ...["failure", "missing", "danger", "error", "bug"].map((kind) => [kind, "caution"] as const),
 ]);
 
-const begunDetails = /^<details>\s*<summary>([^\n]*)<\/summary>\s*$/u;
+const nameIn = (marker: string): string => /[a-z]+/u.exec(marker.toLowerCase())?.[0] ?? "";
+
+/** The kind that `[!faq]-` is shown as. Undefined for anything but such a marker. */
+export function calloutKindOf(marker: string): CalloutKind | undefined {
+  if (titledAlert.exec(marker)?.[1] !== marker.replace(/ $/u, "")) return undefined;
+  const name = nameIn(marker);
+  return isCalloutKind(name) ? name : (foreignKinds.get(name) ?? "note");
+}
+
+const begunDetails = /^<details(?: open)?>\s*<summary>([^\n]*)<\/summary>\s*$/u;
 
 /** Of a block whose first line this is: what stands there in Markdown. */
 const firstLine = ({ inside }: Piece): Token | undefined =>
@@ -74,9 +88,11 @@ const htmlDepthMax = 30;
 class Writer {
   readonly #newToken: NewToken;
   readonly #isForeign: boolean;
+  readonly #remark: Surroundings["remark"];
   #htmlDepth = 0;
 
-  constructor(newToken: NewToken, isForeign: boolean) {
+  constructor(newToken: NewToken, isForeign: boolean, remark: Surroundings["remark"]) {
+    this.#remark = remark;
     this.#newToken = newToken;
     this.#isForeign = isForeign;
   }
@@ -99,7 +115,7 @@ class Writer {
     const { open, inside } = piece;
     switch (open.type) {
       case "html_block":
-        return [this.#wrapped("paragraph", [this.#words(open.content.trim())])];
+        return [this.#htmlBlock(open.content.trim())];
       case "table_open":
         return [{ ...piece, inside: this.blocks(withoutEmptyHeader(inside)) }];
       case "th_open":
@@ -108,19 +124,38 @@ class Writer {
       case "blockquote_open":
         return [this.#quote(piece)];
       case "bullet_list_open":
+      case "ordered_list_open":
         return this.#lists(piece);
       default:
         return [{ ...piece, inside: this.blocks(inside) }];
     }
   }
 
+  #htmlBlock(html: string): Piece {
+    const paragraph = (text: string) => this.#wrapped("paragraph", [this.#words(text)]);
+    const leaf = (type: string, content: string, info = ""): Piece => {
+      const open = Object.assign(this.#newToken(type, 0), { content, info });
+      return { open, inside: [], close: undefined };
+    };
+    if (!this.#isForeign) return paragraph(html);
+    if (html.lastIndexOf("<table") === 0 && html.endsWith(tableEnd) && !html.includes("<pre")) {
+      const parts = splitTable(html).flatMap((part, at) => {
+        if (at % 2 === 1) return [leaf("html_block", part)];
+        return part === "" ? [] : [paragraph(part)];
+      });
+      const table = this.#table(parts);
+      if (table !== undefined) return table;
+    }
+    if (isInlineHtml(html)) return paragraph(html);
+    this.#remark?.("kept", htmlRemark(html));
+    return isActiveHtml(html) ? leaf("fence", html, "html") : leaf("source_block", html);
+  }
+
   #quote(piece: Piece): Piece {
     const line = firstLine(piece);
     const form = this.#isForeign ? titledAlert : alert;
     const [begin = "", named = "", title = ""] = form.exec(line?.content ?? "") ?? [];
-    const said = named.toLowerCase();
-    const foreign = this.#isForeign && said !== "" ? (foreignKinds.get(said) ?? "note") : undefined;
-    const kind = isCalloutKind(said) ? said : foreign;
+    const kind = this.#isForeign || isCalloutKind(nameIn(named)) ? calloutKindOf(named) : undefined;
     if (line === undefined || kind === undefined) {
       return { ...piece, inside: this.blocks(piece.inside) };
     }
@@ -128,28 +163,41 @@ class Writer {
     const inside = line.content === "" ? piece.inside.slice(1) : piece.inside;
     const head = title.trim() === "" ? [] : [this.#wrapped("paragraph", [this.#words(title)])];
     const blocks = [...head, ...this.blocks(inside)];
-    return this.#wrapped("callout", blocks, kind);
+    // A space after the marker means that the first paragraph is the title.
+    const marker = head.length > 0 ? `${named} ` : named;
+    const isUsual = !this.#isForeign || marker === `[!${kind.toUpperCase()}]`;
+    return this.#wrapped("callout", blocks, { kind, marker: isUsual ? null : marker });
   }
 
   /** Tasks and other items stand in lists of their own. */
-  #lists({ inside }: Piece): readonly Piece[] {
+  #lists({ open, inside }: Piece): readonly Piece[] {
+    const form = this.#isForeign ? foreignBox : box;
     const lists: { readonly isTasks: boolean; readonly items: Piece[] }[] = [];
     for (const item of inside) {
       const line = firstLine(item);
-      const mark = box.exec(line?.content ?? "")?.[1];
+      const mark = form.exec(line?.content ?? "")?.[1];
       const isTasks = mark !== undefined;
-      if (line !== undefined && isTasks) line.content = line.content.replace(box, "");
+      if (line !== undefined && isTasks) line.content = line.content.replace(form, "");
       const content = this.blocks(item.inside);
       const written = isTasks
-        ? this.#wrapped("task_item", content, mark !== " ")
+        ? this.#wrapped("task_item", content, {
+            checked: /x/iu.test(mark),
+            status: /[ x]/iu.test(mark) ? null : mark,
+          })
         : { ...item, inside: content };
       const last = lists.at(-1);
       if (last?.isTasks === isTasks) last.items.push(written);
       else lists.push({ isTasks, items: [written] });
     }
-    return lists.map(({ isTasks, items }) =>
-      this.#wrapped(isTasks ? "task_list" : "bullet_list", items),
-    );
+    const isOrdered = open.type === "ordered_list_open";
+    let next = Number(open.attrGet("start") ?? 1);
+    return lists.map(({ isTasks, items }) => {
+      const start = next;
+      next += items.length;
+      return isTasks
+        ? this.#wrapped("task_list", items, { firstNumber: isOrdered ? String(start) : null })
+        : this.#wrapped(isOrdered ? "ordered_list" : "bullet_list", items, { start });
+    });
   }
 
   /** What several pieces of HTML make with all that is between them; undefined if it is nothing that a note has. */
@@ -157,8 +205,11 @@ class Writer {
     if (this.#htmlDepth === htmlDepthMax) return undefined;
     this.#htmlDepth++;
     const summary = begunDetails.exec(htmlOf(pieces[0]))?.[1];
-    const whole =
-      summary === undefined ? this.#table(pieces) : this.#details(summary, pieces.slice(1, -1));
+    const inside = pieces.slice(1, -1);
+    let whole: Piece | undefined;
+    if (summary !== undefined) whole = this.#details(summary, inside);
+    else if (htmlOf(pieces[0]) !== "<aside>") whole = this.#table(pieces);
+    else whole = this.#wrapped("callout", this.blocks(inside), { kind: "note" });
     this.#htmlDepth--;
     return whole;
   }
@@ -240,13 +291,16 @@ const tableEnd = "</table>";
 /** Of what is HTML with Markdown in it: by where it begins where it ends. */
 function endsOf(pieces: readonly Piece[]): ReadonlyMap<number, number> {
   const ends = new Map<number, number>();
-  const [details, tables]: [number[], number[]] = [[], []];
+  const [details, tables, asides]: [number[], number[], number[]] = [[], [], []];
   for (const [at, piece] of pieces.entries()) {
     const html = htmlOf(piece);
     if (begunDetails.test(html)) details.push(at);
     if (html.startsWith(tableBegin)) tables.push(at);
-    const isEnd = html === "</details>" || html.endsWith(tableEnd);
-    const from = isEnd ? (html === "</details>" ? details : tables).pop() : undefined;
+    if (html === "<aside>") asides.push(at);
+    let from: number | undefined;
+    if (html === "</details>") from = details.pop();
+    else if (html === "</aside>") from = asides.pop();
+    else if (html.endsWith(tableEnd)) from = tables.pop();
     if (from !== undefined) ends.set(from, at);
   }
   return ends;

@@ -1,9 +1,12 @@
 /** What Markdown does not have is HTML in it, as other programs show it: how it is written and read. */
 import type { Mark, Node } from "@tiptap/pm/model";
-import type { Token } from "markdown-it";
+import MarkdownIt, { type Token } from "markdown-it";
 import { letterColours, markerColours, plainMarker } from "../note/colour-marks.ts";
 import { isLinkAddress } from "../note/links.ts";
 import type { NewToken } from "./markdown-blocks.ts";
+import { isScriptAddress } from "./active-content.ts";
+import { commentRemark } from "./markdown-extensions.ts";
+import { encodeAddress } from "./wiki-links.ts";
 
 /** A line with nothing in it would be none. This has a letter, so that it may also stand close to a list. */
 export const emptyLine = "&nbsp;";
@@ -19,14 +22,55 @@ export const lettersTag = (color: unknown): string | undefined =>
     ? `<span style="color:${color}">`
     : undefined;
 
-const tag = /^<(\/?)(u|mark|span)(?:\s[^>]*)?>$/iu;
+export const htmlRemark = (html: string): string =>
+  html.startsWith("<!--") ? commentRemark : "has HTML that Skein does not display";
+
+const tag = /^<(\/?)(u|mark|span|sub|sup|strong|b|em|i|s|del|a)(?:\s[^>]*)?>$/iu;
+
+/** Whether an HTML block is better read as a paragraph: it has an image, or only tags that are marks. */
+export const isInlineHtml = (html: string): boolean =>
+  !/<(?:!--|pre|code|script|style|textarea)/iu.test(html) &&
+  (/<img\s/iu.test(html) ||
+    html.match(/<[^<>]*>/gu)?.every((each) => tag.test(each) || /^<br\b/iu.test(each)) === true);
+
+const { utils } = new MarkdownIt("zero");
+
+function attributeOf(html: string, name: string): string | undefined {
+  const form = /\s([\w-]+)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s>]+))/gu;
+  const found = [...html.matchAll(form)].find(([, key]) => key?.toLowerCase() === name);
+  return found && utils.unescapeAll(found.slice(2).join("").replaceAll("\\", "\\\\"));
+}
+
+/** A link or image token with the address and title of a tag. Undefined without a usable address. */
+function addressed(token: Token, html: string, name: "href" | "src"): Token | undefined {
+  const [address, title] = [attributeOf(html, name), attributeOf(html, "title")];
+  if (!address || isScriptAddress(address)) return undefined;
+  token.attrSet(name, encodeAddress(address));
+  if (title) token.attrSet("title", title);
+  return token;
+}
+
+function imageOf(html: string, newToken: NewToken): Token | undefined {
+  const alt = (attributeOf(html, "alt") ?? "").replaceAll(/[[\]\\]/gu, "\\$&");
+  const px = /^(\d+)(?:px)?$/u.exec(attributeOf(html, "width") ?? "")?.[1];
+  const content = px === undefined ? alt : `${alt}|${px}`;
+  return addressed(Object.assign(newToken("image", 0), { content }), html, "src");
+}
+
 const styled = /\sstyle="\s*(?:background|background-color|color)\s*:\s*([a-z]+)[\s;]*"/iu;
 
 /** Makes marks of the tags that mean one; all others stay. */
-export function withHtmlMarks(tokens: readonly Token[], newToken: NewToken): readonly Token[] {
+export function withHtmlMarks(
+  tokens: readonly Token[],
+  newToken: NewToken,
+  isForeign = false,
+): readonly Token[] {
   const written = [...tokens];
   const begun = new Map<string, number[]>();
   for (const [end, { type, content }] of tokens.entries()) {
+    const isImage = isForeign && type === "html_inline" && /^<img\s/iu.test(content);
+    const image = isImage ? imageOf(content, newToken) : undefined;
+    if (image !== undefined) written[end] = image;
     const [, isEnd, called = ""] = (type === "html_inline" && tag.exec(content)) || [];
     if (isEnd === undefined) continue;
     const name = called.toLowerCase();
@@ -37,22 +81,30 @@ export function withHtmlMarks(tokens: readonly Token[], newToken: NewToken): rea
       continue;
     }
     const begin = places.pop();
-    const mark = begin === undefined ? undefined : markOf(name, tokens[begin]?.content ?? "");
-    if (begin === undefined || mark === undefined) continue;
-    written[begin] = Object.assign(newToken(`${mark.type}_open`, 1), { meta: mark.color });
+    if (begin === undefined) continue;
+    const html = tokens[begin]?.content ?? "";
+    const mark = markOf(name, html);
+    if (mark === undefined || (!isForeign && tokensByTag.has(name) && html !== `<${name}>`))
+      continue;
+    const open = Object.assign(newToken(`${mark.type}_open`, 1), { meta: mark.color });
+    if (name === "a" && addressed(open, html, "href") === undefined) continue;
+    written[begin] = open;
     written[end] = newToken(`${mark.type}_close`, -1);
   }
   return written;
 }
 
 interface HtmlMark {
-  readonly type: "underline" | "marker" | "letters";
+  readonly type: string;
   readonly color?: string;
 }
 
 function markOf(name: string, written: string): HtmlMark | undefined {
   const color = styled.exec(written)?.[1]?.toLowerCase() ?? "";
   if (name === "u") return { type: "underline" };
+  if (name === "sub" || name === "sup") return { type: name };
+  const type = tokensByTag.get(name);
+  if (type !== undefined) return { type };
   if (name === "mark") {
     return { type: "marker", color: markerColours.has(color) ? color : plainMarker };
   }
@@ -66,6 +118,8 @@ const titleTags: ReadonlyMap<string, string> = new Map([
   ["strike", "s"],
   ["code", "code"],
   ["underline", "u"],
+  ["subscript", "sub"],
+  ["superscript", "sup"],
 ]);
 
 export function titleHtml({ children }: Node): string {
@@ -98,7 +152,7 @@ function tagsOf({ type: { name }, attrs }: Mark): readonly [begin: string, end: 
   return tag === undefined ? ["", ""] : [`<${tag}>`, `</${tag}>`];
 }
 
-const titleTag = /(<\/?(?:strong|b|em|i|s|del|code|a|u|mark|span)(?:\s[^<>]*)?>)/iu;
+const titleTag = /(<\/?(?:strong|b|em|i|s|del|code|a|u|mark|span|sub|sup)(?:\s[^<>]*)?>)/iu;
 const tokensByTag: ReadonlyMap<string, string> = new Map([
   ...["strong", "b"].map((tag) => [tag, "strong"] as const),
   ...["em", "i"].map((tag) => [tag, "em"] as const),

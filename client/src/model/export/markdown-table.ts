@@ -53,8 +53,29 @@ export function tableTags(html: string): readonly TableTag[] | undefined {
   );
 }
 
+/**
+ * Splits an HTML table without blank lines into its tags (at odd indexes) and the Markdown between them.
+ * Attributes that only style it are dropped.
+ */
+export const splitTable = (html: string): readonly string[] =>
+  html
+    .replaceAll(/<\/?t(?:head|body|foot)>/gu, "")
+    .split(/(<\/?(?:table|tr|t[hd])(?:\s[^<>]*)?>)/u)
+    .map((part, at) =>
+      at % 2 === 1
+        ? part.replaceAll(/\s(?:style|class|width|border|scope)="[^"]*"/gu, "")
+        : part
+            .trim()
+            .replaceAll(/\s+/gu, " ")
+            .replaceAll(/(<[^<>]*>)|[\\`*_~[\]]/gu, (sign, kept?: string) => kept ?? `\\${sign}`),
+    );
+
 /** A browser lays out all cells of a table with every key: of more than anybody works with, rows come as lines. */
-export function gridsAsLines(tokens: readonly Token[], newToken: NewToken): Token[] {
+export function gridsAsLines(
+  tokens: readonly Token[],
+  newToken: NewToken,
+  onGrid?: () => void,
+): Token[] {
   const kept: Token[] = [];
   let gapsLeft = pasteCellsMax;
   for (let at = 0; at < tokens.length; at++) {
@@ -68,9 +89,10 @@ export function gridsAsLines(tokens: readonly Token[], newToken: NewToken): Toke
       kept.push(token);
       continue;
     }
+    onGrid?.();
     let row: string[] = [];
     for (const { type, content, children } of table) {
-      const isWords = type === "inline" || type === "fence" || type === "code_block";
+      const isWords = ["inline", "fence", "code_block", "source_block"].includes(type);
       const said = content || (children ?? []).map((child) => child.content).join("");
       if (isWords) row.push(said.trim().replaceAll("\n", " "));
       if (type !== "tr_close" || row.length === 0) continue;

@@ -2,7 +2,7 @@
  * A note as CommonMark, with what GitHub adds to it: tasks, struck words, tables, alerts. What can be folded away is
  * HTML there, too.
  */
-import { getSchema } from "@tiptap/core";
+import { getSchema, Node as NodeExtension } from "@tiptap/core";
 import { Fragment, type Node } from "@tiptap/pm/model";
 import {
   defaultMarkdownSerializer,
@@ -17,21 +17,44 @@ import { noteKit } from "../note/note-kit.ts";
 import { emptyLine, lettersTag, markerTag, titleHtml } from "./markdown-html.ts";
 import { cellTag } from "./markdown-table.ts";
 import { nodesOf, type SavedNode } from "./space-file.ts";
+import { stringOf } from "../note/source-syntax.ts";
+import { hasActiveContent } from "./active-content.ts";
+import { calloutKindOf } from "./markdown-blocks.ts";
+import { emphasisMarks } from "./write-emphasis.ts";
+import { encodeAnchor } from "./wiki-links.ts";
+import { type Addresses, noteLinkRun, withRawNodes } from "./write-source.ts";
+
+export type { Addresses };
 
 const schema = getSchema(noteKit);
+/** Source text is a node while it is written, so that the serializer neither escapes nor trims it. */
+const Raw = NodeExtension.create({
+  name: "raw",
+  group: "inline",
+  inline: true,
+  addAttributes: () => ({ source: { default: "" }, isBlock: { default: false } }),
+});
+const writingSchema = getSchema([...noteKit, Raw]);
 const form = new NoteForm();
 
 type WriteNode = (typeof defaultMarkdownSerializer.nodes)[string];
 
+function listKindOf({ type: { name }, attrs }: Node): "numbers" | "bullets" | undefined {
+  if (name === "orderedList" || /^\d{1,9}$/u.test(stringOf(attrs["firstNumber"]))) return "numbers";
+  return name === "bulletList" || name === "taskList" ? "bullets" : undefined;
+}
+
 /** Lists that follow each other would be one if they had the same marks. */
-const isSecond = (parent: Node, index: number, ...types: readonly string[]): boolean => {
+const isSecond = (parent: Node, index: number): boolean => {
+  const kind = listKindOf(parent.child(index));
   let before = index;
-  while (before > 0 && types.includes(parent.child(before - 1).type.name)) before--;
+  while (before > 0 && listKindOf(parent.child(before - 1)) === kind) before--;
   return (index - before) % 2 === 1;
 };
 
 const bullets: WriteNode = (state, node, parent, index) => {
-  const mark = isSecond(parent, index, "bulletList", "taskList") ? "* " : "- ";
+  if (listKindOf(node) === "numbers") return orderedList(state, node, parent, index);
+  const mark = isSecond(parent, index) ? "* " : "- ";
   state.renderList(node, "  ", () => mark);
 };
 
@@ -75,10 +98,12 @@ const heading: WriteNode = (state, node) => {
 };
 
 const codeBlock: WriteNode = (state, node) => {
-  const ticks = node.textContent.match(/`{3,}/g) ?? [];
-  const fence = "`".repeat(Math.max(2, ...ticks.map((each) => each.length)) + 1);
-  const { language } = node.attrs as { readonly language?: string | null };
-  state.write(`${fence}${language ?? ""}\n`);
+  const { language, info } = node.attrs;
+  const head = `${stringOf(language)} ${stringOf(info)}`.replaceAll(/[\r\n]/gu, " ").trim();
+  const [sign, runs] = head.includes("`") ? ["~", /~{3,}/gu] : ["`", /`{3,}/gu];
+  const inside = node.textContent.match(runs) ?? [];
+  const fence = sign.repeat(Math.max(2, ...inside.map((each) => each.length)) + 1);
+  state.write(`${fence}${head.startsWith(sign) ? " " : ""}${head}\n`);
   state.text(node.textContent, false);
   state.write("\n");
   state.write(fence);
@@ -86,16 +111,45 @@ const codeBlock: WriteNode = (state, node) => {
 };
 
 const orderedList: WriteNode = (state, node, parent, place) => {
-  const mark = isSecond(parent, place, "orderedList") ? ")" : ".";
+  const mark = isSecond(parent, place) ? ")" : ".";
   const { start } = node.attrs as { readonly start?: number };
-  const first = start ?? 1;
+  const first = start ?? Number(node.attrs["firstNumber"] ?? 1);
+  // Only a list that starts at 1 can follow a paragraph without a blank line.
+  if (first !== 1 && place > 0 && parent.type.name.endsWith("Item")) state.write();
   const indent = " ".repeat(String(first + node.childCount - 1).length + 2);
   state.renderList(node, indent, (index) => `${first + index}${mark} `.padEnd(indent.length));
 };
 
 const taskItem: WriteNode = (state: MarkdownSerializerState, node) => {
-  state.write(node.attrs["checked"] === true ? "[x] " : "[ ] ");
+  const [status = " "] = /^[^\s[\]\\`]$/u.exec(stringOf(node.attrs["status"])) ?? [];
+  state.write(`[${node.attrs["checked"] === true ? "x" : status}] `);
+  const { firstChild: first } = node;
+  // Of all blocks only a file can share the line of the box.
+  if (first?.content.size === 0 && node.maybeChild(1)?.type.name !== "file")
+    state.closeBlock(first);
   listItem(state, node, node, 0);
+};
+
+const footnote: WriteNode = (state, node, parent, index) => {
+  const previous = parent.maybeChild(index - 1);
+  // One-paragraph footnotes follow each other without blank lines. The library does not export this method.
+  if (
+    previous?.type === node.type &&
+    previous.childCount === 1 &&
+    previous.textContent !== "" &&
+    previous.firstChild?.type.name === "paragraph"
+  ) {
+    (state as unknown as { flushClose(newlines: number): void }).flushClose(1);
+  }
+  const label = stringOf(node.attrs["label"]).replaceAll(/[\s[\]<`]/gu, "-") || "note";
+  state.wrapBlock("    ", `[^${label}]: `, node, () => state.renderContent(node));
+};
+
+const raw: WriteNode = (state, { attrs }) => {
+  const source = stringOf(attrs["source"]);
+  // `text` would escape an exclamation mark before a footnote.
+  if (/^\[\^.*$/u.test(source)) state.write(source);
+  else state.text(source, false);
 };
 
 const table: WriteNode = (state, node, parent, index) => {
@@ -104,7 +158,7 @@ const table: WriteNode = (state, node, parent, index) => {
   const isPlain =
     node.children.every(({ children }) => children.every(isOfLines)) &&
     !below.some(({ children }) => children.some(isHeaderCell)) &&
-    !(isHeader && node.firstChild?.textContent === "");
+    !(isHeader && node.firstChild?.children.every((cell) => cellMarkdown(cell) === ""));
   if (!isPlain) return htmlTable(state, node, parent, index);
   const rows = node.children.map(({ children }) => children.map(cellMarkdown));
   const width = Math.max(...rows.map(({ length }) => length));
@@ -129,7 +183,10 @@ const isHeaderCell = ({ type }: Node): boolean => type.name === "tableHeader";
 function isOfLines({ attrs, children }: Node): boolean {
   const { colspan, rowspan } = attrs as { readonly colspan?: number; readonly rowspan?: number };
   const isLine = ({ type, content }: Node) =>
-    type.name === "file" || (type.name === "paragraph" && (content.size > 0 || !children[1]));
+    type.name === "file" ||
+    (type.name === "paragraph" &&
+      content.firstChild?.attrs["isBlock"] !== true &&
+      (content.size > 0 || !children[1]));
   return (colspan ?? 1) === 1 && (rowspan ?? 1) === 1 && children.every(isLine);
 }
 
@@ -167,7 +224,16 @@ const cellMarkdown = (cell: Node): string =>
 
 const callout: WriteNode = (state, node) =>
   state.wrapBlock("> ", null, node, () => {
-    state.write(`[!${String(node.attrs["kind"]).toUpperCase()}]\n`);
+    const [kind, stored] = [String(node.attrs["kind"]), stringOf(node.attrs["marker"])];
+    const marker = calloutKindOf(stored) === kind ? stored : `[!${kind.toUpperCase()}]`;
+    const { firstChild: first } = node;
+    const isLine =
+      first?.type.name === "paragraph" &&
+      !first.children.some(({ type, attrs }) => type.name === "hardBreak" || attrs["isBlock"]);
+    const isTitled = marker.endsWith(" ") && (isLine || first?.type.name === "file");
+    // A rule or a numbered list directly below the marker would join its paragraph.
+    state.write(isTitled ? marker : `${marker.trim()}\n`);
+    if (!isTitled && first?.type.name !== "paragraph") state.closeBlock(node);
     state.renderContent(node);
   });
 
@@ -184,11 +250,13 @@ const details: WriteNode = (state, node) => {
 const file: WriteNode = (state, node) => {
   const { file: address, name, alt, caption, width, pictureWidth } = node.attrs as FileAttributes;
   const said = caption === "" ? "" : ` "${state.esc(caption).replaceAll('"', '\\"')}"`;
-  const isPicture = pictureWidth > 0;
+  const isPicture = pictureWidth > 0 || node.attrs["syntax"] === "embed";
   // Programs that know nothing of it show the same picture.
   // Others may have put anything there.
   const isDrawn = isPicture && Number.isInteger(width) && width >= 10 && width < 100;
-  const place = isDrawn ? `${address}#width=${width}` : address;
+  const place = isDrawn
+    ? `${address}#width=${width}`
+    : address + encodeAnchor(stringOf(node.attrs["anchor"]));
   state.write(`${isPicture ? "!" : ""}[${state.esc(alt || name)}](${place}${said})`);
   state.closeBlock(node);
 };
@@ -200,6 +268,36 @@ const known = <T>(from: Readonly<Record<string, T>>, name: string): T => {
   return found;
 };
 
+/** A break that was imported as a plain newline is one again, unless that would end the paragraph. */
+const hardBreak: WriteNode = (state, node, parent, index) => {
+  const isBetweenText = [index - 1, index + 1].every((at) => {
+    const beside = parent.maybeChild(at);
+    return beside !== null && beside.type !== node.type;
+  });
+  const isBlank = parent.maybeChild(index - 1)?.text?.trim() === "";
+  if (parent.type.name === "heading") state.write("<br>");
+  else if (node.attrs["soft"] && isBetweenText && !isBlank) state.write("\n");
+  else known(nodes, "hard_break")(state, node, parent, index);
+};
+
+const dollarsByBlock = new WeakMap<Node, boolean>();
+
+/** Whether a dollar sign in the block's text could be read as the start or end of a formula. Prices cannot. */
+function escapesDollars(block: Node): boolean {
+  let escapes = dollarsByBlock.get(block);
+  if (escapes === undefined) {
+    const all = block.children.map(({ text, attrs }) => text ?? stringOf(attrs["source"]));
+    escapes = /\$[^$]*\$(?!\d)|\$\$/u.test(all.join(" "));
+    dollarsByBlock.set(block, escapes);
+  }
+  return escapes;
+}
+
+// Markdown takes HTML: what a member has typed would become part of whatever page shows the file. Some programs
+// take `==words==` for marked ones, and hide `%%words%%`.
+const escaped = /[<&]|=(?==[^\s=])|(?<=%)%|%(?=%)/g;
+const escapedWithDollars = new RegExp(`${escaped.source}|\\$`, "g");
+
 /** What would begin a block there. */
 const blockMark =
   /^(?:[->]|\+(?=\s|$)|#(?=#*(?:\s|$))|=(?==*\s*$)|[|:](?=[-|:\s]*$)|\d+[.)](?=\s|$))/u;
@@ -207,6 +305,7 @@ const blockMark =
 /** prosemirror-markdown sees to the first line of a block only. */
 const words: WriteNode = (state, node, parent, index) => {
   const { text = "" } = node;
+  state.options.escapeExtraCharacters = escapesDollars(parent) ? escapedWithDollars : escaped;
   const beginsLine = parent.maybeChild(index - 1)?.type.name === "hardBreak";
   const [lead = ""] = (beginsLine && (/^[ \t]+/u.exec(text) ?? blockMark.exec(text))) || [];
   // With a link behind it that would be a picture; the library misses it behind a backslash.
@@ -221,7 +320,9 @@ const words: WriteNode = (state, node, parent, index) => {
 const serializer: MarkdownSerializer = new MarkdownSerializer(
   {
     blockquote: known(nodes, "blockquote"),
-    hardBreak: known(nodes, "hard_break"),
+    hardBreak,
+    footnote,
+    raw,
     text: words,
     bulletList: bullets,
     taskList: bullets,
@@ -238,11 +339,11 @@ const serializer: MarkdownSerializer = new MarkdownSerializer(
     file,
   },
   {
-    bold: known(marks, "strong"),
-    italic: known(marks, "em"),
+    ...emphasisMarks((block) =>
+      inlineSerializer.serialize(writingSchema.topNodeType.create(null, block)),
+    ),
     code: known(marks, "code"),
     link: known(marks, "link"),
-    strike: { open: "~~", close: "~~", mixable: true, expelEnclosingWhitespace: true },
     underline: { open: "<u>", close: "</u>" },
     superscript: { open: "<sup>", close: "</sup>" },
     subscript: { open: "<sub>", close: "</sub>" },
@@ -252,17 +353,15 @@ const serializer: MarkdownSerializer = new MarkdownSerializer(
       close: (_, { attrs }) => (lettersTag(attrs["color"]) === undefined ? "" : "</span>"),
     },
   },
-  // Markdown takes HTML: what a member has typed would become part of whatever page shows the file. Some programs
-  // take `==words==` for marked ones.
-  { escapeExtraCharacters: /[<&]|=(?==[^\s=])/g, hardBreakNodeName: "hardBreak" },
+  { escapeExtraCharacters: escaped, hardBreakNodeName: "hardBreak" },
 );
 
-/** Where notes and files stand that a note names. */
-export interface Addresses {
-  readonly note: (id: string) => string;
-  /** Undefined for one that is missing. */
-  readonly file: (id: string) => string | undefined;
-}
+const inlineOnly: WriteNode = (state, node) => state.renderInline(node);
+const inlineSerializer: MarkdownSerializer = new MarkdownSerializer(
+  { ...serializer.nodes, paragraph: inlineOnly, heading: inlineOnly },
+  serializer.marks,
+  serializer.options,
+);
 
 const withinSpace: Addresses = { note: (id) => `note:${id}`, file: (id) => `file:${id}` };
 
@@ -285,7 +384,18 @@ export const documentOf = (nodes: readonly SavedNode[]): Node =>
 
 /** @param nodes of the note's own kinds. */
 export function markdownOf(nodes: readonly SavedNode[]): string {
-  const document = documentOf(nodes.map(withSafeLines));
+  const write = (isRaw: (source: string) => boolean) =>
+    serialized(withRawNodes(nodes, isRaw).map(withSafeLines));
+  const sources: string[] = [];
+  const verbatim = write((source) => sources.push(source) > 0);
+  if (sources.length === 0 || !hasActiveContent(verbatim)) return verbatim;
+  // Any member can type a script into a formula, and not every reader of the file knows formulas.
+  const cautious = write((source) => !/<[a-z!?/]|`|\][(:]/iu.test(source));
+  return hasActiveContent(cautious) ? write(() => false) : cautious;
+}
+
+function serialized(nodes: readonly SavedNode[]): string {
+  const document = writingSchema.nodeFromJSON({ type: "doc", content: nodes });
   // Empty lines at the end are where somebody would have written on.
   const last = document.children.findLastIndex(
     ({ type, content }) => type.name !== "paragraph" || content.size > 0,
@@ -308,11 +418,7 @@ const addressed = (content: Content, addresses: Addresses): Content =>
     content.map((piece) => {
       if (piece instanceof Text) return piece;
       const { name, attributes, children } = piece;
-      if (name === "noteLink") {
-        const words = String(attributes["title"]) || "Untitled";
-        const href = addresses.note(String(attributes["note"]));
-        return new Text([{ text: words, marks: { link: { href } } }]);
-      }
+      if (name === "noteLink") return new Text([noteLinkRun(attributes, addresses)]);
       if (name !== "file") return new Element(name, attributes, addressed(children, addresses));
       const file = addresses.file(String(attributes["file"]));
       if (file !== undefined) return new Element(name, { ...attributes, file }, []);

@@ -1,6 +1,6 @@
 /**
  * Markdown as a note: the reverse of note-markdown.ts, which has a corpus to hold both to. CommonMark with what
- * GitHub adds to it; of HTML only what our own export writes. Whatever else stands there stays as words.
+ * GitHub adds to it; formulas, footnotes and simple HTML. Anything else stays as text.
  */
 import { getSchema } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
@@ -14,54 +14,75 @@ import { readMarkedWords } from "./marked-words.ts";
 import { emptyLine } from "./markdown-html.ts";
 import { type CellAttributes, gridsAsLines } from "./markdown-table.ts";
 import type { Environment, Surroundings } from "./surroundings.ts";
-import { readWikiLink } from "./wiki-links.ts";
+import { sourceLanguage } from "../note/source-syntax.ts";
+import { isScriptAddress } from "./active-content.ts";
+import { markdownExtensions } from "./markdown-extensions.ts";
+import { encodeAddress, readWikiLink } from "./wiki-links.ts";
 
 const schema = getSchema(noteKit);
 
-const tokenizer = new MarkdownIt({ html: true, linkify: true });
+const tokenizer = new MarkdownIt({ html: true, linkify: true }).use(markdownExtensions);
+tokenizer.validateLink = (address) => !isScriptAddress(address);
+tokenizer.normalizeLink = encodeAddress;
+tokenizer.normalizeLinkText = (address) => address;
 // Only addresses that say what they are: "read.me" is a file.
 tokenizer.linkify.set({ fuzzyLink: false, fuzzyEmail: false });
 tokenizer.core.ruler.after("block", "blocks of a note", (state) => {
   const newToken: NewToken = (type, nesting) => new state.Token(type, "", nesting);
   const { surroundings } = state.env as Environment;
-  const blocks = noteBlocks(state.tokens, newToken, surroundings !== undefined);
-  state.tokens = gridsAsLines(blocks, newToken);
+  surroundings?.prepare?.(state.tokens);
+  const blocks = noteBlocks(
+    state.tokens,
+    newToken,
+    surroundings !== undefined,
+    surroundings?.remark,
+  );
+  state.tokens = gridsAsLines(blocks, newToken, () =>
+    surroundings?.remark?.("changed", "has a table with too many cells; its rows became lines"),
+  );
 });
 tokenizer.inline.ruler.before("link", "names of notes", readWikiLink);
 tokenizer.inline.ruler.before("link", "marked words", readMarkedWords);
 tokenizer.core.ruler.push("words of a note", (state) => {
   const newToken: NewToken = (type, nesting) => new state.Token(type, "", nesting);
   const { surroundings } = state.env as Environment;
-  for (const token of state.tokens) {
+  for (const [at, token] of state.tokens.entries()) {
     if (token.children === null) continue;
     const isEmpty = token.content === emptyLine;
     token.children = isEmpty ? [] : noteWords(token.children, newToken, surroundings);
+    if (state.tokens[at - 1]?.type !== "heading_open") continue;
+    // A heading is exported on one line.
+    for (const child of token.children) if (child.type === "line_break") child.type = "softbreak";
   }
   if (surroundings !== undefined) state.tokens = besideLines(state.tokens, newToken);
 });
+
+const metaOf = ({ meta }: Token) => meta as Record<string, unknown>;
 
 const parser = new MarkdownParser(schema, tokenizer, {
   paragraph: { block: "paragraph" },
   heading: { block: "heading", getAttrs: ({ tag }) => ({ level: Number(tag.slice(1)) }) },
   blockquote: { block: "blockquote" },
-  callout: { block: "callout", getAttrs: ({ meta }) => ({ kind: meta as unknown }) },
+  callout: { block: "callout", getAttrs: metaOf },
+  footnote: { block: "footnote", getAttrs: metaOf },
   details: { block: "details" },
   summary: { block: "detailsSummary" },
   details_content: { block: "detailsContent" },
   bullet_list: { block: "bulletList" },
-  ordered_list: {
-    block: "orderedList",
-    getAttrs: (token) => ({ start: Number(token.attrGet("start") ?? 1) }),
-  },
+  ordered_list: { block: "orderedList", getAttrs: metaOf },
   list_item: { block: "listItem" },
-  task_list: { block: "taskList" },
-  task_item: { block: "taskItem", getAttrs: ({ meta }) => ({ checked: meta === true }) },
+  task_list: { block: "taskList", getAttrs: metaOf },
+  task_item: { block: "taskItem", getAttrs: metaOf },
   code_block: { block: "codeBlock", noCloseToken: true },
   fence: {
     block: "codeBlock",
-    getAttrs: ({ info }) => ({ language: /^\S+/u.exec(info)?.[0] ?? null }),
+    getAttrs: ({ info }) => {
+      const [, language, rest] = /^(\S*)\s*(.*)/su.exec(info.trim()) ?? [];
+      return { language: language || null, info: rest || null };
+    },
     noCloseToken: true,
   },
+  source_block: { block: "codeBlock", attrs: { language: sourceLanguage }, noCloseToken: true },
   hr: { node: "horizontalRule" },
   table: { block: "table" },
   thead: { ignore: true },
@@ -70,8 +91,12 @@ const parser = new MarkdownParser(schema, tokenizer, {
   th: { block: "tableHeader", getAttrs: cellAttributes },
   td: { block: "tableCell", getAttrs: cellAttributes },
   hardbreak: { node: "hardBreak" },
-  file: { node: "file", getAttrs: ({ meta }) => meta as Record<string, unknown> },
-  note_link: { node: "noteLink", getAttrs: ({ meta }) => meta as Record<string, string> },
+  line_break: { node: "hardBreak", attrs: { soft: "true" } },
+  file: { node: "file", getAttrs: metaOf },
+  note_link: { node: "noteLink", getAttrs: metaOf },
+  source: { mark: "source", noCloseToken: true },
+  sub: { mark: "subscript" },
+  sup: { mark: "superscript" },
   em: { mark: "italic" },
   strong: { mark: "bold" },
   s: { mark: "strike" },

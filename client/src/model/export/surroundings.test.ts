@@ -21,7 +21,11 @@ describe("a text that comes with notes and files", () => {
     document.check();
     return nodesOf(contentOf((document.toJSON() as SavedNode).content ?? []));
   };
-  const addresses: Addresses = { note: () => "bees.md", file: (name) => name };
+  const addresses: Addresses = {
+    note: () => "bees.md",
+    file: (name) => name,
+    wikiName: () => "Bees",
+  };
 
   it.each([
     "![[comb.png]]",

@@ -10,7 +10,8 @@ export interface WikiLink {
   readonly words: string;
 }
 
-const form = /!?\[\[([^\][\n|#]*)(#[^\][\n|]*)?(?:\|([^\][\n]*))?\]\]/uy;
+/** `[[1]](https://…)` is an ordinary link. */
+const form = /!?\[\[([^\][\n|#]*)(#[^\][\n|]*)?(?:\|([^\][\n]*))?\]\](?!\((?:https?:|#))/uy;
 
 type Rule = Parameters<ParserInline["ruler"]["before"]>[2];
 
@@ -31,3 +32,34 @@ export const readWikiLink: Rule = (state, silent) => {
   state.pos += written.length;
   return true;
 };
+
+/** Leaves an address with invalid percent-encoding as it is. */
+export function decodeAddress(address: string): string {
+  try {
+    return decodeURIComponent(address);
+  } catch {
+    return address;
+  }
+}
+
+/** Encodes only the characters that would end a link, so that the address stays as it was typed. */
+export const encodeAddress = (address: string): string =>
+  address.replaceAll(/[\s\p{Cc}<>"\\`]/gu, encodeURIComponent);
+
+/** With its `#`, or empty. */
+export const encodeAnchor = (anchor: string): string =>
+  anchor &&
+  `#${encodeAddress(anchor.replaceAll("%", "%25")).replaceAll("(", "%28").replaceAll(")", "%29")}`;
+
+/** Names a file for `[[ ]]`: by its base name if no other has it, or else by its path from the linking file. */
+export function wikiNames(paths: Iterable<string>): (to: string, from: string) => string {
+  const baseOf = (path: string) => path.replaceAll(/^.*\/|\.md$/gu, "");
+  const byName = Map.groupBy(paths, (path) => baseOf(path).toLowerCase());
+  return (to, from) => {
+    if (byName.get(baseOf(to).toLowerCase())?.length === 1) return baseOf(to);
+    const [down, up] = [to.split("/").slice(0, -1), from.split("/").slice(0, -1)];
+    let shared = 0;
+    while (shared < up.length && up[shared] === down[shared]) shared++;
+    return [...up.slice(shared).fill(".."), ...down.slice(shared), baseOf(to)].join("/");
+  };
+}

@@ -1,4 +1,8 @@
 /** A text from elsewhere as a note: what it is called, and what stands in it. Pure. */
+import type { Node } from "@tiptap/pm/model";
+import { clipped } from "@skein/shared/space/catalog-view.ts";
+import { isTaken } from "../note/attributes.ts";
+import { propertiesLanguage, wikiLinks } from "../note/source-syntax.ts";
 import { splitName } from "../export/file-names.ts";
 import { readMarkdown } from "../export/read-markdown.ts";
 import type { SavedNode } from "../export/space-file.ts";
@@ -37,12 +41,20 @@ const plainText = (body: string): ReturnType<typeof parseFrontMatter> => ({
 export function readForeign(
   path: string,
   text: string,
-  { title, front }: TextHead,
+  head: TextHead,
   surroundings: Surroundings,
 ): readonly SavedNode[] | undefined {
   if (!isMarkdown(path)) return linesOf(text);
   const { body } = parseFrontMatter(text);
-  const document = readMarkdown(withCallouts(body), surroundings);
+  return finishedNodes(readMarkdown(body, surroundings), head, surroundings);
+}
+
+/** A parsed document with its properties on top and without a heading that repeats its title. */
+export function finishedNodes(
+  document: Node,
+  { title, front }: TextHead,
+  surroundings: Surroundings,
+): readonly SavedNode[] | undefined {
   try {
     document.check();
   } catch {
@@ -52,17 +64,39 @@ export function readForeign(
   const { content = [] } = document.toJSON() as SavedNode;
   if (depthOf(content) > depthMax) return undefined;
   const [first, ...others] = content;
-  const isTitle = first?.attrs?.["level"] === 1 && isSame(wordsOf(first), title);
-  return [...propertiesOf(front), ...(isTitle ? others : content)];
+  const isTitle =
+    first?.attrs?.["level"] === 1 &&
+    isSame(wordsOf(first), clipped(title)) &&
+    (first.content ?? []).every(isProse);
+  return [
+    ...propertiesOf(front, surroundings),
+    ...(isTitle ? others : content).map(withValidAttributes),
+  ];
 }
 
-/** As Obsidian has them, in the midst of words. */
+/** An unset attribute must not be stored: older versions open a note with an unknown one read-only. */
+function withValidAttributes({ attrs, content, ...node }: SavedNode): SavedNode {
+  const valid = Object.entries(attrs ?? {}).filter(
+    ([name, value]) => value !== null && isTaken(name, value, {}),
+  );
+  return {
+    ...node,
+    ...(valid.length > 0 && { attrs: Object.fromEntries(valid) }),
+    ...(content && { content: content.map(withValidAttributes) }),
+  };
+}
+
+const isProse = ({ text, marks = [] }: SavedNode): boolean =>
+  text !== undefined && !marks.some(({ type }) => /^(?:code|link|source)$/u.test(type));
+
+/** As in Obsidian, a tag follows a space or starts a line: `(#top)` and `color:#fff` are none. */
 export function tagsInText(nodes: readonly SavedNode[]): readonly string[] {
-  const isPlain = ({ marks = [] }: SavedNode) =>
-    !marks.some(({ type }) => type === "code" || type === "link");
-  const words = nodes.map((node) => (isPlain(node) ? node.text : undefined) ?? "\uFFFC").join("");
+  const other = ({ type }: SavedNode) => (type === "hardBreak" ? "\n" : "\uFFFC");
+  const words = nodes.map((node) => (isProse(node) ? node.text : other(node))).join("");
   return [
-    ...[...writtenTags(words)].map(({ tag }) => tag),
+    ...[...writtenTags(words)].flatMap(({ tag, from }) =>
+      /\S/u.test(words.charAt(from - 1)) ? [] : [tag],
+    ),
     ...nodes.flatMap(({ type, content = [] }) => (type === "codeBlock" ? [] : tagsInText(content))),
   ];
 }
@@ -76,9 +110,9 @@ function headingLike(body: string, name: string): string | undefined {
   if (withoutNotionId(name) !== name) return heading;
   const [called, said] = [withoutNotionId(name), heading].map(bare);
   if (called === undefined || said === undefined || called === "") return undefined;
-  // Long names are cut, and second ones numbered.
+  // Long names are cut.
   const isCut = called.length >= cutFrom && said.startsWith(called);
-  return isCut || said === called || said === called.replace(/\d+$/u, "") ? heading : undefined;
+  return isCut || said === called ? heading : undefined;
 }
 
 const headingLettersMax = 2_000;
@@ -109,25 +143,6 @@ function depthOf(nodes: readonly SavedNode[]): number {
   return depth;
 }
 
-/** Notion has its boxes in HTML. Line by line: one pattern for all of it would search for minutes in empty lines. */
-function withCallouts(body: string): string {
-  const lines = body.split("\n");
-  const is = (tag: string) => (each: string | undefined) => each?.trim() === tag;
-  const last = lines.findLastIndex(is("</aside>"));
-  const written: string[] = [];
-  for (let at = 0; at < lines.length; at++) {
-    if (at >= last || !is("<aside>")(lines[at])) {
-      written.push(lines[at] ?? "");
-      continue;
-    }
-    const from = at + 1;
-    while (!is("</aside>")(lines[at])) at++;
-    const inside = lines.slice(from, at).join("\n").trim().split("\n");
-    written.push(...["[!note]", ...inside].map((each) => `> ${each}`));
-  }
-  return written.join("\n");
-}
-
 const paragraph = (...content: readonly SavedNode[]): SavedNode => ({
   type: "paragraph",
   ...(content.length > 0 && { content }),
@@ -137,22 +152,31 @@ export const textNode = (text: string): SavedNode => ({ type: "text", text });
 export const line = (text: string): SavedNode =>
   text === "" ? paragraph() : paragraph(textNode(text));
 
-/** What a note has no place for is folded away above the text. */
-function propertiesOf({ others }: FrontMatter): SavedNode[] {
-  if (others.length === 0) return [];
-  const summary = { type: "detailsSummary", content: [textNode("Properties")] };
-  return [
-    { type: "details", content: [summary, { type: "detailsContent", content: others.map(line) }] },
-  ];
+export const fileNode = (path: string): SavedNode => ({ type: "file", attrs: { file: path } });
+
+function propertiesOf({ yaml = "" }: FrontMatter, { find }: Surroundings): SavedNode[] {
+  if (yaml.trim() === "") return [];
+  const names = new Set(Array.from(yaml.matchAll(wikiLinks), ([, name = ""]) => name.trim()));
+  const targets = [...names].flatMap((name) => {
+    const found = find(name, true);
+    return found?.kind === "note" ? [`${found.note} ${name}`] : [];
+  });
+  const attrs = {
+    language: propertiesLanguage,
+    ...(targets.length > 0 && { targets: targets.join("\n") }),
+  };
+  return [{ type: "codeBlock", attrs, content: [textNode(yaml)] }];
 }
 
-/** An empty line parts paragraphs. */
+export const withBreaks = (text: string): SavedNode[] =>
+  text
+    .split(/\r?\n/u)
+    .filter((each) => each !== "")
+    .flatMap((each) => [{ type: "hardBreak" }, textNode(each)])
+    .slice(1);
+
+/** A blank line separates paragraphs. */
 const linesOf = (text: string): SavedNode[] =>
-  text.split(/(?:\r?\n[^\S\n]*){2,}/u).map((block) => {
-    const lines = block.split(/\r?\n/u).filter((each) => each !== "");
-    return paragraph(
-      ...lines.flatMap((each, at) =>
-        (at === 0 ? [] : [{ type: "hardBreak" }]).concat(textNode(each)),
-      ),
-    );
-  });
+  text
+    .split(/\r?\n(?:[^\S\n]*\n)+/u)
+    .map((block) => ({ type: "paragraph", content: withBreaks(block) }));

@@ -1,110 +1,59 @@
-/** What stands between `---` and `---` at the beginning of a text: YAML, as most programs for notes write it. */
-import { parse } from "yaml";
-import { tagOf } from "@skein/shared/space/catalog-view.ts";
+/** Splits the YAML between the leading `---` lines from a Markdown text. */
+import { addedMarker } from "../export/note-head.ts";
+import {
+  entriesIn,
+  invalidLineIn,
+  type KnownProperties,
+  knownProperties,
+  valuesIn,
+} from "../note/properties.ts";
 
-export interface FrontMatter {
-  readonly title: string | undefined;
-  readonly tags: readonly string[];
-  /** Other names by which notes lead to it. */
-  readonly aliases: readonly string[];
-  readonly createdMs: number | undefined;
-  readonly template: boolean;
-  readonly archived: boolean;
-  readonly icon: string | undefined;
-  /** Everything else, as lines of words. */
+export interface FrontMatter extends KnownProperties {
+  /** As typed, without the lines that Skein's export added. */
+  readonly yaml?: string;
+  /** Skein wrote the file, so `tags` is complete. */
+  readonly isExported?: boolean;
+  /** The properties that mean nothing to Skein, as typed. */
   readonly others: readonly string[];
 }
 
 export interface ParsedText {
   readonly front: FrontMatter;
-  /** Without it. */
+  /** Without the front matter. */
   readonly body: string;
-  /** There is some, and it is no YAML: it stays in the body. */
+  /** The front matter is not valid YAML. It is kept all the same. */
   readonly isBroken: boolean;
 }
 
-const nothing: FrontMatter = {
-  ...{ title: undefined, tags: [], aliases: [], createdMs: undefined },
-  ...{ template: false, archived: false, icon: undefined, others: [] },
-};
-
-const form = /^\uFEFF?---[^\S\n]*\r?\n([\s\S]*?)(?:^|\n)(?:---|\.\.\.)[^\S\n]*(?:\r?\n|$)/u;
-const letters = 100_000;
+const form =
+  /^\uFEFF?(?:[ \t]*\r?\n)*---[ \t]*\r?\n(?:(.*?)\r?\n)??(?:---|\.\.\.)[ \t]*(?:\r?\n|$)/su;
+const charsMax = 100_000;
 
 export function parseFrontMatter(text: string): ParsedText {
-  const [whole = "", yaml = ""] = form.exec(text.slice(0, letters)) ?? [];
-  if (whole === "") return { front: nothing, body: text, isBroken: false };
-  const broken = { front: nothing, body: text, isBroken: true };
-  let values: unknown;
-  try {
-    values = parse(yaml, { maxAliasCount: 0, logLevel: "error" });
-  } catch {
-    return broken;
-  }
-  const body = text.slice(whole.length);
-  if (values === null) return { front: nothing, body, isBroken: false };
-  // Between two lines there may be words, too.
-  if (typeof values !== "object" || Array.isArray(values)) return { ...broken, isBroken: false };
-  return { front: frontOf(new Map(Object.entries(values))), body, isBroken: false };
+  const [whole = "", yaml = ""] = form.exec(text.slice(0, charsMax)) ?? [];
+  const isBroken = yaml !== "" && invalidLineIn(yaml) !== undefined;
+  // Otherwise it is text between two rules.
+  const isFront = !isBroken || /^[\p{L}\p{N} _-]+:/u.test(yaml) || yaml.includes(addedMarker);
+  return isFront
+    ? { front: frontOf(yaml), body: text.slice(whole.length), isBroken }
+    : { front: frontOf(""), body: text, isBroken: false };
 }
 
-function frontOf(values: ReadonlyMap<string, unknown>): FrontMatter {
-  let front = nothing;
-  const others: string[] = [];
-  for (const [key, value] of values) {
-    const kept = known(key.toLowerCase(), value);
-    if (kept === undefined) others.push(`${key}: ${wordsOf(value)}`);
-    else front = { ...front, ...kept };
-  }
-  return { ...front, others };
+const exportedHead = /^title: ".*"\ncreated: [\d-]+T[\d:]+\.\d{3}Z(?:\n|$)/u;
+const addedLine =
+  /^(?:skein-)?(?:(?:title|icon): ".*"|created: \S+Z|tags: \[(?:".*")?\]|(?:template|archived): (?:true|false))$/u;
+const knownKey = /^(?:title|tags?|alias(?:es)?|created|template|archived|icon):/iu;
+
+export function frontOf(text: string): FrontMatter {
+  const lines = text.split("\n");
+  const marker = lines.lastIndexOf(addedMarker);
+  const isExported =
+    marker >= 0 || (exportedHead.test(text) && lines.every((line) => addedLine.test(line)));
+  const isAdded = (line: string, at: number) => isExported && at > marker && addedLine.test(line);
+  const yaml = lines.filter((line, at) => at !== marker && !isAdded(line, at)).join("\n");
+  const added = lines.filter(isAdded).map((line) => line.replace(/^skein-/u, ""));
+  const all = [yaml, ...added].join("\n");
+  const known = knownProperties(all === "" ? new Map() : valuesIn(all));
+  const others = entriesIn(yaml).filter((entry) => entry !== "" && !knownKey.test(entry));
+  return { ...known, yaml, isExported, others };
 }
-
-/** Undefined for what a note has no place for. */
-function known(key: string, value: unknown): Partial<FrontMatter> | undefined {
-  switch (key) {
-    case "title":
-      return typeof value === "string" ? { title: value } : undefined;
-    case "tag":
-    case "tags": {
-      const written = listOf(value, /[\s,]+/u);
-      const tags = written.flatMap((each) => tagOf(each) ?? []);
-      return { tags: [...new Set(tags)] };
-    }
-    case "alias":
-    case "aliases":
-      return { aliases: listOf(value, /,/u) };
-    case "created":
-    case "created at":
-    case "createdat":
-    case "date created":
-    case "date": {
-      const at = typeof value === "string" ? Date.parse(value) : Number.NaN;
-      return Number.isFinite(at) && at > 0 ? { createdMs: at } : undefined;
-    }
-    case "template":
-      return value === true ? { template: true } : undefined;
-    case "archived":
-      return value === true ? { archived: true } : undefined;
-    case "icon":
-      return typeof value === "string" ? { icon: value } : undefined;
-    default:
-      return undefined;
-  }
-}
-
-const listOf = (value: unknown, between: RegExp): string[] =>
-  (Array.isArray(value) ? value.map(plain) : plain(value).split(between))
-    .map((each) => each.trim())
-    .filter((each) => each !== "");
-
-/** Of a value that has no parts. */
-const plain = (value: unknown): string =>
-  typeof value === "string" || typeof value === "number" || typeof value === "boolean"
-    ? String(value)
-    : "";
-
-const wordsOf = (value: unknown): string => {
-  if (typeof value !== "object" || value === null) return plain(value);
-  const isList = Array.isArray(value) && value.every((each) => typeof each !== "object");
-  return isList ? value.map(plain).join(", ") : JSON.stringify(value);
-};

@@ -2,10 +2,10 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SavedNode } from "../export/space-file.ts";
 import { nameOf } from "./vault-map.ts";
-import { line, textNode } from "./foreign-text.ts";
+import { textNode } from "./foreign-text.ts";
 
 export interface Remark {
-  readonly kind: "left out" | "long" | "links" | "properties" | "letters";
+  readonly kind: "left out" | "long" | "links" | "properties" | "letters" | "kept" | "changed";
   /** Path of the file. */
   readonly of: string;
   /** Of a link, where it was to lead; else what there is to say about the file. */
@@ -14,11 +14,13 @@ export interface Remark {
 }
 
 export const remarkTitles: Readonly<Record<Remark["kind"], string>> = {
-  "left out": "Files that stayed away",
-  long: "Texts that came as files",
-  links: "Links to what did not come with the notes",
+  "left out": "Files that were not imported",
+  long: "Imported as attachments",
+  changed: "Imported in another form",
+  kept: "Kept as source text",
+  links: "Links whose target is missing",
   properties: "Properties that could not be read",
-  letters: "Letters that had to be guessed",
+  letters: "Guessed character encodings",
 };
 
 export function remarksAsNote(remarks: readonly Remark[]): SavedNode[] {
@@ -27,22 +29,40 @@ export function remarksAsNote(remarks: readonly Remark[]): SavedNode[] {
     const group = groups.get(kind as Remark["kind"]) ?? [];
     if (group.length === 0) return [];
     const heading = { type: "heading", attrs: { level: 2 }, content: [textNode(title)] };
-    const items = group.slice(0, shownMax).map((remark) => itemOf(remark));
-    const more = group.length - items.length;
-    const list = { type: "bulletList", content: items };
-    return [heading, list, ...(more > 0 ? [line(`And ${more.toLocaleString()} more.`)] : [])];
+    const items = Array.from(Map.groupBy(group, ({ of }) => of).values(), (same) => {
+      const shown = same.slice(0, shownMax).map(({ words }) => words.slice(0, 300).toWellFormed());
+      if (same.length > shownMax) shown.push(`and ${same.length - shownMax} more`);
+      return itemOf({ ...(same[0] as Remark), words: shown.join("; ") });
+    });
+    return [heading, { type: "bulletList", content: items }];
   });
 }
 
-/** Nobody goes through more of them by hand. */
-const shownMax = 500;
+/** For one file. */
+const shownMax = 20;
+/** With more links than this, a note is slow to open. */
+const filesPerPage = 500;
+
+/** The remarks for each note of the report. Every affected file is in one. */
+export function reportPages(remarks: readonly Remark[]): Remark[][] {
+  const byFile = Map.groupBy(remarks, ({ of }) => of).values();
+  const pages = Map.groupBy(byFile, (_, at) => Math.floor(at / filesPerPage));
+  return Array.from(pages.values(), (page) => page.flat());
+}
 
 function itemOf({ kind, of, words, note }: Remark): SavedNode {
   const name = nameOf(of);
   const subject: SavedNode =
     note === undefined
-      ? textNode(kind === "left out" ? of : name)
-      : { type: "noteLink", attrs: { note, title: name.replace(/\.[^.]+$/u, "") } };
+      ? textNode(of)
+      : {
+          type: "noteLink",
+          attrs: {
+            note,
+            title: name.replace(/\.[^.]+$/u, ""),
+            ...(kind === "long" && { label: name }),
+          },
+        };
   const said = textNode(kind === "links" ? `: ${words}` : ` ${words}`);
   return { type: "listItem", content: [{ type: "paragraph", content: [subject, said] }] };
 }

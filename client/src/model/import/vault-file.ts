@@ -10,6 +10,10 @@ export interface VaultFile {
   readonly modifiedMs: number | undefined;
   /** Rejects with what is wrong with it, in words (`Unreadable`). */
   readonly open: (signal: AbortSignal) => Promise<Blob>;
+  /** The folder of its archive, if several were chosen together. */
+  readonly root?: string;
+  /** The encoding that was guessed for its name. */
+  readonly nameEncoding?: string;
 }
 
 /** A file, and why it does not come in. */
@@ -57,13 +61,26 @@ export function cleanPath(path: string): string | undefined {
 /** Nobody sorts deeper than that. */
 const depthMax = 40;
 
+/** Why `cleanPath` refused a path. */
+export const pathFault = (path: string): string =>
+  path.split(/[/\\]/u).length > depthMax
+    ? `lies too deep: the limit is ${depthMax} levels`
+    : "its name leads out of the archive";
+
+/** Hidden folders and system files. The name of a note may start with a dot, as may a folder like ".NET". */
+export const isOfProgram = (path: string): boolean =>
+  /(?:^|\/)(?:__MACOSX\/|\._|\.(?:[a-z][\w.-]*|Trash[^/]*)\/|\.[\w.-]+(?<!\.(?:md|txt|html))$)/u.test(
+    path,
+  ) || /(?:^|\/)(?:thumbs\.db|desktop\.ini|icon\r)$/iu.test(path);
+
 /** What somebody chose in a browser: a folder, or some files. */
 export function chosenVault(chosen: readonly File[]): Vault {
   const files: VaultFile[] = [];
   const leftOut: LeftOut[] = [];
   for (const file of chosen) {
     const path = cleanPath(file.webkitRelativePath || file.name);
-    if (path === undefined) leftOut.push({ path: file.name, reason: "lies too deep" });
+    if (path === undefined)
+      leftOut.push({ path: file.name, reason: pathFault(file.webkitRelativePath) });
     else {
       const { size, lastModified: modifiedMs } = file;
       files.push({ path, size, modifiedMs, open: async () => file });
@@ -74,10 +91,12 @@ export function chosenVault(chosen: readonly File[]): Vault {
 
 /** A folder that everything lies in gives its name to the whole. */
 export function withoutRoot(vault: Vault): Vault {
-  const [first] = vault.files;
+  // macOS adds this folder beside the one that it compresses.
+  const own = vault.files.filter(({ path }) => !path.startsWith("__MACOSX/"));
+  const [first] = own;
   const end = first?.path.indexOf("/") ?? -1;
   const root = first?.path.slice(0, end + 1) ?? "";
-  if (end <= 0 || !vault.files.every(({ path }) => path.startsWith(root))) return vault;
-  const files = vault.files.map((file) => ({ ...file, path: file.path.slice(root.length) }));
+  if (end <= 0 || !own.every(({ path }) => path.startsWith(root))) return vault;
+  const files = own.map((file) => ({ ...file, path: file.path.slice(root.length) }));
   return { ...vault, name: root.slice(0, -1), files };
 }

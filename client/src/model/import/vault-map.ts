@@ -1,5 +1,6 @@
 /** Where the links of a text lead, among all that came with it: by path, by name, or by the id that Notion gives. */
 import { splitName } from "../export/file-names.ts";
+import { decodeAddress } from "../export/wiki-links.ts";
 import { parseUrl } from "../../platform/parse-url.ts";
 
 export interface Item {
@@ -11,7 +12,8 @@ export interface Item {
 const folded = (text: string): string => text.normalize("NFC").toLowerCase();
 
 /** "Garden 0123…": what Notion adds to each name, so that none is there twice. */
-const notionId = /[ -]([0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(?=$|\.[a-z]+$)/iu;
+const notionId =
+  /[ -]([0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(?:_all)?(?=$|\.[a-z]+$)/iu;
 
 export const withoutNotionId = (name: string): string => name.replace(notionId, "");
 const notionIdOf = (name: string): string | undefined =>
@@ -23,49 +25,56 @@ export const nameOf = (path: string): string => path.slice(path.lastIndexOf("/")
 export class VaultMap<Known extends Item> {
   readonly #byPath = new Map<string, Known>();
   readonly #byName = new Map<string, Known[]>();
+  readonly #byAlias = new Map<string, Known[]>();
   readonly #byNotionId = new Map<string, Known>();
 
   constructor(items: readonly Known[]) {
     for (const item of items) {
       const { path, isNote, aliases } = item;
-      this.#byPath.set(folded(path), item);
+      // Two paths may differ only in case.
+      if (!this.#byPath.has(folded(path))) this.#byPath.set(folded(path), item);
+      this.#byPath.set(path, item);
       const name = nameOf(path);
       const id = notionIdOf(name);
       if (id !== undefined) this.#byNotionId.set(id, item);
       const title = isNote ? splitName(name)[0] : name;
-      for (const each of new Set([name, title, withoutNotionId(title), ...aliases])) {
-        const key = folded(each.trim());
-        const same = this.#byName.get(key);
-        if (same === undefined) this.#byName.set(key, [item]);
-        else same.push(item);
-      }
+      index(this.#byName, [name, title, withoutNotionId(title)], item);
+      index(this.#byAlias, aliases, item);
     }
   }
 
   /** @param isName as `[[name]]` has it; else an address as links have them. */
   find(address: string, from: string, isName: boolean): Known | undefined {
-    if (/^[a-z][a-z\d+.-]*:/iu.test(address)) return this.#atNotion(address);
-    const plain = isName ? address : decoded(address.replace(/[?#].*$/su, ""));
+    if (!isName && /^[a-z][a-z\d+.-]*:/iu.test(address)) return this.#atNotion(address);
+    const plain = isName ? address : decodeAddress(address.replace(/[?#].*$/su, ""));
     if (plain === "" || plain.length > addressLettersMax) return undefined;
     const path = resolved(plain, folderOf(from));
     const exact = this.#atPath(path) ?? this.#atPath(resolved(plain, ""));
-    return exact ?? this.#named(plain, folderOf(from));
+    return (
+      exact ?? this.#byNotionId.get(notionIdOf(plain) ?? "") ?? this.#named(plain, folderOf(from))
+    );
   }
 
   #atPath(path: string | undefined): Known | undefined {
     if (path === undefined) return undefined;
-    const key = folded(path);
-    return this.#byPath.get(key) ?? this.#byPath.get(`${key}.md`);
+    const keys = [path, `${path}.md`, folded(path), `${folded(path)}.md`];
+    return keys.map((key) => this.#byPath.get(key)).find(Boolean);
   }
 
-  /** Of several the one nearest to whoever names it: in the same folder, or the least deep. */
+  /** A file name wins over a title or alias. Of several, the one in the same folder wins, then the least deep. */
   #named(name: string, folder: string): Known | undefined {
-    const parts = folded(name).split("/");
-    const ending = parts.length > 1 ? parts.slice(0, -1).join("/") : "";
-    const same = this.#byName.get(parts.at(-1)?.trim() ?? "") ?? [];
-    const meant = same.filter(({ path }) => folded(folderOf(path)).endsWith(ending));
+    const key = folded(name);
+    const ending = folderOf(key).replace(/^\/?(?=.)/u, "/");
+    const inFolder = (items: readonly Known[] = []) =>
+      items.filter(({ path }) => folded(`/${folderOf(path)}`).endsWith(ending));
+    const meant = [
+      inFolder(this.#byName.get(nameOf(key).trim())),
+      // A title may contain a slash.
+      this.#byAlias.get(key) ?? [],
+      inFolder(this.#byAlias.get(nameOf(key).trim())),
+    ].find(({ length }) => length > 0);
     const depth = ({ path }: Known) => (folderOf(path) === folder ? 0 : path.split("/").length);
-    return meant.toSorted((a, b) => depth(a) - depth(b))[0];
+    return meant?.toSorted((a, b) => depth(a) - depth(b))[0];
   }
 
   #atNotion(address: string): Known | undefined {
@@ -80,11 +89,11 @@ export class VaultMap<Known extends Item> {
 
 const addressLettersMax = 2_000;
 
-function decoded(address: string): string {
-  try {
-    return decodeURIComponent(address);
-  } catch {
-    return address;
+function index<Known>(map: Map<string, Known[]>, names: readonly string[], item: Known): void {
+  for (const key of new Set(names.map((name) => folded(name.trim())))) {
+    const same = map.get(key);
+    if (same === undefined) map.set(key, [item]);
+    else same.push(item);
   }
 }
 

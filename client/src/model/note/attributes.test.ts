@@ -9,6 +9,14 @@ it("no document decides how the page looks, or where a link opens", () => {
   makePatient(schema, () => {});
   const cover = { class: "overlay", rel: "opener", target: "_self" };
   expect(schema.mark("link", { href: "https://a.example", ...cover }).attrs).toEqual(plain);
-  expect(schema.node("codeBlock", { language: "x overlay" }).attrs).toEqual({ language: null });
-  expect(schema.node("codeBlock", { language: "c++" }).attrs).toEqual({ language: "c++" });
+  expect(schema.node("codeBlock", { language: "x overlay" }).attrs).toEqual({
+    language: null,
+    info: null,
+    targets: null,
+  });
+  expect(schema.node("codeBlock", { language: "c++" }).attrs).toEqual({
+    language: "c++",
+    info: null,
+    targets: null,
+  });
 });

@@ -34,6 +34,7 @@ import { Gapcursor } from "@tiptap/extensions/gap-cursor";
 import { Callout } from "./callout.ts";
 import { colourMarks } from "./colour-marks.ts";
 import { Link } from "./link-mark.ts";
+import { markdownSourceParts } from "./markdown-source.ts";
 import { NoteFile } from "./note-file.ts";
 import { NoteLink } from "./note-link.ts";
 import { scriptMarks } from "./script-marks.ts";
@@ -77,6 +78,7 @@ export const noteKit: Extensions = [
   ...colourMarks,
   ...scriptMarks,
   Link,
+  ...markdownSourceParts,
   Dropcursor.configure({ color: false, class: "drop-cursor" }),
   Gapcursor,
 ];

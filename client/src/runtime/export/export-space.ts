@@ -20,8 +20,8 @@ import type { OpenSpace } from "../core/open-space.ts";
 import { commentsMarkdown, readComments } from "./comments.ts";
 import { fileNames, splitName } from "../../model/export/file-names.ts";
 import { addressIn, channelMarkdown } from "../../model/export/message-markdown.ts";
-import { frontMatterOf } from "../../model/export/note-head.ts";
-import { noteMarkdown } from "../../model/export/note-markdown.ts";
+import { noteFileText } from "../../model/export/note-head.ts";
+import { wikiNames } from "../../model/export/wiki-links.ts";
 import { savedMessages } from "./saved-messages.ts";
 import { savedName } from "./saved-name.ts";
 import {
@@ -90,6 +90,7 @@ async function exportNotes(
   const notes: SpaceFile["notes"][number][] = [];
   const tree = space.tree.get();
   const paths = pathsOf(tree);
+  const wikiName = wikiNames(paths.values());
   const names = [...space.core.membership.get().members.keys()].map((member) =>
     space.core.nameOf(member),
   );
@@ -122,12 +123,17 @@ async function exportNotes(
     }
     const up = "../".repeat(path.split("/").length - 1);
     const addressOf = (to: string | undefined) => to && `${up}${addressIn(to)}`;
-    const text = noteMarkdown(title, contentOf(content), {
+    const head = { title, createdMs, icon, tags, template, archived };
+    const text = noteFileText(head, contentOf(content), {
+      self: id,
+      wikiName: (other) => {
+        const to = paths.get(other);
+        return to && wikiName(to, path);
+      },
       note: (other) => addressOf(paths.get(other)) ?? `note:${other}`,
       file: (name) => addressOf(files.find((file) => file.id === name)?.path),
     });
-    const head = frontMatterOf({ title, createdMs, icon, tags, template, archived });
-    await target.write(path, `${head}${text}`);
+    await target.write(path, text);
   }
   const folders = tree.notes
     .filter(({ kind }) => kind === "folder")

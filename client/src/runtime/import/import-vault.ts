@@ -5,7 +5,6 @@
  */
 import { type AttachedFile, fileNameOf, nameOfObject } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { tagsMax } from "@skein/shared/space/catalog-view.ts";
 import { type SavedComment, type SavedNode, contentOf } from "../../model/export/space-file.ts";
 import { previewOf } from "../../model/files/preview.ts";
 import type { FileAttributes } from "../../model/note/note-file.ts";
@@ -13,26 +12,13 @@ import type { NotePlan, SpaceCatalog } from "../catalog/catalog.ts";
 import { writeFirstText } from "./first-text.ts";
 import type { NotePeers } from "../notes/note-peers.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { counted } from "../../model/text/list-words.ts";
-import {
-  headOf,
-  line,
-  noteLettersMax,
-  readForeign,
-  tagsInText,
-  type TextHead,
-} from "../../model/import/foreign-text.ts";
-import { type Remark, remarksAsNote } from "../../model/import/remarks.ts";
+import { adviceFor } from "../../model/import/detect-source.ts";
+import { fileNode, line } from "../../model/import/foreign-text.ts";
+import { type Remark, remarksAsNote, reportPages } from "../../model/import/remarks.ts";
+import { type VaultNote, VaultReader } from "../../model/import/vault-reader.ts";
 import { sayComments } from "./saved-comments.ts";
-import { textOfBytes } from "../../model/import/text-of-file.ts";
-import { Unreadable, type Vault, type VaultFile } from "../../model/import/vault-file.ts";
-import {
-  folderOf,
-  type Item,
-  nameOf,
-  VaultMap,
-  withoutNotionId,
-} from "../../model/import/vault-map.ts";
+import type { Vault, VaultFile } from "../../model/import/vault-file.ts";
+import { folderOf, type Item, nameOf, withoutNotionId } from "../../model/import/vault-map.ts";
 import type { SpaceFiles } from "../api/files.ts";
 import type { ImportOptions, ImportReport } from "../api/transfer.ts";
 
@@ -51,8 +37,6 @@ const atOnce = 6;
 /** Notes that come into the list together. */
 const listedTogether = 60;
 
-/** Unpacking them again costs less than holding a library in memory. */
-const lettersHeldMax = 30_000_000;
 /** More often nobody can read it. */
 const toldEveryMs = 100;
 
@@ -62,12 +46,7 @@ interface PlacedText {
   readonly path: string;
   readonly nodes: readonly SavedNode[];
   readonly files: readonly AttachedFile[];
-}
-
-interface Text extends Item {
-  readonly file: VaultFile;
-  readonly id: DocumentId;
-  readonly head: TextHead;
+  readonly tags: readonly string[];
 }
 
 /** Rejects with the signal's reason, and with what the device's storage says. */
@@ -85,17 +64,15 @@ class VaultImport {
   readonly #options: ImportOptions;
   /** Ends it all, whoever wants that. */
   readonly #over = new AbortController();
-  readonly #files: ReadonlyMap<string, VaultFile>;
-  readonly #remarks: Remark[] = [];
+  readonly #reader: VaultReader;
+  /** By path, the note that a file was attached to. */
+  readonly #holders = new Map<string, DocumentId>();
   readonly #folders = new Map<string, DocumentId>();
   /** Paths of all in which files lie, at any depth. */
   readonly #filledFolders = new Set<string>();
   readonly #kept = new Map<string, Promise<AttachedFile | undefined>>();
   /** Of those the ones that do not go out yet. */
   #staying: AttachedFile[] = [];
-  /** Texts that were read for their titles, as long as there are not too many. */
-  readonly #texts = new Map<string, string>();
-  #lettersLeft = lettersHeldMax;
   readonly #comments: ReadonlyMap<string, readonly SavedComment[]>;
   /** Notes by the ids that they had in an export. */
   readonly #notes = new Map<string, DocumentId>();
@@ -109,13 +86,7 @@ class VaultImport {
     this.#place = place;
     this.#vault = vault;
     this.#options = options;
-    this.#files = new Map(vault.files.map((file) => [file.path, file]));
-    for (const { path } of vault.files) {
-      let folder = folderOf(path);
-      for (; folder !== "" && !this.#filledFolders.has(folder); folder = folderOf(folder)) {
-        this.#filledFolders.add(folder);
-      }
-    }
+    this.#reader = new VaultReader(() => place.catalog.newNoteId(), this.#over.signal);
     this.#comments = new Map(vault.notes?.map(({ path, comments }) => [path, comments]));
   }
 
@@ -148,26 +119,30 @@ class VaultImport {
   }
 
   async #run(): Promise<ImportReport> {
-    const { files, leftOut } = this.#vault;
-    for (const { path, reason } of leftOut) this.#remark("left out", path, reason);
-    const theirs = files.filter(({ path }) => !isOfProgram(path));
-    if (theirs.length < files.length) {
-      const count = counted(files.length - theirs.length, "file");
-      this.#remark("left out", count, "with settings of other programs");
+    const reader = this.#reader;
+    await reader.open(this.#vault);
+    const files = [...reader.files.values()];
+    for (const { path } of files) {
+      let folder = folderOf(path);
+      for (; folder !== "" && !this.#filledFolders.has(folder); folder = folderOf(folder)) {
+        this.#filledFolders.add(folder);
+      }
     }
-    this.#total = theirs.length * 2;
-    const texts = await this.#readHeads(theirs.filter(({ path }) => isText(path)));
-    const notes = new Set(texts.map(({ file }) => file));
-    const others = theirs.filter((file) => !notes.has(file));
+    this.#total = files.length * 2;
+    await inTurns(
+      files.filter(({ format }) => format !== undefined),
+      async (file) => {
+        this.#over.signal.throwIfAborted();
+        await reader.readHead(file);
+        this.#tell(file.path);
+      },
+    );
+    const texts = [...reader.notes.values()];
+    const others = files.filter(({ path }) => !reader.notes.has(path));
     this.#total = texts.length * 2 + others.length;
     this.#done = texts.length;
-    const map = new VaultMap<Text | OtherFile>([
-      ...texts,
-      ...others.map((file) => ({ path: file.path, isNote: false as const, aliases: [], file })),
-    ]);
-    const ids = new Map(texts.map(({ path, id }) => [path, id]));
     for (const { path, id: before = "" } of this.#vault.notes ?? []) {
-      const id = ids.get(path);
+      const id = reader.notes.get(path)?.id;
       if (id !== undefined) this.#notes.set(before, id);
     }
     texts.sort(byPlace);
@@ -177,100 +152,29 @@ class VaultImport {
       const together = texts.slice(at, at + listedTogether);
       const placed: PlacedText[] = [];
       await inTurns(together, async (text) => {
-        placed.push(await this.#placed(text, map));
+        placed.push(await this.#placed(text));
       });
       await this.#write(placed);
       await this.#list(together, placed, isAlone);
     }
     await this.#keepOthers(others);
-    const remarksNote = this.#remarks.length === 0 ? undefined : await this.#writeRemarks(isAlone);
-    return {
-      ...{ top: this.#top, notes: texts.length, files: this.#fileCount },
-      ...{ remarks: this.#remarks, remarksNote },
-    };
+    const remarks = reader.remarks.map((remark) => ({
+      ...remark,
+      note: remark.note ?? this.#holders.get(remark.of),
+    }));
+    const [remarksNote] = await this.#writeReport(remarks, isAlone);
+    return { top: this.#top, notes: texts.length, files: this.#fileCount, remarks, remarksNote };
   }
 
-  /** Titles of all before the text of any: they name each other. */
-  async #readHeads(files: readonly VaultFile[]): Promise<Text[]> {
-    const texts: Text[] = [];
-    await inTurns(files, async (file) => {
-      const { path } = file;
-      const text = await this.#textOf(file, true);
-      this.#tell(path);
-      if (text === undefined) return;
-      if (text.length <= this.#lettersLeft) {
-        this.#lettersLeft -= text.length;
-        this.#texts.set(path, text);
-      }
-      const head = headOf(path, text);
-      if (head.hasBrokenFront) this.#remark("properties", path, "stand in the text as they are");
-      const { aliases } = head.front;
-      const id = this.#place.catalog.newNoteId();
-      texts.push({ path, isNote: true, aliases: [head.title, ...aliases], file, id, head });
-    });
-    return texts;
-  }
-
-  /** Undefined for what can be no note: it comes as a file. */
-  async #textOf(file: VaultFile, remarks: boolean): Promise<string | undefined> {
-    const { path, size, open } = file;
-    const remark = (kind: Remark["kind"], words: string) => {
-      if (remarks) this.#remark(kind, path, words);
-    };
-    if (size > noteLettersMax * 4) {
-      remark("long", "is too long for a note, and came as a file");
-      return undefined;
-    }
-    const blob = await this.#opened(path, open);
-    if (blob === undefined) return undefined;
-    const read = textOfBytes(new Uint8Array(await blob.arrayBuffer()));
-    if (read === undefined) remark("long", "is no text, and came as a file");
-    else if (read.text.length > noteLettersMax) {
-      remark("long", "is too long for a note, and came as a file");
-      return undefined;
-    } else if (read.guessed !== undefined) {
-      remark("letters", `was read as ${read.guessed}: look at letters with accents`);
-    }
-    return read?.text;
-  }
-
-  /** Undefined, and remarked upon once, for what cannot be read. */
-  async #opened(path: string, open: VaultFile["open"]): Promise<Blob | undefined> {
-    try {
-      return await open(this.#over.signal);
-    } catch (error) {
-      this.#over.signal.throwIfAborted();
-      const reason = error instanceof Unreadable ? error.message : "cannot be read";
-      const isKnown = this.#remarks.some(({ of }) => of === path);
-      if (!isKnown) this.#remark("left out", path, reason);
-      return undefined;
-    }
-  }
-
-  async #placed(
-    { path, file, id, head }: Text,
-    map: VaultMap<Text | OtherFile>,
-  ): Promise<PlacedText> {
+  async #placed(note: VaultNote): Promise<PlacedText> {
     this.#over.signal.throwIfAborted();
-    const text = this.#texts.get(path) ?? (await this.#textOf(file, false)) ?? "";
-    this.#texts.delete(path);
-    const nodes = readForeign(path, text, head, {
-      find: (address, isName) => {
-        const found = map.find(address, path, isName);
-        if (found === undefined) {
-          if (isName || isRelative(address)) this.#remark("links", path, address, id);
-          return undefined;
-        }
-        if (found.isNote) return { kind: "note", note: found.id, title: found.head.title };
-        return { kind: "file", file: { file: found.path, name: nameOf(found.path) } };
-      },
-    });
-    if (nodes === undefined)
-      this.#remark("long", path, "is nested too deeply for a note, and came as a file", id);
+    const { id, path } = note;
+    const { nodes, tags } = await this.#reader.readBody(note);
     const files = new Map<string, AttachedFile>();
-    const placed = await this.#withFiles(nodes ?? [fileNode(path)], files);
+    const placed = await this.#withFiles(nodes, files, path);
+    for (const file of files.keys()) this.#holders.set(file, id);
     this.#tell(path);
-    return { id, path, nodes: placed, files: [...files.values()] };
+    return { id, path, nodes: placed, files: [...files.values()], tags };
   }
 
   /** All of them go to the disk together: one by one, they would take many times as long. */
@@ -302,20 +206,23 @@ class VaultImport {
   async #withFiles(
     nodes: readonly SavedNode[],
     files: Map<string, AttachedFile>,
+    notePath: string,
   ): Promise<SavedNode[]> {
     const placed: SavedNode[] = [];
     for (const node of nodes) {
       const { type, attrs, content } = node;
       if (type !== "file") {
-        const inside = content && { content: await this.#withFiles(content, files) };
+        const inside = content && { content: await this.#withFiles(content, files, notePath) };
         placed.push({ ...node, ...inside });
         continue;
       }
       const path = String(attrs?.["file"]);
-      const file = this.#files.get(path);
+      const file = this.#reader.files.get(path);
       const kept = file && (await this.#keep(file));
       if (kept === undefined) {
-        placed.push(line(`${nameOf(path)} is missing`));
+        this.#reader.remark("links", notePath, path);
+        const described = [attrs?.["alt"], attrs?.["caption"]].filter(Boolean).map(String);
+        placed.push(line([`${nameOf(path)} is missing`, ...described].join(": ")));
         continue;
       }
       const { name, object, preview } = kept;
@@ -324,7 +231,9 @@ class VaultImport {
         ...{ pictureWidth: preview?.width ?? 0, pictureHeight: preview?.height ?? 0 },
       };
       files.set(path, kept);
-      placed.push({ type, attrs: { ...attrs, ...here } });
+      // A picture is exported as an embed anyway.
+      const { syntax: _, ...ofPicture } = attrs ?? {};
+      placed.push({ type, attrs: { ...(preview ? ofPicture : attrs), ...here } });
     }
     return placed;
   }
@@ -335,16 +244,17 @@ class VaultImport {
     return known;
   }
 
-  async #keepAnew({ path, size, open }: VaultFile): Promise<AttachedFile | undefined> {
+  async #keepAnew(file: VaultFile): Promise<AttachedFile | undefined> {
+    const { path, size } = file;
     const { files } = this.#place;
     if (size > this.#options.fileBytesMax) {
-      this.#remark("left out", path, "is larger than your settings allow");
+      this.#reader.remark("left out", path, "is larger than your settings allow");
       return undefined;
     }
-    const blob = await this.#opened(path, open);
+    const blob = await this.#reader.blobOf(file);
     // There is nothing in it to keep.
     if (blob === undefined || blob.size === 0) {
-      if (blob !== undefined) this.#remark("left out", path, "is empty");
+      if (blob !== undefined) this.#reader.remark("left out", path, "is empty");
       return undefined;
     }
     const { signal } = this.#over;
@@ -371,28 +281,31 @@ class VaultImport {
         this.#over.signal.throwIfAborted();
         this.#tell(file.path);
         const isKept = (await this.#keep(file)) !== undefined;
-        if (isKept) nodes.push(...(await this.#withFiles([fileNode(file.path)], files)));
+        if (!isKept) continue;
+        nodes.push(...(await this.#withFiles([fileNode(file.path)], files, folder)));
+        const advice = adviceFor(file.path) ?? (this.#reader.notes.size === 0 && noNotes);
+        if (advice) this.#reader.remark("long", file.path, advice);
       }
       if (nodes.length === 0) continue;
       const id = catalog.newNoteId();
-      await this.#write([{ id, path: folder, nodes, files: [...files.values()] }]);
+      for (const file of files.keys()) this.#holders.set(file, id);
+      await this.#write([{ id, path: folder, nodes, tags: [], files: [...files.values()] }]);
       const { plans, parent } = this.#foldersTo(folder);
       await catalog.createNotes([...plans, { id, title: "Files", parent }]);
     }
   }
 
   async #list(
-    texts: readonly Text[],
+    texts: readonly VaultNote[],
     placed: readonly PlacedText[],
     isAlone: boolean,
   ): Promise<void> {
-    const nodesOf = new Map(placed.map(({ id, nodes }) => [id, nodes]));
+    const tagsOf = new Map(placed.map(({ id, tags }) => [id, tags]));
     const plans: NotePlan[] = [];
     for (const { id, path, file, head } of texts) {
       const { title, front } = head;
       const { createdMs = file.modifiedMs, icon, template, archived } = front;
-      const written = tagsInText(nodesOf.get(id) ?? []);
-      const tags = [...new Set([...front.tags, ...written])].slice(0, tagsMax);
+      const tags = tagsOf.get(id) ?? [];
       const to = isAlone ? undefined : this.#foldersTo(this.#home(path));
       plans.push(...(to?.plans ?? []));
       plans.push({
@@ -431,19 +344,19 @@ class VaultImport {
     return { plans, parent };
   }
 
-  async #writeRemarks(isAlone: boolean): Promise<DocumentId> {
+  async #writeReport(remarks: readonly Remark[], isAlone: boolean): Promise<DocumentId[]> {
     const { core, catalog, peers } = this.#place;
-    const id = catalog.newNoteId();
-    const content = contentOf(remarksAsNote(this.#remarks));
-    await writeFirstText(core, peers, id, { content, files: [] });
-    const to = isAlone ? undefined : this.#foldersTo("");
-    const note = { id, title: "What the import could not take over", parent: to?.parent };
-    await catalog.createNotes([...(to?.plans ?? []), note]);
-    return id;
-  }
-
-  #remark(kind: Remark["kind"], of: string, words: string, note?: DocumentId): void {
-    this.#remarks.push({ kind, of, words, note });
+    const ids: DocumentId[] = [];
+    const pages = reportPages(remarks);
+    for (const page of pages) {
+      const id = catalog.newNoteId();
+      ids.push(id);
+      await writeFirstText(core, peers, id, { content: contentOf(remarksAsNote(page)), files: [] });
+      const to = isAlone ? undefined : this.#foldersTo("");
+      const title = `Import report${pages.length > 1 ? ` ${ids.length} of ${pages.length}` : ""}`;
+      await catalog.createNotes([...(to?.plans ?? []), { id, title, parent: to?.parent }]);
+    }
+    return ids;
   }
 
   #tell(path: string): void {
@@ -455,21 +368,7 @@ class VaultImport {
   }
 }
 
-interface OtherFile extends Item {
-  readonly isNote: false;
-  readonly file: VaultFile;
-}
-
-const isText = (path: string): boolean => /\.(?:md|markdown|mdown|txt)$/iu.test(path);
-
-/** Nothing that people wrote. */
-const isOfProgram = (path: string): boolean =>
-  path.split("/").some((part) => part.startsWith(".") || part === "__MACOSX") ||
-  /(?:^|\/)(?:thumbs\.db|desktop\.ini|icon\r)$/iu.test(path);
-
-const isRelative = (address: string): boolean => !/^(?:[a-z][a-z\d+.-]*:|#|\/\/)/iu.test(address);
-
-const fileNode = (path: string): SavedNode => ({ type: "file", attrs: { file: path } });
+const noNotes = "is not a note: export notes as Markdown, HTML, ENEX, TextBundle or CSV";
 
 const names = new Intl.Collator(undefined, { numeric: true });
 

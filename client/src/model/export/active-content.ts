@@ -1,0 +1,28 @@
+/** Detects HTML and links that could run code in a program that displays an exported note. */
+import MarkdownIt, { type Token } from "markdown-it";
+
+const activeTag =
+  /<(?:script|style|i?frame|object|embed|applet|link|meta|base|form|svg|math)(?![\w-])/iu;
+const handler = /[\s"'/]on[a-z]+\s*=/iu;
+const unknownAddress =
+  /(?:href|src|action)\s*=(?!\s*(?:["']?(?:https?|mailto):|"[^":&]*"|'[^':&]*'))/iu;
+
+export const isActiveHtml = (html: string): boolean =>
+  [activeTag, handler, unknownAddress].some((form) => form.test(html));
+
+/** Browsers ignore whitespace and control characters in a scheme. */
+export const isScriptAddress = (address: string): boolean =>
+  /^(?:javascript:|vbscript:|data:(?!image\/))/iu.test(address.replaceAll(/[\s\p{Cc}]/gu, ""));
+
+/** A reader that knows neither formulas nor comments, and trusts every link. */
+const naiveReader = new MarkdownIt({ html: true });
+naiveReader.validateLink = () => true;
+naiveReader.normalizeLink = (address) => address;
+
+const isActive = (token: Token): boolean =>
+  token.type.startsWith("html_")
+    ? isActiveHtml(token.content)
+    : isScriptAddress(token.attrGet("href") ?? "") || (token.children ?? []).some(isActive);
+
+export const hasActiveContent = (markdown: string): boolean =>
+  naiveReader.parse(markdown, {}).some(isActive);

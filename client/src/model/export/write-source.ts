@@ -1,0 +1,74 @@
+/** Prepares source text and note links for the Markdown serializer. */
+import { type Attributes, isEqual, type Run } from "../content/content.ts";
+import { sourceLanguage, stringOf } from "../note/source-syntax.ts";
+import type { SavedNode } from "./space-file.ts";
+import { encodeAnchor } from "./wiki-links.ts";
+
+/** Where notes and files stand that a note names. */
+export interface Addresses {
+  readonly note: (id: string) => string;
+  /** Undefined for one that is missing. */
+  readonly file: (id: string) => string | undefined;
+  /** The name by which `[[name]]` finds a note. Without one, a wiki link is written as a Markdown link. */
+  readonly wikiName?: (id: string) => string | undefined;
+  /** The id of the note that is being written. */
+  readonly self?: string;
+}
+
+/** A note link in the syntax it was imported in. */
+export function noteLinkRun(attributes: Attributes, addresses: Addresses): Run {
+  const get = (name: string) => stringOf(attributes[name]);
+  const [note, anchor, label] = [get("note"), get("anchor"), get("label")];
+  const title = get("title") || "Untitled";
+  const isLocal = note === addresses.self && anchor !== "";
+  const name = isLocal ? "" : addresses.wikiName?.(note);
+  if (get("syntax") !== "" && name !== undefined) {
+    const shown = label || (isLocal || `/${name}`.endsWith(`/${title}`) ? "" : title);
+    const isName = anchor === "" && shown !== title && shown.toLowerCase() === name.toLowerCase();
+    const inside = isName ? shown : `${name}${anchor && `#${anchor}`}${shown && `|${shown}`}`;
+    if (!name.includes("#") && !/[[\]\n]/u.test(inside)) {
+      return {
+        text: `${get("syntax") === "embed" ? "!" : ""}[[${inside}]]`,
+        marks: { source: {} },
+      };
+    }
+  }
+  const address = isLocal ? "" : addresses.note(note);
+  // An address within the app has used its fragment already.
+  const href = address.includes("#") ? address : address + encodeAnchor(anchor);
+  return { text: label || title, marks: { link: { href } } };
+}
+
+/**
+ * Replaces source text by `raw` nodes, which are written without escaping.
+ * @param isRaw source that it refuses is written as code.
+ */
+export function withRawNodes(
+  nodes: readonly SavedNode[],
+  isRaw: (source: string) => boolean,
+): SavedNode[] {
+  return nodes.map((node, at) => {
+    const { type, attrs, text, marks = [], content } = node;
+    if (type === "codeBlock" && attrs?.["language"] === sourceLanguage) {
+      const source = (content ?? []).map((each) => each.text).join("");
+      const raw = { type: "raw", attrs: { source, isBlock: true } };
+      return isRaw(source) ? { type: "paragraph", content: [raw] } : node;
+    }
+    if (type === "hardBreak" && attrs?.["soft"]) {
+      // Breaks are stored without marks, which would cut a link or a formula in two.
+      const before = nodes[at - 1]?.marks ?? [];
+      const isWithin =
+        before.some((mark) => /^(?:link|source)$/u.test(mark.type)) &&
+        isEqual(before, nodes[at + 1]?.marks ?? []);
+      return isWithin ? { ...node, marks: before.filter((mark) => mark.type !== "source") } : node;
+    }
+    if (content !== undefined && type !== "detailsSummary") {
+      return { ...node, content: withRawNodes(content, isRaw) };
+    }
+    const others = marks.filter((mark) => mark.type !== "source");
+    if (text === undefined || others.length === marks.length) return node;
+    return isRaw(text)
+      ? { type: "raw", attrs: { source: text }, marks: others }
+      : { ...node, marks: [{ type: "code" }] };
+  });
+}

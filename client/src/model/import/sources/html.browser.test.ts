@@ -1,0 +1,93 @@
+/** HTML and Evernote files need a DOM. */
+import { expect, it } from "vitest";
+import { readNotes } from "../read-notes.contract.ts";
+
+const page = async (html: string) => {
+  const { first, remarks } = await readNotes({
+    "Page.html": html,
+    "Shed.html": "",
+    "bed.png": "x",
+  });
+  return { ...first, remarks };
+};
+
+it.each([
+  [
+    '<p>10<sup>6</sup> <span style="font-weight:700">spores</span></p>',
+    "10<sup>6</sup> **spores**",
+  ],
+  ['<a href="Shed.html#Roof">the roof</a>', "[the roof](Shed.md#Roof)"],
+  ['<a href="https://example.org"><code>api</code></a>', "[api](https://example.org)"],
+  ['<ul><li><img src="bed.png" alt="Bed"></li></ul>', "- [Bed](bed.png)"],
+  ['<pre><code class="language-js">a &lt; b\n  c</code></pre>', "```js\na < b\n  c\n```"],
+  ['<math><mi>x</mi><annotation encoding="application/x-tex">x_1</annotation></math>', "$x_1$"],
+  [
+    "<details><summary>More</summary>Text</details>",
+    "<details>\n<summary>More</summary>\n\nText\n\n</details>",
+  ],
+  [
+    '<ul class="to-do-list"><li><div class="checkbox checkbox-on"></div> <span>dig</span></li></ul><ul class="to-do-list"><li><div class="checkbox checkbox-off"></div> sow</li></ul>',
+    "- [x] dig\n- [ ] sow",
+  ],
+  ['<iframe src="https://example.org/film"></iframe>', "<https://example.org/film>"],
+])("reads %s", async (html, body) => {
+  expect(await page(html)).toMatchObject({ body, remarks: [] });
+});
+
+it("takes the title and the encoding that a page declares", async () => {
+  const html = '<meta charset="windows-1251"><title>\xD1\xE0\xE4</title><h1>\xD1\xE0\xE4</h1>ok';
+  const { first, remarks } = await readNotes({
+    "a.html": Uint8Array.from(html, (each) => each.charCodeAt(0)),
+  });
+  expect({ ...first, remarks }).toMatchObject({ title: "Сад", body: "ok", remarks: [] });
+});
+
+it("leaves script addresses as text, and attaches a page that has scripts", async () => {
+  const { nodes, remarks } = await page('<a href="javascript:x()">go</a><script>x()</script>');
+  expect(nodes).toMatchObject([
+    { content: [{ text: "go (javascript:x())" }] },
+    { attrs: { file: "Page.html" } },
+  ]);
+  expect(JSON.stringify(nodes)).not.toContain("href");
+  expect(remarks.join()).toContain("the original is attached");
+});
+
+const enex = `<?xml version="1.0" encoding="UTF-8"?>
+<en-export><note><title>Beds &amp; paths</title><created>20200115T093000Z</created><tag>raised beds</tag>
+<note-attributes><source-url>https://example.org/</source-url></note-attributes>
+<content><![CDATA[<?xml version="1.0"?><!DOCTYPE en-note SYSTEM "enml2.dtd"><en-note>
+<div><en-todo checked="true"/>dig</div>
+<div><en-todo/>rake<br/></div>
+<div>Café</div><div><a href="evernote:///view/1/s1/a/a/">Shed</a></div>
+<div style="--en-codeblock:true"><div>a</div><div><br/></div><div>  b</div></div>
+<en-media hash="900150983cd24fb0d6963f7d28e17f72" type="application/pdf" alt="Plan"/>
+</en-note>]]></content>
+<resource><data encoding="base64">YW
+Jj</data><resource-attributes><file-name>plan.pdf</file-name></resource-attributes></resource></note>
+<note><title>Shed</title><content><![CDATA[<en-note><ul style="--en-todo:true"><li style="--en-checked:true"><div>oil</div></li></ul><div>Then</div></en-note>]]></content>
+<task><title>paint</title><taskStatus>open</taskStatus></task></note></en-export>`;
+
+it("reads an Evernote notebook", async () => {
+  const { notes } = await readNotes({ "Plot.enex": enex });
+  expect(notes).toMatchObject([
+    {
+      title: "Beds & paths",
+      tags: ["raised-beds"],
+      body: "- [x] dig\n- [ ] rake\n\nCafé\n\n[Shed](Shed.md)\n\n```\na\n\n  b\n```\n\n[Plan](Plot/Beds%20&%20paths.html%20files/plan.pdf)",
+    },
+    { title: "Shed", body: "- [x] oil\n\nThen\n\n- [ ] paint" },
+  ]);
+  expect(notes[0]?.text).toContain(
+    "created: 2020-01-15T09:30:00Z\nsource-url: https://example.org/\n",
+  );
+  const saved = Uint16Array.from(`\uFEFF${enex.replaceAll("\n", "\r\n")}`, (each) =>
+    each.charCodeAt(0),
+  );
+  expect((await readNotes({ "Plot.enex": new Uint8Array(saved.buffer) })).notes).toEqual(notes);
+});
+
+it("reports a notebook that is cut off", async () => {
+  const { notes, remarks } = await readNotes({ "Plot.enex": enex.slice(0, -100) });
+  expect(notes).toHaveLength(2);
+  expect(remarks.join()).toContain("is cut off");
+});

@@ -1,0 +1,202 @@
+/** Reads a vault as notes, attachments and remarks. It stores nothing. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { clipped, tagsMax } from "@skein/shared/space/catalog-view.ts";
+import { splitName } from "../export/file-names.ts";
+import type { SavedNode } from "../export/space-file.ts";
+import type { Found } from "../export/surroundings.ts";
+import { counted } from "../text/list-words.ts";
+import { fileNode, noteLettersMax, tagsInText, type TextHead } from "./foreign-text.ts";
+import { bytesOfBase64, memoryFile, type NoteFormat, type SourceFile } from "./note-source.ts";
+import type { Remark } from "./remarks.ts";
+import { csv } from "./sources/csv.ts";
+import { evernote } from "./sources/evernote.ts";
+import { html } from "./sources/html.ts";
+import { logseq } from "./sources/logseq.ts";
+import { markdown } from "./sources/markdown.ts";
+import { notion } from "./sources/notion.ts";
+import { textBundle } from "./sources/textbundle.ts";
+import { textOfBytes } from "./text-of-file.ts";
+import { isOfProgram, Unreadable, type Vault, type VaultFile } from "./vault-file.ts";
+import { type Item, nameOf, VaultMap } from "./vault-map.ts";
+
+/** The specific ones come before those that go by the file extension alone. */
+const adapters = [textBundle, logseq, notion, markdown, html, evernote, csv];
+
+/** Beyond this, unpacking a text again costs less than holding it in memory. */
+const charsHeldMax = 30_000_000;
+
+export interface VaultNote extends Item {
+  readonly id: DocumentId;
+  readonly file: SourceFile;
+  readonly format: NoteFormat;
+  readonly head: TextHead;
+}
+
+export interface NoteBody {
+  /** A file node names its file by path. */
+  readonly nodes: readonly SavedNode[];
+  readonly tags: readonly string[];
+}
+
+/** Call `open`, then `readHead` for every file, then `readBody` for every note. */
+export class VaultReader {
+  /** By path. Reading a body adds the files that are embedded in it. */
+  readonly files = new Map<string, SourceFile>();
+  readonly notes = new Map<string, VaultNote>();
+  readonly #signal: AbortSignal;
+  readonly #newId: () => DocumentId;
+  readonly #remarks = new Map<string, Remark>();
+  readonly #texts = new Map<string, string>();
+  #charsLeft = charsHeldMax;
+  #maps: ReadonlyMap<string | undefined, VaultMap<Item>> | undefined;
+
+  constructor(newId: () => DocumentId, signal: AbortSignal) {
+    this.#newId = newId;
+    this.#signal = signal;
+  }
+
+  /** Each names the note that its file became, if any. */
+  get remarks(): Remark[] {
+    return Array.from(this.#remarks.values(), (remark) => ({
+      ...remark,
+      note: this.notes.get(remark.of)?.id,
+    }));
+  }
+
+  readonly remark = (kind: Remark["kind"], of: string, words: string): void => {
+    this.#remarks.set(`${kind}\n${of}\n${words}`, { kind, of, words });
+  };
+
+  async open({ name, files: all, leftOut }: Vault): Promise<void> {
+    const { remark } = this;
+    for (const { path, reason } of leftOut) remark("left out", path, reason);
+    const hidden = all.filter(({ path }) => isOfProgram(path));
+    const texts = hidden.filter(({ path }) => /(?:^|\/)(?!\._)[^/]+\.md$/iu.test(path));
+    for (const { path } of texts) remark("left out", path, "is in a hidden folder");
+    if (hidden.length > texts.length) {
+      remark(
+        "left out",
+        counted(hidden.length - texts.length, "file"),
+        "with settings of other programs",
+      );
+    }
+    let files: readonly SourceFile[] = all.filter(({ path }) => !isOfProgram(path));
+    for (const adapt of adapters)
+      files = await adapt(files, { name, signal: this.#signal, remark });
+    for (const file of files) {
+      const path = this.#add(file);
+      if (path !== file.path)
+        remark("changed", path, "was renamed, because two files had its name");
+      if (file.nameEncoding)
+        remark("letters", path, `has a name that was read as ${file.nameEncoding}`);
+    }
+  }
+
+  /** Titles come before any body, because notes link to each other. */
+  async readHead(file: SourceFile): Promise<void> {
+    const { path, format } = file;
+    const text = format && (await this.#textOf(file));
+    if (format === undefined || text === undefined) return;
+    if (text.length <= this.#charsLeft) {
+      this.#charsLeft -= text.length;
+      this.#texts.set(path, text);
+    }
+    const head = format.head(path, text);
+    if (head.hasBrokenFront) this.remark("properties", path, "has invalid YAML, kept as typed");
+    if (clipped(head.title) !== head.title)
+      this.remark("changed", path, "has a title that was shortened");
+    const aliases = [head.title, ...head.front.aliases];
+    this.notes.set(path, { path, isNote: true, aliases, id: this.#newId(), file, format, head });
+  }
+
+  async readBody({ path, file, format, head }: VaultNote): Promise<NoteBody> {
+    const text = this.#texts.get(path) ?? (await this.#textOf(file)) ?? "";
+    this.#texts.delete(path);
+    const lookUp = (address: string, isName: boolean) => this.#find(address, isName, file);
+    const nodes = format.read(path, text, head, {
+      lookUp,
+      find: (address, isName) => {
+        const found = lookUp(address, isName);
+        const isRelative = isName || !/^(?:[a-z][a-z\d+.-]*:|$)/iu.test(address);
+        if (found === undefined && isRelative) this.remark("links", path, address);
+        return found;
+      },
+      remark: (kind, words) => this.remark(kind, path, words),
+    });
+    if (nodes === undefined)
+      this.remark("long", path, "is nested too deeply for a note, and came as a file");
+    const inline = format.hasInlineTags && !head.front.isExported ? tagsInText(nodes ?? []) : [];
+    const tags = [...new Set([...head.front.tags, ...inline])];
+    if (tags.length > tagsMax)
+      this.remark("kept", path, `has more than ${tagsMax} tags; the rest are only text`);
+    return { nodes: nodes ?? [fileNode(path)], tags: tags.slice(0, tagsMax) };
+  }
+
+  /** Undefined, with a remark, if it cannot be read. */
+  async blobOf({ path, open }: VaultFile): Promise<Blob | undefined> {
+    try {
+      return await open(this.#signal);
+    } catch (error) {
+      this.#signal.throwIfAborted();
+      this.remark("left out", path, error instanceof Unreadable ? error.message : "cannot be read");
+      return undefined;
+    }
+  }
+
+  /** Returns its path, which is numbered if it was taken. */
+  #add(file: SourceFile): string {
+    const [base, ending] = splitName(file.path);
+    let { path } = file;
+    for (let number = 2; this.files.has(path); number++) path = `${base} ${number}${ending}`;
+    this.files.set(path, { ...file, path });
+    return path;
+  }
+
+  #find(address: string, isName: boolean, from: SourceFile): Found | undefined {
+    const path = this.#pathOf(address, isName, from);
+    if (path === undefined) return undefined;
+    const note = this.notes.get(path);
+    return note === undefined
+      ? { kind: "file", file: { file: path, name: nameOf(path) } }
+      : { kind: "note", note: note.id, title: note.head.title };
+  }
+
+  #pathOf(address: string, isName: boolean, from: SourceFile): string | undefined {
+    if (isName ? address === "" : address.startsWith("#")) return from.path;
+    const [prefix, type] = /^data:\w+\/(\w+)[^,]*;base64,/u.exec(address) ?? [];
+    const bytes = prefix && bytesOfBase64(address.slice(prefix.length));
+    if (bytes) return this.#add(memoryFile(`${from.path}/embedded.${type}`, new Blob([bytes])));
+    // Links never lead from one chosen archive into another.
+    this.#maps ??= new Map(
+      Array.from(
+        Map.groupBy(this.files.values(), ({ root }) => root),
+        ([root, files]) => {
+          const items = files.map(
+            ({ path }) => this.notes.get(path) ?? { path, isNote: false, aliases: [] },
+          );
+          return [root, new VaultMap<Item>(items)];
+        },
+      ),
+    );
+    return this.#maps.get(from.root)?.find(address, from.linksFrom ?? from.path, isName)?.path;
+  }
+
+  /** Undefined for what cannot be a note. It is attached as a file. */
+  async #textOf(file: SourceFile): Promise<string | undefined> {
+    const { path, size, format } = file;
+    const charsMax = format?.charsMax ?? noteLettersMax;
+    const attach = (cause: string): undefined => {
+      this.remark("long", path, `${cause}, and came as a file`);
+    };
+    if (size > charsMax * 4) return attach("is too long for a note");
+    const blob = await this.blobOf(file);
+    if (blob === undefined) return undefined;
+    const read = textOfBytes(new Uint8Array(await blob.arrayBuffer()));
+    if (read === undefined) return attach("is no text");
+    if (read.text.length > charsMax) return attach("is too long for a note");
+    if (read.guessed !== undefined) {
+      this.remark("letters", path, `was read as ${read.guessed}: look at letters with accents`);
+    }
+    return read.text;
+  }
+}
