@@ -76,6 +76,7 @@ async function main(args: readonly string[]): Promise<number> {
       ...{ config, store, yjs, bus, newRate, app, log },
       metrics: [...store.metrics, ...metrics],
       upkeep: store.upkeep,
+      push: config.push && { ...config.push, store: store.push },
       registry: store.registry,
     });
   } catch (error) {

@@ -27,6 +27,7 @@ import { NewSpaces } from "./http/new-spaces.ts";
 import { Origins } from "./net/origins.ts";
 import { pacedStore, SpaceTooFast } from "./store/paced-store.ts";
 import { memoryRate, type NewRate } from "./limits/rate.ts";
+import { type PushOptions, PushRoutes } from "./http/push-routes.ts";
 import { Readiness } from "./http/readiness.ts";
 import { Relay, type RelayOptions } from "./sync/relay.ts";
 import { Sockets } from "./http/socket.ts";
@@ -60,6 +61,8 @@ export interface ServeOptions {
     >;
   /** Without it there are no rooms for any Yjs editor. */
   readonly yjs?: Pick<YjsRoomsOptions, "access" | "store" | "roomBytesMax" | "bytesMax">;
+  /** Without it Web Push is off. */
+  readonly push?: PushOptions | undefined;
   /** Closed with the relay, and so is the bus. */
   readonly store: RelayStore;
   readonly bus: Bus;
@@ -161,6 +164,9 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
     yjs,
     onBug,
   });
+  const push =
+    options.push &&
+    new PushRoutes({ ...door, suite, store, explain: explained, push: options.push });
   server.on(
     "request",
     requestHandler({
@@ -173,6 +179,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
       }),
       newSpaces: new NewSpaces({ ...door, suite, store, token: config.spaceToken }),
       blobs: new BlobPages({ ...door, suite, store: paced, explain: explained }),
+      push,
       otherRelays: config.otherRelays,
       stunServers: config.stunServers ?? [],
       yjsMode: yjs?.mode ?? "off",
@@ -221,6 +228,12 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
         slice: async () => fleet.step(),
       },
       ...(watch ? [watch.job(limits.sweepBlockedEveryMs, evict)] : []),
+      {
+        name: "push subscriptions whose lease has ended",
+        everyMs: limits.sweepEveryMs,
+        countMax: limits.sweepBlobsMax,
+        slice: async (countMax) => options.push?.store.sweep(now(), countMax) ?? 0,
+      },
       ...(options.upkeep ?? []),
     ],
     wake,
@@ -251,7 +264,8 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
     sockets.close();
     // What was verified is on its way into the store; a room is forgotten when it has arrived.
     const roomCount = (): number => relay.roomCount + (yjs?.roomCount ?? 0);
-    await until(() => roomCount() === 0, limits.closeMs / 3);
+    await until(() => roomCount() === 0 && push?.queue.isIdle !== false, limits.closeMs / 3);
+    push?.queue.close();
     relay.close();
     await yjs?.close();
     const closed = new Promise((resolve) => server.close(resolve));

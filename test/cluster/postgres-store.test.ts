@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { blobBytesContract } from "@skein/server/blobs/blob-bytes.contract.ts";
 import { Database } from "@skein/server/store/postgres-database.ts";
 import { postgresBlobBytes } from "@skein/server/store/postgres-blob-bytes.ts";
+import { checkPushStore } from "@skein/server/store/push-store.contract.ts";
 import { relayStoreContract } from "@skein/server/store/store.contract.ts";
 import { type PostgresOptions, PostgresStore } from "@skein/server/store/postgres.ts";
 import { blobCost, StoreRefused } from "@skein/server/store/store.ts";
@@ -42,6 +43,14 @@ relayStoreContract("PostgreSQL", { durable: true, orders: 3 }, async (bounds) =>
       await spare.giveBack(url);
     },
   };
+});
+
+test("stores VAPID keys and push subscriptions", async () => {
+  const url = await spare.take();
+  const store = await openStore({ url });
+  await expect(checkPushStore(store.push)).resolves.toBeUndefined();
+  await store.close();
+  await spare.giveBack(url);
 });
 
 yjsStoreContract("PostgreSQL", async () => {

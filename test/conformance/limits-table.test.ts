@@ -26,6 +26,7 @@ const yjs = "test/conformance/yjs-limits.test.ts";
 const hocuspocus = "test/conformance/hocuspocus.test.ts";
 const yjsRooms = "server/src/yjs/rooms.test.ts";
 const compactor = "server/src/yjs/compactor.test.ts";
+const push = "test/conformance/relay-push.test.ts";
 const blobs = "test/conformance/blobs-http.test.ts";
 
 const hitIn: Record<Exclude<keyof RelayLimits, OwnPace>, readonly [file: string, test: string]> = {
@@ -69,6 +70,9 @@ const hitIn: Record<Exclude<keyof RelayLimits, OwnPace>, readonly [file: string,
   keepAliveMs: [http, "are not waited for on connections where nothing moves"],
   httpConnectionsMax: [http, "on more connections than there may be are not taken"],
   httpConnectionsPerAddressMax: [http, "on more connections than one address may have"],
+  pushRequestsPerMinute: [push, "limits pushes per device, per space and per address"],
+  spacePushesPerMinute: [push, "limits pushes per device, per space and per address"],
+  devicePushesPerMinute: [push, "limits pushes per device, per space and per address"],
   invitesPerMinute: [http, "asked for too often answer 429 and when to come back"],
   newSpacesPerMinute: ["test/conformance/relay-new-spaces.test.ts", "tries are counted by address"],
   readyWithinMs: [http, "say so when the store does not answer, or not in time"],

@@ -14,7 +14,7 @@ const order: readonly string[] = [
   ...within(
     "client/src/runtime",
     `api crypto core messages search catalog invites relays devices members outbox peers files receipts
-     bridge notes comments history mentions unread chat conversations keys lock backup export
+     bridge notes comments history mentions unread push chat conversations keys lock backup export
      import spaces compose`,
   ),
   ...within("client/src", "node sdk ui"),
@@ -24,7 +24,10 @@ const order: readonly string[] = [
      presence lock import export sync settings spaces find`,
   ),
   ...within("client/src", "lab worker headless app main.tsx"),
-  ...within("server/src", "base limits net blobs store bus sync yjs http admin serve.ts main.ts"),
+  ...within(
+    "server/src",
+    "base limits net blobs store bus sync yjs push http admin serve.ts main.ts",
+  ),
 ];
 
 /** Imports that the order alone would allow. */

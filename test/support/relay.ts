@@ -42,6 +42,7 @@ export interface RelayStage {
   readonly yjs?: ServeOptions["yjs"];
   readonly app?: ServeOptions["app"];
   readonly registry?: ServeOptions["registry"];
+  readonly push?: ServeOptions["push"];
   readonly env?: Env;
   readonly log?: ServeOptions["log"];
 }
@@ -73,6 +74,7 @@ export async function startRelay(stage: RelayStage = {}): Promise<RunningRelay> 
     store,
     ...(newRate && { newRate }),
     ...(yjs && { yjs }),
+    push: stage.push,
     bus,
     app: stage.app,
     ...(stage.registry && { registry: stage.registry }),

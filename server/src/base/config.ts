@@ -7,6 +7,7 @@ import type { BlockList } from "node:net";
 import type { LevelWithSilent } from "pino";
 import { isLoopback } from "./address.ts";
 import { readS3, type S3Config } from "./s3-settings.ts";
+import { type PushConfig, pushConfig } from "./push-config.ts";
 import { readText, unquote, Wrong } from "./setting-values.ts";
 import { type Setting, settings, type YjsAccess } from "./settings.ts";
 import { checkTls, type Tls } from "./tls-files.ts";
@@ -49,6 +50,8 @@ export interface Config {
   readonly yjs: YjsAccess;
   /** What all of those may take up together. */
   readonly yjsBytesMax: number;
+  /** Undefined if Web Push is off. */
+  readonly push?: PushConfig | undefined;
 }
 
 export type ConfigVerdict =
@@ -76,6 +79,8 @@ export function readConfig(environment: Environment): ConfigVerdict {
   };
   const tls = checkTls(read(settings.certificateFile), read(settings.keyFile), problems);
   const [adminPort, adminHost] = [read(settings.adminPort), read(settings.adminHost)];
+  const origins = read(settings.origins);
+  const push = pushConfig(read(settings.pushServices), read(settings.pushContact), origins);
   const config: Config = {
     port: read(settings.port),
     host: read(settings.host),
@@ -83,7 +88,7 @@ export function readConfig(environment: Environment): ConfigVerdict {
     databaseUrl: read(settings.databaseUrl),
     redisUrl: read(settings.redisUrl),
     s3: readS3((row) => read<string>(row), problems),
-    origins: read(settings.origins),
+    origins,
     otherRelays: read(settings.otherRelays),
     stunServers: read(settings.stunServers),
     proxies: read(settings.proxies),
@@ -100,6 +105,7 @@ export function readConfig(environment: Environment): ConfigVerdict {
     spaceToken: read(settings.spaceToken),
     yjs: yjsAccess(read(settings.yjs), read(settings.yjsToken), problems),
     yjsBytesMax: read(settings.yjsBytesMax),
+    push: read(settings.push) === "on" ? push : undefined,
   };
   if (config.admin !== undefined && config.port > 0 && config.admin.port === config.port) {
     problems.push("SKEIN_ADMIN_PORT is the relay's own port: metrics need one of their own");

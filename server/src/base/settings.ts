@@ -19,6 +19,7 @@ import {
   readText,
   Wrong,
 } from "./setting-values.ts";
+import { parsePushContact, parsePushServices } from "./push-config.ts";
 
 export interface Setting<T> {
   readonly name: string;
@@ -229,6 +230,30 @@ export const settings = {
     unset: undefined,
     secret: true,
     parse: parseToken,
+  }),
+  push: setting<"on" | "off">({
+    name: "SKEIN_PUSH",
+    standard: "on",
+    what: "Web Push notifications for devices whose app is closed: on or off.",
+    example: "off",
+    unset: "on",
+    parse: (text) => (text === "on" || text === "off" ? text : new Wrong("is neither on nor off")),
+  }),
+  pushServices: setting<readonly string[]>({
+    name: "SKEIN_PUSH_SERVICES",
+    standard: "none",
+    what: "Push services to allow besides Google's, Mozilla's, Apple's and Microsoft's, separated by commas.",
+    example: "https://*.push.example",
+    unset: [],
+    parse: parsePushServices,
+  }),
+  pushContact: setting<string | undefined>({
+    name: "SKEIN_PUSH_CONTACT",
+    standard: "SKEIN_ORIGIN",
+    what: "A mailto: or https: URL at which push services can reach you.",
+    example: "mailto:admin@skein.example",
+    unset: undefined,
+    parse: parsePushContact,
   }),
   yjs: setting<YjsAccess["mode"]>({
     name: "SKEIN_YJS",

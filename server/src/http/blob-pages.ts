@@ -251,7 +251,7 @@ function targetOf({ url = "" }: IncomingMessage): Target | undefined {
 }
 
 /** Undefined if it was answered why not, or if nobody is there any more to be answered. */
-async function readBody(
+export async function readBody(
   request: IncomingMessage,
   response: ServerResponse,
   bytesMax: number,

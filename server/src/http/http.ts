@@ -29,6 +29,7 @@ import {
 } from "../net/node-http.ts";
 import type { Origins } from "../net/origins.ts";
 import { proxyWarnings } from "../net/proxy-warnings.ts";
+import type { PushRoutes } from "./push-routes.ts";
 import type { Readiness, Verdict } from "./readiness.ts";
 import type { NewRate, Rate } from "../limits/rate.ts";
 import type { FoundInvite, RelayStore } from "../store/store.ts";
@@ -42,6 +43,7 @@ export interface HttpOptions {
   readonly readiness: Pick<Readiness, "look">;
   readonly newSpaces: NewSpaces;
   readonly blobs: BlobPages;
+  readonly push?: PushRoutes | undefined;
   readonly origins: Origins;
   /** Origins of other relays that the app may talk to. */
   readonly otherRelays: readonly string[];
@@ -131,6 +133,7 @@ const places: ReadonlySet<string> = new Set([
   "blobs",
   "healthz",
   "invites",
+  "push",
   "readyz",
   "spaces",
   "stun",
@@ -157,6 +160,12 @@ class Pages {
     const path = url.split("?", 1)[0] ?? "";
     if (path === "/spaces") return this.#options.newSpaces.answer(request, response);
     if (path.startsWith("/blobs/")) return this.#options.blobs.answer(request, response);
+    if (path === "/push" || path.startsWith("/push/")) {
+      const { push } = this.#options;
+      return push
+        ? push.answer(request, response)
+        : refuseBody(request, response, 404, "Web Push is off.");
+    }
     // Nothing else here takes a body: whoever sends one has lost the way.
     if (request.headers["transfer-encoding"] !== undefined || hasBody(request)) {
       return refuseBody(request, response, 413, "Nothing here takes a body.");

@@ -106,6 +106,12 @@ export const relayLimits = {
   httpConnectionsPerAddressMax: 512,
   /** Requests for invites per address and minute: guessing 64 bits would take for ever anyway. */
   invitesPerMinute: 30,
+  /** Requests to /push per address. */
+  pushRequestsPerMinute: 1_200,
+  /** Each costs the relay a key agreement and a request to a push service. */
+  spacePushesPerMinute: 6_000,
+  /** To one device from one space; further ones are dropped. */
+  devicePushesPerMinute: 30,
   /** Tries at the operator's token for new spaces, per address and minute. */
   newSpacesPerMinute: 60,
   /** How long probes wait for the store. Must stay well below `timeout check` in haproxy.cfg. */
@@ -261,6 +267,9 @@ const rates = [
   "blobRequestsPerAddressMax",
   "httpConnectionsPerAddressMax",
   "invitesPerMinute",
+  "pushRequestsPerMinute",
+  "spacePushesPerMinute",
+  "devicePushesPerMinute",
   "newSpacesPerMinute",
 ] as const satisfies readonly (keyof RelayLimits)[];
 

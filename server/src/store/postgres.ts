@@ -26,6 +26,8 @@ import { LeasedBlobs } from "../blobs/leased-blobs.ts";
 import { relaySuite } from "../base/suite.ts";
 import type { Job } from "../base/sweeper.ts";
 import { systemEnv } from "../base/system-env.ts";
+import { postgresPushStore } from "./postgres-push-store.ts";
+import type { PushStore } from "./push-store.ts";
 import { PostgresYjsStore } from "./postgres-yjs-store.ts";
 import type { YjsStore } from "./yjs-store.ts";
 import { GroupCommit } from "./group-commit.ts";
@@ -95,6 +97,7 @@ const commitCallsMax = 1_000;
 export class PostgresStore implements RelayStore {
   /** Rooms for any Yjs editor, in the same database. */
   readonly yjs: YjsStore;
+  readonly push: PushStore;
   /** For the relay's sweeper. */
   readonly upkeep: readonly Job[];
   readonly registry: Registry;
@@ -130,6 +133,7 @@ export class PostgresStore implements RelayStore {
   private constructor(options: PostgresOptions) {
     const { clock, random = systemEnv.random, bounds = noBounds, onBlobsLost: onLost } = options;
     this.#database = new Database(options);
+    this.push = postgresPushStore(this.#database);
     this.yjs = new PostgresYjsStore(this.#database);
     this.registry = postgresRegistry(this.#database);
     const { bytes, upkeep } = withBucket(postgresBlobBytes(this.#database), options.bucket);

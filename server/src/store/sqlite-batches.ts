@@ -34,6 +34,7 @@ const isRead: Record<Call["verb"], boolean> = {
   dueOrders: true,
   peekInvite: true,
   readRoom: true,
+  readSubscription: true,
   totalOfRooms: true,
   blockedSpaces: true,
   state: true,
@@ -61,6 +62,8 @@ const isRead: Record<Call["verb"], boolean> = {
   putInvite: false,
   revokeInvite: false,
   useInvite: false,
+  ensurePushKeys: false,
+  changeSubscriptions: false,
   ping: false,
   close: false,
 };
@@ -195,6 +198,12 @@ export class Batches {
         return tables.state(...call.args);
       case "initState":
         return tables.initState(...call.args);
+      case "ensurePushKeys":
+        return tables.ensurePushKeys(...call.args);
+      case "readSubscription":
+        return tables.readSubscription(...call.args);
+      case "changeSubscriptions":
+        return tables.changeSubscriptions(...call.args);
       case "readRoom":
         return tables.readRoom(...call.args);
       case "appendToRooms":

@@ -10,6 +10,7 @@ import { zeroHash } from "@skein/shared/log/chain.ts";
 import { hashBytes, runEntriesMax } from "@skein/shared/log/entry.ts";
 import { newerRegister } from "@skein/shared/log/register.ts";
 import type { CopyName } from "../blobs/blob-bytes.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Copy, Naming, SweptBlobs } from "../blobs/leased-blobs.ts";
 import type { StoredRoom, StoredSnapshot, YjsBatch } from "./yjs-store.ts";
 import { afterSeq, hashAtEnd, hashIn, judgeBase, judgeRun, withoutBodies } from "./held-log.ts";
@@ -43,6 +44,12 @@ import { blockedSpaces, initState, readState, recordActivity } from "./sqlite-re
 import { putRotation, rotationsAfter } from "./sqlite-rotations.ts";
 import { blob, integer, type Row, Rows } from "./sqlite-rows.ts";
 import { count, makeSpace, usageOf } from "./sqlite-spaces.ts";
+import {
+  changeSubscriptions,
+  ensurePushKeys,
+  type PushChange,
+  readSubscription,
+} from "./sqlite-push-tables.ts";
 import { appendToRooms, compactRoom, readRoom, totalOfRooms } from "./sqlite-yjs.ts";
 import {
   type DroppedBody,
@@ -450,6 +457,20 @@ export class Tables {
 
   initState(name: StateName, value: string): string {
     return initState(this.#rows, name, value);
+  }
+
+  // Web Push
+
+  ensurePushKeys(candidate: string): string {
+    return ensurePushKeys(this.#rows, candidate);
+  }
+
+  readSubscription(space: SpaceTag, id: string): string | undefined {
+    return readSubscription(this.#rows, space, id);
+  }
+
+  changeSubscriptions(change: PushChange): number {
+    return changeSubscriptions(this.#rows, change);
   }
 
   // Yjs rooms

@@ -29,6 +29,8 @@ import type { Bucket } from "../blobs/bucket.ts";
 import type { LeasedBlobs } from "../blobs/leased-blobs.ts";
 import type { Job } from "../base/sweeper.ts";
 import { systemEnv } from "../base/system-env.ts";
+import type { PushStore } from "./push-store.ts";
+import { sqlitePushStore } from "./sqlite-push-store.ts";
 import { SqliteYjsStore } from "./sqlite-yjs-store.ts";
 import type { YjsStore } from "./yjs-store.ts";
 import { branchOf, branchRowOf, headOf, packRun, unpackEntries, unpackHashes } from "./packing.ts";
@@ -70,6 +72,7 @@ export class SqliteStore implements RelayStore {
   readonly metrics = [];
   /** Rooms for any Yjs editor, in the same file. */
   readonly yjs: YjsStore;
+  readonly push: PushStore;
   readonly registry: Registry;
   readonly #thread: StoreThread;
   readonly #blobs: LeasedBlobs;
@@ -93,6 +96,7 @@ export class SqliteStore implements RelayStore {
     this.#blobs = blobs;
     this.registry = registryOf(thread);
     this.upkeep = upkeep;
+    this.push = sqlitePushStore(thread);
     this.yjs = new SqliteYjsStore(thread);
   }
 

@@ -1,0 +1,50 @@
+/** Pure functions only: none of these addresses is contacted. */
+import { expect, it } from "vitest";
+import { isAllowedEndpoint } from "@skein/shared/protocol/push.ts";
+import { readConfig } from "./config.ts";
+import { pushConfig } from "./push-config.ts";
+
+const { services } = pushConfig(["https://push.example", "https://*.wide.example"], undefined);
+
+it.each([
+  "https://fcm.googleapis.com/fcm/send/a:b-c_d",
+  "https://updates.push.services.mozilla.com/wpush/v2/a",
+  "https://web.push.apple.com/a",
+  "https://wns2-par02p.notify.windows.com/w/?token=a%2b",
+  "https://push.example/a",
+  "https://eu.wide.example/a",
+])("allows %s", (endpoint) => expect(isAllowedEndpoint(services, endpoint)).toBe(true));
+
+it.each([
+  "http://push.example/a",
+  "https://push.example:8443/a",
+  "https://eu.wide.example:8443/a",
+  "https://sub.push.example/a",
+  "https://push.example.other.example/a",
+  "https://push.example@other.example/a",
+  "https://other.example\\.wide.example/a",
+  "https://other.example#.wide.example/a",
+  "https://notwide.example/a",
+  "https://push.example/a\n",
+  "",
+])("refuses %j", (endpoint) => expect(isAllowedEndpoint(services, endpoint)).toBe(false));
+
+it("is on without setup, and can be turned off", () => {
+  const contact = "https://skein.example";
+  expect(readConfig({ SKEIN_ORIGIN: contact })).toMatchObject({ config: { push: { contact } } });
+  expect(readConfig({ SKEIN_PUSH: "off" })).toMatchObject({ config: { push: undefined } });
+  expect(
+    readConfig({ SKEIN_PUSH_SERVICES: "https://push.example/, https://*.wide.example" }),
+  ).toMatchObject({ config: { push: { services } } });
+});
+
+it.each([
+  ["SKEIN_PUSH_SERVICES", "http://push.example"],
+  ["SKEIN_PUSH_SERVICES", "https://*.example"],
+  ["SKEIN_PUSH_CONTACT", "admin@skein.example"],
+])("explains %s=%s", (name, value) => {
+  expect(readConfig({ [name]: value })).toEqual({
+    kind: "refused",
+    problems: [expect.stringContaining(name)],
+  });
+});

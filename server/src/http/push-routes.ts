@@ -1,0 +1,178 @@
+/** `/push`: devices register their subscriptions and ask the relay to wake other devices of a space. */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { toHex } from "@skein/shared/bytes/bytes.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { codes } from "@skein/shared/protocol/codes.ts";
+import {
+  isAllowedEndpoint,
+  type PushOffer,
+  subscriptionIdOf,
+} from "@skein/shared/protocol/push.ts";
+import type { Log } from "../base/log.ts";
+import type { PushConfig } from "../base/push-config.ts";
+import { memoryRate, type Rate } from "../limits/rate.ts";
+import { answerJson, answerText, isRead, refuseMethod, setRetryAfter } from "../net/answers.ts";
+import { answeredCrossOrigin } from "../net/cross-origin.ts";
+import { PushQueue, type StoredSubscription } from "../push/queue.ts";
+import { pushRequestIn, secretIn, subscriptionIn } from "../push/requests.ts";
+import { Vapid } from "../push/vapid.ts";
+import type { PushStore } from "../store/push-store.ts";
+import type { RelayStore } from "../store/store.ts";
+import { type BlobPagesOptions, readBody } from "./blob-pages.ts";
+import { Passes } from "./passes.ts";
+
+export interface PushOptions extends PushConfig {
+  readonly store: PushStore;
+}
+
+interface PushRoutesOptions extends Omit<BlobPagesOptions, "store"> {
+  readonly store: Pick<RelayStore, "certificate" | "hashes">;
+  readonly push: PushOptions;
+  readonly log: Log;
+}
+
+type Reply = readonly [status: number, text: string, retryAfterMs?: number];
+
+const methods = ["POST", "PUT", "PATCH", "DELETE"];
+const bodyBytesMax = 65_536;
+/** A device renews its subscriptions whenever the app starts. */
+const leaseMs = 90 * 86_400_000;
+
+export class PushRoutes {
+  readonly queue: PushQueue;
+  readonly #options: PushRoutesOptions;
+  readonly #vapid: Vapid;
+  readonly #passes: Passes;
+  readonly #rates: Readonly<Record<"address" | "space" | "device" | "message", Rate>>;
+
+  constructor(options: PushRoutesOptions) {
+    const { push, log, now, newRate, limits } = options;
+    this.#options = options;
+    this.#vapid = new Vapid(push.store, push.contact);
+    this.#passes = new Passes(options);
+    this.queue = new PushQueue({ ...push, vapid: this.#vapid, log, now });
+    this.#rates = {
+      address: newRate("push-requests", limits.pushRequestsPerMinute),
+      space: newRate("push-space", limits.spacePushesPerMinute),
+      device: newRate("push-device", limits.devicePushesPerMinute),
+      // A sender that lost the response asks again. If it reaches another relay, the device silences the repeat.
+      message: memoryRate("push-message", 1),
+    };
+  }
+
+  async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { origins, now, explain } = this.#options;
+    response.setHeader("Cache-Control", "no-store");
+    if (
+      answeredCrossOrigin(request, response, { origins, nowMs: now(), methods: methods.join(", ") })
+    )
+      return;
+    const reply = await this.#route(request, response).catch((error: unknown): Reply => {
+      const { code, detail, retryAfterMs } = explain(error);
+      return [code === codes.forbidden ? 403 : 503, detail, retryAfterMs];
+    });
+    if (reply === undefined) return;
+    const [status, text, retryAfterMs = 0] = reply;
+    if (retryAfterMs > 0) setRetryAfter(response, retryAfterMs);
+    answerText(response, status, text);
+  }
+
+  /** Undefined if the response has been sent. */
+  async #route(request: IncomingMessage, response: ServerResponse): Promise<Reply | undefined> {
+    const { origins, now, visitorOf, push } = this.#options;
+    const { url = "", method = "" } = request;
+    const visitor = visitorOf(request);
+    const waitMs = await this.#rates.address.take(visitor.address, 1);
+    if (waitMs > 0) return [429, "Too many requests.", waitMs];
+    if (url === "/push") {
+      if (isRead(request))
+        answerJson(response, {
+          key: (await this.#vapid.keys()).publicKey,
+          services: push.services,
+        } satisfies PushOffer);
+      else refuseMethod(response, "GET, HEAD, OPTIONS");
+      return undefined;
+    }
+    const space = /^\/push\/([0-9a-f]{32})$/.exec(url)?.[1] as SpaceTag | undefined;
+    if (space === undefined) return [404, "Not found."];
+    if (!methods.includes(method)) {
+      refuseMethod(response, [...methods, "OPTIONS"].join(", "));
+      return undefined;
+    }
+    // The service worker has no keys of the space: for an existing subscription its secret is enough.
+    if (method === "POST" || method === "PUT") {
+      const origin = origins.reachedAt(visitor, now());
+      if (origin === undefined) return [403, "This relay has another address."];
+      const admission = await this.#passes.admit(
+        { origin, space },
+        request.headers.authorization,
+        now(),
+      );
+      if (admission.kind === "refused") {
+        response.setHeader("WWW-Authenticate", "Skein");
+        return [401, admission.words];
+      }
+    }
+    const bytes = await readBody(request, response, bodyBytesMax);
+    if (bytes === undefined) return undefined;
+    let body: unknown;
+    try {
+      body = JSON.parse(new TextDecoder().decode(bytes));
+    } catch {
+      return [400, "The body is not JSON."];
+    }
+    return method === "POST" ? this.#push(space, body) : this.#subscribe(method, space, body);
+  }
+
+  async #subscribe(method: string, space: SpaceTag, body: unknown): Promise<Reply> {
+    const {
+      suite,
+      now,
+      push: { store, services },
+    } = this.#options;
+    const secret = secretIn(body);
+    if (secret === undefined) return [400, "The secret must be 64 hexadecimal digits."];
+    const id = subscriptionIdOf(suite, secret);
+    const before = await store.get(space, id);
+    if (before === undefined && method !== "PUT") return [404, "No such subscription."];
+    if (method === "DELETE") {
+      await store.delete(space, id);
+      return [200, "Unsubscribed."];
+    }
+    const subscription = subscriptionIn(body);
+    if (subscription === undefined)
+      return [400, "The subscription needs an endpoint and valid p256dh and auth keys."];
+    if (!isAllowedEndpoint(services, subscription.endpoint))
+      return [403, "This push service is not allowed. See SKEIN_PUSH_SERVICES."];
+    const after = JSON.stringify(subscription);
+    if (before !== undefined) {
+      const { endpoint, keys } = JSON.parse(before) as StoredSubscription;
+      if (keys === undefined && endpoint === subscription.endpoint)
+        return [410, "This endpoint has expired. Subscribe again."];
+      if (method === "PATCH") {
+        await store.replace(space, id, before, after);
+        return [200, "Subscribed."];
+      }
+    }
+    const isStored = await store.put(space, id, after, now() + leaseMs);
+    return isStored ? [200, "Subscribed."] : [507, "The space has too many subscriptions."];
+  }
+
+  async #push(space: SpaceTag, body: unknown): Promise<Reply> {
+    const request = pushRequestIn(body);
+    if (request === undefined) return [400, "The body is not a valid push request."];
+    const { entry, pushes } = request;
+    const [hash] = await this.#options.store.hashes(entry.space, entry.log, entry.seq, entry.seq);
+    if (hash === undefined || toHex(hash) !== entry.hash)
+      return [409, "The message is not stored yet."];
+    if (this.queue.isFull) return [503, "Too many pushes are waiting.", 10_000];
+    const waitMs = await this.#rates.space.take(space, pushes.length);
+    if (waitMs > 0) return [429, "The space sends too many pushes.", waitMs];
+    for (const { to, data } of pushes) {
+      if ((await this.#rates.message.take(`${space}:${to}:${entry.hash}`, 1)) > 0) continue;
+      if ((await this.#rates.device.take(`${space}:${to}`, 1)) === 0)
+        this.queue.add(space, to, data);
+    }
+    return [202, "Accepted."];
+  }
+}
