@@ -149,6 +149,9 @@ importers:
       client-zip:
         specifier: 2.5.1
         version: 2.5.1
+      commander:
+        specifier: 14.0.3
+        version: 14.0.3
       diff:
         specifier: 9.0.0
         version: 9.0.0

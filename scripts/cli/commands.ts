@@ -31,4 +31,15 @@ export const subcommands: Readonly<Record<string, Subcommand>> = {
       await import("../../client/src/headless/main.ts");
     },
   },
+  send: onDevice("send", "send a chat message"),
+  tail: onDevice("tail", "print chat messages as they arrive"),
+  note: onDevice("note", "read or update a note as Markdown"),
 };
+
+function onDevice(name: string, summary: string): Subcommand {
+  return {
+    summary,
+    run: async (args) =>
+      (await import("../../client/src/headless/commands.ts")).deviceCommand([name, ...args]),
+  };
+}
