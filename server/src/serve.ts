@@ -56,6 +56,7 @@ export interface ServeOptions {
         | "proxies"
         | "retentionMs"
         | "spaceToken"
+        | "memberSpacesMax"
         | "stunServers"
       >
     >;
@@ -177,7 +178,13 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
         ...{ store, bus, limits, isUnlimited, isDraining },
         clock: env.clock,
       }),
-      newSpaces: new NewSpaces({ ...door, suite, store, token: config.spaceToken }),
+      newSpaces: new NewSpaces({
+        ...door,
+        suite,
+        store,
+        token: config.spaceToken,
+        memberSpacesMax: config.memberSpacesMax,
+      }),
       blobs: new BlobPages({ ...door, suite, store: paced, explain: explained }),
       push,
       otherRelays: config.otherRelays,

@@ -46,6 +46,8 @@ export interface Config {
   readonly isUnlimited: boolean;
   /** Without it everybody may bring new spaces. */
   readonly spaceToken: string | undefined;
+  /** Spaces that the members of one admitted space may bring without the token. */
+  readonly memberSpacesMax?: number | undefined;
   /** Who may use the rooms for any Yjs editor. */
   readonly yjs: YjsAccess;
   /** What all of those may take up together. */
@@ -103,6 +105,7 @@ export function readConfig(environment: Environment): ConfigVerdict {
     drainNoticeMs: read(settings.drainSeconds) * 1_000,
     isUnlimited: read(settings.limits) === "off",
     spaceToken: read(settings.spaceToken),
+    memberSpacesMax: read(settings.memberSpacesMax),
     yjs: yjsAccess(read(settings.yjs), read(settings.yjsToken), problems),
     yjsBytesMax: read(settings.yjsBytesMax),
     push: read(settings.push) === "on" ? push : undefined,

@@ -231,6 +231,14 @@ export const settings = {
     secret: true,
     parse: parseToken,
   }),
+  memberSpacesMax: setting<number | undefined>({
+    name: "SKEIN_MEMBER_SPACES",
+    standard: "2000",
+    what: "With SKEIN_SPACE_TOKEN: conversations, personal spaces and device links that one space's members may add.",
+    example: "500",
+    unset: undefined,
+    parse: (text) => integerBetween(text, 0, 1_000_000),
+  }),
   push: setting<"on" | "off">({
     name: "SKEIN_PUSH",
     standard: "on",

@@ -35,6 +35,7 @@ import type { NewRate, Rate } from "../limits/rate.ts";
 import type { FoundInvite, RelayStore } from "../store/store.ts";
 import type { Visitor, VisitorOf } from "../net/visitor.ts";
 import type { YjsAccess } from "../base/settings.ts";
+import { Reports } from "./reports.ts";
 
 export interface HttpOptions {
   readonly visitorOf: VisitorOf;
@@ -131,6 +132,7 @@ function placeOf({ url = "" }: IncomingMessage): string {
 
 const places: ReadonlySet<string> = new Set([
   "blobs",
+  "connection",
   "healthz",
   "invites",
   "push",
@@ -144,9 +146,11 @@ const places: ReadonlySet<string> = new Set([
 class Pages {
   readonly #options: HttpOptions;
   readonly #invites: Rate;
+  readonly #reports: Reports;
 
   constructor(options: HttpOptions) {
     this.#options = options;
+    this.#reports = new Reports(options);
     this.#invites = options.newRate("invites", options.limits.invitesPerMinute);
   }
 
@@ -173,7 +177,10 @@ class Pages {
     if (path === "/healthz") return this.#probe(request, response, async () => alive);
     if (path === "/readyz")
       return this.#probe(request, response, () => this.#options.readiness.look());
+    if (path === "/connection") return this.#reports.connection(request, response);
+    if (path === "/invites" && url !== path) return this.#reports.invites(request, response);
     if (path === "/sync") {
+      this.#reports.missedUpgrade(request);
       response.setHeader("Upgrade", "websocket");
       return answerText(response, 426, "This is where Skein's WebSocket is.");
     }
