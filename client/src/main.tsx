@@ -22,6 +22,11 @@ import type { LockedDoor } from "./runtime/api/devices.ts";
 // Before anything else may see it: the secret of an invite stands in the address.
 const invite = takeInvite({ location, history });
 
+// Routes live in the fragment, but people also type the lab's address as a path.
+if (/^\/lab\/?$/.test(location.pathname)) {
+  history.replaceState(null, "", `/${location.search}${location.hash || "#/lab"}`);
+}
+
 const element = document.getElementById("root");
 if (element === null) throw new Error("the page has no #root");
 const root = createRoot(element);

@@ -9,6 +9,19 @@ const stories = [
   { name: "Everybody tidies up", line: "Line between Ana and Ben" },
 ] as const;
 
+test("/lab opens the lab, from the relay and from the service worker", async ({
+  browser,
+  relay,
+}) => {
+  const context = await browser.newContext({ serviceWorkers: "allow" });
+  const { page } = await openTab(context, `${relay.origin}/lab`);
+  await expect(page.getByTestId("lab-verdict")).toBeVisible();
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  await page.goto(`${relay.origin}/lab/?replica=b`);
+  await expect(page.getByTestId("lab-verdict")).toBeVisible();
+  await expect(page).toHaveURL(`${relay.origin}/?replica=b#/lab`);
+});
+
 test("lines are cut by a click, both sides differ, and the next click makes them equal", async ({
   browser,
   relay,

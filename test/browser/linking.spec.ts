@@ -22,7 +22,7 @@ test("a second device is linked by a code, has the whole history, and ticks are 
   await ben.tab.say("I bring a ladder");
   await expect(ana.tab.tick("The plums are ripe")).toHaveAccessibleName(/Read by everyone/);
 
-  await ana.tab.page.getByRole("button", { name: /, settings$/ }).click();
+  await ana.tab.openSettings("Devices and recovery");
   await ana.tab.page.getByRole("button", { name: "Link a device" }).click();
   const link = await ana.tab.page.getByLabel("Link", { exact: true }).inputValue();
 

@@ -222,7 +222,12 @@ async function walk(
   await keyboard.press("Escape");
   await page.getByRole("button", { name: "Close members" }).click();
   await ana.openOutbox();
+  const verify = page.getByRole("button", { name: "Verify convergence" });
   await screen.check("the sync panel");
+  await expect(verify).toBeHidden();
+  await ana.openDiagnostics();
+  await expect(verify).toBeVisible();
+  await screen.check("sync diagnostics");
   await page.getByRole("button", { name: "Close sync" }).click();
 
   for (const [name, words] of [
@@ -244,6 +249,7 @@ async function walk(
     }
     await expect(page.getByRole("dialog", { name })).toBeVisible();
     await screen.check(name);
+    if (name === "Settings") await settingsTabs(page, screen);
     await keyboard.press("Escape");
     await expect(page.getByRole("dialog")).toBeHidden();
   }
@@ -274,6 +280,20 @@ async function walk(
   if (!onPhone) return;
   await goTo("Members");
   await screen.check("the list of members");
+}
+
+async function settingsTabs(page: Page, screen: Screens): Promise<void> {
+  for (const [name, setting] of [
+    ["Devices and recovery", "Link a device"],
+    ["Notifications", "Quiet hours"],
+    ["Privacy", "Set a passphrase"],
+    ["Appearance", "Theme"],
+  ] as const) {
+    await expect(page.getByRole("dialog")).not.toContainText(setting);
+    await page.getByRole("tab", { name }).click();
+    await expect(page.getByRole("tabpanel", { name })).toContainText(setting);
+    await screen.check(name);
+  }
 }
 
 /** What helps while somebody writes, in a note that has `everyBlock` and a picture. */
@@ -577,6 +597,8 @@ test("a conversation is led, and a note written, by keyboard alone", async ({ br
   await keyboard.press("Control+k");
   await keyboard.type("settings");
   await keyboard.press("Enter");
+  await page.getByRole("tab", { name: "Profile" }).press("ArrowRight");
+  await keyboard.press("ArrowRight");
   await page.getByRole("switch", { name: "Quiet hours" }).press("Space");
   const from = page.getByRole("dialog").getByLabel("From", { exact: true });
   await from.pressSequentially("1145", { delay: 60 });

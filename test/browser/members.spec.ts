@@ -144,7 +144,7 @@ test("a backup brings everything back with no relay, a passphrase closes the dev
   await ana.tab.say("The plums are ripe");
   await expect(ana.tab.tick("The plums are ripe")).toHaveAccessibleName(/Sent/);
   const { page } = ana.tab;
-  await page.getByRole("button", { name: /settings$/i }).click();
+  await ana.tab.openSettings("Devices and recovery");
   await page.getByRole("button", { name: "Back up" }).click();
   await page.getByLabel("Passphrase").fill(passphrase);
   const saving = page.waitForEvent("download");
@@ -169,7 +169,7 @@ test("a backup brings everything back with no relay, a passphrase closes the dev
   await restored.openChannel();
   await expect(restored.message("The plums are ripe")).toBeVisible();
 
-  await other.getByRole("button", { name: /settings$/i }).click();
+  await restored.openSettings("Privacy");
   await other.getByRole("button", { name: "Set a passphrase" }).click();
   for (const label of ["Passphrase", "Once more"]) {
     await other.getByLabel(label, { exact: true }).fill(passphrase);
@@ -183,7 +183,7 @@ test("a backup brings everything back with no relay, a passphrase closes the dev
   await other.keyboard.press("Enter");
   await expect(note).toBeVisible();
 
-  await other.getByRole("button", { name: /settings$/i }).click();
+  await restored.openSettings("Devices and recovery");
   await other.getByRole("button", { name: "Begin with new keys" }).click();
   await expect(other.getByText("Nobody else is here who could remove you.")).toBeVisible();
   await other.getByRole("button", { name: "Erase this device" }).click();

@@ -58,6 +58,7 @@ test("three people go on writing and chatting when the relay is killed", async (
     await tab.syncPill.click();
     await connectedWith(tab, 2);
   }
+  await ana.openDiagnostics();
   await pictureSays(ana, "connected with the relay, and directly with Ben and Eva");
 
   await Promise.all(tabs.map((tab) => tab.keptForOffline()));
@@ -153,7 +154,7 @@ test("two people connect by codes that they carry, when nothing else is left", a
 }) => {
   const [ana, ben] = [await arrive(browser, "Ana"), await arrive(browser, "Ben")];
   const hide = async (tab: DeviceTab): Promise<void> => {
-    await tab.page.getByRole("button", { name: /, settings$/ }).click();
+    await tab.openSettings("Privacy");
     await tab.page.getByRole("switch", { name: "Hide my network address" }).press("Space");
     await tab.page.keyboard.press("Escape");
   };

@@ -190,7 +190,7 @@ test("three members, one on two devices, at two relays: ticks are true for who w
 
   // Ben tells nothing from now on, and is told nothing: also on the device that was away when he said so.
   await ben.openNote("Welcome");
-  await ben.page.getByRole("button", { name: /, settings$/ }).click();
+  await ben.openSettings("Privacy");
   await ben.page
     .getByRole("group", { name: "Tell others what I have read" })
     .getByText("Garden")

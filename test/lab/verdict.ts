@@ -35,7 +35,10 @@ async function compareHashes(devices: readonly Device[]): Promise<readonly strin
   if (asking === undefined || devices.length < 2) return [];
   const { page } = asking.tab;
   const panel = page.getByRole("region", { name: "Convergence" });
-  if (!(await panel.isVisible())) await asking.tab.syncPill.click();
+  if (!(await panel.isVisible())) {
+    await asking.tab.syncPill.click();
+    await asking.tab.openDiagnostics();
+  }
   const untilMs = performance.now() + everybodyWithinMs;
   for (;;) {
     const button = panel.getByRole("button", { name: "Verify convergence" });

@@ -82,7 +82,7 @@ async function withSqlite(): Promise<void> {
   await save("device-export", await exportFrom(page));
   await saveDevice("device", ana);
 
-  await page.getByRole("button", { name: /settings$/i }).click();
+  await ana.openSettings("Devices and recovery");
   await page.getByRole("button", { name: "Back up" }).click();
   await page.getByLabel("Passphrase").fill(passphrase);
   const download = page.waitForEvent("download");
@@ -90,7 +90,7 @@ async function withSqlite(): Promise<void> {
   await (await download).saveAs(join(target, "backup.skein"));
 
   await page.reload();
-  await page.getByRole("button", { name: /settings$/i }).click();
+  await ana.openSettings("Privacy");
   await page.getByRole("button", { name: "Set a passphrase" }).click();
   for (const label of ["Passphrase", "Once more"])
     await page.getByLabel(label, { exact: true }).fill(passphrase);

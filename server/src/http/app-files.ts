@@ -72,7 +72,9 @@ export async function readAppFiles(folder: string): Promise<AppFiles | undefined
     if (!isCopy) files.set(path, appFile(path, bytes, bytesByPath));
   }
   const index = files.get("/index.html");
-  if (index !== undefined) files.set("/", index);
+  if (index !== undefined) {
+    for (const path of ["/", "/lab", "/lab/"]) files.set(path, index);
+  }
 
   return {
     serve(request, response, path) {

@@ -73,8 +73,19 @@ export class DeviceTab {
     await this.page.getByRole("button", { name: /^Join/ }).click();
   }
 
+  async openSettings(section: string): Promise<void> {
+    await this.page.getByRole("button", { name: /settings$/i }).click();
+    await this.page.getByRole("tab", { name: section }).click();
+  }
+
+  /** Expands the diagnostics of the open sync panel. */
+  async openDiagnostics(): Promise<void> {
+    const details = this.page.locator(".sync-diagnostics");
+    if ((await details.getAttribute("open")) === null) await details.locator("summary").click();
+  }
+
   async rename(name: string): Promise<void> {
-    await this.page.getByRole("button", { name: /, settings$/ }).click();
+    await this.openSettings("Profile");
     await this.page.getByLabel("My name").fill(name);
     const save = this.page.getByRole("button", { name: "Save", exact: true });
     await save.click();
@@ -85,7 +96,7 @@ export class DeviceTab {
 
   /** Switches notifications on, which the browser must have been told to allow. */
   async notify(): Promise<void> {
-    await this.page.getByRole("button", { name: /, settings$/ }).click();
+    await this.openSettings("Notifications");
     await this.page.getByText("Notify me on this device").click();
     await expect(this.page.getByText("Show what messages say")).toBeVisible();
     await this.page.keyboard.press("Escape");

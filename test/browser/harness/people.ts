@@ -30,10 +30,11 @@ export async function arrive(
 /** A further device of the same person, linked by a code. */
 export async function alsoOn(
   browser: Browser,
-  { tab: { page } }: Person,
+  { tab: first }: Person,
   options: BrowserContextOptions = {},
 ): Promise<Person> {
-  await page.getByRole("button", { name: /, settings$/ }).click();
+  const { page } = first;
+  await first.openSettings("Devices and recovery");
   await page.getByRole("button", { name: "Link a device" }).click();
   const context = await browser.newContext(options);
   await keepToRelays(context);

@@ -1,7 +1,4 @@
-/**
- * Everything behind the pill: the connection, who is connected with whom, every device of the space,
- * what exists only here and for how long, and how safe this device's storage is.
- */
+/** The panel behind the sync status: connection, outbox, devices, storage and diagnostics. */
 import { useEffect, useState } from "react";
 import { X } from "lucide-react";
 import { install } from "../common/install.ts";
@@ -35,15 +32,8 @@ export function SyncPanel() {
       </div>
       <div className="panel-body">
         <Connection />
-        <ConnectionPicture />
         <Outbox />
         <Devices />
-        <section className="panel-section" aria-label="Convergence">
-          <h3 className="panel-heading">Does everybody see the same?</h3>
-          <Meanwhile>
-            <StateComparison />
-          </Meanwhile>
-        </section>
         <Storage />
         <Diagnostics />
       </div>
@@ -152,9 +142,25 @@ function Storage() {
 }
 
 function Diagnostics() {
+  return (
+    <details className="sync-diagnostics">
+      <summary className="panel-heading">Diagnostics</summary>
+      <ConnectionPicture />
+      <section className="panel-section" aria-label="Convergence">
+        <h3 className="panel-heading">Does everybody see the same?</h3>
+        <Meanwhile>
+          <StateComparison />
+        </Meanwhile>
+      </section>
+      <Troubleshooting />
+    </details>
+  );
+}
+
+function Troubleshooting() {
   const { app } = useWays();
   return (
-    <section className="panel-section" aria-label="Diagnostics">
+    <section className="panel-section" aria-label="Troubleshooting">
       <h3 className="panel-heading">When something is wrong</h3>
       <p className="panel-quiet">Versions, counts and states, without content, names or keys.</p>
       <Button

@@ -1,0 +1,37 @@
+/** The theme, which applies to all linked devices. */
+import { Label, RadioButton, RadioField, RadioGroup } from "react-aria-components";
+import { useApp } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { useObservable } from "../../ui/observable.ts";
+import { showTheme, themeOf, themeSetting, type Theme } from "../../ui/theme.ts";
+
+const themes: readonly { readonly value: Theme; readonly label: string }[] = [
+  { value: "system", label: "As the system" },
+  { value: "light", label: "Light" },
+  { value: "dark", label: "Dark" },
+];
+
+export function AppearanceSettings() {
+  const app = useApp();
+  const theme = themeOf(useObservable(app.setting(themeSetting)));
+  return (
+    <RadioGroup
+      className="field"
+      value={theme}
+      onChange={(value) => {
+        const chosen = themeOf(value);
+        showTheme(chosen);
+        attempt(app.setSetting(themeSetting, chosen), "The theme could not be saved.");
+      }}
+    >
+      <Label className="field-label">Theme</Label>
+      <div className="segments">
+        {themes.map(({ value, label }) => (
+          <RadioField key={value} value={value}>
+            <RadioButton className="segment">{label}</RadioButton>
+          </RadioField>
+        ))}
+      </div>
+    </RadioGroup>
+  );
+}

@@ -1,0 +1,28 @@
+/** Linked devices, recovery and the file size limit. */
+import { OwnDevices } from "../devices/own-devices.tsx";
+import { largestChoices, largestOf, largestSetting } from "../files/sizes.ts";
+import { useApp } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Choice } from "../../ui/field.tsx";
+import { useObservable } from "../../ui/observable.ts";
+
+export function DeviceSettings() {
+  const app = useApp();
+  const largest = largestOf(useObservable(app.setting(largestSetting)));
+  return (
+    <>
+      <OwnDevices />
+      <div className="field">
+        <Choice
+          label="Files that I send may have"
+          value={String(largest)}
+          options={largestChoices.map((size) => ({ value: String(size), label: `${size} MB` }))}
+          onChange={(size) =>
+            attempt(app.setSetting(largestSetting, size), "The size could not be saved.")
+          }
+        />
+        <p className="field-hint">Larger ones are refused before they are read.</p>
+      </div>
+    </>
+  );
+}

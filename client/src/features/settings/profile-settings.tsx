@@ -1,0 +1,53 @@
+/** The name and avatar that other members see. */
+import { useState } from "react";
+import { useApp } from "../common/app-context.ts";
+import { Avatar } from "../../ui/avatar.tsx";
+import { Button } from "../../ui/button.tsx";
+import { TextField } from "../../ui/field.tsx";
+import { tell } from "../../ui/notices.tsx";
+import { useObservable } from "../../ui/observable.ts";
+
+export function ProfileSettings() {
+  const app = useApp();
+  const me = useObservable(app.me);
+  const [name, setName] = useState(me?.name ?? "");
+  const trimmed = name.trim();
+  const changed = trimmed !== "" && trimmed !== me?.name;
+  return (
+    <>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (!changed) return;
+          app.rename(trimmed).then(
+            () => tell("Your new name goes to everyone in your spaces."),
+            () => tell("The name could not be saved. Please try again."),
+          );
+        }}
+      >
+        <TextField
+          label="My name"
+          value={name}
+          onChange={setName}
+          maxLength={60}
+          autoComplete="nickname"
+          hint="Members of your spaces see it."
+          after={
+            <Button submits look={changed ? "primary" : "plain"} isDisabled={!changed}>
+              Save
+            </Button>
+          }
+        />
+      </form>
+      {me !== undefined && (
+        <p className="settings-me">
+          <Avatar id={me.member} name={trimmed || me.name} size={36} />
+          <span>
+            Your colour comes from your key and stays the same everywhere. This device is{" "}
+            <code>{me.device.slice(0, 8)}</code>.
+          </span>
+        </p>
+      )}
+    </>
+  );
+}
