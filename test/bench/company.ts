@@ -97,7 +97,7 @@ async function begin(browser: BrowserContext, address: string, company: Company)
     await tab.say("who waters it?");
   }
   if (company.members > 0) {
-    const link = await tab.invite({ uses: "Without limit" });
+    const link = await tab.invite({ uses: "No limit" });
     for (let before = 0; before < company.members; before += 10) {
       await Promise.all(Array.from({ length: 10 }, (_, at) => comeBy(link, before, before + at)));
     }
@@ -106,7 +106,7 @@ async function begin(browser: BrowserContext, address: string, company: Company)
       .getByRole("link", { name: /general/ })
       .first()
       .hover();
-    await page.getByRole("button", { name: "More about #general" }).click();
+    await page.getByRole("button", { name: "Options for #general" }).click();
     await page.getByRole("menuitem", { name: "Mark as read" }).click();
     await expect(page).not.toHaveTitle(/^\(/);
   }

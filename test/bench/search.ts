@@ -26,7 +26,7 @@ export const searchBench: Bench = {
       const newestMs = await foundMs(page, "seedlings", /seedlings/);
       // Every message begins with its number, and no other number with a zero.
       const oldMs = newestMs + (await foundMs(page, "0 shall", /\b0 shall/));
-      await page.getByText("still being looked through").waitFor({ state: "hidden" });
+      await page.getByText("Still indexing").waitFor({ state: "hidden" });
       const againMs = await foundMs(page, "12345 shall", /\b12345 shall/);
       return { newestMs, oldMs, againMs };
     };

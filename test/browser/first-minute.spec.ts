@@ -34,7 +34,7 @@ test("links that are damaged, foreign, revoked, expired or used up explain thems
     .click();
   // The list stands oldest first; what is open can be revoked.
   await page.getByRole("button", { name: "Revoke this invite" }).last().click();
-  await expect(page.getByRole("region", { name: "Invites so far" })).toContainText(/revoked/i);
+  await expect(page.getByRole("region", { name: "Existing invites" })).toContainText(/revoked/i);
   await page.keyboard.press("Escape");
   // It was made for a week, eight days ago.
   await page.clock.setFixedTime(Date.now() - 8 * 86_400_000);
@@ -53,8 +53,8 @@ test("links that are damaged, foreign, revoked, expired or used up explain thems
       good.replace(relay.origin, other.origin),
       /leads to localhost:\d+, which this page/,
     ],
-    ["revoked", revoked, /not valid any more/],
-    ["expired", expired, /This invite has run out/],
+    ["revoked", revoked, /no longer valid/],
+    ["expired", expired, /This invite has expired/],
   ];
   const field = ben.tab.page.getByLabel("Invite link");
   for (const [what, link, words] of cases) {
@@ -67,7 +67,7 @@ test("links that are damaged, foreign, revoked, expired or used up explain thems
   await relay.down();
   await field.fill(good);
   await field.press("Enter");
-  await expect(ben.tab.page.getByText(/The relay does not answer/)).toBeVisible();
+  await expect(ben.tab.page.getByText(/The relay is not responding/)).toBeVisible();
   await expect(field).toHaveValue(good);
   await relay.up();
   await field.press("Enter");
@@ -90,7 +90,7 @@ test("links that are damaged, foreign, revoked, expired or used up explain thems
   await cleo.tab.page.getByRole("button", { name: "Join with a link" }).click();
   await cleo.tab.page.getByLabel("Invite link").fill(once);
   await cleo.tab.page.getByLabel("Invite link").press("Enter");
-  await expect(cleo.tab.page.getByText(/This invite has run out/)).toBeVisible();
+  await expect(cleo.tab.page.getByText(/This invite has expired/)).toBeVisible();
   await expect(cleo.tab.page.getByLabel("Invite link")).toHaveValue(once);
 });
 

@@ -28,20 +28,20 @@ test("two people share a space and chat both ways until everything is read", asy
     [ben, "Ana"],
   ] as const) {
     await page.getByRole("button", { name: "Members (2)" }).click();
-    await page.getByRole("button", { name: `More about ${other}` }).click();
+    await page.getByRole("button", { name: `Options for ${other}` }).click();
     await page.getByRole("menuitem", { name: "Compare safety number" }).click();
     const number = page.getByTestId("safety-number");
     await expect(number).toHaveText(/^(\d{5} ?){12}$/u);
     numbers.push(await number.innerText());
   }
   expect(numbers[0]).toBe(numbers[1]);
-  await ana.page.getByRole("button", { name: "It is the same" }).click();
-  await expect(ana.page.getByText("You have compared it with Ben")).toBeVisible();
+  await ana.page.getByRole("button", { name: "Mark as verified" }).click();
+  await expect(ana.page.getByText("Ben is marked as verified")).toBeVisible();
 
   await ana.page.keyboard.press("Escape");
-  await ana.page.getByRole("button", { name: "More about Ben" }).click();
+  await ana.page.getByRole("button", { name: "Options for Ben" }).click();
   await ana.page.getByRole("menuitem", { name: "Remove from the space" }).click();
   await ana.page.getByRole("button", { name: "Remove", exact: true }).click();
   await expect(ben.page.getByText("Ana removed you from “Garden”")).toBeVisible();
-  await expect(ana.page.getByRole("button", { name: "Let Ben in again" })).toBeVisible();
+  await expect(ana.page.getByRole("button", { name: "Restore access for Ben" })).toBeVisible();
 });

@@ -37,7 +37,7 @@ test("a second device is linked by a code, has the whole history, and ticks are 
   expect(await digits(second.page)).toBe(await digits(ana.tab.page));
   expect(await faultsOf(second.page)).toEqual([]);
   for (const { page } of [second, ana.tab]) {
-    await page.getByRole("button", { name: "Yes, the same" }).click();
+    await page.getByRole("button", { name: "Yes, they match" }).click();
   }
   await ana.tab.page.getByRole("button", { name: "Done" }).click();
 

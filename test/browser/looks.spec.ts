@@ -109,7 +109,7 @@ async function walk(
 ): Promise<void> {
   const { page } = ana;
   const keyboard = page.keyboard;
-  const lists = page.getByRole("navigation", { name: "Parts of the space" });
+  const lists = page.getByRole("navigation", { name: "Space sections" });
   const goTo = async (list: "Notes" | "Channels" | "Members") => {
     if (onPhone) await lists.getByRole("link", { name: list }).click();
   };
@@ -118,13 +118,13 @@ async function walk(
   await ben.editor.click();
   await expect(ana.editor.locator(".caret-name")).toHaveText("Ben");
   await screen.check("a note with somebody in it");
-  await page.getByRole("button", { name: "More about this note" }).click();
-  await page.getByRole("menuitem", { name: "Show who wrote what" }).click();
-  await expect(page.getByRole("region", { name: "Who wrote what" })).toContainText("100 %");
+  await page.getByRole("button", { name: "Note options" }).click();
+  await page.getByRole("menuitem", { name: "Show authors" }).click();
+  await expect(page.getByRole("region", { name: "Authors" })).toContainText("100 %");
   await screen.check("who wrote what");
-  await page.getByRole("button", { name: "Hide who wrote what" }).click();
+  await page.getByRole("button", { name: "Hide authors" }).click();
   for (const part of ["History", "Comments", "Links to this note"] as const) {
-    await page.getByRole("button", { name: "More about this note" }).click();
+    await page.getByRole("button", { name: "Note options" }).click();
     await page.getByRole("menuitem", { name: part }).click();
     if (part === "History") await page.getByRole("button", { name: /^Ana.*\d:\d/u }).click();
     else if (part === "Comments") {
@@ -133,7 +133,7 @@ async function walk(
     await screen.check(part);
     await page.getByRole("button", { name: `Close ${part.toLowerCase()}` }).click();
   }
-  await page.getByRole("button", { name: "More about this note" }).click();
+  await page.getByRole("button", { name: "Note options" }).click();
   await page.getByRole("menuitem", { name: "Publish for any Yjs editor" }).click();
   await expect(page.getByRole("button", { name: "Publish without encryption" })).toBeVisible();
   await screen.check("what publishing means");
@@ -146,7 +146,7 @@ async function walk(
   await keyboard.press("Escape");
 
   await pasteMarkdown(ana, everyBlock);
-  const toggle = page.getByRole("button", { name: "What is folded away here" });
+  const toggle = page.getByRole("button", { name: "Show or hide content" });
   await toggle.click();
   await expect(ana.editor.getByText("Only leeks")).toBeVisible();
   await ana.editor.getByText("Last year").click();
@@ -162,11 +162,11 @@ async function walk(
   await expect(page.getByRole("button", { name: "Red text" })).toBeVisible();
   await screen.check("colours for words");
   await keyboard.press("Escape");
-  await page.getByRole("button", { name: "More about this note" }).click();
-  await page.getByRole("menuitem", { name: "Just read it" }).click();
+  await page.getByRole("button", { name: "Note options" }).click();
+  await page.getByRole("menuitem", { name: "Reading view" }).click();
   await expect(ana.editor).toHaveAttribute("contenteditable", "false");
   await screen.check("a note that is just read");
-  await page.getByRole("button", { name: "Write in it" }).click();
+  await page.getByRole("button", { name: "Edit note" }).click();
   await expect(ana.editor).toHaveAttribute("contenteditable", "true");
   await aids(ana, screen, onPhone);
   await comments(ana, ben, screen);
@@ -190,13 +190,13 @@ async function walk(
     .click({ position: { x: 2, y: 2 } });
   await page.getByRole("button", { name: "React with ❤️" }).click();
   await expect(page.getByRole("button", { name: /❤️.*Ana/ })).toBeVisible();
-  await page.getByRole("button", { name: "Answer", exact: true }).click();
+  await page.getByRole("button", { name: "Reply", exact: true }).click();
   await ana.composer.fill("> plums\n- `yes`, @Ben");
   await ana.composer.press("Control+Enter");
   await expect(page.locator(".mention")).toBeVisible();
   await screen.check("a channel");
-  await page.getByRole("button", { name: /^1 answer/ }).click();
-  await expect(page.getByRole("list", { name: "Messages of the thread" })).toContainText("yes");
+  await page.getByRole("button", { name: /^1 reply/ }).click();
+  await expect(page.getByRole("list", { name: "Thread messages" })).toContainText("yes");
   await screen.check("a thread");
   await page.getByRole("button", { name: "Close thread" }).click();
   await ana
@@ -215,7 +215,7 @@ async function walk(
   await page.getByRole("button", { name: /^Members \(/ }).click();
   await expect(page.getByRole("heading", { name: "Members" }).last()).toBeVisible();
   await screen.check("members");
-  await page.getByRole("button", { name: "More about Ben" }).click();
+  await page.getByRole("button", { name: "Options for Ben" }).click();
   await page.getByRole("menuitem", { name: "Compare safety number" }).click();
   await expect(page.getByTestId("safety-number")).toContainText(/\d/u);
   await screen.check("a safety number");
@@ -239,7 +239,7 @@ async function walk(
     ["New space", "new space"],
     ["Export Garden", "export"],
     ["Import notes", "import notes"],
-    ["What was changed in the list", "what was changed"],
+    ["Note activity", "note activity"],
   ] as const) {
     await keyboard.press("Control+k");
     await expect(page.getByRole("combobox")).toBeFocused();
@@ -271,7 +271,7 @@ async function walk(
   await goTo("Notes");
   await wayBack(ana, ben, screen);
   if (onPhone) await page.getByRole("button", { name: "Back to notes" }).click();
-  await page.getByRole("button", { name: "More about Welcome" }).click();
+  await page.getByRole("button", { name: "Options for Welcome" }).click();
   await screen.check("a menu");
   await page.getByRole("menuitem", { name: "Move to trash" }).click();
   await page.getByRole("link", { name: "Trash" }).click();
@@ -300,15 +300,15 @@ async function settingsTabs(page: Page, screen: Screens): Promise<void> {
 async function aids({ page, editor }: DeviceTab, screen: Screens, onPhone: boolean): Promise<void> {
   const { keyboard } = page;
   const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
-  await press("More about bees.png");
+  await press("Options for bees.png");
   await page.getByRole("menuitem", { name: "Caption and description" }).click();
   await page.getByLabel("Caption").fill("Our hive");
   await page.getByLabel("Description").fill("A black box");
   await keyboard.press("Enter");
   await expect(editor.locator("figcaption")).toHaveText("Our hive");
-  await expect(editor.getByRole("button", { name: "Picture: A black box" })).toBeVisible();
+  await expect(editor.getByRole("button", { name: "Image: A black box" })).toBeVisible();
 
-  await press("Outline and length");
+  await press("Outline and word count");
   const outline = page.getByRole("dialog", { name: "Outline" });
   await expect(outline.getByRole("listitem")).toHaveCount(3);
   await expect(outline).toContainText(/1\d\d words/u);
@@ -326,7 +326,7 @@ async function aids({ page, editor }: DeviceTab, screen: Screens, onPhone: boole
   await keyboard.press("Escape");
 
   if (!onPhone) await editor.getByRole("heading", { name: "While you write" }).hover();
-  await page.getByRole("button", { name: /^This block/u }).click();
+  await page.getByRole("button", { name: /^Block options/u }).click();
   await expect(page.getByRole("menuitem", { name: "Duplicate" })).toBeVisible();
   await screen.check("what can be done with a block");
   await keyboard.press("Escape");
@@ -345,14 +345,14 @@ async function aids({ page, editor }: DeviceTab, screen: Screens, onPhone: boole
   await keyboard.press("Control+f");
   await expect(bar.getByLabel("Find")).toBeFocused();
   await bar.getByLabel("Replace with").fill("beans");
-  await press("All");
-  await expect(bar).toContainText("Nothing");
+  await press("Replace all");
+  await expect(bar).toContainText("No results");
   await expect(editor.getByRole("cell", { name: "sweet beans" })).toBeVisible();
   await expect(editor.locator("pre")).toContainText("// of beans");
   await keyboard.press("Escape");
   await expect(bar).toBeHidden();
 
-  await press("More about this note");
+  await press("Note options");
   await page.getByRole("menuitem", { name: "Save, copy or print" }).click();
   await expect(page.getByRole("button", { name: /^Web page/u })).toBeVisible();
   await screen.check("saving a note");
@@ -364,16 +364,16 @@ async function comments(ana: DeviceTab, ben: DeviceTab, screen: Screens): Promis
   const { page } = ana;
   await ben.editor.getByText("Once", { exact: true }).dblclick({ position: { x: 10, y: 10 } });
   await ben.page
-    .getByRole("toolbar", { name: "Selected words" })
+    .getByRole("toolbar", { name: "Selected text" })
     .getByRole("button", { name: "Comment" })
     .click();
-  await ben.page.getByLabel("Comment on these words").fill("Or twice?");
+  await ben.page.getByLabel("Comment on this text").fill("Or twice?");
   await ben.page.keyboard.press("Enter");
-  await page.getByRole("button", { name: "More about this note" }).click();
+  await page.getByRole("button", { name: "Note options" }).click();
   await page.getByRole("menuitem", { name: "Comments (1 new)" }).click();
   const open = (tab: DeviceTab) => tab.page.getByRole("list", { name: "Open comments" });
-  await open(ana).getByRole("textbox", { name: "Answer" }).fill("Once will do, @Ben.");
-  await open(ana).getByRole("button", { name: "Answer", exact: true }).click();
+  await open(ana).getByRole("textbox", { name: "Reply" }).fill("Once will do, @Ben.");
+  await open(ana).getByRole("button", { name: "Reply", exact: true }).click();
   for (const tab of [ana, ben]) await expect(open(tab)).toContainText(/Once.*Or twice.*will do/u);
   await screen.check("a comment with its answer");
   await open(ana).getByRole("button", { name: "Resolve" }).press("Enter");
@@ -384,7 +384,7 @@ async function comments(ana: DeviceTab, ben: DeviceTab, screen: Screens): Promis
   await page.getByRole("option", { name: /Or twice/u }).click();
   await expect(page.getByRole("list", { name: "Resolved comments" })).toContainText("Or twice?");
   await ben.page.getByRole("button", { name: "1 comment resolved" }).click();
-  await ben.page.getByRole("button", { name: "Open again" }).click();
+  await ben.page.getByRole("button", { name: "Reopen" }).click();
   await expect(open(ben).getByRole("button", { name: "Resolve" })).toBeFocused();
   await expect(open(ana)).toContainText("will do");
   for (const tab of [ana, ben])
@@ -398,7 +398,7 @@ async function wayBack(ana: DeviceTab, ben: DeviceTab, screen: Screens): Promise
   await expect(page.getByText("While you were away, Ben changed this note.")).toBeVisible();
   // Neither of them has it from memory: she has opened the note anew, and he never had it.
   for (const { editor } of [ana, ben]) {
-    const picture = editor.getByRole("button", { name: "Picture: A black box" }).locator("img");
+    const picture = editor.getByRole("button", { name: "Image: A black box" }).locator("img");
     await expect(picture).toHaveJSProperty("naturalWidth", 80);
   }
   await page.getByRole("button", { name: "Show changes" }).click();
@@ -407,7 +407,7 @@ async function wayBack(ana: DeviceTab, ben: DeviceTab, screen: Screens): Promise
   await screen.check("what was changed meanwhile");
   await page.getByRole("button", { name: "All versions" }).click();
   await page.locator(".version-row").nth(1).click();
-  await page.getByRole("button", { name: "Bring it back" }).click();
+  await page.getByRole("button", { name: "Restore this version" }).click();
   for (const { editor } of [ana, ben]) await expect(editor).not.toContainText("Gloves");
   await expect(ben.editor).toContainText("sweet beans");
   await page.getByRole("button", { name: "Close history" }).click();
@@ -552,7 +552,7 @@ test("a conversation is led, and a note written, by keyboard alone", async ({ br
   await keyboard.type("fourth");
   await keyboard.press("Enter");
   const answer = ana.tab.message("fourth");
-  await expect(answer.getByRole("button", { name: /^Answers/ })).toContainText("first");
+  await expect(answer.getByRole("button", { name: /^Reply to/ })).toContainText("first");
   // The list is where somebody was in it last.
   await expect(async () => {
     await keyboard.press("Shift+Tab");

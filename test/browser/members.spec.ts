@@ -22,7 +22,7 @@ test("who joins by a link to read along finds no place to write, forges nothing,
   const ben = await arrive(browser, relay, "Ben");
   await ben.tab.join(link);
   await ben.tab.openNote("Welcome");
-  await expect(ben.tab.editor).toContainText("To begin with");
+  await expect(ben.tab.editor).toContainText("Get started");
   await expect(ben.tab.editor).toHaveAttribute("contenteditable", "false");
   await ben.tab.page.getByRole("link", { name: "general" }).click();
   await expect(ben.tab.page.getByText("Only owners and editors can write")).toBeVisible();
@@ -52,9 +52,9 @@ test("who joins by a link to read along finds no place to write, forges nothing,
 
   await ben.tab.page.close();
   const { page } = ana.tab;
-  const letIn = page.getByRole("button", { name: "Let Ben in again" });
+  const letIn = page.getByRole("button", { name: "Restore access for Ben" });
   const removeAndSay = async (text: string) => {
-    await page.getByRole("button", { name: "More about Ben" }).click();
+    await page.getByRole("button", { name: "Options for Ben" }).click();
     await page.getByRole("menuitem", { name: "Remove from the space" }).click();
     await page.getByRole("button", { name: "Remove", exact: true }).click();
     await expect(letIn).toBeVisible();
@@ -148,7 +148,7 @@ test("a backup brings everything back with no relay, a passphrase closes the dev
   await page.getByRole("button", { name: "Back up" }).click();
   await page.getByLabel("Passphrase").fill(passphrase);
   const saving = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Make the backup" }).click();
+  await page.getByRole("button", { name: "Create backup" }).click();
   const file = await (await saving).path();
 
   const context = await browser.newContext();
@@ -157,36 +157,36 @@ test("a backup brings everything back with no relay, a passphrase closes the dev
   const restored = await openTab(context, relay.origin);
   const { page: other } = restored;
   await other.getByRole("button", { name: "I use Skein on another device" }).click();
-  await other.getByRole("button", { name: "Bring everything back from a backup" }).click();
+  await other.getByRole("button", { name: "Restore from a backup" }).click();
   const choosing = other.waitForEvent("filechooser");
-  await other.getByRole("button", { name: "Choose the file" }).click();
+  await other.getByRole("button", { name: "Choose file" }).click();
   await (await choosing).setFiles(file);
   await other.getByLabel("Passphrase").fill(passphrase);
-  await other.getByRole("button", { name: "Bring everything back" }).click();
+  await other.getByRole("button", { name: "Restore backup" }).click();
   const note = other.getByRole("link", { name: "Welcome" });
   await restored.openNote("Welcome");
-  await expect(restored.editor).toContainText("To begin with");
+  await expect(restored.editor).toContainText("Get started");
   await restored.openChannel();
   await expect(restored.message("The plums are ripe")).toBeVisible();
 
   await restored.openSettings("Privacy");
   await other.getByRole("button", { name: "Set a passphrase" }).click();
-  for (const label of ["Passphrase", "Once more"]) {
+  for (const label of ["Passphrase", "Confirm passphrase"]) {
     await other.getByLabel(label, { exact: true }).fill(passphrase);
   }
-  await other.getByRole("button", { name: "Set it" }).click();
-  await expect(other.getByText("asks for the passphrase from now on")).toBeVisible();
+  await other.getByRole("button", { name: "Set passphrase" }).click();
+  await expect(other.getByText("Passphrase saved")).toBeVisible();
   await other.reload();
   await expect(other.getByRole("heading", { name: "Skein is locked" })).toBeVisible();
   await expect(note).toHaveCount(0);
-  await other.getByLabel("Passphrase of this device").fill(passphrase);
+  await other.getByLabel("Device passphrase").fill(passphrase);
   await other.keyboard.press("Enter");
   await expect(note).toBeVisible();
 
   await restored.openSettings("Devices and recovery");
-  await other.getByRole("button", { name: "Begin with new keys" }).click();
-  await expect(other.getByText("Nobody else is here who could remove you.")).toBeVisible();
+  await other.getByRole("button", { name: "Reset identity" }).click();
+  await expect(other.getByText("There is no other member who can remove you.")).toBeVisible();
   await other.getByRole("button", { name: "Erase this device" }).click();
-  await other.getByRole("button", { name: "Erase and begin anew" }).click();
+  await other.getByRole("button", { name: "Erase and start over" }).click();
   await expect(other.getByRole("button", { name: "I use Skein on another device" })).toBeVisible();
 });

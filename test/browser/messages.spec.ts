@@ -39,11 +39,11 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await b.composer.press("Enter");
   await b.composer.press("Enter");
   const answer = a.message("Yes @Ana");
-  await expect(answer.getByRole("button", { name: /^Answers/ })).toContainText("Plums on Sunday?");
+  await expect(answer.getByRole("button", { name: /^Reply to/ })).toContainText("Plums on Sunday?");
   await expect(answer.locator(".mention-me")).toHaveText("@Ana");
   await expect(answer.getByRole("link", { name: "Welcome" })).toBeVisible();
-  await a.page.getByRole("button", { name: /^1 answer/ }).click();
-  const thread = a.page.getByRole("list", { name: "Messages of the thread" });
+  await a.page.getByRole("button", { name: /^1 reply/ }).click();
+  const thread = a.page.getByRole("list", { name: "Thread messages" });
   await expect(thread.getByRole("listitem")).toHaveText([/Plums on Sunday/, /Yes @Ana/]);
   await a.page.getByRole("button", { name: "Close thread" }).click();
 
@@ -88,18 +88,18 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   // After a click letters are words, until a key leads on.
   await a.page.keyboard.press("ArrowLeft");
   await a.page.keyboard.press("r");
-  await expect(a.page.getByText("Answering")).toBeVisible();
+  await expect(a.page.getByText("Replying to")).toBeVisible();
   await a.page.reload();
   await a.openChannel();
-  await expect(a.page.getByText("Answering")).toBeVisible();
+  await expect(a.page.getByText("Replying to")).toBeVisible();
   await expect(files.filter({ hasText: "plums.png" }).locator("img")).toBeVisible();
   await expect(a.composer).toHaveValue("Both");
   await a.composer.press("Enter");
   await expect(
-    b.page.getByRole("button", { name: "Picture plums.png" }).locator("img"),
+    b.page.getByRole("button", { name: "Image plums.png" }).locator("img"),
   ).toBeVisible();
   // It fits into the window; in its actual size the arrow keys move it, and a click makes it fit again.
-  await b.page.getByRole("button", { name: "Picture plums.png" }).click();
+  await b.page.getByRole("button", { name: "Image plums.png" }).click();
   const viewer = b.page.getByRole("dialog", { name: "plums.png" });
   const [large, actual] = [viewer.getByRole("img"), viewer.getByRole("group")];
   await viewer.getByRole("button", { name: "Actual size" }).waitFor();
@@ -140,7 +140,7 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await a.page.getByRole("button", { name: "New channel" }).click();
   await a.page.getByRole("dialog").getByLabel("Name").fill("#General");
   await a.page.keyboard.press("Enter");
-  await expect(a.page.getByText("There is a #general already.")).toBeVisible();
+  await expect(a.page.getByText("#general already exists.")).toBeVisible();
   await a.page.keyboard.press("Escape");
 
   // With him alone, in a conversation that stands under the name of the other one.
@@ -149,21 +149,24 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   await a.page.keyboard.press("Enter");
   await expect(a.composer).toHaveAccessibleName("Message to Ben");
   await a.say("Just between us");
-  await b.page.getByRole("region", { name: "Direct" }).getByRole("link", { name: /Ana/ }).click();
+  await b.page
+    .getByRole("region", { name: "Direct messages" })
+    .getByRole("link", { name: /Ana/ })
+    .click();
   await expect(b.message("Just between us")).toBeVisible();
-  await b.page.getByRole("button", { name: "More about Ana" }).last().click();
+  await b.page.getByRole("button", { name: "Options for Ana" }).last().click();
   await b.page.getByRole("menuitem", { name: "Pin to the top" }).click();
   await expect(b.page.getByRole("link", { name: /Ana.*pinned/ })).toBeVisible();
-  await b.page.getByRole("button", { name: "More about Ana" }).last().click();
+  await b.page.getByRole("button", { name: "Options for Ana" }).last().click();
   await b.page.getByRole("menuitem", { name: "Mute" }).click();
   await expect(
     b.page.getByRole("link", { name: /Ana.*muted/ }).locator(".lucide-bell-off"),
   ).toBeVisible();
-  await b.page.getByRole("button", { name: "More about Ana" }).last().click();
+  await b.page.getByRole("button", { name: "Options for Ana" }).last().click();
   await b.page.getByRole("menuitem", { name: "Disappearing messages" }).click();
-  await expect(b.page.getByText("Choose a number of days")).toBeVisible();
-  await b.page.getByLabel("New messages stay").selectOption("7 days");
-  await expect(b.page.getByText("Then they are gone")).toBeVisible();
+  await expect(b.page.getByText("Choose a time limit")).toBeVisible();
+  await b.page.getByLabel("Keep new messages").selectOption("7 days");
+  await expect(b.page.getByText("After this time")).toBeVisible();
   await b.page.getByRole("button", { name: "Save" }).click();
   await expect(a.page.getByText("Ben set messages to disappear after 7 days")).toBeVisible();
   await expect(a.page.getByRole("button", { name: "Disappears after 7 days" })).toBeVisible();
@@ -173,7 +176,7 @@ test("messages are answered, edited, reacted to, pinned and deleted, and both se
   // That button goes with what it says, and the keys go on in the composer.
   await a.composer.press("ArrowLeft");
   await a.page.getByRole("button", { name: "Disappears after 7 days" }).press("Enter");
-  await a.page.getByLabel("New messages stay").selectOption("For ever");
+  await a.page.getByLabel("Keep new messages").selectOption("Forever");
   await a.page.getByRole("button", { name: "Save" }).press("Enter");
   await expect(a.composer).toBeFocused();
   // Its files stay its own while she looks at a note.
@@ -206,8 +209,8 @@ test("a long thread opens at the message that was chosen, whose tools go with th
   const answer = tab.message("Quinces");
   await answer.hover();
   await answer.getByRole("button", { name: "More actions" }).click();
-  await page.getByRole("menuitem", { name: "Show the thread" }).click();
-  const thread = page.getByRole("list", { name: "Messages of the thread" });
+  await page.getByRole("menuitem", { name: "View thread" }).click();
+  const thread = page.getByRole("list", { name: "Thread messages" });
   await expect(thread.getByText("Quinces")).toBeInViewport();
   await composer.click();
   await expect(answer.getByRole("toolbar")).toHaveCount(0);

@@ -168,7 +168,7 @@ test("who joins while nobody can be reached is told so, and can write already", 
 /** The heading of the outbox, its list and the pill tell the same number. */
 async function countsAgree({ outbox, syncPill }: DeviceTab): Promise<void> {
   const lines = await outbox.getByRole("listitem").allInnerTexts();
-  const changesIn = (line: string) => Number(/^(\d+) changes of this note/.exec(line)?.[1] ?? 1);
+  const changesIn = (line: string) => Number(/^(\d+) note edits/.exec(line)?.[1] ?? 1);
   const count = lines.reduce((sum, line) => sum + changesIn(line), 0);
   await expect(outbox).toContainText(`Only on this device (${count})`);
   await expect(syncPill).toContainText(`${count} changes saved on this device`);

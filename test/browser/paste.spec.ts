@@ -76,7 +76,7 @@ test("a megabyte goes into a note while the page stays responsive, and arrives",
   expect(text.length).toBeGreaterThan(1_000_000);
   await framesDrawn(ana.tab.page);
   await give(ana.tab.editor, "paste", { "text/plain": text });
-  await expect(ana.tab.page.getByText(/Pasting a large text/)).toBeVisible();
+  await expect(ana.tab.page.getByText(/Pasting, \d+ %/)).toBeVisible();
   await expect.poll(() => ana.tab.lines(), { timeout: 60_000 }).toHaveLength(paragraphs.length);
   expect((await ana.tab.lines()).map((words) => words.trim())).toEqual(
     paragraphs.map((words) => words.trim()),
@@ -94,7 +94,7 @@ test("a megabyte in the composer is explained and stays there", async () => {
   const text = "All work and no play. ".repeat(50_000);
   await ana.tab.composer.fill(text);
   await ana.tab.composer.press("Enter");
-  await expect(ana.tab.page.getByRole("alert")).toHaveText(/This is 1\.1 MB; a message holds/);
+  await expect(ana.tab.page.getByRole("alert")).toHaveText(/This message is 1\.1 MB; the limit is/);
   await expect(ana.tab.composer).toHaveValue(text);
   await ana.tab.composer.fill("short");
   await expect(ana.tab.page.getByRole("alert")).toBeHidden();

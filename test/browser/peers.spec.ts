@@ -27,10 +27,10 @@ async function arrive(browser: Browser, name: string): Promise<DeviceTab> {
 }
 
 const shownCode = ({ page }: DeviceTab): Promise<string> =>
-  page.getByLabel("Code of this device", { exact: true }).inputValue();
+  page.getByLabel("This device’s code", { exact: true }).inputValue();
 
 async function enterCode({ page }: DeviceTab, code: string): Promise<void> {
-  await page.getByLabel("Code of the other device").fill(code);
+  await page.getByLabel("Code from the other device").fill(code);
   await page.getByRole("button", { name: "Enter", exact: true }).click();
 }
 
@@ -42,7 +42,7 @@ const connectedWith = (tab: DeviceTab, devices: number) =>
 /** What the picture says of this device. */
 const pictureSays = ({ page }: DeviceTab, words: string) =>
   expect(
-    page.getByRole("region", { name: "Who is connected with whom" }).getByRole("listitem").first(),
+    page.getByRole("region", { name: "Connection map" }).getByRole("listitem").first(),
   ).toContainText(`You, this device: ${words}`);
 
 test("three people go on writing and chatting when the relay is killed", async ({ browser }) => {
@@ -92,7 +92,7 @@ test("three people go on writing and chatting when the relay is killed", async (
     if (page === again.page) await syncPill.click();
     await page.getByRole("button", { name: "Connect without a relay" }).click();
   }
-  await ana.page.getByRole("button", { name: "Make a code", exact: true }).click();
+  await ana.page.getByRole("button", { name: "Create a code", exact: true }).click();
   await enterCode(again, await shownCode(ana));
   await enterCode(ana, await shownCode(again));
   await connectedWith(again, 2);
@@ -127,7 +127,7 @@ test("a space that never had a relay is joined by a code, and the relay gets it 
   await ana.say("Before you came");
   await ana.syncPill.click();
   await ana.page.getByRole("button", { name: "Connect without a relay" }).click();
-  await ana.page.getByRole("button", { name: "Make a code for somebody new" }).click();
+  await ana.page.getByRole("button", { name: "Create an invite code" }).click();
   await ben.join(await shownCode(ana));
   await enterCode(ana, await shownCode(ben));
   for (const tab of [ana, ben]) {
@@ -155,7 +155,7 @@ test("two people connect by codes that they carry, when nothing else is left", a
   const [ana, ben] = [await arrive(browser, "Ana"), await arrive(browser, "Ben")];
   const hide = async (tab: DeviceTab): Promise<void> => {
     await tab.openSettings("Privacy");
-    await tab.page.getByRole("switch", { name: "Hide my network address" }).press("Space");
+    await tab.page.getByRole("switch", { name: "Hide my IP address" }).press("Space");
     await tab.page.keyboard.press("Escape");
   };
   await ana.createSpace("Garden");
@@ -171,7 +171,7 @@ test("two people connect by codes that they carry, when nothing else is left", a
     await syncPill.click();
     await page.getByRole("button", { name: "Connect without a relay" }).click();
   }
-  await ana.page.getByRole("button", { name: "Make a code", exact: true }).click();
+  await ana.page.getByRole("button", { name: "Create a code", exact: true }).click();
   const offer = await shownCode(ana);
   for (const colorScheme of ["light", "dark"] as const) {
     await ana.page.emulateMedia({ colorScheme });

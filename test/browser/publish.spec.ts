@@ -37,7 +37,7 @@ test("a published note is edited with any Yjs editor, until it is published no l
   await ana.tab.type("Frames in the shed");
   await ben.tab.openNote("Bees");
 
-  await page.getByRole("button", { name: "More about this note" }).click();
+  await page.getByRole("button", { name: "Note options" }).click();
   await page.getByRole("menuitem", { name: "Publish for any Yjs editor" }).click();
   await expect(page.getByText("not encrypted", { exact: false }).first()).toBeVisible();
   await page.getByRole("button", { name: "Publish without encryption" }).click();

@@ -29,7 +29,7 @@ test("words are found in messages and notes without a network, and lead to where
     await expect(found).toContainText("Ana");
     await expect(found.locator("mark")).toHaveText("plums");
     await field.fill("plum zebra");
-    await expect(b.page.getByText("no note or message has all of these words")).toBeVisible();
+    await expect(b.page.getByText("No results.")).toBeVisible();
     await field.fill("from:ana in:general ripe");
     await expect(found).toHaveAttribute("aria-selected", "true");
     await field.press("Enter");

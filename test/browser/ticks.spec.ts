@@ -96,7 +96,7 @@ test("ticks and message info tell each step when it is true, and not before", as
   await ben.tab.message("one").press("ArrowLeft");
   await ben.tab.message("one").press("Shift+V");
   const bens = ben.tab.page.getByRole("complementary", { name: "Message info" });
-  await expect(bens).toContainText("Only who wrote a message sees who has got and read it.");
+  await expect(bens).toContainText("Only the sender can see who received and read a message.");
   await expect(bens.getByRole("region")).toHaveCount(0);
   await ben.context.close();
   await ana.tab.say("five");
@@ -142,7 +142,7 @@ test("three members, one on two devices, at two relays: ticks are true for who w
   const info = ana.page.getByRole("complementary", { name: "Message info" });
   const listed = (level: string) => info.getByRole("region", { name: level }).getByRole("listitem");
   await ana.tick("zero").click();
-  await expect(listed("Delivered")).toHaveText([/Ben.*1: there.*2: there/, /Cleo/]);
+  await expect(listed("Delivered")).toHaveText([/Ben.*1: delivered.*2: delivered/, /Cleo/]);
 
   // Nobody is in reach. What was delivered stays so, though its edit is only here.
   const [otherIsBack, cleoIsBack] = [await leave(bensOther), await leave(cleo)];
@@ -167,12 +167,14 @@ test("three members, one on two devices, at two relays: ticks are true for who w
   await tryAgain(ben);
   await expect(ana.tick("one")).toHaveAccessibleName(/Delivered to 1 of 2\./);
   await expect(listed("Delivered")).toHaveText([
-    /^(?=.*Device \d: there by)(?=.*not there yet).*Ben/,
+    /^(?=.*Device \d: delivered by)(?=.*not delivered yet).*Ben/,
   ]);
   await expect(listed("Waiting")).toHaveText([/Cleo/]);
   await ben.openChannel();
   await expect(ana.tick("one")).toHaveAccessibleName(/Delivered to 1 of 2, read by 1 of 2/);
-  await expect(listed("Read")).toHaveText([/^(?=.*Device \d: read by)(?=.*not there yet).*Ben/]);
+  await expect(listed("Read")).toHaveText([
+    /^(?=.*Device \d: read by)(?=.*not delivered yet).*Ben/,
+  ]);
 
   // Cleo comes, reads and goes while the author is away, who hears of it from her own relay.
   const anaIsBack = await leave(ana);
@@ -191,15 +193,12 @@ test("three members, one on two devices, at two relays: ticks are true for who w
   // Ben tells nothing from now on, and is told nothing: also on the device that was away when he said so.
   await ben.openNote("Welcome");
   await ben.openSettings("Privacy");
-  await ben.page
-    .getByRole("group", { name: "Tell others what I have read" })
-    .getByText("Garden")
-    .click();
+  await ben.page.getByRole("group", { name: "Read receipts" }).getByText("Garden").click();
   await ben.page.keyboard.press("Escape");
   await Promise.all([otherIsBack(), cleoIsBack()]);
   await ana.say("three");
   await ana.tick("three").click();
-  await expect(listed("Delivered")).toHaveText([/Ben.*does not tell what they read/, /Cleo/]);
+  await expect(listed("Delivered")).toHaveText([/Ben.*read receipts off/, /Cleo/]);
   const general = ben.page.getByRole("region", { name: "Channels" }).getByRole("link");
   await expect(general).toContainText("unread");
   await bensOther.openChannel();
@@ -210,7 +209,9 @@ test("three members, one on two devices, at two relays: ticks are true for who w
   await cleo.openChannel();
   await expect(ana.tick("three")).toHaveAccessibleName(/Read by everyone who shares receipts/);
   await expect(listed("Read")).toHaveText([/Cleo/]);
-  await expect(listed("Delivered")).toHaveText([/Ben.*does not tell.*1: there.*2: there/]);
+  await expect(listed("Delivered")).toHaveText([
+    /Ben.*read receipts off.*1: delivered.*2: delivered/,
+  ]);
   await ben.openChannel();
   await expect(ben.tick("two")).toHaveAccessibleName(/^Delivered to everyone\./);
 });

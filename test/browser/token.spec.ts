@@ -28,7 +28,7 @@ test("a new space stays on its device until the token is entered, once for all o
   const field = ana.page.getByLabel(/Token for new spaces at/);
   await field.fill("two-cups-of-coffee");
   await field.press("Enter");
-  await expect(ana.page.getByText("That is not the relay’s token")).toBeVisible();
+  await expect(ana.page.getByText("Incorrect token")).toBeVisible();
   await field.fill(token);
   await field.press("Enter");
   await expect(field).toBeHidden();

@@ -54,7 +54,7 @@ function expectSame(actual: Files, expected: Files, ignored?: readonly string[])
 }
 
 async function expectWhole(tab: DeviceTab, expected: Files) {
-  await tab.page.getByRole("region", { name: "Direct" }).getByRole("link").click();
+  await tab.page.getByRole("region", { name: "Direct messages" }).getByRole("link").click();
   await expect(tab.message("Just between us")).toBeVisible();
   await tab.openNote("Plan");
   await expect(tab.editor.locator("th, td")).toContainText([

@@ -137,7 +137,7 @@ it("nobody is told who is there, has muted the channel, is not meant, or wants q
   await pause();
   expect(tray.heard).toEqual([]);
   await say(ben, "Are you there, @Ana?");
-  await vi.waitFor(() => expect(tray.heard).toEqual(["Ben mentions you in #general"]), eventually);
+  await vi.waitFor(() => expect(tray.heard).toEqual(["Ben mentioned you in #general"]), eventually);
   // Neither are the others counted on the icon.
   await vi.waitFor(() => expect(tray.count).toBe(1), eventually);
 
@@ -254,12 +254,12 @@ it("a talk of three is told of as one, also when one of them has left it", async
   const others = [ana.space.core.me, cleo.space.core.me];
   const tag = await ben.tab.app.converse(ben.space.tag, { kind: "direct", others });
   const talk = await say({ ...ben, space: spaceOf(ben.tab, tag) }, "Plums?");
-  const first = "Ben in your talk with Ben, Cleo: Plums?";
+  const first = "Ben in your conversation with Ben, Cleo: Plums?";
   await vi.waitFor(() => expect(tray.lines).toEqual([first]), eventually);
   await vi.waitFor(() => expect(cleo.space.conversations.get()).toHaveLength(1), eventually);
   await cleo.tab.app.leave(tag);
   await talk.post("Pears?");
-  const both = "2 messages in your talk with Ben, Cleo (left): Ben: Pears?";
+  const both = "2 messages in your conversation with Ben, Cleo (left): Ben: Pears?";
   await vi.waitFor(() => expect(tray.lines).toEqual([both]), eventually);
 });
 
@@ -299,7 +299,7 @@ it("a mention that is edited in while the device waits for that is told of", asy
   await plans.post("two");
   await pause();
   await plans.edit(plans.messages.get().at(-1)?.key ?? "", "two @Ana");
-  await vi.waitFor(() => expect(heard.at(-1)).toContain("Ben mentions you"), eventually);
+  await vi.waitFor(() => expect(heard.at(-1)).toContain("Ben mentioned you"), eventually);
 });
 
 it("a notification of a comment leads to the comment, and a mention in one is counted", async () => {

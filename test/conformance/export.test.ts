@@ -159,5 +159,5 @@ it("a space of which nothing has come is not exported as an empty one", async ()
   const { tab } = await arrive(world, "Ben");
   const space = await joined(tab, link);
   relay.stop();
-  await expect(exported(space)).rejects.toThrow("has not come in whole yet");
+  await expect(exported(space)).rejects.toThrow("has not finished syncing");
 });

@@ -219,7 +219,7 @@ test("joins by a link, survives kill -9, catches up, and its export comes back t
   expect(readdirSync(join(folder, "notes"))).toEqual(["What we plant.md", "bin"]);
   const markdown = readFileSync(join(folder, "notes", "What we plant.md"), "utf8");
   expect(markdown).toContain("# What we / plant?\n\nThis space holds notes");
-  expect(markdown).toContain("\n- [ ] Invite somebody, with the button in the sidebar\n");
+  expect(markdown).toContain("\n- [ ] Invite someone with the button in the sidebar\n");
   expect(markdown).toContain("\n\n[Old](../notes/bin/Old.md)\n");
   expect(markdown).toContain('\n\n![bees.png](../files/notes/bees.png "Ours")\n');
   const filesIn = (from: string) =>
@@ -253,7 +253,7 @@ test("waits for a relay that is away, and says so", async () => {
   const { link } = await found(origin);
   await relay.kill("SIGTERM");
   const peer = startPeer("--link", link, "--data", newFolder());
-  await says(peer, /^The relay does not answer .*: the link is tried until it does\n$/);
+  await says(peer, /^The relay is not responding .*: the link is tried until it does\n$/);
   await startRelay({ SKEIN_DATA: data, SKEIN_PORT: String(port) });
   await says(peer, "Joined “Garden: ours”");
   expect(peer.stderr).toBe("");
@@ -271,7 +271,7 @@ test("refuses in words what cannot be", async () => {
   writeFileSync(join(target, "Garden ours", "mine.txt"), "");
   const refusals: [string[], RegExp][] = [
     [["--data", folder], /^Another peer is at work in /],
-    [["--link", link, "--data", newFolder()], /^This invite has run out\./],
+    [["--link", link, "--data", newFolder()], /^This invite has expired\./],
     [["--link", link.slice(0, -3)], /^--link is no invite link/],
     [["--data", newFolder()], /is in no space yet/],
     [["--export", newFolder(), "--data", newFolder()], /^There is no peer in /],

@@ -46,7 +46,7 @@ async function compareHashes(devices: readonly Device[]): Promise<readonly strin
     await expect(panel.getByRole("status")).not.toHaveText(/^Comparing/, shownWithin);
     const devicesWords = await panel.getByRole("listitem").allInnerTexts();
     const found = devicesWords.map((words) => words.replaceAll("\n", ": "));
-    const isSame = (words: string) => words.includes("Shows the same");
+    const isSame = (words: string) => words.includes("Matches this device");
     if (found.length === devices.length - 1 && found.every(isSame)) return [];
     const different = found.filter((words) => words.includes("Differs in"));
     if (different.length > 0) return [...different, await report(page)];
@@ -63,7 +63,7 @@ async function compareHashes(devices: readonly Device[]): Promise<readonly strin
 /** With the ids and hashes of what differs. */
 async function report(page: Page): Promise<string> {
   await page.getByRole("button", { name: "Copy report" }).click();
-  await expect(page.getByText("The report is on the clipboard")).toBeVisible();
+  await expect(page.getByText("Report copied")).toBeVisible();
   return page.evaluate(() => navigator.clipboard.readText());
 }
 

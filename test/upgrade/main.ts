@@ -86,16 +86,16 @@ async function withSqlite(): Promise<void> {
   await page.getByRole("button", { name: "Back up" }).click();
   await page.getByLabel("Passphrase").fill(passphrase);
   const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Make the backup" }).click();
+  await page.getByRole("button", { name: "Create backup" }).click();
   await (await download).saveAs(join(target, "backup.skein"));
 
   await page.reload();
   await ana.openSettings("Privacy");
   await page.getByRole("button", { name: "Set a passphrase" }).click();
-  for (const label of ["Passphrase", "Once more"])
+  for (const label of ["Passphrase", "Confirm passphrase"])
     await page.getByLabel(label, { exact: true }).fill(passphrase);
-  await page.getByRole("button", { name: "Set it" }).click();
-  await expect(page.getByText("asks for the passphrase from now on")).toBeVisible();
+  await page.getByRole("button", { name: "Set passphrase" }).click();
+  await expect(page.getByText("Passphrase saved")).toBeVisible();
   await saveDevice("locked-device", ana);
   await page.close();
   await appServer.stop();
@@ -157,7 +157,7 @@ async function writeNote(tab: DeviceTab): Promise<void> {
   await expect(tab.editor.locator("td")).toHaveCount(4);
   await tab.editor.getByText("daily").dblclick();
   await tab.page.getByRole("button", { name: "Comment", exact: true }).click();
-  await tab.page.getByLabel("Comment on these words").fill("Not when it rains");
+  await tab.page.getByLabel("Comment on this text").fill("Not when it rains");
   await tab.page.keyboard.press("Control+Enter");
   await expect(tab.page.getByRole("list", { name: "Open comments" })).toContainText("rains");
 }

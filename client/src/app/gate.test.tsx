@@ -43,8 +43,8 @@ describe("the app", () => {
 
   it("tells a browser that is too old which ones will do, instead of staying blank", () => {
     const obstacle = obstacleIn({ ...whole, Promise: {} });
-    expect(obstacle).toEqual({ kind: "unsupported", missing: ["the JavaScript of 2024"] });
-    expect(renderToStaticMarkup(<Gate obstacle={obstacle!} />)).toContain("iOS from 17.5");
+    expect(obstacle).toEqual({ kind: "unsupported", missing: ["JavaScript features from 2024"] });
+    expect(renderToStaticMarkup(<Gate obstacle={obstacle!} />)).toContain("iOS 17.5");
   });
 
   it("says why it could not open its storage, as text", () => {

@@ -34,7 +34,7 @@ export function obstacleIn(surroundings: Surroundings): Obstacle | undefined {
     ["IndexedDB", surroundings.indexedDB],
     ["broadcast channels", surroundings.BroadcastChannel],
     ["web sockets", surroundings.WebSocket],
-    ["the JavaScript of 2024", surroundings.Promise.withResolvers],
+    ["JavaScript features from 2024", surroundings.Promise.withResolvers],
   ];
   const missing = parts.filter(([, there]) => there === undefined).map(([name]) => name);
   return missing.length === 0 ? undefined : { kind: "unsupported", missing };
@@ -44,17 +44,17 @@ export function Gate({ obstacle }: { readonly obstacle: Obstacle }) {
   return obstacle.kind === "insecure" ? (
     <Page title="This address is not secure">
       <p>
-        Skein encrypts everything in the browser, and browsers allow that only on secure pages.
-        Opened as <b className="gate-host">http://{obstacle.host}</b> it cannot.
+        Skein encrypts everything in the browser, which only works on a secure page.{" "}
+        <b className="gate-host">http://{obstacle.host}</b> is not one.
       </p>
-      <h2>Any one of these helps</h2>
+      <h2>Use one of these options</h2>
       <ul>
         <li>
           <b>On the same machine:</b> open <code>http://localhost:{portOf(obstacle.host)}</code>.
         </li>
         <li>
           <b>Over HTTPS:</b> start the relay with <code>SKEIN_TLS_CERT</code> and{" "}
-          <code>SKEIN_TLS_KEY</code>, or put it behind a proxy that speaks HTTPS.
+          <code>SKEIN_TLS_KEY</code>, or put it behind an HTTPS proxy.
         </li>
         <li>
           <b>Through a tunnel:</b>{" "}
@@ -66,11 +66,11 @@ export function Gate({ obstacle }: { readonly obstacle: Obstacle }) {
       </ul>
     </Page>
   ) : (
-    <Page title="This browser lacks something Skein needs">
+    <Page title="This browser is not supported">
       <p>Missing: {obstacle.missing.join(", ")}.</p>
       <p>
-        Chrome and Edge from 123, Firefox from 128 and Safari or iOS from 17.5 on have all of it.
-        Some need a window that is not private.
+        Use Chrome or Edge 123, Firefox 128, Safari or iOS 17.5, or later. If this is a private
+        window, try a normal one.
       </p>
     </Page>
   );
@@ -103,22 +103,22 @@ function cannotOpenWords(error: unknown): readonly [string, string, ...string[]]
   if (isOutdated(error)) {
     return [
       "A newer version of Skein was used here",
-      "What it keeps in this browser cannot be read by this older version. Nothing was changed.",
+      "This older version cannot read its data. Nothing was changed.",
       "Reload to update.",
-      "If this page comes again, the relay still has the older version: try again later.",
+      "If you see this page again, the relay still serves the older version. Try again later.",
     ];
   }
   if (error instanceof CannotOpenDatabase && error.kind === "full") {
     return [
       "This device has no room left",
-      "Skein could not open its storage, because the browser gives it no more room. What is kept stays.",
+      "Skein could not start because the browser’s storage is full. Your saved data is unchanged.",
       "Free some space on the disk, or remove other sites’ data, and reload.",
     ];
   }
   return [
     "Skein could not open its storage",
-    "Everything you write is kept in this browser, and the browser did not let the app open it. Nothing was changed.",
-    "A private window may forbid storage: try a normal one.",
+    "The browser denied access to the storage where Skein saves your data. Nothing was changed.",
+    "Private windows may block storage. Try a normal window.",
     "Close other tabs with Skein and reload.",
     "Make sure that the disk is not full.",
   ];

@@ -235,7 +235,7 @@ function PhoneTabs({ place }: Pick<SpaceViewProps, "place">) {
             ? "notes"
             : place.list;
   return (
-    <nav className="phone-tabs" data-region="tabs" aria-label="Parts of the space">
+    <nav className="phone-tabs" data-region="tabs" aria-label="Space sections">
       {tabs.map(({ list, label, icon }) => (
         <a
           key={list}

@@ -352,7 +352,9 @@ export function CopyScenario({ run }: { readonly run: LabRun }) {
     const link = new URL(`#${pathOfScenario(scenario)}`, location.href).href;
     const isCopied = await copyText(link);
     tell(
-      isCopied ? "The link replays all that has happened here." : "The browser refused to copy.",
+      isCopied
+        ? "The link replays all that has happened here."
+        : "The browser blocked clipboard access.",
     );
   };
   return (

@@ -42,7 +42,7 @@ export function LabPicture({ run, chosen, line: marked, onChoose }: LabPicturePr
   const toggle = ({ isCut, parties: [one, two] }: LineState) =>
     run.do({ kind: isCut ? "heal" : "cut", of: [one], from: [two] });
   return (
-    <section className="lab-picture" aria-label="Who is connected with whom">
+    <section className="lab-picture" aria-label="Connection map">
       <svg viewBox={`0 0 ${size} ${size}`}>
         {lines.map((line) => {
           const [from, to] = line.parties.map(place) as [Point, Point];

@@ -140,7 +140,7 @@ function World({ run, scenario, preset, onBegin, onRestart }: RunningProps & { r
         )}
         <h2 className="lab-heading">Network and people</h2>
         <LabNetwork run={run} chosen={chosen} line={line} onLine={setLine} />
-        <h2 className="lab-heading">Begin anew</h2>
+        <h2 className="lab-heading">Start over</h2>
         <LabBeginning scenario={scenario} onBegin={onBegin} />
         <p className="lab-hint">
           What runs here is the code of the app and of its relay, with simulated time, a simulated

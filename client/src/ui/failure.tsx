@@ -41,8 +41,8 @@ export class Failure extends Component<FailureProps, FailureState> {
         <h2 className="failure-title">{what} could not be shown</h2>
         <p>
           {isMissingPart(error)
-            ? "A part of the app could not be loaded: there is no connection, or the app was updated meanwhile."
-            : "Something in the app broke."}{" "}
+            ? "Part of the app could not be loaded. You may be offline, or the app was updated."
+            : "Something went wrong."}{" "}
           What you wrote is kept on this device.
         </p>
         <div className="failure-actions">

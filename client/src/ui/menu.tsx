@@ -108,7 +108,7 @@ function Opener({
         {children}
       </OpenerContext>
       {isOpen && (
-        <Failure what="What opens here" onClose={onClose}>
+        <Failure what="This menu" onClose={onClose}>
           <Meanwhile>{opened({ trigger, onClose })}</Meanwhile>
         </Failure>
       )}

@@ -8,11 +8,11 @@ export async function dayMs(page: Page, address: string, atMs: number) {
   await openingMs(page, address);
   await page
     .getByRole("main")
-    .getByRole("button", { name: /^More about/ })
+    .getByRole("button", { name: /^Options for/ })
     .click();
-  await page.getByRole("menuitem", { name: "Go to a day" }).click();
-  await page.getByLabel("Day", { exact: true }).fill(isoDay(atMs));
-  const go = page.getByRole("button", { name: "Go there" });
+  await page.getByRole("menuitem", { name: "Jump to date" }).click();
+  await page.getByLabel("Date", { exact: true }).fill(isoDay(atMs));
+  const go = page.getByRole("button", { name: "Jump", exact: true });
   const [ms] = await Promise.all([led(page), go.press("Enter")]);
   const written = await page.locator(".message-sought time").getAttribute("datetime");
   const writtenMs = Date.parse(written ?? "");
@@ -27,7 +27,7 @@ export async function threadMs(page: Page, messages: number): Promise<number> {
     .getByRole("toolbar", { name: "Message actions" })
     .getByRole("button", { name: /^More/ })
     .click();
-  const show = page.getByRole("menuitem", { name: "Show the thread" });
+  const show = page.getByRole("menuitem", { name: "View thread" });
   const [ms] = await Promise.all([threadShown(page, messages), show.press("Enter")]);
   await page.getByRole("button", { name: "Close thread" }).click();
   return ms;

@@ -67,7 +67,7 @@ export class DeviceTab {
     await this.page.getByLabel("Invite link").fill(link);
     await this.page
       .getByRole("button", { name: "Continue" })
-      .or(this.page.getByRole("button", { name: "Look" }))
+      .or(this.page.getByRole("button", { name: "View invite" }))
       .first()
       .click();
     await this.page.getByRole("button", { name: /^Join/ }).click();
@@ -133,7 +133,7 @@ export class DeviceTab {
     await this.page.getByRole("button", { name: "New channel" }).click();
     const dialog = this.page.getByRole("dialog");
     await dialog.getByLabel("Name").fill(name);
-    if (isPrivate) await dialog.getByText("Only for members whom I choose").click();
+    if (isPrivate) await dialog.getByText("Make private").click();
     await dialog.getByRole("button", { name: "Create channel" }).click();
     await expect(this.composer).toHaveAccessibleName(`Message to ${name}`);
   }

@@ -41,7 +41,7 @@ export async function alsoOn(
   const tab = await openTab(context, await page.getByLabel("Link", { exact: true }).inputValue());
   await tab.page.getByRole("button", { name: "Link this device" }).click();
   for (const each of [tab.page, page]) {
-    await each.getByRole("button", { name: "Yes, the same" }).click();
+    await each.getByRole("button", { name: "Yes, they match" }).click();
   }
   await page.getByRole("button", { name: "Done" }).click();
   return { context, tab };

@@ -17,5 +17,5 @@ export function awaitedWords(
   );
   if (awaited.size === 0) return undefined;
   const who = namesInWords([...awaited.values()]);
-  return `What was said in private has not reached ${who} yet, and may never if you go now.`;
+  return `Some private messages have not reached ${who} yet and may be lost if you leave now.`;
 }

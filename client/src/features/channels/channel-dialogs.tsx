@@ -44,10 +44,10 @@ export function NewChannelDialog({ onClose }: Closes) {
         }}
       >
         <Switch isOn={isPrivate} onChange={setPrivate}>
-          Only for members whom I choose
+          Make private
         </Switch>
         {isPrivate && (
-          <MemberPicker label="Who can read it, besides you" chosen={chosen} onChange={setChosen} />
+          <MemberPicker label="Who else can read it" chosen={chosen} onChange={setChosen} />
         )}
       </ChannelForm>
     </Dialog>
@@ -124,7 +124,7 @@ function ChannelForm({
           : undefined;
         if (same !== undefined) {
           return setProblem(
-            `There is a #${same.name} already${isAway(same) ? ", under Archived" : ""}.`,
+            `#${same.name} already exists${isAway(same) ? ", under Archived" : ""}.`,
           );
         }
         setBusy(true);
@@ -152,7 +152,7 @@ function ChannelForm({
         label="Topic"
         value={topic}
         onChange={setTopic}
-        hint="What it is for, in a few words. May stay empty."
+        hint="What is this channel about? Optional."
         maxLength={250}
         startsFocused={!isNamed}
         {...(!isNamed && { problem })}

@@ -54,11 +54,11 @@ export function ChannelMenu({ channel, isCurrent, inRow = false }: ChannelMenuPr
   const mayMove = useMayMove();
   return (
     <Menu
-      label={`${called}: what to do`}
+      label={`Options for ${called}`}
       placement="bottom end"
       groups={[
         [
-          entry("Go to a day", <CalendarDays aria-hidden />, () =>
+          entry("Jump to date", <CalendarDays aria-hidden />, () =>
             show({ kind: "day", space: space.tag, channel: id }),
           ),
           entry("Files", <Paperclip aria-hidden />, () => {
@@ -116,7 +116,7 @@ export function ChannelMenu({ channel, isCurrent, inRow = false }: ChannelMenuPr
     >
       <BareButton
         className={inRow ? "icon-button row-menu" : "icon-button"}
-        aria-label={`More about ${called}`}
+        aria-label={`Options for ${called}`}
       >
         <MoreHorizontal aria-hidden />
       </BareButton>
@@ -172,8 +172,8 @@ export function useChannelGestures(
             toList();
             tell(
               within === undefined
-                ? `#${name} is archived for everybody.`
-                : `${name} is archived. Others still have it in their lists.`,
+                ? `#${name} was archived for everyone.`
+                : `${name} was archived for you only.`,
               { label: "Undo", run: () => put(false) },
             );
           },
@@ -183,7 +183,7 @@ export function useChannelGestures(
         : () => {
             setLevel("left");
             toList();
-            tell(`You have left #${name}. It stands under Archived if you want to come back.`, {
+            tell(`You left #${name}. You can rejoin it from Archived.`, {
               label: "Undo",
               run: () => setLevel(notify),
             });

@@ -34,7 +34,7 @@ export function useNotifyEntries({ id, notify }: ChannelRow): readonly MenuEntry
     const isOff =
       me !== undefined && deviceNotifiesOf(app.setting(deviceKey(me.device)).get()) === "off";
     if (level !== "none" && isOff)
-      tell("Notifications are switched off on this device.", {
+      tell("Notifications are off on this device.", {
         label: "Settings",
         run: () => show({ kind: "settings" }),
       });

@@ -59,7 +59,7 @@ export function ConverseDialog({
         }}
       >
         <MemberPicker
-          label={known === undefined ? "Talk with" : "Members"}
+          label={known === undefined ? "Chat with" : "Members"}
           chosen={chosen}
           onChange={setChosen}
           {...(known && { without: new Set([...known.others.map(({ id }) => id), ...known.gone]) })}
@@ -67,20 +67,20 @@ export function ConverseDialog({
         />
         <p className="field-hint">
           {known === undefined
-            ? "Only those whom you choose can read it. The relay cannot, and other members do not see it."
-            : "They will see everything that was ever written there."}
+            ? "Only the people you choose can read it. The relay and other members cannot."
+            : "They will see the full message history."}
           {hasRemoved &&
-            " Who was removed gets in when they open Skein next, unless they have left it since."}
+            " Removed members rejoin when they next open Skein, unless they have since left the channel."}
           {known !== undefined &&
             known.gone.length > 0 &&
-            " Who has left cannot be added again: begin a new channel with them."}
+            " Members who left cannot be added again. Create a new channel with them."}
         </p>
         {failed && (
           <p className="field-problem">That could not be saved on this device. Please try again.</p>
         )}
         <div className="dialog-actions">
           <Button submits look="primary" isDisabled={chosen.size === 0} isBusy={busy}>
-            {known === undefined ? "Begin" : "Add"}
+            {known === undefined ? "Start conversation" : "Add"}
           </Button>
         </div>
       </form>
@@ -110,15 +110,14 @@ export function LeaveDialog({
       <div className="dialog-content">
         {row?.others.length === 0 ? (
           <p>
-            Nobody else is in it. All that was written there is deleted from all your devices, and
-            nobody can open it any more, you included. An export of the space does not have it.
+            You are the only member. All messages will be permanently deleted from all your devices.
+            Space exports do not include them.
           </p>
         ) : (
           <p>
-            Nothing more that is written there is meant for you, and it is deleted from all your
-            devices, as soon as the others can know that you left. What you wrote stays with them;
-            what another device of yours has not sent yet is lost.
-            {row?.kind === "private" && " You cannot be added to it again."}
+            You will stop receiving its messages, and it will be deleted from all your devices once
+            your departure has synced. Others keep what you wrote. Unsent messages on your other
+            devices will be lost.{row?.kind === "private" && " You cannot be added to it again."}
           </p>
         )}
         {awaited !== undefined && <p className="field-problem">{awaited}</p>}
@@ -126,7 +125,7 @@ export function LeaveDialog({
           <p className="field-problem">That could not be saved on this device. Please try again.</p>
         )}
         <div className="dialog-actions">
-          <Button onPress={onClose}>Stay</Button>
+          <Button onPress={onClose}>Cancel</Button>
           <Button
             look="danger"
             isBusy={busy}

@@ -22,7 +22,7 @@ export function DayDialog({ channel, atMs, onClose }: DayDialogProps) {
   const [day, setDay] = useState(() => (atMs === undefined ? today : isoDay(atMs)));
   const beginsMs = beginningOfDay(day);
   return (
-    <Dialog title="Go to a day" onClose={onClose}>
+    <Dialog title="Jump to date" onClose={onClose}>
       <form
         className="dialog-content"
         onSubmit={(event) => {
@@ -42,12 +42,12 @@ export function DayDialog({ channel, atMs, onClose }: DayDialogProps) {
           // oxlint-disable-next-line jsx-a11y/no-autofocus -- only where a dialog begins
           autoFocus
         >
-          <Label className="field-label">Day</Label>
+          <Label className="field-label">Date</Label>
           <Input className="input" max={today} />
         </TextField>
         <div className="dialog-actions">
           <Button submits look="primary" isDisabled={beginsMs === undefined}>
-            Go there
+            Jump
           </Button>
         </div>
       </form>

@@ -17,9 +17,9 @@ export function DirectList({ place }: { readonly place: Place }) {
   const isRemoved = useObservable(space.isRemoved);
   if ((isAlone || isRemoved) && rows.length === 0) return null;
   return (
-    <section aria-label="Direct">
+    <section aria-label="Direct messages">
       <div className="list-head">
-        <h2 className="list-title">Direct</h2>
+        <h2 className="list-title">Direct messages</h2>
         {!isRemoved && (
           <IconButton
             label="New conversation"
@@ -29,9 +29,7 @@ export function DirectList({ place }: { readonly place: Place }) {
           </IconButton>
         )}
       </div>
-      {rows.length === 0 && (
-        <p className="list-empty">Talk with one or some members alone: with +.</p>
-      )}
+      {rows.length === 0 && <p className="list-empty">Press + to start a conversation.</p>}
       <ul>
         {rows.map((row) => (
           <ConversationItem key={row.space} row={row} place={place} />

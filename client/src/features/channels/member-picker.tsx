@@ -40,9 +40,7 @@ export function MemberPicker({
   };
   if (members.length === 0) {
     return (
-      <p className="panel-quiet">
-        There is nobody else to choose yet. Invite somebody to the space first.
-      </p>
+      <p className="panel-quiet">No one else to choose yet. Invite someone to the space first.</p>
     );
   }
   const isLong = members.length >= soughtMin;

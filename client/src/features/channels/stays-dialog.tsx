@@ -14,9 +14,9 @@ const offered = [0, 1, 7, 30, 90];
 const own = "own";
 
 const forEverHint =
-  "Choose a number of days to have them disappear for everybody. What was written to disappear does so whatever you choose now.";
+  "Choose a time limit to make new messages disappear for everyone. Messages already set to disappear still will.";
 const daysHint =
-  "Then they are gone from everybody’s devices, with their files, and from the relay: whoever was away all that time never sees them. Until then, whoever joins later, or on a new device, may see only the latest of them. What was written before stays as it is. Nothing keeps people from copying a message while it is there.";
+  "After this time, messages and their files are deleted from all devices and the relay, even if someone has not seen them. New members and devices may see only the most recent ones. Earlier messages are not affected. People can still copy a message before it disappears.";
 
 export interface StaysDialogProps {
   readonly channel: DocumentId;
@@ -37,7 +37,7 @@ export function StaysDialog({ channel, onClose }: StaysDialogProps) {
   const isDays = Number.isInteger(days) && days <= expiryDaysMax && (days > 0 || choice !== own);
   const save = () => {
     if (busy) return;
-    if (!isDays) return setProblem(`A whole number of days, from 1 to ${expiryDaysMax}.`);
+    if (!isDays) return setProblem(`Enter a whole number of days from 1 to ${expiryDaysMax}.`);
     if (days === before) return onClose();
     setBusy(true);
     const saved = () => {
@@ -62,11 +62,11 @@ export function StaysDialog({ channel, onClose }: StaysDialogProps) {
         }}
       >
         <Choice
-          label="New messages stay"
+          label="Keep new messages"
           value={choice}
           options={[
             ...offered.map((each) => ({ value: `${each}`, label: daysWords(each) })),
-            { value: own, label: "Another number of days" },
+            { value: own, label: "Custom" },
           ]}
           onChange={(next) => {
             setChoice(next);

@@ -73,7 +73,7 @@ export async function followChosen(space: Space, channel: DocumentId): Promise<v
   });
 }
 
-export const unreadableWords = "The files that you had chosen could not be read.";
+export const unreadableWords = "Your attachments could not be read. Attach them again.";
 
 /**
  * Who copies from a document or a table copies a picture of it as well, and means the words. A picture from a page

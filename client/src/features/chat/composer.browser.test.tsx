@@ -200,7 +200,7 @@ it("a cancelled edit comes back by Undo, but not over one that was made since", 
   await press("Do not send “Pears”");
   await edit("Plums", "Quinces");
   await press("Undo");
-  await expect.element(page.getByText(/edited since/), eventually).toBeVisible();
+  await expect.element(page.getByText(/since been edited/), eventually).toBeVisible();
   await expect.element(message("Quinces")).toBeVisible();
 });
 
@@ -220,7 +220,9 @@ it("a message that will disappear says so, whatever is set later; who only reads
   await expect.element(page.getByText(/Disappears after 7 days/), eventually).toBeVisible();
   await say("Plums");
   await space.setStays(general, 0);
-  await expect.element(page.getByText(/set messages to stay/), eventually).toBeVisible();
+  await expect
+    .element(page.getByText(/turned off disappearing messages/), eventually)
+    .toBeVisible();
   await expect.element(message("Plums").getByText("disappears")).toBeVisible();
   expect(message("Quinces").getByText("disappears").elements()).toEqual([]);
   await space.setStays(general, 1);
@@ -323,12 +325,12 @@ it("what is typed while a message waits for its file is the next message, withou
   const seal = await chooseSlowFile();
   await composer.fill("The letter");
   await userEvent.keyboard("{Enter}");
-  await expect.element(page.getByText(/as soon as its files are ready/), eventually).toBeVisible();
+  await expect.element(page.getByText(/when its files are ready/), eventually).toBeVisible();
   await userEvent.keyboard(" and more");
   seal();
   await expect.element(waiting("The letter"), eventually).toBeInTheDocument();
   await expect.element(composer).toHaveValue("and more");
-  await expect.element(page.getByText(/as soon as its files are ready/)).not.toBeInTheDocument();
+  await expect.element(page.getByText(/when its files are ready/)).not.toBeInTheDocument();
 });
 
 it.each(["r", "e"])(
@@ -339,7 +341,7 @@ it.each(["r", "e"])(
     await pressAt("Plums", "e");
     await userEvent.keyboard(" and quinces");
     await pressAt("Pears", key);
-    await page.getByRole("button", { name: "Back to it" }).last().click();
+    await page.getByRole("button", { name: "Resume editing" }).last().click();
     await expect.element(edited).toHaveValue("Plums and quinces");
   },
 );
@@ -457,8 +459,8 @@ it("a file on its way can be tried again now, or stopped with its message", asyn
   (await chooseSlowFile())();
   await composer.click();
   await userEvent.keyboard("{Enter}");
-  const again = page.getByRole("button", { name: "Try letter.txt again now" });
-  await expect.element(page.getByText(/when there is a connection/), eventually).toBeVisible();
+  const again = page.getByRole("button", { name: "Retry letter.txt" });
+  await expect.element(page.getByText(/when connected/), eventually).toBeVisible();
   // Who works offline has asked for that.
   expect(again.elements()).toEqual([]);
   await app.setOffline(false);
@@ -468,7 +470,7 @@ it("a file on its way can be tried again now, or stopped with its message", asyn
   // When the button goes, the keys go on from its message.
   await app.setOffline(true);
   await expect.element(message("letter.txt"), eventually).toHaveFocus();
-  await page.getByRole("button", { name: "Stop sending, and delete the message" }).click();
+  await page.getByRole("button", { name: "Stop sending and delete the message" }).click();
   await expect.element(message("Message deleted")).toBeVisible();
 });
 
@@ -512,7 +514,7 @@ it("files that are pasted or dropped into an edit wait for the next message, and
   edited.element().dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
   edited.element().dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
   await expect
-    .element(page.getByText(/^2 files wait for your next message/), eventually)
+    .element(page.getByText(/^2 files are kept for your next message/), eventually)
     .toBeVisible();
   await userEvent.keyboard("{Escape}");
   await expect.element(page.getByText("pasted.bin")).toBeVisible();
@@ -539,7 +541,7 @@ it("a picture of any shape can be pressed and leaves room for words; a long name
   const pictures = [pictureOf("tall", 20, 2_000), pictureOf("wide", 2_000, 10)];
   await choose(app, space, general, [...pictures, report]);
   await page.getByRole("button", { name: "Send", exact: true }).click();
-  const picture = (name: string) => page.getByRole("button", { name: `Picture ${name}` });
+  const picture = (name: string) => page.getByRole("button", { name: `Image ${name}` });
   await expect.element(picture("tall"), eventually).toBeInTheDocument();
   const heights = ["tall", "wide"].map((name) => picture(name).element() as HTMLElement);
   const name = message("report").getByText(report.name).element();

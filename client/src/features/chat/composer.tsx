@@ -204,7 +204,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
       })
       .catch((error: unknown) => {
         const detail = error instanceof Error ? ` (${error.message})` : "";
-        setProblem(`It could not be saved; the text stays here.${detail}`);
+        setProblem(`The message could not be saved. Your text is still here.${detail}`);
       })
       .finally(() => {
         isBusy.current = false;
@@ -261,7 +261,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
         />
       )}
       {chosenFiles && (
-        <Failure what="What you chose">
+        <Failure what="Your attachments">
           <Meanwhile>
             <ChosenList chosen={chosenFiles} isEditing={edited !== undefined} onRemoved={goOn} />
           </Meanwhile>
@@ -365,7 +365,7 @@ function typedAfter(sent: string, now: string): string {
 function WaitingForFiles() {
   return (
     <output className="composer-about">
-      {useLate() && "This message goes out as soon as its files are ready."}
+      {useLate() && "This message will be sent when its files are ready."}
     </output>
   );
 }
@@ -379,9 +379,9 @@ function problemWords(result: Exclude<PostResult, { kind: "posted" }>): string {
     case "empty":
       return "There is nothing to send.";
     case "too long":
-      return `This is ${bytesOverInWords(result.bytes, result.bytesMax)}; a message holds ${bytesInWords(result.bytesMax)}. Send it in parts, or put it into a note.`;
+      return `This message is ${bytesOverInWords(result.bytes, result.bytesMax)}; the limit is ${bytesInWords(result.bytesMax)}. Send it in parts or put it in a note.`;
     case "not text":
-      return "This contains characters that are not text. Remove them and try again.";
+      return "This message contains invalid characters. Remove them and try again.";
   }
 }
 

@@ -36,7 +36,7 @@ export function Picker({ onPick }: { readonly onPick: (emoji: string) => void })
       <EmojiPicker.Search className="emoji-search" aria-label="Find an emoji" autoFocus />
       <EmojiPicker.Viewport className="emoji-viewport">
         <EmojiPicker.Loading className="emoji-note">Loading …</EmojiPicker.Loading>
-        <EmojiPicker.Empty className="emoji-note">No emoji is called that.</EmojiPicker.Empty>
+        <EmojiPicker.Empty className="emoji-note">No emoji found.</EmojiPicker.Empty>
         <EmojiPicker.List
           components={{
             CategoryHeader: ({ category, ...props }) => (
@@ -68,7 +68,9 @@ export function Picker({ onPick }: { readonly onPick: (emoji: string) => void })
             className="emoji"
             aria-label={words}
             aria-pressed={each === tone}
-            onClick={() => attempt(app.setSetting(toneSetting, each), "That could not be kept.")}
+            onClick={() =>
+              attempt(app.setSetting(toneSetting, each), "The skin tone could not be saved.")
+            }
           >
             {hand}
           </button>

@@ -54,7 +54,7 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
       (each) => bareEmoji(each.emoji) === bareEmoji(emoji) && each.isMine,
     );
     attempt(channel.react(message.key, emoji, !isGiven), "The reaction could not be saved.");
-    attempt(rememberEmoji(app, emoji), "The emoji could not be remembered.");
+    attempt(rememberEmoji(app, emoji), "Your recent emoji could not be saved.");
   };
   const mine: MenuEntry[] = [
     {
@@ -104,7 +104,7 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
       : [
           {
             id: "thread",
-            label: "Show the thread",
+            label: "View thread",
             icon: <MessagesSquare aria-hidden />,
             onAction: () => showThread(channel, message.key, setSide),
           },
@@ -132,7 +132,7 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
       {mayWrite && (
         <>
           <EmojiPanel label="Other reactions" onPick={react} onOpenChange={onOpenChange} />
-          <IconButton label="Answer" keys="R" onPress={() => write("answer", message)}>
+          <IconButton label="Reply" keys="R" onPress={() => write("answer", message)}>
             <Reply aria-hidden />
           </IconButton>
         </>

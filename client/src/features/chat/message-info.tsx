@@ -71,7 +71,7 @@ function Details({
       {shown?.isMine === true && <Members info={info} />}
       {shown !== undefined && <Changes message={shown} />}
       {shown?.isMine === false && (
-        <p className="panel-quiet">Only who wrote a message sees who has got and read it.</p>
+        <p className="panel-quiet">Only the sender can see who received and read a message.</p>
       )}
       {shown === undefined && <p className="panel-quiet">Choose a message in an open channel.</p>}
     </>
@@ -117,7 +117,7 @@ function Members({ info }: { readonly info: MessageInfo }) {
       <Unseen />
       {info.members.length === 0 && (
         <p className="panel-quiet">
-          Nobody else was here when it was written, or they have gone before it reached them.
+          No recipients: there were no other members, or they left before it arrived.
         </p>
       )}
     </>
@@ -130,8 +130,8 @@ function Unseen() {
   if (shares) return null;
   return (
     <p className="panel-quiet">
-      You do not tell others here what you have read, so you do not see what they have. You can
-      change that in the settings.
+      Your read receipts are off in this space, so you cannot see anyone else’s. Turn them on in
+      Settings, under Privacy.
     </p>
   );
 }
@@ -200,11 +200,11 @@ function Level({
         {sentence}
         {caution !== undefined && <span className="sync-aside">{caution}</span>}
         {info.sentByMs !== undefined && receipt.level !== "failed" && (
-          <span className="sync-aside">Safe {byWords(info.sentByMs, nowMs)}</span>
+          <span className="sync-aside">Sent {byWords(info.sentByMs, nowMs)}</span>
         )}
         {info.myOtherDevices.length > 0 && (
           <span className="sync-aside">
-            On {mine} of {counted(info.myOtherDevices.length, "other device")} of mine
+            On {mine} of your {counted(info.myOtherDevices.length, "other device")}
           </span>
         )}
       </span>
@@ -225,17 +225,17 @@ function memberWords(
   const when = member.byMs === undefined ? "" : byWords(member.byMs, nowMs);
   // Others' marks would stay away for ever, and nobody should wait for them.
   const isSilent = member.level === "delivered" && !member.sharesReads;
-  const silent = isSilent ? "does not tell what they read" : "";
+  const silent = isSilent ? "read receipts off" : "";
   const words = [when, isHere ? silent : "no longer a member"]
     .filter((part) => part !== "")
     .join(", ");
-  return words || (member.level === "waiting" ? "not on a device yet" : "");
+  return words || (member.level === "waiting" ? "not delivered yet" : "");
 }
 
 type OnDevice = MessageInfo["members"][number]["devices"][number];
 
 function deviceWords({ level, byMs }: OnDevice, nowMs: number): string {
-  if (level === "waiting") return "not there yet";
+  if (level === "waiting") return "not delivered yet";
   const when = byMs === undefined ? "" : ` ${byWords(byMs, nowMs)}`;
-  return `${level === "read" ? "read" : "there"}${when}`;
+  return `${level === "read" ? "read" : "delivered"}${when}`;
 }

@@ -51,7 +51,7 @@ const beforeUnreadPx = 64;
 const none: readonly number[] = [];
 /** By then the list stands where it was sent; virtua waits for sizes on the way. */
 const placedAfterMs = 200;
-const newestNotRead = "The newest messages could not be read. Try again.";
+const newestNotRead = "The newest messages could not be loaded. Try again.";
 /** So near an end loads what comes next there. */
 const nearPx = 800;
 /** Likewise for who is on their way: the page is there before they are, also after a fling. */
@@ -188,7 +188,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     const more = (isNearTop ? channel.loadOlder() : channel.loadNewer()).finally(() => {
       loading.current = false;
     });
-    attempt(more, "More messages could not be read. Scroll again to try once more.");
+    attempt(more, "More messages could not be loaded. Scroll to try again.");
   }, [channel]);
 
   const onScroll = useCallback(() => {
@@ -372,7 +372,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
                       }
                     >
                       {dayWords(row.atMs, nowMs)}
-                      <span className="visually-hidden">. Go to another day</span>
+                      <span className="visually-hidden">. Jump to date</span>
                     </BareButton>
                   </div>
                 );
@@ -421,7 +421,7 @@ function Beginning({
   conversation,
 }: Pick<MessageListProps, "name" | "conversation"> & { readonly empty: boolean }) {
   const mayWrite = useMayWrite();
-  const others = conversation?.others.map((other) => other.called || "somebody who is new here");
+  const others = conversation?.others.map((other) => other.called || "a new member");
   return (
     <div className="log-beginning">
       <p className="log-beginning-title">
@@ -441,8 +441,8 @@ function Beginning({
       <p>
         {empty &&
           (mayWrite
-            ? "Say hello: it is kept here, and goes out when there is a connection."
-            : "Nothing has been said here yet.")}
+            ? "Say hello. If you are offline, your message is sent when you reconnect."
+            : "No messages yet.")}
       </p>
     </div>
   );
@@ -452,8 +452,8 @@ function OlderComing({ empty }: { readonly empty: boolean }) {
   return (
     <div className="log-beginning">
       <p>
-        {empty ? "The messages here are" : "Older messages are"} on their way to this device. They
-        come while there is a connection.
+        {empty ? "Messages are" : "Older messages are"} still syncing to this device. Stay connected
+        to receive them.
       </p>
     </div>
   );

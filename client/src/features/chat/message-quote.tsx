@@ -31,7 +31,7 @@ export function MessageQuote({
       onPress={() => seek(quote.message)}
       isDisabled={quote.state === "not here"}
     >
-      <span className="visually-hidden">Answers </span>
+      <span className="visually-hidden">Reply to </span>
       {quote.authorName !== "" && <bdi className="quote-author">{quote.authorName}</bdi>}
       <bdi className="quote-words">{quotedWords(quote, channel)}</bdi>
     </BareButton>

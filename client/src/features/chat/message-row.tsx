@@ -134,7 +134,7 @@ export const MessageRow = memo(function MessageRow({
               excludeFromTabOrder={!isStop}
               onPress={() => show({ kind: "compare", member: author })}
             >
-              {namesake === "here" ? `another ${authorName}` : "other keys than before"}
+              {namesake === "here" ? `another ${authorName}` : "keys changed"}
             </BareButton>
           )}
           <time className="message-time" dateTime={new Date(atMs).toISOString()}>
@@ -155,7 +155,7 @@ export const MessageRow = memo(function MessageRow({
         message.text !== "" && <MessageWords text={message.text} />
       )}
       {message.files.length > 0 && (
-        <Failure what="What came with this message">
+        <Failure what="The attachments">
           <Meanwhile fallback={<div className="message-files-coming" />}>
             <MessageFiles attached={message.files} isStop={isStop} />
           </Meanwhile>
@@ -187,8 +187,8 @@ export const MessageRow = memo(function MessageRow({
               excludeFromTabOrder={!isStop}
               onPress={() => showThread(channel, key, setSide)}
             >
-              {message.answered === 1 ? "1 answer" : `${message.answered} answers`}
-              <span className="visually-hidden">. Show the thread</span>
+              {message.answered === 1 ? "1 reply" : `${message.answered} replies`}
+              <span className="visually-hidden">. View thread</span>
             </BareButton>
           )}
         </p>
@@ -237,7 +237,7 @@ function StopSending({ channel, message, isStop }: FilesProps) {
         excludeFromTabOrder={!isStop}
         onPress={() => removeMessage(channel, message)}
       >
-        Stop sending, and delete the message
+        Stop sending and delete the message
       </BareButton>
     </p>
   );

@@ -20,7 +20,7 @@ export function NoteLink({ note, text }: NoteLinkProps) {
     <a className="note-link" href={`#${pathOf({ kind: "note", space: space.tag, note })}`}>
       <FileText aria-hidden />
       <bdi>{row.title.trim() || "Untitled"}</bdi>
-      {row.trashed && " (in the bin)"}
+      {row.trashed && " (in the trash)"}
     </a>
   );
 }

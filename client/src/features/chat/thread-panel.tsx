@@ -44,7 +44,7 @@ export function ThreadPanel({ channel, message }: ThreadPanelProps) {
       </div>
       <div className="panel-body">
         {thread.kind === "failed" && (
-          <p className="panel-quiet">It could not be read. Close it and try again.</p>
+          <p className="panel-quiet">The thread could not be loaded. Close it and try again.</p>
         )}
         {thread.kind === "open" &&
           (thread.value === nowhere ? (
@@ -100,7 +100,7 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
   };
   return (
     <>
-      <ol className="thread" aria-label="Messages of the thread">
+      <ol className="thread" aria-label="Thread messages">
         {messages.map((message) => (
           <ThreadMessage
             key={message.key}
@@ -110,10 +110,10 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
           />
         ))}
       </ol>
-      {isCut && <p className="panel-quiet">The channel may have more of this thread.</p>}
+      {isCut && <p className="panel-quiet">There may be more replies in the channel.</p>}
       {mayWrite && first?.isDeleted === false && (
         <Button icon={<Reply aria-hidden />} onPress={answer}>
-          Answer
+          Reply
         </Button>
       )}
     </>
@@ -165,7 +165,10 @@ const ThreadMessage = memo(function ThreadMessage({
           </p>
         )}
       </div>
-      <IconButton label={`Go to this message of ${authorName}`} onPress={() => onSeek(message.key)}>
+      <IconButton
+        label={`Go to this message from ${authorName}`}
+        onPress={() => onSeek(message.key)}
+      >
         <CornerDownLeft aria-hidden />
       </IconButton>
     </li>

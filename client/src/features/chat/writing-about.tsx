@@ -22,17 +22,13 @@ export function WritingAbout({ channel, isEdit, message, onLeave }: WritingAbout
   return (
     <div className="composer-about">
       <span className="composer-about-what">
-        {isEdit ? "Editing" : "Answering "}
+        {isEdit ? "Editing" : "Replying to "}
         {!isEdit && message && <bdi>{message.authorName}</bdi>}
       </span>
       <bdi className="composer-about-words">
         {message === undefined ? <NotHere channel={channel} /> : wordsOf(message)}
       </bdi>
-      <IconButton
-        label={isEdit ? "Leave it as it was" : "Do not answer"}
-        keys="Esc"
-        onPress={onLeave}
-      >
+      <IconButton label={isEdit ? "Cancel edit" : "Cancel reply"} keys="Esc" onPress={onLeave}>
         <X aria-hidden />
       </IconButton>
     </div>

@@ -70,7 +70,7 @@ export function CommentField({
         setProblem(undefined);
       } else setProblem(problemWords(result));
     } catch {
-      setProblem("It could not be saved; the text stays here.");
+      setProblem("The comment could not be saved. Your text is still here.");
     } finally {
       setBusy(false);
     }
@@ -166,7 +166,7 @@ function problemWords(result: Exclude<PostResult, { readonly kind: "posted" }>):
   if (result.kind === "failed") return troubleWords(result.trouble, undefined).title;
   switch (result.reason) {
     case "too long":
-      return "That is too long for a comment. Say it in parts, or write it into the note.";
+      return "This comment is too long. Split it up or add it to the note.";
     case "empty":
     case "not text":
       return "This cannot be sent as a comment.";

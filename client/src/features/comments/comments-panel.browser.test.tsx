@@ -51,6 +51,6 @@ it("a resolved comment that is unread is shown, and stays when it has been read"
   await expect.element(page.getByText("Once, @Ana")).toBeVisible();
   await page.getByRole("button", { name: "3 comments resolved" }).click();
   await expect.poll(shown).toBe(3);
-  await page.getByRole("button", { name: "Hide what is resolved" }).click();
+  await page.getByRole("button", { name: "Hide resolved" }).click();
   await expect.poll(shown).toBe(0);
 });

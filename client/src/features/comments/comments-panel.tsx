@@ -50,7 +50,9 @@ export function CommentsPanel({ note }: { readonly note: DocumentId }) {
       </div>
       <div className="panel-body">
         {comments.kind === "failed" && (
-          <p className="panel-quiet">They could not be read. Close them and try again.</p>
+          <p className="panel-quiet">
+            Comments could not be loaded. Close the panel and try again.
+          </p>
         )}
         {comments.kind === "open" && <Threads key={note} comments={comments.value} />}
       </div>
@@ -81,7 +83,7 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
     };
   }, [note]);
   useEffect(() => {
-    if (hasOlder) attempt(channel.loadOlder(), "Older comments could not be read.");
+    if (hasOlder) attempt(channel.loadOlder(), "Older comments could not be loaded.");
   }, [hasOlder, channel, threads]);
   const at = places?.note === note ? places.at : undefined;
   const placeOf = ({ name }: CommentThread) => at?.get(name) ?? Infinity;
@@ -144,8 +146,8 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
       {threads.length === 0 && (
         <p className="panel-quiet">
           {mayWrite
-            ? "There are none yet. Select words in the note to comment on them."
-            : "There are none yet."}
+            ? "No comments yet. Select text in the note to comment on it."
+            : "No comments yet."}
         </p>
       )}
       {inOrder.length > 0 && (
@@ -165,9 +167,7 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
                 setShowsResolved(!showsResolved);
               }}
             >
-              {showsResolved
-                ? "Hide what is resolved"
-                : `${counted(resolved.length, "comment")} resolved`}
+              {showsResolved ? "Hide resolved" : `${counted(resolved.length, "comment")} resolved`}
             </Button>
           </div>
           {shownResolved.length > 0 && (
@@ -229,7 +229,7 @@ function OnWords({ comments, place, startsFocused }: OnWordsProps) {
     <div className="comment-new" onFocus={() => commentedWords.set({ note, place })}>
       <p className="comment-quote">{place.quote}</p>
       <CommentField
-        label="Comment on these words"
+        label="Comment on this text"
         action="Comment"
         before={drafts.of(name)}
         startsFocused={startsFocused}
@@ -277,7 +277,7 @@ function Thread({ comments, thread, isSought, isGone, watch, onResolve }: Thread
       {quote !== undefined &&
         (isGone ? (
           <p className="comment-quote is-gone">
-            <span className="visually-hidden">About words that are gone: </span>
+            <span className="visually-hidden">On deleted text: </span>
             {quote}
           </p>
         ) : (
@@ -293,7 +293,7 @@ function Thread({ comments, thread, isSought, isGone, watch, onResolve }: Thread
             {quote}
           </BareButton>
         ))}
-      {isGone && <p className="comment-aside">These words are not in the note any more.</p>}
+      {isGone && <p className="comment-aside">This text is no longer in the note.</p>}
       <ol className="comment-messages">
         {messages.map((message) => (
           <Comment key={message.key} {...{ comments, thread, message, watch }} />
@@ -303,8 +303,8 @@ function Thread({ comments, thread, isSought, isGone, watch, onResolve }: Thread
         <>
           {!mark.isResolved && (
             <CommentField
-              label="Answer"
-              action="Answer"
+              label="Reply"
+              action="Reply"
               before={comments.drafts.of(draftName.answer(name))}
               onText={(text) => comments.drafts.keep(draftName.answer(name), text)}
               onSend={(text) => comments.answer(thread, text)}
@@ -316,7 +316,7 @@ function Thread({ comments, thread, isSought, isGone, watch, onResolve }: Thread
             icon={mark.isResolved ? <RotateCcw aria-hidden /> : <Check aria-hidden />}
             onPress={onResolve}
           >
-            {mark.isResolved ? "Open again" : "Resolve"}
+            {mark.isResolved ? "Reopen" : "Resolve"}
           </Button>
         </>
       )}
@@ -345,10 +345,10 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
   }, [watch, key]);
   const remove = () => {
     const takeBack = comments.remove(thread, key);
-    tell("The comment is deleted.", {
+    tell("Comment deleted.", {
       label: "Undo",
       run: () => {
-        if (!takeBack()) tell("It was too late for that.");
+        if (!takeBack()) tell("It is too late to undo.");
       },
     });
   };
@@ -364,7 +364,7 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
         {!isDeleted && editing === undefined && <MessageWords text={text} />}
         {!isDeleted && editing !== undefined && (
           <CommentField
-            label="Change the comment"
+            label="Edit comment"
             action="Save"
             before={drafts.of(draft) || text}
             startsFocused={editing === "now"}
@@ -403,7 +403,7 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
             ],
           ]}
         >
-          <BareButton className="icon-button" aria-label="More about this comment">
+          <BareButton className="icon-button" aria-label="Comment options">
             <MoreHorizontal aria-hidden />
           </BareButton>
         </Menu>

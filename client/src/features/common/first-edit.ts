@@ -19,7 +19,7 @@ async function ask(app: App): Promise<void> {
   if (!app.storage.get().persistent) await app.askToPersist().catch(() => false);
   const offer = install.get();
   if (offer === undefined) return;
-  tell("Skein can be installed and then opens without a browser.", {
+  tell("Install Skein to open it in its own window.", {
     label: "Install",
     run: () => void offer(),
   });

@@ -44,7 +44,7 @@ describe("the tick of a message", () => {
   it("says what of a message is only here", () => {
     const waiting = receipt("waiting");
     expect(tickOf({ ...waiting, waitsFor: "file" }).sentence).toBe(
-      "Waiting: its file is only on this device yet",
+      "Waiting: its file has not been uploaded yet",
     );
   });
 
@@ -52,11 +52,11 @@ describe("the tick of a message", () => {
     const read = receipt("read", 5, 5);
     expect(tickOf({ ...read, waitsFor: "change" })).toEqual({
       ...tickOf(read),
-      sentence: "Read by everyone who shares receipts. Your change is only on this device yet",
+      sentence: "Read by everyone who shares receipts. Your change has not been sent yet",
     });
     expect(tickOf({ ...receipt("sent"), waitsFor: "change" })).toMatchObject({
       glyph: "tick",
-      sentence: "Sent. Your change is only on this device yet",
+      sentence: "Sent. Your change has not been sent yet",
     });
   });
 

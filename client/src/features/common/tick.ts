@@ -20,7 +20,7 @@ export interface Tick {
 export function tickOf(receipt: Receipt): Tick {
   const tick = tickOfMessage(receipt);
   if (receipt.waitsFor !== "change") return tick;
-  return { ...tick, sentence: `${tick.sentence}. Your change is only on this device yet` };
+  return { ...tick, sentence: `${tick.sentence}. Your change has not been sent yet` };
 }
 
 function tickOfMessage({ level, delivered, read, of, sharing, reason, waitsFor }: Receipt): Tick {
@@ -37,7 +37,7 @@ function tickOfMessage({ level, delivered, read, of, sharing, reason, waitsFor }
   if (level === "waiting") {
     const sentence =
       waitsFor === "file"
-        ? "Waiting: its file is only on this device yet"
+        ? "Waiting: its file has not been uploaded yet"
         : "Waiting, only on this device";
     return { glyph: "clock", label: undefined, sentence };
   }

@@ -36,7 +36,7 @@ export function removeMessage(channel: OpenChannel, message: Message): void {
   tell("Message deleted.", {
     label: "Undo",
     run: () => {
-      if (!undo()) tell("Too late: the message is deleted for everybody.");
+      if (!undo()) tell("Too late to undo. The message was deleted for everyone.");
     },
   });
 }
@@ -50,7 +50,7 @@ export const answerWanted = new Cell<
 export function markUnread(channel: OpenChannel, message: Message): void {
   forgetPlace(channel.id);
   attempt(channel.markUnread(message.key), "That could not be saved.");
-  announce("Unread from this message on");
+  announce("Marked unread from this message");
 }
 
 /** The same of a whole channel, whether it is on the screen or not: from the newest one that others wrote. */
@@ -62,7 +62,7 @@ export function markNewestUnread(space: Space, id: DocumentId): void {
       .get()
       .findLast(({ isMine, isDeleted, pending }) => !isMine && !isDeleted && !pending);
     if (newest !== undefined) return channel.markUnread(newest.key);
-    tell(`Nobody else has written there ${channel.hasOlder.get() ? "lately" : "yet"}.`);
+    tell(`No one else has posted there ${channel.hasOlder.get() ? "lately" : "yet"}.`);
   });
 }
 
@@ -98,7 +98,7 @@ export function turnTo(channel: OpenChannel, kind: WritingKind, message: string)
   );
   if (edit?.text === undefined) return;
   tell("Your edit was not saved.", {
-    label: "Back to it",
+    label: "Resume editing",
     run: () => {
       turnTo(channel, "edit", edit.message);
       channel.changeDraft({ edit });

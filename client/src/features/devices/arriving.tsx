@@ -29,12 +29,12 @@ export function Arriving({ onSkip }: ArrivingProps) {
   return (
     <>
       <h1 className="first-title">
-        {arrival.kind === "nothing" ? "Nothing was found" : "Your spaces are on their way"}
+        {arrival.kind === "nothing" ? "No spaces found" : "Syncing your spaces"}
       </h1>
       <output className="first-lead">{wordsOf(arrival)}</output>
       {arrival.kind !== "coming" && (
         <Button wide look={arrival.kind === "nothing" ? "primary" : "plain"} onPress={onSkip}>
-          Begin something new
+          Start fresh
         </Button>
       )}
     </>
@@ -49,7 +49,7 @@ function wordsOf(arrival: Arrival): string {
       return "The relay of this page knows of no space of yours. If you have used Skein at another address, open it there. If that address is gone, ask for a new invite: you rejoin as the same member. If you have only just linked this device, keep the other one open for a moment.";
     case "looking":
       return arrival.isConnected
-        ? "Asking which ones there are …"
-        : "They come as soon as the relay answers. You can close this page and come back.";
+        ? "Looking for your spaces …"
+        : "Your spaces will sync when the relay responds. You can close this page and come back.";
   }
 }

@@ -27,7 +27,7 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
     setState({ kind: "writing", what: "the keys" });
     if ((await app.recoveryWords()) === undefined) {
       const problem =
-        "You have used Skein since before there were backups. Link a second device instead, or export your spaces.";
+        "Your identity was created before Skein supported backups. Link a second device or export your spaces instead.";
       return setState({ kind: "asking", problem });
     }
     const onSpace = (what: string) => setState({ kind: "writing", what });
@@ -40,8 +40,8 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
       {state.kind === "done" ? (
         <div className="dialog-content">
           <output>
-            Your browser saves it now. Keep it where this device is not, and the passphrase
-            elsewhere: nobody can open the file without it.
+            Your backup is downloading. Store it away from this device and keep the passphrase
+            separately. The file cannot be opened without it.
           </output>
           {state.damage !== undefined && (
             <p className="field-problem" role="alert">
@@ -61,25 +61,29 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
             event.preventDefault();
             if (isWriting || passphrase.trim().length < lettersMin) return;
             make().catch(() =>
-              setState({ kind: "asking", problem: "It could not be written. Is there room?" }),
+              setState({
+                kind: "asking",
+                problem: "The backup could not be saved. Check that there is enough storage.",
+              }),
             );
           }}
         >
           <p className="panel-quiet">
-            One file with all your spaces as they are here, private conversations and files too, and
-            with your keys. It brings you back on a new device, {me?.name}, also without a relay.
+            Save your keys and all spaces on this device, including private conversations and files,
+            in one encrypted file. Use it to continue as {me?.name} on a new device, even without a
+            relay.
           </p>
           <TextField
             label="Passphrase"
             value={passphrase}
             onChange={setPassphrase}
             startsFocused
-            hint="At least twelve letters: four words that have nothing to do with each other, for example."
+            hint="Use at least 12 characters, such as four unrelated words."
             problem={state.kind === "asking" ? state.problem : undefined}
           />
           {isWriting && (
             <output className="field-hint">
-              Writing <bdi>{state.what}</bdi> …
+              Backing up <bdi>{state.what}</bdi> …
             </output>
           )}
           <div className="dialog-actions">
@@ -92,7 +96,7 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
               isBusy={isWriting}
               isDisabled={passphrase.trim().length < lettersMin}
             >
-              Make the backup
+              Create backup
             </Button>
           </div>
         </form>

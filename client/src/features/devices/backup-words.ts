@@ -10,10 +10,10 @@ const unnamedWords: Readonly<Partial<Record<SpaceKind, string>>> = {
 };
 
 const faultWords: Readonly<Record<SealedFault, string>> = {
-  "no backup": "This file is no backup of Skein.",
-  "newer version": "A newer version of Skein has made this backup. Reload the page to update.",
-  "wrong passphrase": "This passphrase does not open it.",
-  damaged: "The file is damaged, or a part of it is missing. Look for another copy.",
+  "no backup": "This file is not a Skein backup.",
+  "newer version": "This backup is from a newer version of Skein. Reload the page to update.",
+  "wrong passphrase": "Incorrect passphrase.",
+  damaged: "The file is damaged or incomplete. Try another copy.",
 };
 
 /** Undefined for what is no fault of the file. */
@@ -26,5 +26,5 @@ export function faultOf(error: unknown): string | undefined {
 export function damageWords({ damaged }: Pick<Backup, "damaged">): string | undefined {
   if (damaged.length === 0) return undefined;
   const names = new Set(damaged.map(({ kind, name }) => unnamedWords[kind] ?? `“${name}”`));
-  return `This backup is not whole. A part of the history of ${namesInWords([...names])} is damaged on this device, and no relay or other device has given it back. Keep your earlier backups, and make another one when a device that has it is in reach.`;
+  return `This backup is incomplete. Part of the history of ${namesInWords([...names])} is damaged on this device and has not been recovered yet. Keep your earlier backups, and back up again when a device with that history is online.`;
 }

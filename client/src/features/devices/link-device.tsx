@@ -43,7 +43,7 @@ export function LinkDevice({ link, onClose }: LinkDeviceProps) {
         open.current = answer;
         setLinking(answer);
       })
-      .catch(() => setProblem("The browser could not do this. Please try again."))
+      .catch(() => setProblem("Linking failed in this browser. Please try again."))
       .finally(() => setBusy(false));
   }, []);
   const begin = (carried: string | undefined) => {
@@ -82,8 +82,8 @@ export function LinkDevice({ link, onClose }: LinkDeviceProps) {
       <div className="linking">
         <p className="panel-quiet">
           {isNew
-            ? "Your other device has shown this link. Everything that you have there will be here as well."
-            : "The device that has shown this link will be one of yours, with everything that you have here. Go on only if it is in your hands."}
+            ? "This link came from your other device. Everything you have there will sync to this one."
+            : "The device that showed this link will get access to everything you have here. Continue only if it is yours and you have it with you."}
         </p>
         {problem !== undefined && <Problem words={problem} />}
         <div className="dialog-actions">
@@ -133,15 +133,16 @@ function Entry({ busy, problem, onBegin, onRestore, onClose }: EntryProps) {
       }}
     >
       <p className="panel-quiet">
-        On your other device open <b>Settings</b> and press <b>Link a device</b>. Scan the code
-        there with this device’s camera, or enter the link or the words that stand beside it.
+        On your other device, open <b>Settings</b>, go to Devices and recovery, and choose{" "}
+        <b>Link a device</b>. Scan the code with this device’s camera, or enter the link or words
+        shown beside it.
       </p>
       <TextField
         label="Link or twelve words"
         value={text}
         onChange={setText}
         startsFocused
-        hint="Your recovery words do, too, if you have no other device any more."
+        hint="If you have no other device, enter your recovery words."
         problem={text === tried ? problem : undefined}
       />
       <div className="dialog-actions">
@@ -161,7 +162,7 @@ function Entry({ busy, problem, onBegin, onRestore, onClose }: EntryProps) {
         </Button>
       </div>
       <Button look="quiet" wide isDisabled={busy} onPress={onRestore}>
-        Bring everything back from a backup
+        Restore from a backup
       </Button>
     </form>
   );
@@ -192,7 +193,7 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
         <div className="linking">
           <p>
             {state.agreed
-              ? "Now say the same on the other device."
+              ? "Now confirm on the other device."
               : "Does your other device show the same six digits?"}
           </p>
           <output className="linking-digits" aria-label={state.digits.replaceAll(/\d/g, "$& ")}>
@@ -206,7 +207,7 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
                 No, they differ
               </Button>
               <Button look="primary" onPress={() => linking.compared(true)}>
-                Yes, the same
+                Yes, they match
               </Button>
             </div>
           )}
@@ -217,8 +218,8 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
         <div className="linking">
           <output>
             {isNew
-              ? "This device is one of yours now."
-              : "The other device is one of yours now. Your spaces are on their way to it."}
+              ? "This device is now linked."
+              : "The other device is now linked. Your spaces are syncing to it."}
           </output>
           <div className="dialog-actions">
             <Button look="primary" startsFocused onPress={onClose}>
@@ -234,7 +235,7 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
             words={
               state.needsToken
                 ? `The relay ${state.relay} is private. To link a device, first join a space there or enter the operator’s token. If you are a member, ask the operator to raise SKEIN_MEMBER_SPACES.`
-                : `The relay ${state.relay} does not answer, and both devices need it for this. It is tried again by itself.`
+                : `The relay ${state.relay} is not responding, and both devices need it to link. Retrying automatically.`
             }
           />
           <Cancel onClose={onClose} />
@@ -249,7 +250,7 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
               Close
             </Button>
             <Button look="primary" startsFocused onPress={onAgain}>
-              Begin anew
+              Start over
             </Button>
           </div>
         </div>
@@ -269,7 +270,7 @@ function Code({ link, words, isNew, onClose }: CodeProps) {
     <div className="linking">
       <p className="panel-quiet">
         {isNew ? (
-          "Scan this with the camera of the device where you have used Skein before, or open the link there."
+          "Scan this with the device where you already use Skein, or open the link there."
         ) : (
           <>
             Scan this with the camera of your new device, or open the link there. You can also open
@@ -288,13 +289,15 @@ function Code({ link, words, isNew, onClose }: CodeProps) {
         value={link}
         onChange={() => {}}
         isReadOnly
-        hint="For your own devices alone. It works once, for ten minutes, while this stays open."
+        hint="Use this only for your own devices. It works once, for ten minutes, while this dialog is open."
         after={
           <Button
             icon={<Copy aria-hidden />}
             onPress={() => {
               void copyText(link).then((copied) =>
-                tell(copied ? "The link is on the clipboard." : "Copy it from the field, please."),
+                tell(
+                  copied ? "Link copied." : "Copying failed. Select the text and copy it manually.",
+                ),
               );
             }}
           >

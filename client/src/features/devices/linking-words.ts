@@ -3,38 +3,37 @@ import type { WhyEnded } from "@skein/shared/space/linking.ts";
 import type { LinkingRefusal } from "../../runtime/api/devices.ts";
 
 export const endedWords: Readonly<Record<WhyEnded, string>> = {
-  stopped: "This was stopped here. Nothing was handed over.",
-  "stopped there": "The other device has stopped this. Nothing was handed over.",
+  stopped: "Linking was cancelled. Nothing was shared.",
+  "stopped there": "The other device cancelled linking. Nothing was shared.",
   "digits differ":
-    "The digits were not the same, so somebody may have seen the link. Nothing was handed over. Begin anew, and show the code to nobody else.",
+    "The digits did not match, so someone else may have seen the link. Nothing was shared. Start over and keep the code private.",
   "somebody else":
-    "A third device has used the same link, so it is void. Nothing was handed over. Begin anew, and show the code to nobody else.",
+    "A third device used this link, so it is no longer valid. Nothing was shared. Start over and keep the code private.",
   forged:
-    "The other device has said something that it should not have. Nothing was handed over. Begin anew, and show the code to nobody else.",
-  expired: "The ten minutes are over. Begin anew when you have both devices at hand.",
+    "The other device sent an unexpected response. Nothing was shared. Start over and keep the code private.",
+  expired: "The link expired after ten minutes. Start over with both devices at hand.",
   "both known":
-    "Both devices have a name already, maybe that of two people. Only a device that is new to Skein can be linked: open Skein there in another browser profile.",
+    "Both devices are already set up. Only a new device can be linked. Open Skein in a new browser profile on the device you want to add.",
   "both new":
-    "Both devices are new. Open this on the one where you have used Skein before: Settings, Link a device.",
-  "newer version":
-    "One of the two has a newer version of Skein. Reload both pages, and begin anew.",
+    "Both devices are new. On the device where you already use Skein, open Settings, Devices and recovery, Link a device.",
+  "newer version": "One device has a newer version of Skein. Reload both pages and start over.",
 };
 
 export function refusedWords(refusal: LinkingRefusal): string {
   switch (refusal.reason) {
     case "neither":
-      return "This is neither a link from your other device nor its twelve words.";
+      return "Enter the link or the twelve words from your other device.";
     case "damaged":
-      return "Part of this link is missing. Copy it again, all of it.";
+      return "Part of this link is missing. Copy the whole link again.";
     case "count":
       return "There should be twelve words.";
     case "word":
-      return `“${refusal.word ?? ""}” is none of the words that Skein uses. Look at it again.`;
+      return `“${refusal.word ?? ""}” is not a valid word. Check its spelling.`;
     case "order":
-      return "These words do not belong together. Look at their order, and at each of them.";
+      return "These words are not valid together. Check their order and spelling.";
     case "not here":
-      return "These are recovery words. They are for a device that is new to Skein; here is somebody already.";
+      return "These are recovery words. They only work on a device that has not been set up yet.";
     case "not from here":
-      return "You have used Skein since before devices could be linked. Your first device alone can link others.";
+      return "Your identity was created before Skein supported linking. Only your first device can link others.";
   }
 }

@@ -20,7 +20,7 @@ export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
   const [state, setState] = useState<"reading" | "asking" | "busy" | "failed">("reading");
   const copy = async () => {
     const isCopied = await copyText(stepsWords(spaces.flatMap((space) => wayOutOf(space) ?? [])));
-    tell(isCopied ? "The steps are copied." : "The steps could not be copied.");
+    tell(isCopied ? "Steps copied." : "The steps could not be copied.");
   };
   const erase = () => {
     if (state === "reading") return setState("asking");
@@ -28,12 +28,12 @@ export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
     app.lock.erase().catch(() => setState("failed"));
   };
   return (
-    <Dialog title="Begin with new keys" size="wide" onClose={onClose}>
+    <Dialog title="Reset identity" size="wide" onClose={onClose}>
       <div className="dialog-content">
         <p>
-          Whoever has opened a device of yours, or has your recovery words or a backup with its
-          passphrase, can read and write as you. Your keys cannot be taken from them. You can leave
-          those keys behind, and go on with new ones. What they have seen stays with them.
+          Anyone with your unlocked device, your recovery words, or a backup and its passphrase can
+          read and write as you. You cannot take those keys back, but you can switch to a new
+          identity with new keys. They keep whatever they have already seen.
         </p>
         <h3 className="new-keys-step">1. In each space, as soon as you can</h3>
         <ul className="new-keys-spaces">
@@ -43,24 +43,24 @@ export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
           {away.map(({ tag, name }) => (
             <li key={tag}>
               <p>
-                <bdi className="new-keys-space">{name}</bdi> It is not on this device. Open it again
-                from the list of spaces, and look here once more.
+                <bdi className="new-keys-space">{name}</bdi> Not on this device. Open it from the
+                list of spaces, then check here again.
               </p>
             </li>
           ))}
         </ul>
         <p>{talksWords}</p>
-        <h3 className="new-keys-step">2. Then make new keys</h3>
+        <h3 className="new-keys-step">2. Create a new identity</h3>
         <p>
-          Sign out your other devices, and erase this one. Give your name again, and you are
-          somebody new: join by the new links, write down your new recovery words, and link your
-          other devices anew. Your old words and backups lead to the old keys.
+          Sign out your other devices and erase this one. Then enter your name, join with the new
+          invite links, write down your new recovery words and link your devices again. Your old
+          recovery words and backups restore only the old identity.
         </p>
         {state !== "reading" && (
           <p className="field-problem" role="alert">
             {state === "failed"
               ? "This device could not be erased. Please try again."
-              : "Everything on this device goes, with these steps and what you have not sent yet. Have you exported what you need?"}
+              : "This erases everything on this device, including these steps and unsent changes. Have you exported what you need?"}
           </p>
         )}
         <div className="dialog-actions">
@@ -69,7 +69,7 @@ export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
           </Button>
           <Button onPress={onClose}>Not now</Button>
           <Button look="danger" isBusy={state === "busy"} onPress={erase}>
-            {state === "reading" ? "Erase this device …" : "Erase and begin anew"}
+            {state === "reading" ? "Erase this device …" : "Erase and start over"}
           </Button>
         </div>
       </div>
@@ -97,7 +97,9 @@ function Way({ space }: { readonly space: Space }) {
     <li>
       <p>
         <bdi className="new-keys-space">{name}</bdi>{" "}
-        {way === undefined ? "Your keys were removed here. Ask for a new link." : wayOutWords(way)}
+        {way === undefined
+          ? "You were removed from this space. Ask for a new link."
+          : wayOutWords(way)}
       </p>
       {way?.removers.length === 0 && (
         <Button size="small" label={`Export ${name}`} onPress={exportIt}>

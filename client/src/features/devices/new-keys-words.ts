@@ -11,16 +11,16 @@ const namedMax = 3;
 
 export function wayOutWords({ removers, isAlone }: WayOut): string {
   if (removers.length > 0) {
-    return `Ask ${anyOf.format(removers.slice(0, namedMax))}, in person or by phone, to remove you and whoever has come by your links since, and to give you a new link.`;
+    return `Ask ${anyOf.format(removers.slice(0, namedMax))}, in person or by phone, to remove you and anyone who has since joined with your links, and to send you a new link.`;
   }
-  const move = "Export it now. With your new keys, make a new space and import the notes";
+  const move = "Export it now. With your new identity, create a space and import the notes";
   return isAlone
-    ? `Nobody else is here who could remove you. ${move}; messages stay in the export.`
-    : `Nobody here can remove you for good. ${move}; messages stay in the export. Invite the others there, and tell them in person or by phone to write here no more.`;
+    ? `There is no other member who can remove you. ${move}; messages stay in the export.`
+    : `No one here can remove you permanently. ${move}; messages stay in the export. Invite the others to the new space, and tell them in person or by phone to stop using this one.`;
 }
 
 export const talksWords =
-  "Whoever talks with you alone has to be told, too: those conversations stay open to your old keys.";
+  "Also tell everyone you have a direct conversation with: your old keys can still read those.";
 
 /** To be kept elsewhere: this device forgets them. */
 export const stepsWords = (ways: readonly WayOut[]): string =>

@@ -38,11 +38,11 @@ export function OwnDevices() {
         <Button onPress={() => show({ kind: "backup" })}>Back up</Button>
       </div>
       <p className="field-hint">
-        Has somebody opened a device of yours, or got your recovery words? They can go on as you,
-        also if you sign that device out.
+        Anyone who has unlocked one of your devices or has your recovery words can act as you, even
+        after you sign that device out. If that happens, reset your identity.
       </p>
       <div className="own-devices-ways">
-        <Button onPress={() => show({ kind: "new keys" })}>Begin with new keys …</Button>
+        <Button onPress={() => show({ kind: "new keys" })}>Reset identity …</Button>
       </div>
     </section>
   );
@@ -66,7 +66,7 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
           }}
         >
           <TextField
-            label="Name of the device"
+            label="Device name"
             hidesLabel
             startsFocused
             value={draft}
@@ -101,10 +101,10 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
         <Button
           size="small"
           look="quiet"
-          label={`Keep ${name}`}
+          label={`Cancel sign-out of ${name}`}
           onPress={() => attempt(app.setSetting(outKey(device), ""), "That could not be saved.")}
         >
-          Keep
+          Cancel sign-out
         </Button>
       )}
     </li>
@@ -113,7 +113,7 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
 
 function asideWords({ isThis, isHere, isTold, seenAtMs }: OwnDevice, nowMs: number): string {
   if (isThis) return "This device";
-  if (isHere) return isTold ? "Signing out …" : "Here now";
+  if (isHere) return isTold ? "Signing out …" : "Online";
   const seen = seenAtMs === undefined ? "Not seen yet" : `Last seen ${agoWords(seenAtMs, nowMs)}`;
   return isTold ? `${seen}. Signs out when it is next online` : seen;
 }

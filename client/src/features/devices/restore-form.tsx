@@ -23,7 +23,8 @@ export function RestoreForm({ onClose }: { readonly onClose: () => void }) {
         app.restore(file, { passphrase, onSpace: setDoing }).catch((error: unknown) => {
           setDoing(undefined);
           setProblem(
-            faultOf(error) ?? "It could not be brought back. Is there room on this device?",
+            faultOf(error) ??
+              "The backup could not be restored. Check that this device has enough storage.",
           );
         });
       }}
@@ -33,11 +34,11 @@ export function RestoreForm({ onClose }: { readonly onClose: () => void }) {
           ref={picker}
           type="file"
           hidden
-          aria-label="The file"
+          aria-label="Backup file"
           onChange={({ target }) => setFile(target.files?.[0])}
         />
         <Button isDisabled={doing !== undefined} onPress={() => picker.current?.click()}>
-          {file === undefined ? "Choose the file" : "Choose another"}
+          {file === undefined ? "Choose file" : "Choose another"}
         </Button>
         <bdi>{file?.name}</bdi>
       </div>
@@ -46,11 +47,11 @@ export function RestoreForm({ onClose }: { readonly onClose: () => void }) {
         value={passphrase}
         onChange={setPassphrase}
         problem={problem}
-        hint="The one that you gave it when you made it."
+        hint="The passphrase you set for this backup."
       />
       {doing !== undefined && (
         <output className="field-hint">
-          Bringing back <bdi>{doing}</bdi> …
+          Restoring <bdi>{doing}</bdi> …
         </output>
       )}
       <div className="dialog-actions">
@@ -63,7 +64,7 @@ export function RestoreForm({ onClose }: { readonly onClose: () => void }) {
           isBusy={doing !== undefined}
           isDisabled={file === undefined || passphrase === ""}
         >
-          Bring everything back
+          Restore backup
         </Button>
       </div>
     </form>

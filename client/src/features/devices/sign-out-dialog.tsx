@@ -23,14 +23,14 @@ export function SignOutDialog({ device, name, onClose }: SignOutDialogProps) {
     <Dialog title={`Sign out ${name}?`} onClose={onClose}>
       <div className="dialog-content">
         <p>
-          As soon as Skein is opened there with a connection, that device forgets everything stored
-          on it: spaces, keys, notes and messages. What was written there and not sent yet goes out
-          first, if that takes no more than a minute. Your other devices keep everything.
+          The next time Skein connects on that device, it erases all its spaces, keys, notes and
+          messages. It first tries for up to a minute to send unsent changes. Your other devices
+          keep everything.
         </p>
         <p className="panel-quiet">
-          Until then whoever can open that device reads what is on it. No keys change: somebody who
-          has copied yours from it can still read and write as you, also later. If you fear that,
-          begin with new keys as well.
+          Until then, anyone who can unlock that device can read its data. Signing out does not
+          change your keys, so anyone who copied them can still read and write as you. If that is a
+          risk, also reset your identity.
         </p>
         {state === "failed" && (
           <p className="field-problem" role="alert">
@@ -39,7 +39,7 @@ export function SignOutDialog({ device, name, onClose }: SignOutDialogProps) {
         )}
         <div className="dialog-actions">
           <Button look="quiet" onPress={() => show({ kind: "new keys" })}>
-            New keys …
+            Reset identity …
           </Button>
           <Button startsFocused onPress={() => show({ kind: "settings" })}>
             Not now

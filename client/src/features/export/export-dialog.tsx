@@ -51,22 +51,21 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
       <div className="dialog-content">
         {state.kind === "done" ? (
           <output>
-            Your browser saves it now.
+            Your export is downloading.
             {state.exported.missing > 0 &&
-              ` ${counted(state.exported.missing, "file")} nobody in reach had: the archive names what is missing.`}
-            {state.exported.isBehind &&
-              " Some changes were still on their way to this device and are not in it."}
+              ` ${counted(state.exported.missing, "file")} could not be downloaded. The archive lists what is missing.`}
+            {state.exported.isBehind && " Some changes were still syncing and are not included."}
           </output>
         ) : (
           <p>
-            An archive with all notes and channels as Markdown, the files of messages, and{" "}
-            <code>space.json</code> for other programs. It is not encrypted. What only some members
-            can read, private channels and direct conversations, is not in it.
+            Download all notes and channels as Markdown, with attachments and{" "}
+            <code>space.json</code> for other programs. The archive is not encrypted. It does not
+            include private channels or direct conversations.
           </p>
         )}
         {state.kind === "writing" && (
           <output className="field-hint">
-            Writing <bdi>{state.what}</bdi>
+            Exporting <bdi>{state.what}</bdi>
           </output>
         )}
         {state.kind === "asking" && state.problem !== undefined && (
@@ -104,6 +103,6 @@ function problemWords(error: unknown): string {
   if (error instanceof ExportRefused) return error.message;
   const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
   return isFull
-    ? "There is no room for it on this device. Make some, and try again."
-    : "It could not be written. Please try again.";
+    ? "There is not enough storage on this device. Free some space and try again."
+    : "The export failed. Please try again.";
 }

@@ -35,7 +35,7 @@ export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) 
         onClose();
         if (said !== undefined) tell(said);
       },
-      () => setProblem("The note could not be read to its end. Please try again."),
+      () => setProblem("The note could not be fully loaded. Please try again."),
     );
   };
   const save = (as: (of: typeof space, id: DocumentId) => Promise<SavedAs>) =>
@@ -43,12 +43,12 @@ export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) 
       const { name, blob, missing } = await as(space, note);
       saveBlob(blob, name);
       if (missing === 0) return undefined;
-      return `“${name}” is saved, without ${counted(missing, "file")} that this device lacks.`;
+      return `Saved “${name}” without ${counted(missing, "file")} missing from this device.`;
     });
   const copy = (text: () => string | Promise<string>, said: string) =>
     run(async () => {
       const isCopied = await copyText(text());
-      return isCopied ? said : "Your browser did not allow it to be copied.";
+      return isCopied ? said : "The browser blocked clipboard access.";
     });
   const print = () => {
     onClose();
@@ -63,7 +63,7 @@ export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) 
             icon={<Link2 aria-hidden />}
             name="Copy link"
             hint="Opens this note for members of the space"
-            onPress={copy(() => addressOfNote(space, note), "The link is copied.")}
+            onPress={copy(() => addressOfNote(space, note), "Link copied.")}
           />
           <Way
             icon={<ClipboardCopy aria-hidden />}
@@ -73,32 +73,32 @@ export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) 
           <Way
             icon={<FileText aria-hidden />}
             name="Markdown"
-            hint="With its files, in an archive if there are any"
+            hint="Saved as a zip if the note has files"
             onPress={save(savedMarkdown)}
           />
           <Way
             icon={<Code aria-hidden />}
             name="Web page"
-            hint="One file, with its pictures"
+            hint="One file, including images"
             onPress={save(savedPage)}
           />
           <Way
             icon={<Type aria-hidden />}
             name="Plain text"
-            hint="Words alone"
+            hint="Without formatting"
             onPress={save(savedText)}
           />
           {isShown && (
             <Way
               icon={<Printer aria-hidden />}
-              name="Print, or PDF"
-              hint="Your browser prints into a PDF, too"
+              name="Print or PDF"
+              hint="Opens your browser’s print dialog"
               onPress={print}
             />
           )}
         </div>
         <p className="field-hint">
-          What you save is not encrypted. Markdown cannot say how wide the columns of tables are.
+          Saved copies are not encrypted. Markdown does not keep table column widths.
         </p>
         {problem !== undefined && (
           <p className="field-problem" role="alert">

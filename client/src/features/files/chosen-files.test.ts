@@ -29,11 +29,11 @@ it("what is too large, or too much for one message, is refused before it is read
   const slice = vi.spyOn(film, "slice");
   chosen.add([film], 100 * million);
   expect(chosen.problem.get()).toBe(
-    "“film.mp4” has just over 100 MB; a file may have 100 MB. Settings can allow more.",
+    "“film.mp4” is just over 100 MB; the maximum file size is 100 MB. You can raise the limit in Settings, under Devices and recovery.",
   );
   expect([slice.mock.calls, chosen.all.get()]).toEqual([[], []]);
   chosen.add([fileOf("one", 200 * million), fileOf("two", 200 * million)], 250 * million);
-  expect(chosen.problem.get()).toContain("“two” is too much for one message");
+  expect(chosen.problem.get()).toContain("“two” does not fit in this message");
   expect(chosen.all.get().map(({ name }) => name)).toEqual(["one"]);
 });
 
@@ -43,7 +43,7 @@ it("where several are refused, none goes unnamed", () => {
     [fileOf("one", 2 * million), fileOf("letter", 8), fileOf("two", 3 * million)],
     million,
   );
-  expect(chosen.problem.get()).toMatch(/^“one” has 2.0 MB.* Left out: “one” and “two”.$/);
+  expect(chosen.problem.get()).toMatch(/^“one” is 2.0 MB.* Not attached: “one” and “two”.$/);
 });
 
 it("nor where some turn out later to be folders", async () => {
@@ -51,7 +51,7 @@ it("nor where some turn out later to be folders", async () => {
   chosen.add([fileOf("film", 2 * million), fileOf("June", 8), fileOf("July", 8)], million);
   await chosen.say();
   expect(chosen.problem.get()).toMatch(
-    /^“film” has 2.0 MB.* “June” could not be read.* Left out: “film”, “June” and “July”.$/,
+    /^“film” is 2.0 MB.* “June” could not be read.* Not attached: “film”, “June” and “July”.$/,
   );
 });
 

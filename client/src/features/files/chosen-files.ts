@@ -93,7 +93,7 @@ export class ChosenFiles {
     const refuse = (when: keyof typeof whys, { name }: File, why: string) => {
       whys[when] ??= why;
       refused.push(`“${plainName(name)}”`);
-      const all = refused.length > 1 ? ` Left out: ${namesInWords(refused)}.` : "";
+      const all = refused.length > 1 ? ` Not attached: ${namesInWords(refused)}.` : "";
       this.problem.set(Object.values(whys).join(" ") + all);
     };
     this.problem.set(undefined);
@@ -144,13 +144,17 @@ export class ChosenFiles {
   #problemWith({ name, size }: File, bytesMax: number): string | undefined {
     const all = this.all.get();
     if (size > bytesMax) {
-      const more = bytesMax < greatest ? " Settings can allow more." : "";
-      return `“${name}” has ${bytesOverInWords(size, bytesMax)}; a file may have ${bytesInWords(bytesMax)}.${more}`;
+      const more =
+        bytesMax < greatest
+          ? " You can raise the limit in Settings, under Devices and recovery."
+          : "";
+      return `“${name}” is ${bytesOverInWords(size, bytesMax)}; the maximum file size is ${bytesInWords(bytesMax)}.${more}`;
     }
-    if (all.length >= filesMax) return `A message has up to ${filesMax} files. Send these first.`;
+    if (all.length >= filesMax)
+      return `You can attach up to ${filesMax} files to a message. Send these first.`;
     const pieces = [...all, { size }].reduce((sum, each) => sum + piecesOf(each.size) + 1, 0);
     return pieces > filePiecesMax
-      ? `“${name}” is too much for one message. Send the others first.`
+      ? `“${name}” does not fit in this message. Send the other files first.`
       : undefined;
   }
 
@@ -170,7 +174,7 @@ export class ChosenFiles {
       const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
       onFailed(
         isFull
-          ? `There is no room for “${name}” on this device.`
+          ? `There is not enough storage for “${name}” on this device.`
           : `“${name}” could not be read. Folders cannot be sent, and a file that has changed must be chosen again.`,
       );
       return false;

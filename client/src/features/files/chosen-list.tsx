@@ -28,8 +28,8 @@ export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
       )}
       {all.length > 0 && isEditing && (
         <output className="composer-about">
-          {counted(all.length, "file waits", "files wait")} for your next message: an edit changes
-          words only.
+          {counted(all.length, "file is kept", "files are kept")} for your next message. Editing
+          changes only the text.
         </output>
       )}
       {all.length > 0 && !isEditing && (
@@ -67,5 +67,5 @@ function stateWords({ size, state }: ChosenFile): string {
   if (state.kind === "keeping" && state.bytes > 0) {
     return `${words}, preparing: ${Math.floor((100 * state.bytes) / size)} %`;
   }
-  return size > largeBytes ? `${words}: this takes everybody time and room` : words;
+  return size > largeBytes ? `${words}: large files are slow to send and download` : words;
 }

@@ -39,13 +39,13 @@ export function FilesPanel({ channel }: { readonly channel: DocumentId }) {
       <div className="panel-body">
         {listed?.length === 0 && (
           <p className="panel-quiet">
-            There are none yet.
+            No files yet.
             {mayWrite && " Paste or drop one into the channel, or press the paper clip."}
           </p>
         )}
         {pictures.length > 0 && (
-          <section className="panel-section" aria-label="Pictures">
-            <h3 className="panel-heading">Pictures</h3>
+          <section className="panel-section" aria-label="Images">
+            <h3 className="panel-heading">Images</h3>
             <ul className="gallery">
               {pictures.map((each) => (
                 <li key={each.file.object.chunks[0]}>
@@ -118,7 +118,7 @@ function useFiles(files: SpaceFiles, channel: DocumentId) {
     const reading = readPages(files, channel, pages).then((page) => {
       if (!isLeft) setRead(page);
     });
-    attempt(reading, "The list of files could not be read.");
+    attempt(reading, "The file list could not be loaded.");
     return () => {
       isLeft = true;
     };

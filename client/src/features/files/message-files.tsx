@@ -87,7 +87,7 @@ export function Picture(props: PictureProps) {
     <>
       <BareButton
         className="file-picture"
-        aria-label={why ? `Picture ${name}. ${why}` : `Picture ${name}`}
+        aria-label={why ? `Image ${name}. ${why}` : `Image ${name}`}
         excludeFromTabOrder={!isStop}
         {...(!isTile && { style: sizeOf(preview) })}
         onPress={() => setOpen(true)}
@@ -97,7 +97,7 @@ export function Picture(props: PictureProps) {
       </BareButton>
       {sending && !isTile && <PictureState transfer={sending} {...{ name, isStop }} />}
       {isOpen && (
-        <Failure what="This picture" onClose={() => setOpen(false)}>
+        <Failure what="This image" onClose={() => setOpen(false)}>
           <Meanwhile>
             <PictureDialog
               {...{ files, file, ...(onMessage && { onMessage }) }}
@@ -130,7 +130,7 @@ function TryNow({ transfer, name, isStop }: StateProps) {
   return (
     tryNow && (
       <Fleeting>
-        <IconButton label={`Try ${name} again now`} excludeFromTabOrder={!isStop} onPress={tryNow}>
+        <IconButton label={`Retry ${name}`} excludeFromTabOrder={!isStop} onPress={tryNow}>
           <RotateCw aria-hidden />
         </IconButton>
       </Fleeting>
@@ -164,7 +164,7 @@ export function FileCard({ files, file, isStop }: FileProps) {
         </IconButton>
       ) : (
         <IconButton
-          label={`Stop fetching ${name}`}
+          label={`Stop downloading ${name}`}
           excludeFromTabOrder={!isStop}
           onPress={() => files.leave(file.object)}
         >

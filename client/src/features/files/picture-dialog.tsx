@@ -33,14 +33,14 @@ export function PictureDialog({ files, file, onMessage, onClose }: PictureDialog
     <Dialog title={name} size="wide" onClose={onClose}>
       <div className="dialog-content picture-dialog" data-size={size}>
         {isNone ? (
-          <p>This file is no picture that can be shown, whatever its message says.</p>
+          <p>This file cannot be displayed as an image.</p>
         ) : (
           <div
             ref={frame}
             className="picture-frame"
             {...(size === "actual" && {
               role: "group",
-              "aria-label": "In its actual size. Arrow keys move it",
+              "aria-label": "Actual size. Use the arrow keys to pan",
               tabIndex: 0,
             })}
           >

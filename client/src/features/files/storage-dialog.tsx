@@ -42,7 +42,7 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
     const reading = lists.then((all) => Promise.all(all.map(({ read }) => read())));
     const bySize = (a: KeptFile, b: KeptFile) => b.file.object.size - a.file.object.size;
     const shown = reading.then((kept) => setHere(kept.flat().toSorted(bySize)));
-    attempt(shown, "The list of files could not be read.");
+    attempt(shown, "The file list could not be loaded.");
   }, [lists, looks]);
   useEffect(() => {
     const watching = lists.then(
@@ -77,8 +77,8 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
       <div className="dialog-content">
         <p>
           {here === undefined || here.length === 0
-            ? `Files that you have sent or looked at stay on this device.${here ? " There are none at the moment." : ""}`
-            : `${counted(here.length, "file")} of ${name} with ${bytesInWords(roomOf(here))}. Whatever the relay has can be removed here: it is fetched again when you look at it. The relay keeps it as long as somebody who can open it is online every four weeks.`}
+            ? `Files you send or view are stored on this device.${here ? " There are none at the moment." : ""}`
+            : `${counted(here.length, "file")} in ${name}, using ${bytesInWords(roomOf(here))}. You can remove files that are on the relay; they download again when you open them. The relay keeps a file as long as someone with access connects every four weeks.`}
         </p>
         <ul className="kept" aria-label="Files on this device">
           {here?.slice(0, listedMax).map((listed) => (
@@ -99,7 +99,7 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
         {here !== undefined && here.length > 0 && (
           <div className="dialog-actions">
             <Button isBusy={isBusy} onPress={() => void free(here)}>
-              Remove all that the relay has
+              Remove all local copies
             </Button>
           </div>
         )}
@@ -128,12 +128,12 @@ function freedWords(
   freed: readonly (readonly string[] | undefined)[],
 ): string {
   if (freed.every((names) => names === undefined)) {
-    return "Nothing was removed: the relay has to be asked first.";
+    return "Nothing was removed. Connect to the relay so that Skein can check it has copies.";
   }
   const names = new Set(freed.flatMap((each) => each ?? []));
   const gone = asked.filter(({ file }) => names.has(nameOfObject(file.object)));
   const left = asked.length - gone.length;
-  const stay = `${counted(left, "file")} stayed: nobody else is known to have ${left === 1 ? "it" : "them"}.`;
+  const stay = `Kept ${counted(left, "file")}: no one else is known to have ${left === 1 ? "it" : "them"}.`;
   if (gone.length === 0) return stay;
-  return `${bytesInWords(roomOf(gone))} are free again.${left > 0 ? ` ${stay}` : ""}`;
+  return `Freed ${bytesInWords(roomOf(gone))}.${left > 0 ? ` ${stay}` : ""}`;
 }

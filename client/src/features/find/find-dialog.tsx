@@ -102,7 +102,7 @@ export function FindDialog({ typed: begun = "", onClose }: FindDialogProps) {
         aria-controls={listId}
         aria-autocomplete="list"
         {...(found[active] !== undefined && { "aria-activedescendant": `${listId}-${active}` })}
-        placeholder="Find names, commands, words in notes and messages"
+        placeholder="Search notes, messages, people and commands"
         // oxlint-disable-next-line jsx-a11y/no-autofocus -- the dialog is this field
         autoFocus
         spellCheck={false}
@@ -122,7 +122,7 @@ export function FindDialog({ typed: begun = "", onClose }: FindDialogProps) {
       />
       {/* A select would take the focus from the field. */}
       {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
-      <div className="find-list" role="listbox" id={listId} aria-label="Found">
+      <div className="find-list" role="listbox" id={listId} aria-label="Results">
         {found.map((entry, position) => (
           // The field keeps the focus; options are reached through aria-activedescendant.
           // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/interactive-supports-focus
@@ -146,10 +146,9 @@ export function FindDialog({ typed: begun = "", onClose }: FindDialogProps) {
       <output className="find-none">
         {found.length === 0 && answer?.typed === typed && answer.found?.isReading === false && (
           <span>
-            Nothing here is called that, and no note or message has all of these words.{" "}
-            <code>from:ana</code>, <code>in:general</code>, <code>tag:garden</code>,{" "}
-            <code>before:2026-12-24</code>, <code>has:link</code> and <code>has:file</code> narrow a
-            search down.
+            No results. You can filter with <code>from:ana</code>, <code>in:general</code>,{" "}
+            <code>tag:garden</code>, <code>before:2026-12-24</code>, <code>has:link</code> and{" "}
+            <code>has:file</code>.
           </span>
         )}
         {isTyped && answer !== undefined && <SearchLimits found={answer.found} />}
@@ -278,7 +277,7 @@ function useEntries(): Entry[] {
       id: row.space,
       label: row.name,
       words: row.topic ?? "",
-      kind: row.kind === "private" ? "Private channel" : "Direct",
+      kind: row.kind === "private" ? "Private channel" : "Direct message",
       icon: <ConversationIcon row={row} />,
       run: () => go({ kind: "channel", space: row.space, channel: row.channel }),
     })),
@@ -329,10 +328,10 @@ function useEntries(): Entry[] {
         ]
       : []),
     command(
-      "What was changed in the notes",
+      "Note activity",
       <History aria-hidden />,
       shows({ kind: "activity" }),
-      "activity history undo restore moved renamed",
+      "what was changed history undo restore moved renamed",
     ),
     command(
       "New conversation",
@@ -372,7 +371,7 @@ function useEntries(): Entry[] {
     ...(role === "owner"
       ? [
           command(
-            "Who came and went",
+            "Member history",
             <Users aria-hidden />,
             shows({ kind: "member history" }),
             "members history audit removed joined invite devices",
@@ -399,7 +398,7 @@ function useEntries(): Entry[] {
       "Settings",
       <Settings aria-hidden />,
       shows({ kind: "settings" }),
-      "name theme dark light",
+      "name profile devices recovery notifications privacy appearance theme dark light",
     ),
     command(
       "Link a device",

@@ -71,7 +71,7 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
   const notes = useObservable(space.notes);
   const conversations = useObservable(space.conversations);
   if (found === undefined) {
-    return <span>Messages and notes cannot be searched just now. Type on to try again.</span>;
+    return <span>Search is unavailable right now. Keep typing to try again.</span>;
   }
   const nameOf = (document: DocumentId): string[] => {
     const conversation = conversations.find((each) => each.channel === document);
@@ -87,20 +87,19 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
     <>
       {found.isCut && (
         <span>
-          There may be more than is shown. Add a word, or <code>in:</code>, <code>from:</code> or{" "}
+          There may be more results. Add a word, or <code>in:</code>, <code>from:</code> or{" "}
           <code>before:</code>.
         </span>
       )}
-      {found.isReading && <span>Some messages and notes are still being looked through.</span>}
+      {found.isReading && <span>Still indexing messages and notes.</span>}
       {failed.length > 0 && (
         <span>
-          <bdi>{namesInWords(failed)}</bdi> cannot be searched just now. Type on to try again.
+          <bdi>{namesInWords(failed)}</bdi> cannot be searched right now. Keep typing to try again.
         </span>
       )}
       {names.length > 0 && (
         <span>
-          A part of <bdi>{namesInWords(names)}</bdi> is still on its way to this device, and is not
-          searched.
+          Part of <bdi>{namesInWords(names)}</bdi> is still syncing and was not searched.
         </span>
       )}
     </>

@@ -38,7 +38,7 @@ export function HistoryPanel({ note, startsAway }: HistoryPanelProps) {
       </div>
       <div className="panel-body">
         {history.kind === "failed" && (
-          <p className="panel-quiet">It could not be read. Close it and try again.</p>
+          <p className="panel-quiet">The thread could not be loaded. Close it and try again.</p>
         )}
         {history.kind === "open" && <Versions history={history.value} startsAway={startsAway} />}
       </div>
@@ -99,7 +99,7 @@ function Versions({ history, startsAway }: VersionsProps) {
     );
   }
   if (versions.length === 0) {
-    return <p className="panel-quiet">Nobody has written anything in this note yet.</p>;
+    return <p className="panel-quiet">This note has no versions yet.</p>;
   }
   return (
     <>
@@ -118,8 +118,8 @@ function Versions({ history, startsAway }: VersionsProps) {
       )}
       <Days versions={versions} left={left} onShow={setShown} />
       <p className="panel-quiet">
-        This device keeps all versions of the last day, and fewer of older ones. Those with a name
-        stay for everybody.
+        This device keeps every version from the last day, and fewer older ones. Named versions are
+        kept for everyone.
       </p>
     </>
   );

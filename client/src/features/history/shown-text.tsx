@@ -23,7 +23,7 @@ const foldedMin = 3;
 export function ShownText({ shown, folds }: ShownTextProps) {
   const [open, setOpen] = useState<ReadonlySet<number>>(new Set());
   if (folds && !shown.some(isChanged)) {
-    return <p className="panel-quiet">There is no difference in the text.</p>;
+    return <p className="panel-quiet">No changes to the text.</p>;
   }
   const near = shown.map((_, at) =>
     shown.slice(Math.max(0, at - besideMax), at + besideMax + 1).some(isChanged),

@@ -22,10 +22,10 @@ import type {
 type Look = "before" | "now" | "people" | "plain";
 
 const lookNames: Readonly<Record<Look, string>> = {
-  before: "What changed in it",
-  now: "What changed since",
-  people: "Who wrote what",
-  plain: "As it was",
+  before: "Changes in this version",
+  now: "Changes since",
+  people: "Authors",
+  plain: "Full text",
 };
 
 interface VersionProps {
@@ -62,7 +62,7 @@ export function VersionView({ history, version, onGone }: VersionProps) {
           {/* What this person's own devices have kept nobody has to believe. */}
           {typeof version.toldBy === "object" && (
             <>
-              , as <bdi>{tellerWords(version.toldBy)}</bdi> has it
+              , as recorded by <bdi>{tellerWords(version.toldBy)}</bdi>
             </>
           )}
         </p>
@@ -175,7 +175,7 @@ function People({ written }: { readonly written: NonNullable<VersionContent["wri
   }
   const all = written.reduce((sum, [count]) => sum + count, 0);
   return (
-    <ul className="version-legend" aria-label="Who wrote how much">
+    <ul className="version-legend" aria-label="Contributions by author">
       {[...letters]
         .toSorted(([, a], [, b]) => b.count - a.count)
         .map(([key, { author, count }]) => (
@@ -205,9 +205,9 @@ function Acts({ history, version, isNow, moment, onGone }: ActsProps) {
   const restore = async () => {
     const restored = await history.restore(version.key);
     if (restored.kind === "refused") return tell("This note cannot be changed here.");
-    if (restored.kind === "same") return tell("The note says exactly that now.");
-    const failed = "It could not be taken back. Please try again.";
-    tell(`The note says again what it said: ${version.name ?? moment}.`, {
+    if (restored.kind === "same") return tell("The note already matches this version.");
+    const failed = "Undo failed. Please try again.";
+    tell(`Version restored: ${version.name ?? moment}.`, {
       label: "Undo",
       run: () => attempt(restored.takeBack(), failed),
     });
@@ -216,14 +216,14 @@ function Acts({ history, version, isNow, moment, onGone }: ActsProps) {
     const isKept = await history.name(version.key, name ?? "");
     write(undefined);
     if (isNamed) return;
-    tell(isKept ? "This version stays, for everybody." : "This note is too long to be kept so.");
+    tell(isKept ? "Version saved for everyone." : "This note is too large for a named version.");
   };
   const unname = async () => {
     onGone();
     const takeBack = await history.unname(version.key);
-    tell(`“${version.name}” is no named version any more, for everybody.`, {
+    tell(`The version name “${version.name}” was removed for everyone.`, {
       label: "Undo",
-      run: () => attempt(takeBack(), "The name could not be given back. Please try again."),
+      run: () => attempt(takeBack(), "The name could not be restored. Please try again."),
     });
   };
   if (name !== undefined) {
@@ -231,16 +231,16 @@ function Acts({ history, version, isNow, moment, onGone }: ActsProps) {
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          if (name.trim() !== "") attempt(save(), "The name could not be kept. Please try again.");
+          if (name.trim() !== "") attempt(save(), "The name could not be saved. Please try again.");
         }}
       >
         <TextField
-          label="Name of this version"
+          label="Version name"
           value={name}
           onChange={setName}
           startsFocused
           maxLength={60}
-          hint="Versions stay for everybody as long as they have a name."
+          hint="Named versions are kept for everyone."
           after={
             <>
               <Button submits look="primary" isDisabled={name.trim() === ""}>
@@ -260,9 +260,9 @@ function Acts({ history, version, isNow, moment, onGone }: ActsProps) {
       {!isNow && (
         <Button
           icon={<RotateCcw aria-hidden />}
-          onPress={() => attempt(restore(), "It could not be brought back. Please try again.")}
+          onPress={() => attempt(restore(), "The version could not be restored. Please try again.")}
         >
-          Bring it back
+          Restore this version
         </Button>
       )}
       {isNamed ? (
@@ -290,7 +290,7 @@ function Acts({ history, version, isNow, moment, onGone }: ActsProps) {
           icon={<Bookmark aria-hidden />}
           onPress={() => write("")}
         >
-          Give it a name
+          Name this version
         </Button>
       )}
     </div>

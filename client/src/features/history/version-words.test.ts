@@ -17,7 +17,7 @@ it("says from when to when, and nothing twice", () => {
   expect(span(at(22, 23, 50), at(23, 0, 10))).toBe(
     `Yesterday, ${clockTime(at(22, 23, 50))} to ${clockTime(at(23, 0, 10))}`,
   );
-  expect(span(undefined, at(23, 14))).toBe("As it came to this device");
+  expect(span(undefined, at(23, 14))).toBe("As first synced to this device");
   const named = { fromMs: 0, toMs: at(22, 9), name: "Draft", toldBy: undefined };
   expect(spanWords(named, nowMs)).toBe(`Yesterday, ${clockTime(at(22, 9))}`);
 });
@@ -25,8 +25,8 @@ it("says from when to when, and nothing twice", () => {
 it("says on whose device a note was known first", () => {
   const span = (toldBy: NoteVersion["toldBy"]) =>
     spanWords({ fromMs: undefined, toMs: nowMs, name: undefined, toldBy }, nowMs);
-  expect(span("own")).toBe("As it came to another device of yours");
-  expect(span({ id: undefined, name: "Ana" })).toBe("As it came to Ana’s device");
+  expect(span("own")).toBe("As first synced to another device of yours");
+  expect(span({ id: undefined, name: "Ana" })).toBe("As first synced to Ana’s device");
 });
 
 it("names who is known", () => {

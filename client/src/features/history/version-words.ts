@@ -12,7 +12,7 @@ export function spanWords(
   nowMs: number,
 ): string {
   if (name !== undefined) return momentWords(toMs, nowMs);
-  if (fromMs === undefined) return `As it came to ${tellerWords(toldBy)}`;
+  if (fromMs === undefined) return `As first synced to ${tellerWords(toldBy)}`;
   const [from, to] = [clockTime(fromMs), clockTime(toMs)];
   if (!sameDay(fromMs, toMs)) return `${momentWords(fromMs, nowMs)} to ${to}`;
   return from === to ? to : `${from} to ${to}`;

@@ -20,12 +20,12 @@ export function AskedList() {
           <Button
             size="small"
             look="quiet"
-            label={isOpen(row) ? `Take back the request to ${row.space}` : `Remove ${row.space}`}
+            label={isOpen(row) ? `Cancel request to join ${row.space}` : `Remove ${row.space}`}
             onPress={() =>
               attempt(app.forgetAsked(row.id), "That could not be saved. Please try again.")
             }
           >
-            {isOpen(row) ? "Take back" : "Remove"}
+            {isOpen(row) ? "Cancel request" : "Remove"}
           </Button>
         </li>
       ))}
@@ -38,12 +38,12 @@ const isOpen = ({ state }: AskedRow): boolean => state === "new" || state === "w
 function askedWords({ state, inviter }: Pick<AskedRow, "state" | "inviter">): string {
   switch (state) {
     case "new":
-      return "Not sent yet: it goes out as soon as this device is connected.";
+      return "Not sent yet. Your request will be sent when this device connects.";
     case "waiting":
-      return `${inviter} or another owner decides when they are there. You come in by yourself then; you can close this page.`;
+      return `Waiting for ${inviter} or another owner to approve. You will join automatically, so you can close this page.`;
     case "declined":
       return "An owner declined. You can ask again with the same link.";
     case "closed":
-      return "Nobody has answered, and this link does not work any more. Ask for a new one.";
+      return "No one responded, and this link is no longer valid. Ask for a new one.";
   }
 }

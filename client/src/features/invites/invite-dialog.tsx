@@ -33,16 +33,16 @@ const uses = [
   { value: "1", label: "Once", count: 1 },
   { value: "10", label: "10 times", count: 10 },
   { value: "100", label: "100 times", count: 100 },
-  { value: "any", label: "Without limit", count: undefined },
+  { value: "any", label: "No limit", count: undefined },
 ] as const;
 const doors = [
-  { value: "open", label: "Comes in" },
-  { value: "asks", label: "Asks first" },
+  { value: "open", label: "Not required" },
+  { value: "asks", label: "Required" },
 ] as const;
 const roles = [
-  { value: "reader", label: "Reader: only reads" },
-  { value: "editor", label: "Editor: reads and writes" },
-  { value: "owner", label: "Owner: also invites owners" },
+  { value: "reader", label: "Reader: can read" },
+  { value: "editor", label: "Editor: can read and write" },
+  { value: "owner", label: "Owner: can manage the space" },
 ] as const;
 
 export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
@@ -89,9 +89,9 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
                 options={roles.filter(({ value }) => mayInvite(myRole, value))}
                 onChange={setRole}
               />
-              <Choice label="Works for" value={life} options={lives} onChange={setLife} />
+              <Choice label="Expires after" value={life} options={lives} onChange={setLife} />
               {myRole === "owner" && (
-                <Choice label="Who uses it" value={door} options={doors} onChange={setDoor} />
+                <Choice label="Approval" value={door} options={doors} onChange={setDoor} />
               )}
               {door === "open" && (
                 <Choice label="Can be used" value={count} options={uses} onChange={setCount} />
@@ -124,7 +124,7 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
 
 function failedWords(detail: string): string {
   const why = detail === "" ? "" : ` (${detail})`;
-  return `The link could not be created: the relay must keep it, and does not answer${why}. Try again when you are connected.`;
+  return `The link could not be created because the relay is not responding${why}. Try again when you are connected.`;
 }
 
 interface LinkCardProps {
@@ -146,8 +146,8 @@ function LinkCard({ link, name, asks, onAnother }: LinkCardProps) {
           isReadOnly
           hint={
             asks
-              ? "Whoever has this link can ask to join. Owners see it under Members."
-              : "Whoever has this link can join. Hand it on like a key."
+              ? "Anyone with this link can ask to join. Owners see requests under Members."
+              : "Anyone with this link can join. Treat it like a password."
           }
         />
         <div className="invite-actions">
@@ -157,7 +157,9 @@ function LinkCard({ link, name, asks, onAnother }: LinkCardProps) {
             icon={<Copy aria-hidden />}
             onPress={() => {
               void copyText(link.url).then((copied) =>
-                tell(copied ? "The link is on the clipboard." : "Copy it from the field, please."),
+                tell(
+                  copied ? "Link copied." : "Copying failed. Select the text and copy it manually.",
+                ),
               );
             }}
           >
@@ -199,8 +201,8 @@ function InviteList({ invites, onShow }: InviteListProps) {
       .then(setMissing, () => {});
   }, [space, nowMs]);
   return (
-    <section className="invite-list" aria-label="Invites so far">
-      <h3 className="panel-heading">Invites so far</h3>
+    <section className="invite-list" aria-label="Existing invites">
+      <h3 className="panel-heading">Existing invites</h3>
       <ul>
         {invites.map((invite) => (
           <InviteLine
@@ -235,7 +237,7 @@ function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
     <li className="invite-line">
       <span className="invite-line-words">
         <span>
-          {roleWords(invite.role)}, {invite.asks ? "asks first" : inviteUses(invite)}
+          {roleWords(invite.role)}, {invite.asks ? "needs approval" : inviteUses(invite)}
         </span>
         <span className="sync-aside">
           {state === "open" ? validity : state}
@@ -258,7 +260,9 @@ function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
           onPress={() => {
             setBusy(true);
             const failed = () =>
-              tell("It could not be revoked: the relay does not answer. Try again when connected.");
+              tell(
+                "The invite could not be revoked because the relay is not responding. Try again when you are connected.",
+              );
             space
               .revokeInvite(id)
               .then((answer) => answer.kind === "failed" && failed(), failed)

@@ -124,7 +124,7 @@ export function JoinForm({
           setStep({ kind: "link" });
         }}
         placeholder="https://…/#/join/…"
-        hint="From any host: paste the whole link here. Or the code of somebody next to you."
+        hint="Paste the whole invite link, or a connection code from someone nearby."
         problem={advice && `${advice.title}. ${advice.advice}`}
         startsFocused={startsFocused}
       />
@@ -142,9 +142,9 @@ export function JoinForm({
           isBusy={step.kind === "reading"}
         >
           {step.kind === "reading"
-            ? "Looking …"
+            ? "Checking …"
             : refusal === undefined
-              ? "Look at invite"
+              ? "View invite"
               : "Try again"}
         </Button>
       </div>
@@ -177,11 +177,11 @@ function Preview({ preview, busy, onBack, onJoin }: PreviewProps) {
           </p>
           <p className="join-by">
             {isMine ? (
-              "You are in this space already."
+              "You are already in this space."
             ) : (
               <>
                 <bdi>{preview.inviter}</bdi> {preview.asks ? "lets you ask to join" : "invites you"}{" "}
-                {isReader ? "to read along" : `as ${roleWords(preview.role).toLowerCase()}`}.
+                {isReader ? "as reader" : `as ${roleWords(preview.role).toLowerCase()}`}.
               </>
             )}
           </p>
@@ -192,13 +192,13 @@ function Preview({ preview, busy, onBack, onJoin }: PreviewProps) {
           "Directly, without a relay"
         ) : (
           <>
-            Over the relay <bdi>{hostOf(preview.relay)}</bdi>
+            Through the relay <bdi>{hostOf(preview.relay)}</bdi>
           </>
         )}
         {preview.expiresMs !== undefined && `; ${expiryWords(preview.expiresMs, nowMs)}`}.{" "}
-        {preview.asks && !isMine && "Owners see your name, and decide whether you come in. "}
+        {preview.asks && !isMine && "Owners will see your name and can approve your request. "}
         {isReader
-          ? "You will be able to read, and not to write. Members see your name."
+          ? "You will have read-only access. Members see your name."
           : "Members see your name and what you write here."}
       </p>
       <div className="dialog-actions">

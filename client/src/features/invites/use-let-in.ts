@@ -25,7 +25,7 @@ export function useLetIn(app: App, isBeginning: boolean, open: (space: SpaceTag)
       if (there === undefined || there === false) continue;
       known = tags;
       if (isBeginning) open(there.tag);
-      else tell(`You are in ${there.name} now.`, { label: "Open", run: () => open(there.tag) });
+      else tell(`You joined ${there.name}.`, { label: "Open", run: () => open(there.tag) });
     }
     before.current = { rows: asked, spaces: asked.length === 0 ? tags : known };
   }, [asked, spaces, isBeginning, open]);

@@ -39,7 +39,7 @@ export function LockScreen({
           }}
         >
           <TextField
-            label="Passphrase of this device"
+            label="Device passphrase"
             value={passphrase}
             onChange={(typed) => {
               setPassphrase(typed);
@@ -50,17 +50,17 @@ export function LockScreen({
             startsFocused
             problem={
               state === "wrong"
-                ? "That is not the passphrase."
+                ? "Incorrect passphrase."
                 : state === "failed"
                   ? "This device’s storage could not be read. Reload the page and try again."
                   : undefined
             }
           />
           <Button submits look="primary" wide isBusy={state === "trying"}>
-            {state === "trying" ? "Opening …" : "Open"}
+            {state === "trying" ? "Unlocking …" : "Open"}
           </Button>
           <Button look="quiet" wide onPress={() => setState("forgotten")}>
-            I forgot it
+            Forgot passphrase?
           </Button>
         </form>
       )}
@@ -74,18 +74,17 @@ function Forgotten({ door, onBack }: { readonly door: LockedDoor; readonly onBac
   return (
     <div className="lock-forgotten">
       <p>
-        Nobody can open this device without its passphrase: not the people who run the relay, and
-        not those who made Skein.
+        No one can unlock this device without its passphrase, including the relay’s operator and
+        Skein’s developers.
       </p>
       <p>
-        You can erase it and come back as yourself: with another device of yours, your twelve
-        recovery words, or a backup. Your spaces come from the relay then. What you wrote here and
-        nobody else has is lost.
+        You can erase this device and restore your identity from another device, your recovery words
+        or a backup. Your spaces then sync from the relay. Unsent changes will be lost.
       </p>
       {isSure && (
         <p role="alert">
-          Do you have another device, your recovery words, or a backup? Without one of them you are
-          somebody new, and need new invites.
+          Do you have another device, your recovery words or a backup? Without one, you will start
+          with a new identity and need new invites.
         </p>
       )}
       <Button

@@ -6,10 +6,10 @@ import { Choice } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
 
 const silences = [
-  { value: "5", label: "5 minutes without a touch" },
-  { value: "15", label: "15 minutes without a touch" },
-  { value: "60", label: "an hour without a touch" },
-  { value: "never", label: "I say so, or the browser was closed" },
+  { value: "5", label: "5 minutes of inactivity" },
+  { value: "15", label: "15 minutes of inactivity" },
+  { value: "60", label: "1 hour of inactivity" },
+  { value: "never", label: "Closing the browser only" },
 ] as const;
 
 export function LockSettings() {
@@ -19,11 +19,11 @@ export function LockSettings() {
   return (
     <section className="field" aria-labelledby="lock-settings">
       <h3 className="field-label" id="lock-settings">
-        Passphrase of this device
+        Device passphrase
       </h3>
       {hasPassphrase && (
         <Choice
-          label="Locks after"
+          label="Lock after"
           value={silences.find(({ value }) => value === String(idleMinutes))?.value ?? "never"}
           options={silences}
           onChange={(value) =>
@@ -36,8 +36,8 @@ export function LockSettings() {
       )}
       <p className="field-hint">
         {hasPassphrase
-          ? "What is stored here is sealed, and opened once for all tabs."
-          : "Without one, whoever can use this browser can read everything in it."}
+          ? "Data on this device is encrypted. Unlocking one tab unlocks them all."
+          : "Without a passphrase, anyone using this browser can read your data."}
       </p>
       <div className="own-devices-ways">
         {hasPassphrase && <Button onPress={() => void lock.lockNow()}>Lock now</Button>}

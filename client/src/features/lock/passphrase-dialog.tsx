@@ -31,11 +31,7 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
       if (what === "remove") await lock.removePassphrase();
       else await lock.setPassphrase(passphrase);
       onClose();
-      tell(
-        what === "remove"
-          ? "This device has no passphrase any more."
-          : "This device asks for the passphrase from now on.",
-      );
+      tell(what === "remove" ? "Passphrase removed." : "Passphrase saved.");
     };
     run()
       .catch(() => setProblem("failed"))
@@ -43,7 +39,7 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
   };
 
   return (
-    <Dialog title={hadOne ? "Passphrase of this device" : "Set a passphrase"} onClose={onClose}>
+    <Dialog title={hadOne ? "Device passphrase" : "Set a passphrase"} onClose={onClose}>
       <form
         className="dialog-content"
         onSubmit={(event) => {
@@ -53,20 +49,20 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
       >
         {!hadOne && (
           <p className="panel-quiet">
-            Messages, notes, files and keys on this device are sealed with it. While Skein is locked
-            nobody can read them, and no notification comes. It does not help against somebody who
-            uses this device while Skein is open, nor against harmful software.
+            The passphrase encrypts messages, notes, files and keys on this device. While Skein is
+            locked, no one can read them and no message previews appear. It does not protect against
+            malware or someone using this device while Skein is unlocked.
           </p>
         )}
         {hadOne && (
           <TextField
-            label="Passphrase until now"
+            label="Current passphrase"
             value={before}
             onChange={setBefore}
             isSecret
             startsFocused
             autoComplete="current-password"
-            problem={problem === "before" ? "That is not the passphrase." : undefined}
+            problem={problem === "before" ? "Incorrect passphrase." : undefined}
           />
         )}
         <TextField
@@ -76,25 +72,24 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
           isSecret
           startsFocused={!hadOne}
           autoComplete="new-password"
-          hint="At least eight letters; four words that have nothing to do with each other are good."
+          hint="Use at least 8 characters, such as four unrelated words."
         />
         <TextField
-          label="Once more"
+          label="Confirm passphrase"
           value={again}
           onChange={setAgain}
           isSecret
           autoComplete="new-password"
-          problem={problem === "again" ? "The two are not the same." : undefined}
+          problem={problem === "again" ? "The passphrases do not match." : undefined}
         />
         {!hadOne && (
           <p className="panel-quiet">
-            Nobody can reset it. Write down your recovery words first: with them you come back if
-            you forget it.
+            A forgotten passphrase cannot be reset. Write down your recovery words first.
           </p>
         )}
         {problem === "failed" && (
           <p className="field-problem" role="alert">
-            That could not be written. Is there room on this device?
+            The change could not be saved. Check that this device has enough storage.
           </p>
         )}
         <div className="dialog-actions">
@@ -110,7 +105,7 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
               isDisabled={before === "" || busy === "set"}
               onPress={() => change("remove")}
             >
-              Remove it
+              Remove passphrase
             </Button>
           )}
           <Button
@@ -119,7 +114,7 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
             isBusy={busy === "set"}
             isDisabled={passphrase.length < lettersMin || busy === "remove"}
           >
-            {busy === "set" ? "Sealing …" : hadOne ? "Change it" : "Set it"}
+            {busy === "set" ? "Encrypting …" : hadOne ? "Change passphrase" : "Set passphrase"}
           </Button>
         </div>
       </form>

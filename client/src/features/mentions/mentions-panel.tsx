@@ -38,7 +38,7 @@ export function MentionsPanel({ note }: { readonly note: DocumentId }) {
 }
 
 const Failed = () => (
-  <p className="panel-quiet">The notes could not be looked through. Close this and try again.</p>
+  <p className="panel-quiet">The notes could not be searched. Close the panel and try again.</p>
 );
 
 interface FoundProps {
@@ -58,7 +58,7 @@ function Found({ note, mentions }: FoundProps) {
   const [made, setMade] = useState<DocumentId>();
   if (answer.kind === "failed") return <Failed />;
   if (answer.kind === "looking") {
-    return isLate ? <p className="panel-quiet">Looking through the notes…</p> : null;
+    return isLate ? <p className="panel-quiet">Searching notes …</p> : null;
   }
   const title = rows.find(({ id }) => id === note)?.title ?? "";
   const shown = (all: readonly NoteMention[]) =>
@@ -81,16 +81,19 @@ function Found({ note, mentions }: FoundProps) {
       {unlinked.length > 0 && (
         <section className="panel-section" aria-labelledby="unlinked-mentions">
           <h3 id="unlinked-mentions" className="panel-heading">
-            Named without a link
+            Unlinked mentions
           </h3>
           <List
             mentions={unlinked}
             title={title}
-            label="Notes that name this one without a link"
+            label="Notes that mention this one without a link"
             {...(mayWrite && {
               onLink: (mention: Shown) => {
                 setMade(mention.note);
-                attempt(link(mentions, mention), "The link could not be made. Please try again.");
+                attempt(
+                  link(mentions, mention),
+                  "The link could not be created. Please try again.",
+                );
               },
             })}
           />
@@ -98,7 +101,7 @@ function Found({ note, mentions }: FoundProps) {
       )}
       {(isReading || hasMore) && (
         <output className="panel-quiet">
-          {isReading ? "Some notes are still being looked through." : "There are more than these."}
+          {isReading ? "Still searching some notes." : "Not all results are shown."}
         </output>
       )}
     </>
@@ -109,10 +112,10 @@ async function link(mentions: NoteMentions, { note, row }: Shown): Promise<void>
   const linked = await mentions.linkIn(note);
   const name = nameOf(row);
   if (linked.kind === "refused") return tell(`“${name}” cannot be changed here.`);
-  if (linked.kind === "gone") return tell(`“${name}” does not say so any more.`);
+  if (linked.kind === "gone") return tell(`“${name}” no longer mentions this note.`);
   tell(`“${name}” links here now.`, {
     label: "Undo",
-    run: () => attempt(linked.takeBack(), "It could not be taken back. Please try again."),
+    run: () => attempt(linked.takeBack(), "Undo failed. Please try again."),
   });
 }
 

@@ -14,7 +14,7 @@ it.each<[NoteLevel["level"], number, MemberId[], string | undefined]>([
   ["saving", 0, [], "Saving on this device"],
   ["waiting", 0, [], "Saved on this device"],
   ["sent", 0, [], "Sent: safe to close"],
-  ["does not count", 0, [], "Others may not see your last changes: you may only read now"],
+  ["does not count", 0, [], "Others may not see your last changes: you now have read-only access"],
   ["delivered", 1, [], "On 1 other device"],
   ["delivered", 2, [], "On 2 other devices"],
   ["read", 2, [ana, ben], "Seen by Ana and Ben"],

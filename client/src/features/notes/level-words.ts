@@ -27,7 +27,7 @@ export function levelWords(
     case "does not count":
       return {
         glyph: "alert",
-        words: "Others may not see your last changes: you may only read now",
+        words: "Others may not see your last changes: you now have read-only access",
       };
     case "delivered":
       return { glyph: "double tick", words: `On ${counted(otherDevices, "other device")}` };

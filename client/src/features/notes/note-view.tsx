@@ -87,8 +87,7 @@ function OnItsWay() {
   if (!late || coming === 0) return null;
   return (
     <p className="note-news">
-      This note is on its way to this device. It opens as soon as it is here; that takes a
-      connection.
+      This note is still syncing. Stay connected and it will open automatically.
     </p>
   );
 }
@@ -96,7 +95,7 @@ function OnItsWay() {
 const trashFailed = "The note could not be moved. Please try again.";
 
 function close(note: OpenNote): void {
-  attempt(note.close(), "The last change of a note could not be saved yet; it is tried again.");
+  attempt(note.close(), "Your last change to a note is not saved yet. Retrying.");
 }
 
 interface NoteBarProps {
@@ -130,7 +129,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
     [
       {
         id: "read",
-        label: isJustRead ? "Write in it" : "Just read it",
+        label: isJustRead ? "Edit note" : "Reading view",
         icon: <BookOpen aria-hidden />,
         onAction: () => readOnlyHere(id, !isJustRead),
       },
@@ -227,7 +226,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
             },
             {
               id: "authors",
-              label: showsAuthors ? "Hide who wrote what" : "Show who wrote what",
+              label: showsAuthors ? "Hide authors" : "Show authors",
               icon: <Signature aria-hidden />,
               onAction: () => authorsShownIn.set(showsAuthors ? undefined : id),
             },
@@ -247,7 +246,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
           ...(mayWrite ? changes : []),
         ]}
       >
-        <BareButton className="icon-button" aria-label="More about this note">
+        <BareButton className="icon-button" aria-label="Note options">
           <MoreHorizontal aria-hidden />
         </BareButton>
       </Menu>
@@ -261,12 +260,12 @@ function WriteAgain({ note }: { readonly note: DocumentId }) {
   const write = () => readOnlyHere(note, false);
   const icon = <PenLine aria-hidden />;
   return phone ? (
-    <IconButton label="Write in it" onPress={write}>
+    <IconButton label="Edit note" onPress={write}>
       {icon}
     </IconButton>
   ) : (
     <Button size="small" icon={icon} onPress={write}>
-      Write in it
+      Edit note
     </Button>
   );
 }
@@ -284,7 +283,7 @@ function OpenToOthers({
   const phone = usePhone();
   const carrier = useObservable(space.publishing.carriers).get(note);
   const { needsPerson } = publishingWords(published, carrier, useObservable(space.members));
-  const words = needsPerson ? "Copy stands still" : "Not encrypted";
+  const words = needsPerson ? "Publishing paused" : "Not encrypted";
   const icon = needsPerson ? <Shape of="alert" /> : <Globe aria-hidden />;
   const open = () => show({ kind: "publish", note });
   return phone ? (
@@ -302,7 +301,7 @@ function LevelLine({ note, mayWrite }: { readonly note: OpenNote; readonly mayWr
   const members = useMembers();
   const level = useObservable(useMemo(() => heldSteady(note.level, levelRules), [note]));
   if (!mayWrite && level.level !== "does not count") {
-    return <p className="note-level">You can read this note, and not change it.</p>;
+    return <p className="note-level">You have read-only access to this note.</p>;
   }
   const shown = levelWords(level, (member) => members.find(({ id }) => id === member)?.name);
   return (
@@ -362,8 +361,8 @@ function Opened({ note, row, me }: OpenedProps) {
       )}
       {(newer || strange) && (
         <p className="note-news">
-          A newer version of Skein wrote parts of this note. It is shown read-only here, and nothing
-          of it is lost.
+          A newer version of Skein edited this note. It is read-only until you update. Nothing is
+          lost.
         </p>
       )}
       <Away note={note} />

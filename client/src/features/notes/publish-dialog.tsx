@@ -34,7 +34,7 @@ export function PublishDialog({ note, onClose }: PublishDialogProps) {
   const [stopping, setStopping] = useState(false);
   if (left !== undefined && published === undefined) {
     return (
-      <Dialog title="Published no longer" size="wide" onClose={onClose}>
+      <Dialog title="No longer published" size="wide" onClose={onClose}>
         <Left address={left} onClose={onClose} />
       </Dialog>
     );
@@ -76,21 +76,23 @@ function Offer({ note }: { readonly note: DocumentId }) {
   const offer = answer.kind === "open" ? answer.value : undefined;
   switch (offer) {
     case undefined:
-      return <p className="dialog-content publish-wait">{late && "Asking the relay …"}</p>;
+      return <p className="dialog-content publish-wait">{late && "Contacting the relay …"}</p>;
     case "off":
       return (
         <div className="dialog-content">
-          <p>This relay has no rooms for other editors, so this note cannot be published there.</p>
+          <p>This note cannot be published because Yjs rooms are disabled on this relay.</p>
           <p className="publish-aside">
-            Whoever runs the relay can open them by starting it with <code>SKEIN_YJS=token</code>,
-            for those who have its token, or <code>SKEIN_YJS=open</code>, for everybody.
+            The relay’s operator can enable them with <code>SKEIN_YJS=token</code> (token required)
+            or <code>SKEIN_YJS=open</code> (open to everyone).
           </p>
         </div>
       );
     case "unreachable":
       return (
         <div className="dialog-content">
-          <p>The relay would keep the published copy, and it cannot be reached now.</p>
+          <p>
+            Publishing needs the relay, which cannot be reached. Try again when you are connected.
+          </p>
           <div className="dialog-actions">
             <Button look="primary" startsFocused onPress={() => setAsked((count) => count + 1)}>
               Try again
@@ -131,29 +133,29 @@ function Consent({
     >
       <div className="publish-warning">
         <p>
-          <b>The published copy is not encrypted.</b> The relay can read it, and so can whoever gets
-          the address.
+          <b>The published copy is not encrypted.</b> The relay and anyone with the address can read
+          it.
         </p>
         <p>
-          They need not be in this space, and they can write, too: what they change there changes
-          this note, for everybody.
+          Anyone with the address can also edit this note for everyone, even if they are not a
+          member.
         </p>
         <p>
-          Everybody in this space sees the address, now and later: so those who may only read here
-          can write in this note that way.
+          All current and future members can see the address, so read-only members can use it to
+          edit this note.
         </p>
       </div>
       <p className="publish-aside">
-        The title, the other notes, what is in files, and the channels of this space stay encrypted.
+        The title, attached files, other notes and channels stay encrypted.
       </p>
       {needsToken && (
         <TextField
-          label="Token of the relay"
+          label="Relay token"
           value={token}
           onChange={setToken}
           maxLength={500}
           startsFocused
-          hint="Whoever runs the relay has it. It opens all rooms there, not only this one, and everybody in this space will see it."
+          hint="Ask the relay’s operator. The token opens every Yjs room on the relay, and everyone in this space will see it."
         />
       )}
       <div className="dialog-actions">
@@ -194,7 +196,9 @@ function Published({ note, published, onStop }: PublishedProps) {
   const howTo = howToWords(address);
   const copy = (text: string, what: string) =>
     void copyText(text).then((copied) =>
-      tell(copied ? `${what} is on the clipboard.` : "Copy it from the field, please."),
+      tell(
+        copied ? `${what} was copied.` : "Copying failed. Select the text and copy it manually.",
+      ),
     );
   return (
     <div className="dialog-content">
@@ -205,16 +209,15 @@ function Published({ note, published, onStop }: PublishedProps) {
       {mayWrite && carrier?.kind === "asking" && (
         <div className="publish-warning">
           <p>
-            An editor that does not know task lists, tables or links throws them away when it opens
-            the copy; or somebody meant it. Until you say which, nothing is taken over in either
-            direction.
+            This may be deliberate, or an editor may have dropped task lists, tables or links that
+            it does not support. Syncing with the copy is paused until you choose.
           </p>
           <div className="publish-actions">
             <Button look="primary" onPress={() => publishing.settle(note, "put back")}>
-              Put it back into the copy
+              Restore it in the copy
             </Button>
             <Button onPress={() => publishing.settle(note, "take out")}>
-              Take it out of the note, too
+              Delete it from the note too
             </Button>
           </div>
         </div>
@@ -222,7 +225,7 @@ function Published({ note, published, onStop }: PublishedProps) {
       {mayWrite && needsPerson && !isOurs && (
         <div>
           <Button onPress={() => attempt(publishing.takeOver(note), notSaved)}>
-            Go on from this device
+            Publish from this device
           </Button>
         </div>
       )}
@@ -233,10 +236,10 @@ function Published({ note, published, onStop }: PublishedProps) {
         <Part name="Field" value="default" />
       </dl>
       <p className="publish-aside">
-        <b>Not encrypted.</b> Whoever has this address can read this note and write in it.
+        <b>Not encrypted.</b> Anyone with this address can read and edit this note.
       </p>
       <details className="publish-how">
-        <summary>For y-websocket, in a few lines</summary>
+        <summary>Example for y-websocket</summary>
         <pre>{howTo}</pre>
         <Button size="small" icon={<Copy aria-hidden />} onPress={() => copy(howTo, "The code")}>
           Copy the code
@@ -291,12 +294,9 @@ function Stop({ note, address, onBack, onLeft }: StopProps) {
   const { publishing } = useSpace();
   return (
     <div className="dialog-content">
+      <p>The note stays in this space and stops syncing with the published copy.</p>
       <p>
-        The note stays as it is, for the members of this space. Nothing is carried to the copy or
-        back any more.
-      </p>
-      <p>
-        The copy stays on the relay until whoever runs it deletes it. You can empty it in the next
+        The copy stays on the relay until its operator deletes it. You can empty it in the next
         step.
       </p>
       <div className="dialog-actions">
@@ -337,8 +337,8 @@ function Left({ address, onClose }: LeftProps) {
     return (
       <div className="dialog-content">
         <output>
-          The copy on the relay is empty. Its backups, and whoever has read it, may still have what
-          stood there.
+          The copy on the relay is empty. Relay backups and previous readers may still have its
+          content.
         </output>
         <div className="dialog-actions">
           <Button look="primary" startsFocused onPress={onClose}>
@@ -351,8 +351,8 @@ function Left({ address, onClose }: LeftProps) {
   return (
     <div className="dialog-content">
       <p>
-        A copy is still on the relay. Whoever has the address can go on reading and writing there;
-        this note does not change with it any more.
+        A copy is still on the relay. Anyone with the address can read and edit it, but that no
+        longer changes this note.
       </p>
       {state === "failed" && (
         <p className="field-problem" role="alert">
@@ -361,7 +361,7 @@ function Left({ address, onClose }: LeftProps) {
       )}
       <div className="dialog-actions">
         <Button look="quiet" onPress={onClose}>
-          Leave it there
+          Keep the copy
         </Button>
         <Button look="primary" startsFocused isBusy={state === "emptying"} onPress={empty}>
           {state === "emptying" ? "Emptying …" : "Empty the copy"}

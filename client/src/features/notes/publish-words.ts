@@ -30,7 +30,7 @@ export function publishingWords(
   if (device.presence === "offline") {
     return {
       glyph: "offline",
-      words: `Published by ${whose}, which is offline: the copy waits for it.`,
+      words: `Published by ${whose}, which is offline. Updates are paused.`,
       needsPerson: true,
     };
   }
@@ -50,24 +50,24 @@ function ownWords(carrier: CarrierState | undefined): PublishingWords {
     case "connecting":
       return said("syncing", "Published by this device. Waiting for the relay.");
     case "taking over":
-      return said("syncing", "This device takes over from another one.");
+      return said("syncing", "This device is taking over publishing.");
     case "asking":
-      return said("alert", "Much of this note was taken out of the copy.", true);
+      return said("alert", "Much of this note was deleted from the copy.", true);
     case "left":
-      return said("syncing", "Another tab or device keeps the copy just now.");
+      return said("syncing", "Another tab or device is updating the copy.");
     case "emptied":
-      return said("alert", "Somebody has emptied the copy for good.", true);
+      return said("alert", "Someone permanently emptied the copy.", true);
     case "refused":
       return said("alert", refusedWords[carrier.reason], true);
   }
 }
 
 const refusedWords = {
-  token: "The relay does not take the token any more.",
-  relay: "The relay does not take the copy: it may be too large.",
+  token: "The relay no longer accepts the token.",
+  relay: "The relay rejected the copy. It may be too large.",
   "too large":
-    "Somebody has put more into the copy than a note can take. Shorten it there, then reload here.",
-  "newer version": "A newer version of Skein wrote in this note. Reload to publish it further.",
+    "The copy exceeds the note size limit. Shorten it in the other editor, then reload this page.",
+  "newer version": "A newer version of Skein edited this note. Reload to resume publishing.",
   bug: "The copy could not be kept up to date. Reload to try again.",
 } as const;
 

@@ -12,8 +12,8 @@ export function Askers() {
   const askers = useObservable(useSpace().askers);
   const nowMs = useNow(30_000);
   return (
-    <section className="panel-section" aria-label="Asking to join">
-      <h3 className="panel-heading">Asking to join</h3>
+    <section className="panel-section" aria-label="Join requests">
+      <h3 className="panel-heading">Join requests</h3>
       <ul className="members">
         {askers.map((asker) => (
           <Asker key={asker.id} asker={asker} nowMs={nowMs} />
@@ -29,12 +29,12 @@ function Asker({ asker, nowMs }: { readonly asker: AskerRow; readonly nowMs: num
   const { id, member, name, role, atMs, wasHere } = asker;
   const answer = (letsIn: boolean) => {
     setBusy(letsIn ? "in" : "out");
-    const failed = () => tell("The relay does not answer. Try again when you are connected.");
+    const failed = () => tell("The relay is not responding. Try again when you are connected.");
     space
       .answerAsker(id, letsIn)
       .then((isTold) => {
         if (!isTold) failed();
-        else tell(letsIn ? `${name} can come in now.` : `${name} is told that you declined.`);
+        else tell(letsIn ? `${name} can now join.` : `${name} will see that you declined.`);
       }, failed)
       .finally(() => setBusy(undefined));
   };
@@ -44,7 +44,7 @@ function Asker({ asker, nowMs }: { readonly asker: AskerRow; readonly nowMs: num
       <div className="member-words">
         <bdi className="member-name">{name}</bdi>
         <span className="member-aside">
-          {role === "reader" ? "to read along" : `as an ${role}`}, {agoWords(atMs, nowMs)}
+          {role === "reader" ? "as reader" : `as an ${role}`}, {agoWords(atMs, nowMs)}
         </span>
         {wasHere !== undefined && (
           <span className="member-aside">
@@ -55,12 +55,12 @@ function Asker({ asker, nowMs }: { readonly asker: AskerRow; readonly nowMs: num
       <div className="member-answers">
         <Button
           size="small"
-          label={`Let in ${name}`}
+          label={`Approve ${name}`}
           isBusy={busy === "in"}
           isDisabled={busy !== undefined}
           onPress={() => answer(true)}
         >
-          Let in
+          Approve
         </Button>
         <Button
           size="small"

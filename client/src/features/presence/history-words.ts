@@ -14,11 +14,11 @@ export function historyWords(event: MemberEvent): readonly string[] {
   const given = role === undefined ? "" : asRole[role];
   switch (kind) {
     case "founded":
-      return [name, " made the space"];
+      return [name, " created the space"];
     case "joined":
-      return [name, ` came in as ${given}, by a link that `, by, " made"];
+      return [name, ` joined as ${given} with a link that `, by, " created"];
     case "let in":
-      return [by, " let ", name, ` in as ${given}`];
+      return [by, " added ", name, ` as ${given}`];
     case "given role":
       return [by, " made ", name, ` ${given}`];
     case "removed":

@@ -53,7 +53,7 @@ export function RemovedMembers() {
   if (removed.length === 0) return null;
   const letIn = async (id: MemberId, name: string) => {
     await space.setRole(id, "editor");
-    tell(`${name} is a member again. Their devices are let in when they open Skein next.`);
+    tell(`${name} is a member again. Access resumes when they next open Skein.`);
   };
   return (
     <section className="panel-section" aria-label="Removed">
@@ -69,10 +69,10 @@ export function RemovedMembers() {
             </div>
             <Button
               size="small"
-              label={`Let ${name} in again`}
+              label={`Restore access for ${name}`}
               onPress={() => attempt(letIn(id, name), notSaved)}
             >
-              Let in again
+              Restore access
             </Button>
           </li>
         ))}
@@ -100,14 +100,14 @@ export function RemoveMemberDialog({
     <Dialog title={`Remove ${name} from ${where}?`} onClose={onClose}>
       <div className="dialog-content">
         <p>
-          {name} can read nothing that is written here from now on, and write nothing. What they
-          have seen already stays with them, and so does what they have copied. What they wrote
-          stays here. Links by which they came in stop working.
+          {name} will no longer be able to write here or read anything new. They keep what they have
+          already received, and what they wrote stays here. The invite links they used will stop
+          working.
         </p>
         {conversation === undefined && (
           <p>
-            They are removed from private channels of this space as well. Who has a conversation
-            with them alone can go on with it.
+            They will also be removed from this space’s private channels. Direct conversations with
+            them can continue.
           </p>
         )}
         {failed && <p className="field-problem">{notSaved}</p>}

@@ -38,10 +38,10 @@ export function MemberHistoryDialog({ onClose }: { readonly onClose: () => void 
     };
   }, [space, who]);
   return (
-    <Dialog title="Who came and went" size="wide" onClose={onClose}>
+    <Dialog title="Member history" size="wide" onClose={onClose}>
       <div className="dialog-content">
         {history === "failed" ? (
-          <p role="alert">This could not be read from the device. Please close it and try again.</p>
+          <p role="alert">The activity could not be loaded. Close this and try again.</p>
         ) : history !== undefined ? (
           <>
             <ol className="history-events">
@@ -55,7 +55,7 @@ export function MemberHistoryDialog({ onClose }: { readonly onClose: () => void 
               </Button>
             )}
             {history.people.length < 2 && (
-              <p className="panel-quiet">Nobody else has been here yet.</p>
+              <p className="panel-quiet">No one else has joined yet.</p>
             )}
             <h3 className="history-title">Devices</h3>
             <ul className="history-people">
@@ -96,9 +96,9 @@ function Person({ what: { id, name, role, isHere, devices }, nowMs }: Told<Membe
       <div className="history-words">
         <span>
           <bdi>{name}</bdi>
-          <span className="history-aside"> {isHere ? roleWords(role) : "not here any more"}</span>
+          <span className="history-aside"> {isHere ? roleWords(role) : "no longer a member"}</span>
         </span>
-        {devices.length === 0 && <span className="history-aside">Has not come in yet</span>}
+        {devices.length === 0 && <span className="history-aside">Has not joined yet</span>}
         {devices.map((device) => (
           <Device key={device.replica} what={device} nowMs={nowMs} />
         ))}
@@ -115,8 +115,8 @@ function Device({ what: device, nowMs }: Told<TracedDevice>) {
   const words = (
     <>
       Device {replica.slice(0, 6)}: {counted(changes, "change")}
-      {sinceMs !== undefined && `, the first ${onDay(sinceMs, nowMs)}`}
-      {ignored > 0 && `; ${ignored} later without effect`}
+      {sinceMs !== undefined && `, starting ${onDay(sinceMs, nowMs)}`}
+      {ignored > 0 && `; ${ignored} later ignored`}
     </>
   );
   if (changes === 0) return <span className="history-aside">{words}</span>;
@@ -150,10 +150,10 @@ function Places({ what: { replica, changes }, nowMs }: Told<TracedDevice>) {
       {trace.places.map(({ document, lastMs, ...counts }) => (
         <li key={document}>
           <bdi>{titleOf(document)}</bdi>: {writtenWords(counts)}
-          {lastMs !== undefined && `, the last ${onDay(lastMs, nowMs)}`}
+          {lastMs !== undefined && `, most recently ${onDay(lastMs, nowMs)}`}
         </li>
       ))}
-      {trace.looked < changes && <li>Earlier changes are not looked at.</li>}
+      {trace.looked < changes && <li>Earlier changes are not included.</li>}
     </ul>
   );
 }

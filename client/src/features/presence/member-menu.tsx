@@ -12,7 +12,7 @@ export function MemberMenu({ member }: { readonly member: MemberRow }) {
   const { id, name } = member;
   return (
     <Menu
-      label={`${name}: what to do`}
+      label={`Options for ${name}`}
       placement="bottom end"
       groups={[
         [
@@ -26,7 +26,7 @@ export function MemberMenu({ member }: { readonly member: MemberRow }) {
         ...managing,
       ]}
     >
-      <BareButton className="icon-button" aria-label={`More about ${name}`}>
+      <BareButton className="icon-button" aria-label={`Options for ${name}`}>
         <MoreHorizontal aria-hidden />
       </BareButton>
     </Menu>

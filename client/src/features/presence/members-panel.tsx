@@ -64,7 +64,7 @@ export function MembersPanel() {
                     {member.isVerified && (
                       <ShieldCheck
                         className="member-verified"
-                        aria-label="Safety number compared"
+                        aria-label="Safety number verified"
                       />
                     )}
                     {member.role !== "editor" && conversation === undefined && (
@@ -151,7 +151,7 @@ function TalkButton({ member: { id, name } }: { readonly member: MemberRow }) {
   };
   return (
     <IconButton
-      label={`Talk with ${name} alone`}
+      label={`Send ${name} a direct message`}
       onPress={() => attempt(talk(), "The conversation could not be opened. Please try again.")}
     >
       <MessageSquare aria-hidden />

@@ -28,15 +28,15 @@ it("tells how somebody is reached, each way once", () => {
 
 it.each([
   ["This device", { isThis: true, behind: { count: 0, of: "everybody" } }],
-  ["Has everything", { isThis: false, behind: { count: 0, of: "everybody" } }],
+  ["Up to date", { isThis: false, behind: { count: 0, of: "everybody" } }],
   ["1 change behind", { isThis: false, behind: { count: 1, of: "everybody" } }],
   ["5 changes behind", { isThis: false, behind: { count: 5, of: "everybody" } }],
-  ["Has all that you wrote here", { isThis: false, behind: { count: 0, of: "this device" } }],
+  ["Has all your changes", { isThis: false, behind: { count: 0, of: "this device" } }],
   [
-    "Lacks 5 changes that you made here",
+    "Missing 5 changes from this device",
     { isThis: false, behind: { count: 5, of: "this device" } },
   ],
-  ["Not heard from yet", { isThis: false, behind: undefined }],
+  ["No sync status yet", { isThis: false, behind: undefined }],
 ] as const)("a device: %s", (words, device) => {
   expect(behindWords(device)).toBe(words);
 });

@@ -33,11 +33,10 @@ export function pathWords(devices: readonly Pick<DeviceRow, "path">[]): string {
 /** What a device has of what is known here, and no more than it has told. */
 export function behindWords({ behind, isThis }: Pick<DeviceRow, "behind" | "isThis">): string {
   if (isThis) return "This device";
-  if (behind === undefined) return "Not heard from yet";
+  if (behind === undefined) return "No sync status yet";
   const { count, of } = behind;
-  if (of === "everybody")
-    return count === 0 ? "Has everything" : `${counted(count, "change")} behind`;
+  if (of === "everybody") return count === 0 ? "Up to date" : `${counted(count, "change")} behind`;
   return count === 0
-    ? "Has all that you wrote here"
-    : `Lacks ${counted(count, "change")} that you made here`;
+    ? "Has all your changes"
+    : `Missing ${counted(count, "change")} from this device`;
 }

@@ -41,13 +41,11 @@ export function CompareDialog({
       <Dialog title="Safety number of all members" size="wide" onClose={onClose}>
         <div className="dialog-content">
           <p>
-            Read it to each other. Whoever has the same number sees the same members as you, with
-            the same keys and roles.
+            Read this number to each other. Everyone with the same number sees the same members,
+            keys and roles.
           </p>
           <Digits digits={digits} />
-          <p className="panel-quiet">
-            It changes whenever somebody comes, goes or gets another role.
-          </p>
+          <p className="panel-quiet">It changes when someone joins, leaves or changes role.</p>
         </div>
       </Dialog>
     );
@@ -61,8 +59,8 @@ export function CompareDialog({
           <>
             <Namesake member={row} />
             <p>
-              Meet <bdi>{row.name}</bdi>, or call them. If both of you see this number, the member
-              here is who you are speaking with, and nobody stands between you.
+              Compare this number with <bdi>{row.name}</bdi> in person or on a call. If it matches,
+              this member is who you think they are and no one is intercepting your messages.
             </p>
             <div className="safety">
               <Digits digits={digits} />
@@ -72,7 +70,7 @@ export function CompareDialog({
           </>
         ) : (
           <p>
-            <bdi>{row.name}</bdi> has not been here yet. The number is there once they have.
+            The safety number will be available once <bdi>{row.name}</bdi> has joined.
           </p>
         )}
       </div>
@@ -127,16 +125,16 @@ function Verdict({ space, member }: { readonly space: Space; readonly member: Me
         <p className="safety-same">
           <ShieldCheck aria-hidden />
           <span>
-            You have compared it with <bdi>{name}</bdi>. All your devices know.
+            <bdi>{name}</bdi> is marked as verified on all your devices.
           </span>
         </p>
       )}
       <div className="dialog-actions">
         {isVerified ? (
-          <Button onPress={() => set(false)}>Not compared after all</Button>
+          <Button onPress={() => set(false)}>Clear verification</Button>
         ) : (
           <Button look="primary" startsFocused onPress={() => set(true)}>
-            It is the same
+            Mark as verified
           </Button>
         )}
       </div>
@@ -170,8 +168,8 @@ function Outcome({ compared, onClose }: Closes & { readonly compared: Compared }
           <p className="safety-same">
             <ShieldCheck aria-hidden />
             <span>
-              The numbers are the same. If <bdi>{member.name}</bdi> showed you this code, nobody
-              stands between you.
+              The numbers match. If <bdi>{member.name}</bdi> showed you this code, no one is
+              intercepting your messages.
             </span>
           </p>
           <div className="dialog-actions">
@@ -188,7 +186,7 @@ function Outcome({ compared, onClose }: Closes & { readonly compared: Compared }
                   attempt(keeping, "That could not be saved. Please try again.");
                 }}
               >
-                Remember that
+                Mark as verified
               </Button>
             )}
           </div>
@@ -200,9 +198,9 @@ function Outcome({ compared, onClose }: Closes & { readonly compared: Compared }
         <p className="safety-notice" role="alert">
           <Shape of="alert" />
           <span>
-            The numbers are <b>not</b> the same. <bdi>{compared.member.name}</bdi> has other keys
-            for you than yours: somebody may stand between you. Write nothing here that only they
-            should read, and tell an owner of the space.
+            The numbers do <b>not</b> match. <bdi>{compared.member.name}</bdi> has different keys
+            for you, so someone may be intercepting your messages. Do not share anything
+            confidential here, and tell an owner of the space.
           </span>
         </p>
       );
@@ -211,12 +209,12 @@ function Outcome({ compared, onClose }: Closes & { readonly compared: Compared }
         <p className="safety-notice" role="alert">
           <Shape of="alert" />
           <span>
-            Nobody in your spaces has the keys of this code. Whoever showed it to you is not the
-            member you take them for, or is there from a device that they have not linked.
+            This code does not match anyone in your spaces. The person who showed it is not the
+            member you expect, or is using a device they have not linked.
           </span>
         </p>
       );
     case "no code":
-      return <p>This code is damaged. Scan it once more.</p>;
+      return <p>This code is invalid. Scan it again.</p>;
   }
 }

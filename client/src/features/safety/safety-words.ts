@@ -5,6 +5,6 @@ import type { MemberRow } from "../../runtime/api/members.ts";
 export function namesakeWords({ name, namesake, isVerified }: MemberRow): string | undefined {
   if (namesake === undefined || isVerified) return undefined;
   return namesake === "here"
-    ? `There is another ${name}, who was here first.`
-    : `These are not the keys of the ${name} who was here before.`;
+    ? `Another member named ${name} joined earlier.`
+    : `This member has different keys from the previous ${name}.`;
 }

@@ -14,14 +14,14 @@ export function DeviceSettings() {
       <OwnDevices />
       <div className="field">
         <Choice
-          label="Files that I send may have"
+          label="Maximum file size"
           value={String(largest)}
           options={largestChoices.map((size) => ({ value: String(size), label: `${size} MB` }))}
           onChange={(size) =>
             attempt(app.setSetting(largestSetting, size), "The size could not be saved.")
           }
         />
-        <p className="field-hint">Larger ones are refused before they are read.</p>
+        <p className="field-hint">Applies to each file you attach.</p>
       </div>
     </>
   );

@@ -17,12 +17,11 @@ export function PrivacySettings() {
           isOn={relayOnly}
           onChange={(on) => attempt(app.setRelayOnly(on), "The switch could not be saved.")}
         >
-          Hide my network address
+          Hide my IP address
         </Switch>
         <p className="field-hint">
-          This device then reaches others through relays only. Otherwise members of your spaces
-          connect with it directly: that is faster and goes on when the relay is down, but their
-          devices learn its address.
+          Connect only through relays. Direct connections are faster and work when the relay is
+          down, but reveal your IP address to other members.
         </p>
       </div>
       <LockSettings />

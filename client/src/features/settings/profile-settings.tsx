@@ -20,7 +20,7 @@ export function ProfileSettings() {
           event.preventDefault();
           if (!changed) return;
           app.rename(trimmed).then(
-            () => tell("Your new name goes to everyone in your spaces."),
+            () => tell("Name updated."),
             () => tell("The name could not be saved. Please try again."),
           );
         }}
@@ -31,7 +31,7 @@ export function ProfileSettings() {
           onChange={setName}
           maxLength={60}
           autoComplete="nickname"
-          hint="Members of your spaces see it."
+          hint="Visible to members of your spaces."
           after={
             <Button submits look={changed ? "primary" : "plain"} isDisabled={!changed}>
               Save
@@ -43,8 +43,8 @@ export function ProfileSettings() {
         <p className="settings-me">
           <Avatar id={me.member} name={trimmed || me.name} size={36} />
           <span>
-            Your colour comes from your key and stays the same everywhere. This device is{" "}
-            <code>{me.device.slice(0, 8)}</code>.
+            Your colour is assigned automatically and is the same in every space. Device ID:{" "}
+            <code>{me.device.slice(0, 8)}</code>
           </span>
         </p>
       )}

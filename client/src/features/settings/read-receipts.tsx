@@ -11,14 +11,14 @@ export function ReadReceipts() {
   if (spaces.length === 0) return null;
   return (
     <fieldset className="field read-receipts">
-      <legend className="field-label">Tell others what I have read</legend>
+      <legend className="field-label">Read receipts</legend>
       {spaces.map(({ tag, name }) => (
         <InSpace key={tag} tag={tag} name={name} />
       ))}
       <p className="field-hint">
-        Where this is off, nobody sees what you read from then on, and you do not see what they have
-        read. When you turn it on again they see how far you have read by then. A device of yours
-        that is offline follows when it connects.
+        If you turn these off in a space, others cannot see what you read and you cannot see what
+        they read. Turning them back on shares how far you have read. Offline devices apply the
+        change when they reconnect.
       </p>
     </fieldset>
   );

@@ -31,7 +31,7 @@ export function ArchiveView() {
       <div className="trash">
         {notes.length + channels.length + conversations.length === 0 ? (
           <p className="panel-quiet">
-            Nothing here. What is archived leaves the list, and can come back.
+            Nothing is archived. Archived items appear here and can be restored.
           </p>
         ) : (
           <ul>
@@ -81,9 +81,9 @@ function ArchivedNote({ note: { id, kind, title }, depth }: AwayRow) {
         <Button
           size="small"
           icon={<ArchiveRestore aria-hidden />}
-          label={`Bring back ${name}`}
+          label={`Restore ${name}`}
           onPress={() =>
-            attempt(space.archiveNote(id, false), "The note could not be brought back. Try again.")
+            attempt(space.archiveNote(id, false), "The note could not be restored. Try again.")
           }
         >
           Bring back
@@ -114,14 +114,14 @@ function ArchivedRow(row: ArchivedRowProps) {
     <li className="trash-row">
       <a className="row-link" href={`#${pathOf(place)}`}>
         <bdi className={`row-label${wanted > 0 ? " row-unread" : ""}`}>{name}</bdi>
-        {isLeft && <span className="trash-about">left by you</span>}
+        {isLeft && <span className="trash-about">you left</span>}
         <Unread count={unread} isQuiet={wanted === 0} />
       </a>
       {(mayWrite || isLeft || conversation !== undefined) && (
         <Button
           size="small"
           icon={<ArchiveRestore aria-hidden />}
-          label={`Bring back ${name}`}
+          label={`Restore ${name}`}
           onPress={() => {
             const its = app.space(place.space) ?? space;
             attempt(bringBack(app, its, channel), "The channel could not be brought back.");

@@ -29,7 +29,7 @@ export function Home() {
         <bdi>{name}</bdi>
       </h1>
       {news.length > 0 && (
-        <Failure what="What is new">
+        <Failure what="Recent activity">
           <Meanwhile>
             <WhileAway />
           </Meanwhile>
@@ -37,7 +37,7 @@ export function Home() {
       )}
       <p className="home-lead">
         {waiting
-          ? `Notes and channels appear here as soon as they arrive.${mayWrite ? " You can write already." : ""}`
+          ? `Notes and channels appear here as soon as they arrive.${mayWrite ? " You can start writing now." : ""}`
           : `Choose a note or a channel on the left, or find one with ${mod("K")}.`}
       </p>
       <div className="home-actions">

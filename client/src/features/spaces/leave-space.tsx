@@ -38,7 +38,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
         onClose();
         tell(
           where === "here"
-            ? `${name} goes from this device${losesUnsent ? "" : " as soon as everything in it is elsewhere"}.`
+            ? `${name} will be deleted from this device${losesUnsent ? "" : " once everything has synced"}.`
             : `You left ${name}.`,
         );
         const [next] = app.spaces.get();
@@ -56,20 +56,20 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   };
 
   return (
-    <Dialog title={`Part with ${name}`} size="wide" onClose={onClose}>
+    <Dialog title={`Leave or delete ${name}`} size="wide" onClose={onClose}>
       <div className="dialog-content">
         {awaited !== undefined && <p className="field-problem">{awaited}</p>}
         <section className="parting" aria-label="On this device">
           <div>
             <h3>Delete from this device</h3>
             <p className="parting-words">
-              You stay a member, and your other devices keep it.{" "}
+              You stay a member, and your other devices keep the space.{" "}
               {losesUnsent
-                ? `You may only read here now, so ${counted(lost, "change")} of yours cannot be sent, and will be lost.`
-                : "What you wrote here is sent first; until then it stays."}{" "}
-              You can open the space on this device again, from the list of spaces, for as long as a
-              relay or another device has it. If it is on no device that comes online, the relay
-              lets go of its files after four weeks, and in a large space of its history too.
+                ? `You now have read-only access, so ${counted(lost, "change")} cannot be sent and will be lost.`
+                : "Unsent changes are sent before it is deleted."}{" "}
+              You can reopen it from the list of spaces while a relay or another device has it. If
+              no device with this space connects for four weeks, the relay deletes its files and,
+              for a large space, its history.
             </p>
           </div>
           <Button
@@ -86,11 +86,11 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
             <h3>Leave the space</h3>
             <p className="parting-words">
               {others.length === 0
-                ? "You are the only member: nobody can open it any more then, you included. It goes from all your devices, and its relay keeps only what nobody can read."
-                : "It goes from all your devices, with its private conversations. The others see that you left, and keep what you wrote; what the relay does not take from you, and what another device of yours has not sent yet, is lost. You can come back only if somebody invites you."}
+                ? "You are the only member, so no one will be able to open this space again. It will be deleted from all your devices. The relay keeps only unreadable encrypted data."
+                : "The space and its private conversations will be deleted from all your devices. Others will see that you left and keep what you wrote. Changes the relay rejects and unsent changes on your other devices will be lost. You will need an invite to rejoin."}
               {others.length > 0 &&
                 isLastOwner &&
-                " You are the only owner: whoever has been here longest becomes one."}
+                " You are the only owner, so the longest-standing member will become an owner."}
             </p>
           </div>
           <Button
@@ -107,10 +107,10 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
             <div>
               <h3>Delete for everybody</h3>
               <p className="parting-words">
-                Everyone is told now, and their devices let go of it in seven days. Until then any
-                owner can stop it, and people can export what they want to keep. The relay deletes
-                its sealed copy some weeks later. What somebody has copied, or has on a device that
-                stays away for more than five weeks, nobody can delete.
+                Members are notified now, and their devices delete the space in seven days. Until
+                then, any owner can cancel and members can export it. The relay deletes its
+                encrypted copy a few weeks later. This cannot delete copies people made, or data on
+                devices that stay offline for more than five weeks.
               </p>
             </div>
             <Button look="danger" isDisabled={busy !== undefined} onPress={end}>
@@ -128,7 +128,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
             Export it first
           </Button>
           <Button onPress={onClose} startsFocused>
-            Stay
+            Cancel
           </Button>
         </div>
       </div>

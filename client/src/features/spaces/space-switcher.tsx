@@ -47,7 +47,7 @@ export function SpaceSwitcher() {
   }));
   const bringBack = async ({ tag }: SpacePutAway) => {
     if (await app.bringBack(tag)) go({ kind: "space", space: tag, list: undefined });
-    else tell("You have left that space on another device.");
+    else tell("You left that space on another device.");
   };
   for (const put of away) {
     entries.push({
@@ -101,7 +101,7 @@ export function SpaceSwitcher() {
   if (role === "owner") {
     more.push({
       id: "history",
-      label: "Who came and went",
+      label: "Member history",
       icon: <Users aria-hidden />,
       onAction: () => show({ kind: "member history" }),
     });

@@ -21,7 +21,7 @@ export function TokenDialog({ space, relay, onClose }: TokenDialogProps) {
   const [problem, setProblem] = useState<string>();
   const trimmed = token.trim();
   return (
-    <Dialog title="The relay’s token" onClose={onClose}>
+    <Dialog title="Relay token" onClose={onClose}>
       <form
         className="dialog-content"
         onSubmit={(event) => {
@@ -35,7 +35,7 @@ export function TokenDialog({ space, relay, onClose }: TokenDialogProps) {
               setBusy(false);
               setProblem(problems[answer]);
               if (answer !== "taken") return;
-              announce("The relay has taken the space.");
+              announce("The relay accepted the space.");
               onClose();
             })
             .catch(() => {});
@@ -48,7 +48,7 @@ export function TokenDialog({ space, relay, onClose }: TokenDialogProps) {
             setToken(text);
             setProblem(undefined);
           }}
-          hint="Whoever runs the relay has it. This device remembers it; people you invite need none."
+          hint="Ask the relay’s operator for it. It is saved on this device. People you invite do not need it."
           problem={problem}
           startsFocused
         />
@@ -64,7 +64,7 @@ export function TokenDialog({ space, relay, onClose }: TokenDialogProps) {
 
 const problems: Readonly<Record<TokenAnswer, string | undefined>> = {
   taken: undefined,
-  "wrong token": "That is not the relay’s token. Check that all of it was copied.",
-  "too fast": "Too many tries. Wait a minute and try again.",
-  "relay unreachable": "The relay does not answer. Nothing is lost; try again in a moment.",
+  "wrong token": "Incorrect token. Check that you copied all of it.",
+  "too fast": "Too many attempts. Wait a minute and try again.",
+  "relay unreachable": "The relay is not responding. Nothing is lost; try again in a moment.",
 };

@@ -23,19 +23,19 @@ const welcome: readonly Node[] = [
     "This space holds notes and channels for you and the people you invite. Nobody else can read them, not even the relay that carries them.",
   ),
   paragraph(
-    "Whatever you write is kept on this device first, and goes to the others as soon as there is a connection. The line at the bottom of the sidebar always tells how far it has come.",
+    "Everything you write is saved on this device first, and syncs with the others as soon as you are connected. The status at the bottom of the sidebar shows whether you are up to date.",
   ),
-  heading("To begin with"),
+  heading("Get started"),
   tasks(
-    "Invite somebody, with the button in the sidebar",
-    "Say hello in the channel general",
-    "Switch the network off and go on writing: nothing gets lost",
+    "Invite someone with the button in the sidebar",
+    "Say hello in the general channel",
+    "Go offline and keep writing: nothing gets lost",
   ),
   heading("While you write"),
   bullets(
-    "Begin a line with # for a heading, - for a list, [ ] for a task, > for a quote",
-    "**Bold**, *italic* and `code` turn into what they mean as you type them",
-    "Press ? outside a text for all shortcuts",
+    "Start a line with # for a heading, - for a list, [ ] for a task, > for a quote",
+    "**Bold**, *italic* and `code` are formatted as you type",
+    "Press ? outside a text field for all shortcuts",
   ),
 ];
 

@@ -18,7 +18,7 @@ const compared = (...verdicts: readonly ComparedDevice["verdict"][]): Comparison
 
 describe("verdictWords", () => {
   it.each([
-    [[], "Nobody else is here now to compare with."],
+    [[], "No other device is online to compare with."],
     [["same"], "The other device shows the same as this one, in 3 documents."],
     [["same", "same"], "All 2 other devices show the same as this one, in 3 documents."],
     [["same", "silent"], "1 of 2 devices could be compared, and shows the same."],
@@ -31,7 +31,7 @@ describe("verdictWords", () => {
     const words = (...verdicts: readonly ComparedDevice["verdict"][]) =>
       verdictWords({ ...compared(...verdicts), notAsked: 68 });
     expect(words("same", "same")).toBe(
-      "2 of 70 other devices were asked, and show the same as this one, in 3 documents. Verify again to ask others.",
+      "2 of 70 other devices were checked and match this one in 3 documents. Verify again to check others.",
     );
     expect(words("same", "silent")).toBe("1 of 70 devices could be compared, and shows the same.");
     const report = comparisonReport({ ...compared("same"), notAsked: 68 });
@@ -39,7 +39,9 @@ describe("verdictWords", () => {
   });
 
   it("tells at once of a device that differs", () => {
-    expect(verdictWords(compared("asked", "different"))).toMatch(/^1 device shows something else/);
+    expect(verdictWords(compared("asked", "different"))).toMatch(
+      /^1 device shows different content/,
+    );
   });
 });
 

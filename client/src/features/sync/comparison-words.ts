@@ -3,18 +3,18 @@ import type { Comparison } from "../../runtime/api/sync.ts";
 import { counted } from "../../model/text/list-words.ts";
 
 export function verdictWords({ devices, isOver, documents, notAsked }: Comparison): string {
-  if (devices.length === 0) return "Nobody else is here now to compare with.";
+  if (devices.length === 0) return "No other device is online to compare with.";
   const count = (verdict: string) => devices.filter((each) => each.verdict === verdict).length;
   const [same, different] = [count("same"), count("different")];
   if (different > 0) {
     const others = counted(different, "device shows", "devices show");
-    return `${others} something else than this one. If this device differs from all others, the fault is here; reloading the app may mend it. The report says where to look.`;
+    return `${others} different content. If this device differs from all the others, reloading may fix it. See the report for details.`;
   }
   if (!isOver) return "Comparing …";
   if (same < devices.length)
     return `${same} of ${counted(devices.length + notAsked, "device")} could be compared, and ${same === 1 ? "shows" : "show"} the same.`;
   if (notAsked > 0)
-    return `${same} of ${counted(same + notAsked, "other device")} were asked, and show the same as this one, in ${counted(documents, "document")}. Verify again to ask others.`;
+    return `${same} of ${counted(same + notAsked, "other device")} were checked and match this one in ${counted(documents, "document")}. Verify again to check others.`;
   const all = same === 1 ? "The other device shows" : `All ${same} other devices show`;
   return `${all} the same as this one, in ${counted(documents, "document")}.`;
 }

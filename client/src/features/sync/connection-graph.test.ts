@@ -112,8 +112,8 @@ describe("words", () => {
   it("tell who is connected with nobody from who has not said", () => {
     const silent = { replica: "r1" as ReplicaId, connections: undefined };
     expect(wordsOf(people("Ana", "Ben"), [says(0), silent])).toEqual([
-      "connected with nobody shown here",
-      "has not said yet how it is connected",
+      "not connected to any device shown",
+      "connections not reported yet",
     ]);
   });
 });

@@ -141,7 +141,7 @@ function wordsOf(hasRelay: boolean, neighbours: readonly string[], hasSaid: bool
   const ways = hasRelay ? ["with the relay"] : [];
   if (neighbours.length > 0) ways.push(`directly with ${namesInWords(neighbours, 12)}`);
   if (ways.length > 0) return `connected ${ways.join(", and ")}`;
-  return hasSaid ? "connected with nobody shown here" : "has not said yet how it is connected";
+  return hasSaid ? "not connected to any device shown" : "connections not reported yet";
 }
 
 const idOf = (...ends: readonly [ReplicaId, ReplicaId]): string => ends.toSorted().join(" ");

@@ -32,8 +32,8 @@ export function ConnectionPicture() {
   );
   const others = devicesOnline - devices.filter(({ isThis }) => !isThis).length;
   return (
-    <section className="panel-section" aria-label="Who is connected with whom">
-      <h3 className="panel-heading">Who is connected with whom</h3>
+    <section className="panel-section" aria-label="Connection map">
+      <h3 className="panel-heading">Connection map</h3>
       <div className="net" style={{ width, height }}>
         <svg className="net-lines" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
           {lines.map((line) => (
@@ -58,10 +58,10 @@ export function ConnectionPicture() {
           <i className="net-sample-this" /> This device
         </span>
         <span>
-          <Sample way="direct" /> Directly
+          <Sample way="direct" /> Direct
         </span>
         <span>
-          <Sample way="relay" /> By relay
+          <Sample way="relay" /> Via relay
         </span>
       </p>
     </section>

@@ -42,6 +42,6 @@ it("a space that its relay refuses is not called connected because another one i
 it("who works offline is told that, whatever was true of the space before", async () => {
   draw({ kind: "off" }, connected);
   await expect.element(page.getByRole("switch")).toBeChecked();
-  expect(document.body.textContent).toContain("Working offline, by your choice");
+  expect(document.body.textContent).toContain("Working offline");
   expect(byHand.query()).toBeNull();
 });

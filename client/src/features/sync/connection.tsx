@@ -39,15 +39,15 @@ export function Connection() {
       {network.kind !== "connected" && !isOff && <RelayProblem key={space.tag} network={network} />}
       <p className="panel-quiet">
         {devicesDirect > 0
-          ? `Directly connected with ${counted(devicesDirect, "device")}: that goes on without a relay.`
+          ? `Directly connected with ${counted(devicesDirect, "device")}. This works without a relay.`
           : relayOnly
-            ? "This device reaches others through relays only. You can change that in the settings."
-            : "No direct connection with another device now."}
+            ? "This device connects only through relays. You can change that in Settings, under Privacy."
+            : "No direct connections to other devices."}
       </p>
       {coming > 0 && (
         <p className="panel-quiet">
-          {counted(coming, "part")} of this space’s history {coming === 1 ? "is" : "are"} still on
-          the way to this device. You can use everything that is here.
+          {counted(coming, "part")} of this space’s history {coming === 1 ? "is" : "are"} still
+          syncing. You can keep working.
         </p>
       )}
       <Switch
@@ -92,7 +92,7 @@ function shapeOf(network: Network): "equal" | "saving" | "alert" | "offline" {
 function networkWords(network: Network, nowMs: number): string {
   switch (network.kind) {
     case "off":
-      return "Working offline, by your choice";
+      return "Working offline";
     case "connecting":
       return "Connecting";
     case "connected":

@@ -20,5 +20,5 @@ function drawn(unknownDevices: number): string {
 
 it("say so when there is one of which nobody knows whose it is", () => {
   expect(drawn(0)).not.toContain("unknown");
-  expect(drawn(1)).toContain("1 unknown device: what they wrote is kept, and shown once");
+  expect(drawn(1)).toContain("1 unknown device: changes are stored and will appear once");
 });

@@ -91,7 +91,7 @@ function Steps({ space, given, onClose }: StepsProps) {
             }}
           >
             <TextField
-              label="Code of the other device"
+              label="Code from the other device"
               value={text}
               onChange={(next) => {
                 setText(next);
@@ -112,7 +112,7 @@ function Steps({ space, given, onClose }: StepsProps) {
           <div className="dialog-actions">
             {mayWrite && (
               <Button isDisabled={busy} onPress={() => ask(space.inviteByHand(), "invited")}>
-                Make a code for somebody new
+                Create an invite code
               </Button>
             )}
             <Button
@@ -121,7 +121,7 @@ function Steps({ space, given, onClose }: StepsProps) {
               startsFocused
               onPress={() => ask(space.makeHandCode(), "offered")}
             >
-              Make a code
+              Create a code
             </Button>
           </div>
         )}
@@ -135,7 +135,7 @@ function CodeCard({ code }: { readonly code: string }) {
     <div className="hand-code">
       <QrCode text={code} label="QR code of this device" />
       <TextField
-        label="Code of this device"
+        label="This device’s code"
         value={code}
         onChange={() => {}}
         isReadOnly
@@ -144,7 +144,9 @@ function CodeCard({ code }: { readonly code: string }) {
             icon={<Copy aria-hidden />}
             onPress={() => {
               void copyText(code).then((copied) =>
-                tell(copied ? "The code is on the clipboard." : "Copy it from the field, please."),
+                tell(
+                  copied ? "Code copied." : "Copying failed. Select the text and copy it manually.",
+                ),
               );
             }}
           >
@@ -160,21 +162,21 @@ function wordsOf(step: Step): string {
   switch (step.kind) {
     case "begin":
       return (
-        "For two members in the same space whose devices can reach each other, in one network for " +
-        "example, and have no relay. One of you makes a code, the other one enters it."
+        "Connect two devices in this space directly, for example on the same network. " +
+        "One of you creates a code and the other enters it."
       );
     case "offered":
       return (
-        "Give this code to the other person: it can be scanned, or sent in any way you have. They " +
-        "enter it and have one for you in return. It is of no use to anybody outside the space."
+        "Let the other person scan this code, or send it to them. They " +
+        "enter it and give you a reply code. It works only for members of this space."
       );
     case "invited":
       return (
-        "Whoever has this code can join the space with it, so give it to that person alone. They " +
-        "enter it in Skein where an invite link goes, and have a code for you in return."
+        "Anyone with this code can join the space, so share it with that person only. They " +
+        "enter it as an invite link and give you a reply code."
       );
     case "answered":
-      return "Now give this code back. The devices connect as soon as it was entered there.";
+      return "Give this reply code to the other person. The devices connect when they enter it.";
     case "connecting":
       return step.name === "" ? "Connecting …" : `Connecting with ${step.name} …`;
   }

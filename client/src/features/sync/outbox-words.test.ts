@@ -16,19 +16,19 @@ it("what waits stands by conversation and note, whatever has waited longest firs
   ];
   expect(groupsOf(waiting).map(({ items }) => items.map(labelOf))).toEqual([
     ["one", "two"],
-    ["Change of this note"],
+    ["Note edit"],
   ]);
 });
 
 it("nothing is said twice of an item", () => {
-  expect(asideOf(item("amendment", "general", "👍"), 0)).toMatch(/^Change of a message, /);
+  expect(asideOf(item("amendment", "general", "👍"), 0)).toMatch(/^Message edit, /);
   expect(asideOf(item("message", "general", "one"), 0)).not.toMatch(/essage/);
   expect(asideOf(item("structure", "catalog"), 0)).not.toMatch(/hange/);
 });
 
 it("a change without words says which one it is", () => {
   const change = item("amendment", "general");
-  expect(labelOf({ ...change, does: "delete" })).toBe("Deletion of a message");
+  expect(labelOf({ ...change, does: "delete" })).toBe("Message deletion");
   expect(asideOf({ ...change, does: "delete" }, 0)).toBe("just now");
   expect(asideOf({ ...change, does: "unreact", label: "👍" }, 0)).toMatch(/^Reaction removed, /);
 });
@@ -36,7 +36,7 @@ it("a change without words says which one it is", () => {
 it("whoever looks is told why it waits, and until when", () => {
   const waiting = { kind: "waiting", relay: "a", retryAtMs: 8_000, reason: "" } as const;
   expect(reasonWords(waiting, 0)).toBe("The relay cannot be reached. Next try in 8\u00A0s.");
-  expect(reasonWords({ kind: "off" }, 0)).toMatch(/^You work offline/);
+  expect(reasonWords({ kind: "off" }, 0)).toMatch(/turn off “Work offline”/);
 });
 
 it("files that wait are named, as far as their names are known", () => {

@@ -9,17 +9,17 @@ import { agoWords, untilWords } from "../../ui/time-words.ts";
 /** Under the name of the conversation or note. */
 const kindWords: Readonly<Record<OutboxItem["kind"], string>> = {
   message: "Message",
-  amendment: "Change of a message",
-  note: "Change of this note",
-  structure: "Change in the lists of notes and channels",
-  membership: "Change among the members",
-  unreadable: "Can no longer be read, nor sent",
+  amendment: "Message edit",
+  note: "Note edit",
+  structure: "Note or channel list change",
+  membership: "Membership change",
+  unreadable: "Damaged and cannot be sent",
 };
 
 /** Else nobody could tell which of them they cancel. */
 const doesWords: Readonly<Partial<Record<NonNullable<OutboxItem["does"]>, string>>> = {
   edit: "Edit",
-  delete: "Deletion of a message",
+  delete: "Message deletion",
   react: "Reaction",
   unreact: "Reaction removed",
   pin: "Message pinned",
@@ -73,11 +73,11 @@ export function waitingWords(files: readonly string[]): string {
 export function reasonWords(network: Network, nowMs: number): string {
   switch (network.kind) {
     case "off":
-      return "You work offline. It is sent when you turn that off.";
+      return "Will be sent when you turn off “Work offline”.";
     case "connecting":
-      return "Connecting. It is sent as soon as that is done.";
+      return "Will be sent once connected.";
     case "connected":
-      return "On its way.";
+      return "Sending.";
     case "waiting":
       return `The relay cannot be reached. Next try in ${untilWords(network.retryAtMs, nowMs)}.`;
     case "refused":

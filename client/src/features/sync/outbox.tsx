@@ -58,8 +58,8 @@ export function Outbox() {
       {outbox.length === 0 ? (
         <p className="panel-quiet">
           {sendsFiles
-            ? "What you wrote is held by somebody else, too. Files of it are not yet."
-            : "Nothing: everything you wrote is held by somebody else, too."}
+            ? "All changes are sent. Some files are still waiting to upload."
+            : "Nothing is waiting. All your changes have been sent."}
         </p>
       ) : (
         <>
@@ -109,7 +109,7 @@ function FileReason({ stands, heading }: ReasonProps & { readonly stands: Stands
       </span>
       {tryNow && (
         <Fleeting heir={heading}>
-          <Button size="small" label="Try now to send files" onPress={tryNow}>
+          <Button size="small" label="Retry file uploads" onPress={tryNow}>
             Try now
           </Button>
         </Fleeting>
@@ -156,7 +156,7 @@ interface ItemProps {
 
 function Item({ item, space, onGoing }: ItemProps) {
   const nowMs = useNow(5_000);
-  const label = item.count > 1 ? `${item.count} changes of this note` : labelOf(item);
+  const label = item.count > 1 ? `${item.count} note edits` : labelOf(item);
   return (
     <li className="sync-line">
       <Shape of={item.kind === "unreadable" ? "alert" : "clock"} />
@@ -187,21 +187,21 @@ async function takeBack(space: Space, { key, document }: OutboxItem): Promise<vo
     if (taken.kind === "too late") {
       return tell("It may have reached somebody already. You can still delete it for everybody.");
     }
-    if (taken.text === undefined) return tell("Taken back. Nobody has seen it.");
+    if (taken.text === undefined) return tell("Sending cancelled. No one received it.");
     const forgetting =
       taken.files.length > 0
         ? setTimeout(() => void forget(space, document, taken), undoForMs)
         : undefined;
-    tell("Taken back. Nobody has seen it.", {
+    tell("Sending cancelled. No one received it.", {
       label: "Undo",
       run: () => {
         // It may be cancelled once more, and has its full time then.
         clearTimeout(forgetting);
-        attempt(writeAgain(space, document, taken), "It could not be brought back.");
+        attempt(writeAgain(space, document, taken), "It could not be restored.");
       },
     });
   } catch {
-    tell("That could not be saved. It is still to be sent.");
+    tell("Cancelling failed, so it will still be sent. Try again.");
   }
 }
 
@@ -211,7 +211,8 @@ async function writeAgain(
   document: DocumentId,
   { text = "", edits, isReplaced, answers, files }: Taken,
 ): Promise<void> {
-  if (await isReplaced?.()) return tell("The message has been edited since, and stays as it is.");
+  if (await isReplaced?.())
+    return tell("The message has since been edited and was left unchanged.");
   const lost = files.length > 0 ? await (await space.files()).say(files) : [];
   if (lost.length > 0) throw new Error("files are not here any more");
   const channel = await space.openChannel(document);

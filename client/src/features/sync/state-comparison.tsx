@@ -42,8 +42,8 @@ export function StateComparison() {
   return (
     <>
       <p className="panel-quiet">
-        Every device that is here tells a hash of each note and channel as it shows it. Equal hashes
-        are equal contents, and say nothing of what these are.
+        Compare hashes of every note and channel with the devices that are online. Matching hashes
+        mean identical content.
       </p>
       {comparison !== undefined && (
         <>
@@ -88,11 +88,11 @@ function deviceWords(
     case "asked":
       return "Comparing";
     case "same":
-      return "Shows the same";
+      return "Matches this device";
     case "moving":
-      return "Has other changes than this device. Try again when they have come through.";
+      return "Still syncing with this device. Try again when it finishes.";
     case "silent":
-      return "No answer. It may be busy, or have an older version.";
+      return "No response. It may be busy or running an older version.";
     case "different":
       return `Differs in ${namesInWords(different.map(({ document }) => titleOf(document)))}`;
   }
@@ -100,7 +100,7 @@ function deviceWords(
 
 async function copyReport(comparison: Comparison): Promise<void> {
   const isCopied = await copyText(comparisonReport(comparison));
-  tell(isCopied ? "The report is on the clipboard." : "The browser refused to copy.");
+  tell(isCopied ? "Report copied." : "The browser blocked clipboard access.");
 }
 
 function useTitles(): (document: DocumentId) => string {
@@ -114,6 +114,6 @@ function useTitles(): (document: DocumentId) => string {
     if (commented !== undefined) return `Comments on ${commented.title || "Untitled"}`;
     const note = notes.find(({ id }) => id === document);
     // The list of notes, and the members.
-    return note === undefined ? "what belongs to the space itself" : note.title || "Untitled";
+    return note === undefined ? "space metadata" : note.title || "Untitled";
   };
 }

@@ -71,8 +71,8 @@ export function Devices() {
       </ul>
       {sync.unknownDevices > 0 && (
         <p className="panel-quiet">
-          {counted(sync.unknownDevices, "unknown device")}: what they wrote is kept, and shown once
-          it is known whose they are.
+          {counted(sync.unknownDevices, "unknown device")}: changes are stored and will appear once
+          their author is identified.
         </p>
       )}
     </section>
@@ -99,11 +99,9 @@ function Storage() {
     <section className="panel-section" aria-label="Storage">
       <h3 className="panel-heading">Storage on this device</h3>
       <p className="panel-quiet">
-        {usedBytes === undefined
-          ? "The browser does not tell how much is used"
-          : bytesInWords(usedBytes)}
+        {usedBytes === undefined ? "Storage used: unknown" : bytesInWords(usedBytes)}
         {usedBytes !== undefined && " used"}
-        {quotaBytes !== undefined && ` of at most ${bytesInWords(quotaBytes)}`}
+        {quotaBytes !== undefined && ` of ${bytesInWords(quotaBytes)}`}
         {persistent ? ". The browser will not erase it." : "."}
       </p>
       {!persistent && (
@@ -111,7 +109,7 @@ function Storage() {
           <p className="panel-quiet">{storageCaution({ isPrivate, persistent })}</p>
           {refused && (
             <p className="panel-quiet">
-              The browser did not agree. Installing the app or bookmarking it often helps.
+              The browser declined. Installing or bookmarking the app often helps.
             </p>
           )}
           {!isPrivate && (
@@ -147,7 +145,7 @@ function Diagnostics() {
       <summary className="panel-heading">Diagnostics</summary>
       <ConnectionPicture />
       <section className="panel-section" aria-label="Convergence">
-        <h3 className="panel-heading">Does everybody see the same?</h3>
+        <h3 className="panel-heading">Convergence</h3>
         <Meanwhile>
           <StateComparison />
         </Meanwhile>
@@ -161,15 +159,17 @@ function Troubleshooting() {
   const { app } = useWays();
   return (
     <section className="panel-section" aria-label="Troubleshooting">
-      <h3 className="panel-heading">When something is wrong</h3>
-      <p className="panel-quiet">Versions, counts and states, without content, names or keys.</p>
+      <h3 className="panel-heading">Troubleshooting</h3>
+      <p className="panel-quiet">
+        The report lists versions, counts and states. It has no content, names or keys.
+      </p>
       <Button
         size="small"
         onPress={() => {
           copyText(app.diagnostics()).then(
             (copied) =>
-              tell(copied ? "Diagnostics are on the clipboard." : "The browser refused to copy."),
-            () => tell("The diagnostics could not be made."),
+              tell(copied ? "Diagnostics copied." : "The browser blocked clipboard access."),
+            () => tell("Diagnostics could not be collected."),
           );
         }}
       >

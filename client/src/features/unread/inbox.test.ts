@@ -24,7 +24,7 @@ it("nobody is said to have written in themselves", () => {
   const ofTwo = { kind: "direct", others: [other("Ben")], gone: [] } as const;
   expect(whereWords("Ben", ofTwo)).toBe("to you");
   expect(whereWords("Ben, Cleo", { ...ofTwo, others: [other("Ben"), other("Cleo")] })).toBe(
-    "in your talk with Ben, Cleo",
+    "in your conversation with Ben, Cleo",
   );
   expect(whereWords("Jam", { ...ofTwo, kind: "private" })).toBe("in Jam");
   expect(whereWords("#general", undefined)).toBe("in #general");

@@ -26,5 +26,5 @@ export function whereWords(
 ): string {
   if (conversation?.kind !== "direct") return `in ${name}`;
   const { others, gone } = conversation;
-  return others.length + gone.length > 1 ? `in your talk with ${name}` : "to you";
+  return others.length + gone.length > 1 ? `in your conversation with ${name}` : "to you";
 }

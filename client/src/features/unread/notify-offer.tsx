@@ -52,8 +52,7 @@ export function NotifyOffer() {
     <BarLine>
       <Bell size={16} aria-hidden />
       <span className="trouble-words">
-        <b>A message came while you were not looking.</b> Skein can notify you, as long as it is
-        open in a tab.
+        <b>You received a message while you were away.</b> Turn on notifications?
       </span>
       <Button size="small" onPress={() => attempt(switchOn(), "That could not be saved.")}>
         Notify me

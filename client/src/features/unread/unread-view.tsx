@@ -15,8 +15,7 @@ export function UnreadView() {
       <div className="away-page">
         {news.length === 0 ? (
           <p className="panel-quiet">
-            You have seen everything. What others write while you are away is listed here, and what
-            mentions you comes first.
+            You’re all caught up. New messages and mentions will appear here.
           </p>
         ) : (
           <WhileAway />

@@ -69,7 +69,7 @@ export function WhileAway() {
           </ul>
           {mentions.length > mentionsMax && (
             <p className="away-more">
-              {counted(mentions.length - mentionsMax, "more")} since, in the channels below.
+              {counted(mentions.length - mentionsMax, "more")} in the channels below.
             </p>
           )}
         </section>
@@ -106,7 +106,7 @@ export function WhileAway() {
 }
 
 function amount({ count, isMore, authors }: ChannelNews): string {
-  if (authors.length === 0) return `${counted(count, "message")}, on the way to this device`;
+  if (authors.length === 0) return `${counted(count, "message")}, still syncing`;
   return `${isMore ? "More than " : ""}${counted(count, "message")}`;
 }
 

@@ -15,7 +15,7 @@ it("a notification says who, where, and a line of the newest", () => {
     body: "Plums on Saturday",
   });
   expect(about([said("Ana", "@Ben?", true)], { space: "Garden" }).title).toBe(
-    "Ana mentions you in #general, Garden",
+    "Ana mentioned you in #general, Garden",
   );
   const two = [said("Ana", "Plums"), said("", "x".repeat(1_000))];
   expect(about(two)).toEqual({
@@ -30,7 +30,7 @@ it("a notification says who, where, and a line of the newest", () => {
 it("a mention is not hidden by what is said after it", () => {
   const three = [said("Cleo", "Hello"), said("Ana", "@Ben?", true), said("Cleo", "Lunch")];
   expect(about(three)).toEqual({
-    title: "Ana mentions you in #general (3 messages)",
+    title: "Ana mentioned you in #general (3 messages)",
     body: "Cleo: Lunch",
   });
 });
@@ -45,9 +45,9 @@ it("a direct conversation is called after the others in it", () => {
 
 it("one of several says who wrote, and that others read along", () => {
   const group = { channel: "Ana, Ben", isDirect: true, isGroup: true };
-  expect(about([said("Ana", "Plums")], group).title).toBe("Ana in your talk with Ana, Ben");
+  expect(about([said("Ana", "Plums")], group).title).toBe("Ana in your conversation with Ana, Ben");
   expect(about([said("Ana", "Plums"), said("Ana", "Pears")], group).title).toBe(
-    "2 messages in your talk with Ana, Ben",
+    "2 messages in your conversation with Ana, Ben",
   );
 });
 

@@ -43,7 +43,7 @@ export function notificationWords(about: Notified): {
   const text = showsText && newest ? lineOf(newest.text) : "";
   if (count <= 1) {
     if (isOfTwo) return { title: author, body: text };
-    const does = newest?.namesMe === true ? `${author} mentions you` : author;
+    const does = newest?.namesMe === true ? `${author} mentioned you` : author;
     return { title: `${does} in ${place}`, body: text };
   }
   const many = isMore
@@ -55,11 +55,11 @@ export function notificationWords(about: Notified): {
   const mention = messages.findLast(({ namesMe }) => namesMe);
   if (mention === undefined) return { title: `${many} in ${place}`, body };
   const who = mention.author || "Somebody";
-  return { title: `${who} mentions you in ${place} (${many.toLowerCase()})`, body };
+  return { title: `${who} mentioned you in ${place} (${many.toLowerCase()})`, body };
 }
 
 function placeWords({ channel, note, space, isDirect }: Notified): string {
-  if (isDirect === true) return `your talk with ${channel}`;
+  if (isDirect === true) return `your conversation with ${channel}`;
   const named = channel === undefined ? "a new channel" : `#${channel}`;
   const place = note === undefined ? named : `comments on ${note}`;
   return space === undefined ? place : `${place}, ${space}`;

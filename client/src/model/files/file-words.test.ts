@@ -10,6 +10,6 @@ it("a name reads as it is written", () => {
 
 it("says how far a file has come", () => {
   const transfer = { way: "in", bytes: 999_999, size: 4_000_000, stands: undefined } as const;
-  expect(transferWords(transfer)).toBe("Fetching, 24 % of 4.0 MB");
+  expect(transferWords(transfer)).toBe("Downloading, 24 % of 4.0 MB");
   expect(transferWords({ ...transfer, way: "out", size: 0 })).toBe("Sending, 0 % of 0 bytes");
 });

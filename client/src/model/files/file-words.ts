@@ -5,29 +5,29 @@ import { bytesInWords } from "../text/list-words.ts";
 export function transferWords({ way, bytes, size, stands }: Transfer): string {
   if (stands !== undefined) return standstillWords(stands, way);
   const share = size === 0 ? 0 : Math.floor((100 * bytes) / size);
-  return `${way === "out" ? "Sending" : "Fetching"}, ${share} % of ${bytesInWords(size)}`;
+  return `${way === "out" ? "Sending" : "Downloading"}, ${share} % of ${bytesInWords(size)}`;
 }
 
 export function standstillWords(stands: Standstill, way: Transfer["way"]): string {
   switch (stands) {
     case "offline":
       return way === "out"
-        ? "Only on this device: it is sent when there is a connection"
-        : "It comes when there is a connection";
+        ? "Only on this device: will upload when connected"
+        : "Will download when connected";
     case "nowhere":
-      return "Nobody who is online has it yet: it comes when somebody does";
+      return "Will download when someone who has it is online";
     case "no room there":
-      return "The relay has no room left for files of this space: its operator can make some";
+      return "File storage on the relay is full: ask its operator to raise the limit";
     case "refused":
-      return "The relay does not take it: an owner has had it deleted";
+      return "The relay rejected this file because an owner deleted it";
     case "read only":
-      return "You may only read here now: it is sent when an owner lets you write again";
+      return "You have read-only access: will upload when you can write again";
     case "disk fails":
-      return "This device's disk does not answer: it is tried again";
+      return "This device’s storage is not responding: retrying";
     case "no room here":
-      return "There is no room for it on this device";
+      return "Not enough storage on this device";
     case "damaged":
-      return "This device's disk has damaged it: choose the file again";
+      return "Damaged on this device: attach the file again";
   }
 }
 

@@ -6,9 +6,9 @@ export const noteSorts = ["hand", "title", "changed", "created"] as const;
 export type NoteSort = (typeof noteSorts)[number];
 
 export const sortWords: Readonly<Record<NoteSort, string>> = {
-  hand: "As arranged by everybody",
+  hand: "Manual order",
   title: "By title",
-  changed: "Changed last first",
+  changed: "Last edited",
   created: "Newest first",
 };
 

@@ -6,7 +6,7 @@ import { Details, DetailsContent, DetailsSummary } from "@tiptap/extension-detai
 
 const Toggle = Details.configure({
   renderToggleButton: ({ element, isOpen }) => {
-    element.setAttribute("aria-label", "What is folded away here");
+    element.setAttribute("aria-label", "Show or hide content");
     element.setAttribute("aria-expanded", String(isOpen));
     // Tiptap does this a moment later, and takes the caret from where somebody has gone by then.
     element.onclick = () =>

@@ -107,5 +107,5 @@ export interface Behind {
 export function toldApart(member: Pick<MemberRow, "name" | "namesake" | "isVerified">): string {
   const { name, namesake } = member;
   if (namesake === undefined || member.isVerified) return name;
-  return namesake === "here" ? `another ${name}` : `${name} (other keys)`;
+  return namesake === "here" ? `another ${name}` : `${name} (different keys)`;
 }

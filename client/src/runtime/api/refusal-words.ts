@@ -9,32 +9,31 @@ export interface Advice {
 const words: Readonly<Record<InviteRefusal["reason"], Advice>> = {
   "not a link": {
     title: "This is not an invite link",
-    advice:
-      "An invite link contains “#/join/” and two groups of letters. Copy it again, all of it.",
+    advice: "Invite links contain “#/join/” followed by two codes. Copy the whole link again.",
   },
   damaged: {
     title: "Part of this link is missing",
     advice: "Some apps cut links off. Copy it again, or ask for it as a QR code.",
   },
   "unknown or revoked": {
-    title: "This invite is not valid any more",
-    advice: "It was taken back, or it belongs to another relay. Ask for a new one.",
+    title: "This invite is no longer valid",
+    advice: "It was revoked or belongs to another relay. Ask for a new one.",
   },
   "expired or used up": {
-    title: "This invite has run out",
-    advice: "Its time is over or it was used as often as it may be. Ask for a new one.",
+    title: "This invite has expired",
+    advice: "It reached its time limit or maximum number of uses. Ask for a new one.",
   },
   "relay unreachable": {
-    title: "The relay does not answer",
-    advice: "Joining needs it once. Check the connection and try again; your link stays here.",
+    title: "The relay is not responding",
+    advice: "Joining needs the relay. Check your connection and try again.",
   },
   "other host unreachable": {
     title: "This link leads to another host, which this page cannot reach",
-    advice: "Open the link in a tab of its own instead. Your link stays here.",
+    advice: "Open the link in a new tab instead.",
   },
   "too fast": {
-    title: "Too many tries",
-    advice: "Wait a minute and try again; your link stays here.",
+    title: "Too many attempts",
+    advice: "Wait a minute and try again.",
   },
   "newer version": {
     title: "This invite needs a newer version of Skein",

@@ -64,7 +64,7 @@ export async function exportSpace(
   const coming = await core.device.models.pending(space.tag);
   if (coming.length > 0 || space.waitingForFirst.get()) {
     throw new ExportRefused(
-      `“${name}” has not come in whole yet. Leave this device connected until it has everything.`,
+      `“${name}” has not finished syncing. Keep this device connected and try again.`,
     );
   }
   const isBehind = space.sync.get().missing > 0;

@@ -32,15 +32,13 @@ export function AuthorsBar({ editor, note, onClose }: AuthorsBarProps) {
   const open = useCallback(() => space.openAuthors(note), [space, note]);
   const authors = useOpen(open, end);
   return (
-    <section className="authors-bar" aria-label="Who wrote what">
+    <section className="authors-bar" aria-label="Authors">
       {authors.kind === "failed" && (
-        <p className="authors-none">
-          It could not be read who wrote what. Close this and try again.
-        </p>
+        <p className="authors-none">Authors could not be loaded. Close this and try again.</p>
       )}
       {authors.kind === "open" && <Colours editor={editor} authors={authors.value} />}
       <IconButton
-        label="Hide who wrote what"
+        label="Hide authors"
         onPress={() => {
           onClose();
           editor.commands.focus();
@@ -80,7 +78,7 @@ function Colours({ editor, authors }: ColoursProps) {
   const all = parts.reduce((sum, { letters }) => sum + letters, 0);
   const here = authorAt(passages, caret);
   if (parts.length === 0) {
-    return <p className="authors-none">Nobody has written anything in this note yet.</p>;
+    return <p className="authors-none">This note has no versions yet.</p>;
   }
   return (
     <>
@@ -109,7 +107,7 @@ function Colours({ editor, authors }: ColoursProps) {
       <output className="authors-here">
         {here !== undefined && (
           <>
-            At the caret: <bdi>{nameOf(here)}</bdi>
+            At the cursor: <bdi>{nameOf(here)}</bdi>
           </>
         )}
       </output>

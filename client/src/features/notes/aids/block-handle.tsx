@@ -116,8 +116,8 @@ export function BlockMenu({ editor }: { readonly editor: Editor }) {
     run();
   };
   return (
-    <Menu label="This block" groups={groupsFor(editor, withBlock, (kind) => kind.put(editor))}>
-      <IconButton label="This block: move it, and more">
+    <Menu label="Block options" groups={groupsFor(editor, withBlock, (kind) => kind.put(editor))}>
+      <IconButton label="Block options">
         <GripVertical aria-hidden />
       </IconButton>
     </Menu>
@@ -178,7 +178,7 @@ export function BlockHandle({ editor }: { readonly editor: Editor }) {
       onDragEnd={() => stopDragging(editor)}
     >
       <Menu
-        label="This block"
+        label="Block options"
         onOpenChange={setOpen}
         groups={groupsFor(editor, withBlock, (kind) => {
           // Kinds are made of text with a caret in it.
@@ -190,7 +190,7 @@ export function BlockHandle({ editor }: { readonly editor: Editor }) {
       >
         <BareButton
           className="block-grip"
-          aria-label="This block: drag it, or press for more"
+          aria-label="Block options: click, or drag to move"
           excludeFromTabOrder
           draggable
         >

@@ -127,14 +127,14 @@ export const blockKinds: readonly BlockKind[] = [
     ...(kind === "note" && { isHere: (editor) => editor.isActive("callout") }),
   })),
   {
-    name: "Picture or file",
-    words: "image photo attach upload",
+    name: "Image or file",
+    words: "picture photo attach upload",
     icon: <Paperclip aria-hidden />,
     put: chooseFiles,
   },
   {
-    name: "Line",
-    words: "divider horizontal rule separator hr",
+    name: "Divider",
+    words: "line horizontal rule separator hr",
     icon: <Minus aria-hidden />,
     typed: "---",
     put: (editor) => void editor.commands.setHorizontalRule(),

@@ -31,7 +31,7 @@ it("moves, copies, changes and deletes the block with the caret, which stays in 
   const { editor, said } = open(lines, (made) => <BlockMenu editor={made} />);
   editor.commands.setTextSelection(2);
   const choose = async (name: string) => {
-    await page.getByRole("button", { name: "This block: move it, and more" }).click();
+    await page.getByRole("button", { name: "Block options" }).click();
     await page.getByRole("menuitem", { name, exact: true }).click();
   };
   await choose("Move down");
@@ -52,7 +52,7 @@ it.skipIf(server.browser === "firefox")(
     const { editor, said } = open(lines + list, (made) => <BlockHandle editor={made} />);
     const drag = async (words: string, behind: string) => {
       await userEvent.hover(page.getByText(words));
-      const grip = page.getByRole("button", { name: "This block: drag it, or press for more" });
+      const grip = page.getByRole("button", { name: "Block options: click, or drag to move" });
       await expect.element(grip).toBeVisible();
       const { height } = page.getByText(behind).element().getBoundingClientRect();
       const targetPosition = { x: 4, y: height - 2 };
@@ -76,7 +76,7 @@ it("selected words have their tools also where the text took the focus just as t
   ));
   await expect.poll(() => editor.view.hasFocus()).toBe(true);
   editor.commands.setTextSelection({ from: 1, to: 4 });
-  await expect.element(page.getByRole("toolbar", { name: "Selected words" })).toBeVisible();
+  await expect.element(page.getByRole("toolbar", { name: "Selected text" })).toBeVisible();
 });
 
 it("Escape leads from a menu of these tools back to the words, which are still selected", async () => {

@@ -109,7 +109,7 @@ function offers(editor: Editor, type: Around["type"], what: string): Offers {
     }
     case "callout":
       return {
-        ...{ label: "Kind of callout", shown: calloutName(what as CalloutKind) },
+        ...{ label: "Callout type", shown: calloutName(what as CalloutKind) },
         groups: [
           calloutKinds.map((kind) =>
             entry(calloutName(kind), () => editor.commands.setCallout(kind), kind === what),

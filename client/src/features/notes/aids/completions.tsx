@@ -250,7 +250,7 @@ function noteEntries(
               const made = createNote(wanted)
                 .then((id) => name(editor, id, wanted, place))
                 .finally(() => place.leave());
-              attempt(made, "The note could not be made. Please try again.");
+              attempt(made, "The note could not be created. Please try again.");
             },
           },
         ]),

@@ -80,7 +80,7 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
     // A button that has nothing more to do cannot keep the focus.
     if (left.length === 0) field.current?.focus();
   };
-  const count = found.length >= foundMax ? `${foundMax} and more` : String(found.length);
+  const count = found.length >= foundMax ? `${foundMax}+` : String(found.length);
   return (
     <search className="find-bar" aria-label="In this note" ref={bar}>
       <form
@@ -102,7 +102,7 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
           startsFocused
         />
         <output className="find-count">
-          {words !== "" && (found.length === 0 ? "Nothing" : `${at + 1} of ${count}`)}
+          {words !== "" && (found.length === 0 ? "No results" : `${at + 1} of ${count}`)}
         </output>
         <IconButton
           label="Match case"
@@ -143,7 +143,7 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
             isDisabled={found.length === 0}
             onPress={() => replace(findIn(doc, words, matchesCase, Infinity))}
           >
-            All
+            Replace all
           </Button>
         </form>
       )}

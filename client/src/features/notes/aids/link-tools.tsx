@@ -39,11 +39,11 @@ export function LinkTools({ editor, onLink }: LinkToolsProps) {
             <span className="visually-hidden">Open </span>
             <bdi className="link-address">{address.replace(/^(?:https?:\/\/|mailto:)/u, "")}</bdi>
           </BareButton>
-          <IconButton label="Change the link" keys={mod("Alt K")} onPress={onLink}>
+          <IconButton label="Edit link" keys={mod("Alt K")} onPress={onLink}>
             <Pencil aria-hidden />
           </IconButton>
           <IconButton
-            label="Remove the link"
+            label="Remove link"
             onPress={() => void editor.chain().focus().unsetLink().run()}
           >
             <Unlink aria-hidden />

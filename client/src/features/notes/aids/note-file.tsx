@@ -29,8 +29,8 @@ const PictureDialog = later(
 const unaskedBytesMax = 5_000_000;
 
 const lacks = {
-  missing: "is not in this space, or was never put there.",
-  unread: "could not be read on this device. Open the note again to try once more.",
+  missing: "was not found in this space.",
+  unread: "could not be read on this device. Reopen the note to try again.",
 };
 
 export interface NoteFileProps {
@@ -68,8 +68,8 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
 
   const isPicture = file?.preview !== undefined;
   const widths = [
-    { label: "As wide as the text", width: 100, icon: <Maximize2 aria-hidden /> },
-    { label: "Half as wide", width: 50, icon: <Square aria-hidden /> },
+    { label: "Full width", width: 100, icon: <Maximize2 aria-hidden /> },
+    { label: "Half width", width: 50, icon: <Square aria-hidden /> },
     { label: "Small", width: 25, icon: <Minimize2 aria-hidden /> },
   ];
   return (
@@ -121,7 +121,7 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
                 },
                 {
                   id: "remove",
-                  label: "Take out of the note",
+                  label: "Remove from note",
                   icon: <Trash2 aria-hidden />,
                   isDangerous: true,
                   onAction: remove,
@@ -129,7 +129,7 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
               ],
             ]}
           >
-            <BareButton className="icon-button" aria-label={`More about ${name}`}>
+            <BareButton className="icon-button" aria-label={`Options for ${name}`}>
               <MoreHorizontal aria-hidden />
             </BareButton>
           </Menu>
@@ -195,7 +195,7 @@ function PictureEdge({ name, preview, width, onDraw, onWidth }: PictureEdgeProps
       aria-valuemin={widthMin}
       aria-valuemax={widthMax}
       aria-valuenow={width}
-      aria-valuetext={`${width} % of the text`}
+      aria-valuetext={`${width} % of the page width`}
       // The browser would carry the whole picture away.
       onMouseDown={(event) => event.preventDefault()}
       onPointerDown={({ currentTarget, pointerId }) => currentTarget.setPointerCapture(pointerId)}
@@ -247,7 +247,7 @@ function Picture({ files, file, preview, alt }: PictureProps) {
     <>
       <BareButton
         className="file-picture note-picture"
-        aria-label={`Picture: ${alt || name}`}
+        aria-label={`Image: ${alt || name}`}
         style={{
           aspectRatio: `${preview.width}/${preview.height}`,
           maxWidth: `max(${preview.width}px, 48px)`,
@@ -258,7 +258,7 @@ function Picture({ files, file, preview, alt }: PictureProps) {
       </BareButton>
       {sending && <PictureState transfer={sending} name={name} isStop />}
       {isOpen && (
-        <Failure what="This picture" onClose={() => setOpen(false)}>
+        <Failure what="This image" onClose={() => setOpen(false)}>
           <Meanwhile>
             <PictureDialog files={files} file={file} onClose={() => setOpen(false)} />
           </Meanwhile>
@@ -300,7 +300,7 @@ function Describe({ name, attributes, isPicture, onDone, onClose }: DescribeProp
         {isPicture && (
           <TextField
             label="Description"
-            hint="What is to be seen, for those who cannot see it."
+            hint="Describe the image for people who use a screen reader."
             value={alt}
             onChange={setAlt}
             maxLength={1_000}

@@ -24,7 +24,7 @@ export function Outline({ editor, onLeave }: OutlineProps) {
   return (
     <div className="outline">
       {headings.length === 0 ? (
-        <p className="outline-none">Headings of this note are listed here.</p>
+        <p className="outline-none">Headings you add appear here.</p>
       ) : (
         <ol aria-label="Headings">
           {headings.map(({ at, level, words: title }) => (

@@ -124,7 +124,7 @@ it("of a page's other pictures the address stays, or the words, and nothing is f
     ["Chart"],
   ]);
   expect(attached).toEqual([]);
-  expect(words).toMatch(/^2 pictures could not be taken over/u);
+  expect(words).toMatch(/^2 images could not be pasted/u);
   const fetched = performance.getEntriesByType("resource").map(({ name }) => name);
   expect(fetched.filter((name) => name.includes("example.org"))).toEqual([]);
 });

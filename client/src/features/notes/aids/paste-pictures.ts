@@ -63,7 +63,7 @@ export async function keepPictures(putting: PuttingFiles, html: string): Promise
   onWords(
     lost === 0
       ? undefined
-      : `${counted(lost, "picture")} could not be taken over. Copied alone, or as a file, a picture comes along.`,
+      : `${counted(lost, "image")} could not be pasted. Copy each image separately or add it as a file.`,
   );
   return (parts.join("") + html.slice(done)).replace(besideFiles, "$1");
 }
@@ -80,7 +80,7 @@ async function kept(
   file: File,
   alt: string,
 ): Promise<Partial<FileAttributes> | undefined> {
-  onWords("Reading the pictures in it");
+  onWords("Reading pasted images");
   const attributes = await keepFile({ app, space, note }, file).catch(() => undefined);
   return attributes && { ...attributes, alt };
 }

@@ -32,7 +32,7 @@ export async function putFiles(
     for (const file of chosen) {
       const name = fileNameOf(file.name);
       if (file.size > bytesMax) {
-        refused = `“${name}” has ${bytesOverInWords(file.size, bytesMax)}; a file may have ${bytesInWords(bytesMax)}.`;
+        refused = `“${name}” is ${bytesOverInWords(file.size, bytesMax)}; the maximum file size is ${bytesInWords(bytesMax)}.`;
         continue;
       }
       try {
@@ -45,8 +45,8 @@ export async function putFiles(
       } catch (error) {
         const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
         refused = isFull
-          ? `There is no room for “${name}” on this device.`
-          : `“${name}” could not be read. Folders cannot be put into a note.`;
+          ? `There is not enough storage for “${name}” on this device.`
+          : `“${name}” could not be read. Folders cannot be added to a note.`;
       }
     }
   } finally {

@@ -32,7 +32,7 @@ const marks = [
   { mark: "bold", label: "Bold", keys: mod("B"), Icon: Bold },
   { mark: "italic", label: "Italic", keys: mod("I"), Icon: Italic },
   { mark: "underline", label: "Underline", keys: mod("U"), Icon: Underline },
-  { mark: "strike", label: "Strike through", keys: mod("Shift S"), Icon: Strikethrough },
+  { mark: "strike", label: "Strikethrough", keys: mod("Shift S"), Icon: Strikethrough },
   { mark: "code", label: "Code", keys: mod("E"), Icon: Code },
   { mark: "superscript", label: "Superscript", keys: mod("."), Icon: Superscript },
   { mark: "subscript", label: "Subscript", keys: mod(","), Icon: Subscript },
@@ -83,7 +83,7 @@ export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProp
   return (
     <Floating editor={editor} from={from} to={to} side="above">
       <div className="selection-tools">
-        <Toolbar label="Selected words">
+        <Toolbar label="Selected text">
           <Menu
             label="Turn into"
             onOpenChange={onOpenChange}

@@ -45,7 +45,7 @@ export function EditorView({ note, me, readOnly, onStranger, onReady, onUp }: Ed
     if (editor === undefined) return;
     const putting = { app, space, note, editor, onWords: setFileWords };
     const put = import("../aids/put-files.ts").then((part) => part.putFiles(putting, files, at));
-    attempt(put, "The file could not be put into the note. Please try again.");
+    attempt(put, "The file could not be added to the note. Please try again.");
   };
   const keepPictures = async (html: string) => {
     if (editor === undefined) return html;
@@ -121,7 +121,7 @@ export function EditorView({ note, me, readOnly, onStranger, onReady, onUp }: Ed
         </Meanwhile>
       )}
       {editor !== undefined && (
-        <Failure what="What helps while you write">
+        <Failure what="The editing tools">
           <Meanwhile>
             <Aids
               {...{ editor, readOnly, isFinding }}
@@ -138,8 +138,8 @@ export function EditorView({ note, me, readOnly, onStranger, onReady, onUp }: Ed
       ) : (
         <>
           <p className="editor-news">
-            A member’s app put something into this note that this version cannot show. Here is its
-            text; nothing is lost.
+            This note has content that this version cannot display, so it is shown as plain text.
+            Nothing is lost.
           </p>
           <pre className="editor-plain">{plain}</pre>
         </>

@@ -253,7 +253,7 @@ describe("what a newer version wrote", () => {
     remotely(at.doc, (content) => content.push([node("board", {})]));
     await expect.poll(at.strangers).toBeGreaterThan(0);
     expect(at.written()).toEqual([]);
-    expect(prose(at).textContent).toContain("cannot be shown here");
+    expect(prose(at).textContent).toContain("cannot be displayed");
   });
 });
 
@@ -289,7 +289,7 @@ it("a table of others with room for a million cells is not drawn, and stays", as
     );
   const rows = [row(100, 100), ...Array.from({ length: 100 }, () => row(1, 1))];
   const at = bench((content) => content.push([paragraph("words"), node("table", {}, ...rows)]));
-  expect(prose(at).querySelector(".stranger")?.textContent).toContain("cannot be shown");
+  expect(prose(at).querySelector(".stranger")?.textContent).toContain("cannot be displayed");
   at.editor()?.editor.commands.insertContentAt(1, "more ");
   expect(at.content.toJSON()).toMatch(/^<paragraph>more words<\/paragraph><table>/u);
   expect((at.content.get(1) as Y.XmlElement).length).toBe(101);

@@ -8,7 +8,7 @@ import { Decoration, DecorationSet } from "@tiptap/pm/view";
 
 const hint = {
   class: "is-editor-empty",
-  "data-placeholder": "Write something, or press / for everything that a note can hold",
+  "data-placeholder": "Write something, or press / for commands",
 };
 
 export const EmptyNote = Extension.create({

@@ -20,7 +20,7 @@ export function LinkDialog({
     const typed = address.trim();
     const href = /^[a-z][a-z\d+.-]*:/iu.test(typed) ? typed : `https://${typed}`;
     if (typed === "" || !isLinkAddress(href)) {
-      setProblem("A link leads to a web address or, with mailto:, to a mail address.");
+      setProblem("Enter a web address, or an email address starting with mailto:.");
       return;
     }
     const chain = editor.chain().focus().extendMarkRange("link");
@@ -69,7 +69,7 @@ export function LinkDialog({
             </Button>
           )}
           <Button submits look="primary">
-            Set link
+            Save link
           </Button>
         </div>
       </form>

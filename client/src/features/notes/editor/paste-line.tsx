@@ -36,15 +36,15 @@ export function PasteLine({
 function pasteWords(news: PasteNews): string | undefined {
   switch (news.kind) {
     case "pasting":
-      return `Pasting a large text, ${Math.floor(news.share * 100)} %`;
+      return `Pasting, ${Math.floor(news.share * 100)} %`;
     case "done":
       if ("asPlainText" in news) return "Pasted as Markdown.";
       if (news.imagesLost !== undefined)
         return `Pasted as plain text, without ${counted(news.imagesLost, "image")}.`;
       return news.plain
-        ? "That was a lot of formatted text: it was pasted as plain text."
+        ? "Pasted as plain text because the formatted content was too large."
         : undefined;
     case "refused":
-      return `That is ${bytesInWords(news.chars)} of text, more than a note takes at once. Paste it in parts of at most 3 MB.`;
+      return `The text is too large to paste (${bytesInWords(news.chars)}). Paste it in parts of at most 3 MB.`;
   }
 }

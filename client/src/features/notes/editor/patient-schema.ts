@@ -36,7 +36,7 @@ export const Stranger = TiptapNode.create({
     return [
       "div",
       mergeAttributes(HTMLAttributes, { class: "stranger", contenteditable: "false" }),
-      "A part of this note cannot be shown here. Nothing of it is lost.",
+      "Part of this note cannot be displayed. Nothing is lost.",
     ];
   },
 });

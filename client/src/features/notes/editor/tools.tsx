@@ -75,7 +75,7 @@ const tools: readonly (readonly Tool[])[] = [
       run: (editor) => editor.chain().focus().toggleMark("underline").run(),
     },
     {
-      label: "Strike through",
+      label: "Strikethrough",
       keys: mod("Shift S"),
       icon: <Strikethrough aria-hidden />,
       isOn: (editor) => editor.isActive("strike"),
@@ -169,7 +169,7 @@ export function Tools({ editor, readOnly, linking, onLinking, onFind }: ToolsPro
           </Meanwhile>
         )}
       >
-        <IconButton label="Outline and length">
+        <IconButton label="Outline and word count">
           <TableOfContents aria-hidden />
         </IconButton>
       </Panel>
@@ -230,7 +230,7 @@ export function Tools({ editor, readOnly, linking, onLinking, onFind }: ToolsPro
         >
           <Link2 aria-hidden />
         </IconButton>
-        <IconButton label="Picture or file" onPress={() => chooseFiles(editor)}>
+        <IconButton label="Image or file" onPress={() => chooseFiles(editor)}>
           <Paperclip aria-hidden />
         </IconButton>
       </div>

@@ -33,17 +33,20 @@ export function ActivityDialog({ onClose }: { readonly onClose: () => void }) {
   }, [space, tree, countMax]);
   const undo = ({ hash }: NoteActivity) => {
     space.takeBackActivity(hash).then(
-      (isDone) => tell(isDone ? "Taken back, for everybody." : "It has been changed again since."),
-      () => tell("It could not be taken back. Please try again."),
+      (isDone) =>
+        tell(
+          isDone ? "Undone for everyone." : "This cannot be undone because it was changed again.",
+        ),
+      () => tell("Undo failed. Please try again."),
     );
   };
   const nameOf = (by: NoteActivity["by"]) =>
     members.find(({ id }) => id === by)?.name ?? "Somebody";
   return (
-    <Dialog title="What was changed in the list" size="wide" onClose={onClose}>
+    <Dialog title="Note activity" size="wide" onClose={onClose}>
       <div className="dialog-content">
         {activity === "failed" && (
-          <p role="alert">This could not be read from the device. Please close it and try again.</p>
+          <p role="alert">The activity could not be loaded. Close this and try again.</p>
         )}
         {activity !== undefined && activity !== "failed" && (
           <>

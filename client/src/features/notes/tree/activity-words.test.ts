@@ -36,7 +36,7 @@ it("what was done to a note has words", () => {
     "moved “Beds” out of its folder",
     "restored “Beds”",
     "tagged “Beds”: #bees, no #wax",
-    "changed who can open “Beds” outside",
+    "changed the publishing settings of “Beds”",
     "changed “Beds”",
   ]);
 });

@@ -13,7 +13,7 @@ export function activityWords({ notes }: NoteGesture, tree: NoteTree): string {
   const name = quoted(tree.get(id)?.title);
   const field = (sought: string) => fields.find((each) => each.name === sought);
   if (isNew) {
-    return notes.length > 1 ? `made ${counted(notes.length, "note")}` : `made ${name}`;
+    return notes.length > 1 ? `created ${counted(notes.length, "note")}` : `created ${name}`;
   }
   const trashed = field("trashed");
   if (trashed !== undefined) {
@@ -21,7 +21,7 @@ export function activityWords({ notes }: NoteGesture, tree: NoteTree): string {
   }
   const archived = field("archived");
   if (archived !== undefined) {
-    return archived.after === true ? `archived ${name}` : `took ${name} out of the archive`;
+    return archived.after === true ? `archived ${name}` : `unarchived ${name}`;
   }
   const parent = field("parent");
   if (parent !== undefined) {
@@ -31,13 +31,11 @@ export function activityWords({ notes }: NoteGesture, tree: NoteTree): string {
   }
   const title = field("title");
   if (title !== undefined) return `renamed ${quoted(title.before)} to ${quoted(title.after)}`;
-  if (field("order") !== undefined) return `moved ${name} up or down`;
+  if (field("order") !== undefined) return `reordered ${name}`;
   if (field("icon") !== undefined) return `changed the icon of ${name}`;
   const template = field("template");
   if (template !== undefined) {
-    return template.after === true
-      ? `made ${name} a template`
-      : `made ${name} no template any more`;
+    return template.after === true ? `made ${name} a template` : `removed ${name} from templates`;
   }
   const tags = fields.filter((each) => each.name.startsWith("#"));
   if (tags.length > 0) {
@@ -46,5 +44,5 @@ export function activityWords({ notes }: NoteGesture, tree: NoteTree): string {
   }
   return field("published") === undefined
     ? `changed ${name}`
-    : `changed who can open ${name} outside`;
+    : `changed the publishing settings of ${name}`;
 }

@@ -91,7 +91,7 @@ export function arrangeNotes(list: HTMLElement, space: Space, signal: AbortSigna
     event.stopPropagation();
     const note = noteOf(item);
     const to = placeByKey(space.tree.get(), note, event.key);
-    if (to === undefined) return announce("It cannot go further that way.");
+    if (to === undefined) return announce("The note cannot move further in that direction.");
     void move(space, note, to).then((isMoved) => {
       if (isMoved) focus(list, note);
     });

@@ -32,7 +32,7 @@ export function useNewNote(): NewNote {
         fresh = note;
         go({ kind: "note", space: space.tag, note });
       })
-      .catch(() => tell("The note could not be made. Please try again."))
+      .catch(() => tell("The note could not be created. Please try again."))
       .finally(() => setBusy(false));
   };
   const makeFrom = (template: DocumentId) => {
@@ -46,7 +46,7 @@ export function useNewNote(): NewNote {
         fresh = note;
         return go({ kind: "note", space: space.tag, note });
       })
-      .catch(() => tell("The note could not be made. Please try again."))
+      .catch(() => tell("The note could not be created. Please try again."))
       .finally(() => setBusy(false));
   };
   return { makeFrom, make: () => makeIn(undefined), makeIn, busy };

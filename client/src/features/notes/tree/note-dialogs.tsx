@@ -38,7 +38,7 @@ export function NewFolderDialog({
       onClose();
     } catch {
       setBusy(false);
-      tell("The folder could not be made. Please try again.");
+      tell("The folder could not be created. Please try again.");
     }
   };
   return (
@@ -70,7 +70,7 @@ export function NoteIconDialog({ note, onClose }: Closes & { readonly note: Docu
     onClose();
   };
   return (
-    <Dialog title={`Icon of “${title?.trim() || "Untitled"}”`} onClose={onClose}>
+    <Dialog title={`Icon for “${title?.trim() || "Untitled"}”`} onClose={onClose}>
       <div className="dialog-content">
         <Meanwhile fallback={<div className="emoji-picker" />}>
           <Picker onPick={choose} />
@@ -110,10 +110,13 @@ export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: Docu
     attempt(
       space.moveNote(note, folder, "last").then(() => {
         if (folder !== undefined) setOpen(space.tag, folder, true);
-        tell(`“${title}” is ${folder === undefined ? "in no folder now" : `in “${label}” now`}.`, {
-          label: "Undo",
-          run: () => attempt(space.moveNote(note, before.parent, before.place), failed),
-        });
+        tell(
+          `“${title}” is ${folder === undefined ? "now at the top level" : `now in “${label}”`}.`,
+          {
+            label: "Undo",
+            run: () => attempt(space.moveNote(note, before.parent, before.place), failed),
+          },
+        );
       }),
       failed,
     );
@@ -123,7 +126,7 @@ export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: Docu
     <Dialog title={`Move “${title}”`} onClose={onClose}>
       <div className="dialog-content">
         {targets.length === 1 && (
-          <p className="panel-quiet">There is no folder yet. Make one beside the title “Notes”.</p>
+          <p className="panel-quiet">No folders yet. Create one with the button next to “Notes”.</p>
         )}
         {isLong && (
           <TextField
@@ -152,14 +155,14 @@ export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: Docu
                   <Folder aria-hidden />
                 )}
                 <bdi className="row-label">{target.label}</bdi>
-                {target.folder === here && <span className="folders-here">here now</span>}
+                {target.folder === here && <span className="folders-here">current</span>}
               </BareButton>
             </li>
           ))}
-          {found.length === 0 && <li className="panel-quiet">No folder is called that.</li>}
+          {found.length === 0 && <li className="panel-quiet">No folders found.</li>}
         </ul>
         {found.length > shownMax && (
-          <p className="panel-quiet">There are more. Type a name to find the others.</p>
+          <p className="panel-quiet">Type a name to find more folders.</p>
         )}
       </div>
     </Dialog>
@@ -168,7 +171,7 @@ export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: Docu
 
 /** All folders that it can go to, in the order of the list. */
 function targetsFor(tree: NoteTree, note: DocumentId): Target[] {
-  const targets: Target[] = [{ folder: undefined, label: "In no folder", depth: 0 }];
+  const targets: Target[] = [{ folder: undefined, label: "Top level", depth: 0 }];
   const open = tree
     .childrenOf(undefined)
     .toReversed()

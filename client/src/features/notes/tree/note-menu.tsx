@@ -60,7 +60,7 @@ export function useNoteGestures({ id, title, kind }: CatalogNote): NoteGestures 
     },
     archive() {
       archive(true);
-      tell(`“${name}” is archived for everybody.`, { label: "Undo", run: () => archive(false) });
+      tell(`“${name}” was archived for everyone.`, { label: "Undo", run: () => archive(false) });
     },
     trash() {
       const read = documentOf(placeOf(location.hash.slice(1)));
@@ -71,7 +71,7 @@ export function useNoteGestures({ id, title, kind }: CatalogNote): NoteGestures 
       const published = space.notes.get().find((note) => note.id === id)?.published;
       tell(
         kind === "folder"
-          ? `“${name}” is in the trash, with all that is in it.`
+          ? `“${name}” and its contents are in the trash.`
           : trashedWords(`“${name}”`, published),
         { label: "Undo", run: () => put(false) },
       );
@@ -107,13 +107,12 @@ export function NoteMenu({
       ),
   );
   const asTemplate = entry(
-    template ? "No template any more" : "Use as a template",
+    template ? "Remove from templates" : "Use as a template",
     <FilePlus2 aria-hidden />,
     () => {
       const failed = "The note could not be changed. Please try again.";
       attempt(space.makeTemplate(id, !template), failed);
-      if (!template)
-        tell(`“${name}” is a template now: the menu above the notes makes new ones of it.`);
+      if (!template) tell(`“${name}” is now a template. Use it from the menu above the notes.`);
     },
   );
   const save = entry("Save or copy", <Download aria-hidden />, () => {
@@ -123,7 +122,7 @@ export function NoteMenu({
   if (!mayWrite && kind === "folder") return null;
   return (
     <Menu
-      label={`${name}: what to do`}
+      label={`Options for ${name}`}
       placement="bottom end"
       groups={
         !mayWrite
@@ -132,8 +131,8 @@ export function NoteMenu({
               ...(kind === "folder"
                 ? [
                     [
-                      entry("New note in it", <Plus aria-hidden />, () => makeIn(id)),
-                      entry("New folder in it", <FolderPlus aria-hidden />, () =>
+                      entry("New note inside", <Plus aria-hidden />, () => makeIn(id)),
+                      entry("New folder inside", <FolderPlus aria-hidden />, () =>
                         show({ kind: "new folder", parent: id }),
                       ),
                     ],
@@ -161,7 +160,7 @@ export function NoteMenu({
             ]
       }
     >
-      <BareButton className="icon-button row-menu" aria-label={`More about ${name}`}>
+      <BareButton className="icon-button row-menu" aria-label={`Options for ${name}`}>
         <MoreHorizontal aria-hidden />
       </BareButton>
     </Menu>
@@ -185,7 +184,7 @@ export function RenameInput({ value, onDone, onKeyedOut }: RenameInputProps) {
     <input
       ref={field}
       className="row-input"
-      aria-label="Name of the note"
+      aria-label="Note name"
       dir="auto"
       value={text}
       maxLength={200}

@@ -86,7 +86,7 @@ it("Ctrl+Shift and an arrow move a note among others, into a folder and out of i
   await press("ArrowRight");
   await expect.poll(rows).toEqual(["Beds", "Beds/Wax", "Bees"]);
   await press("ArrowUp");
-  await expect.poll(said).toBe("It cannot go further that way.");
+  await expect.poll(said).toBe("The note cannot move further in that direction.");
   await press("ArrowLeft");
   await expect.poll(rows).toEqual(["Beds", "Wax", "Bees"]);
   await press("ArrowDown");
@@ -120,9 +120,9 @@ it.skipIf(server.browser === "firefox")(
 it("Rename in the menu of a row leads into its name, and Enter and Escape lead back to the row", async () => {
   show([noteOf("Bees")]);
   const rename = async (keys: string) => {
-    await page.getByRole("button", { name: "More about Bees" }).click();
+    await page.getByRole("button", { name: "Options for Bees" }).click();
     await page.getByRole("menuitem", { name: "Rename" }).click();
-    await expect.element(page.getByRole("textbox", { name: "Name of the note" })).toHaveFocus();
+    await expect.element(page.getByRole("textbox", { name: "Note name" })).toHaveFocus();
     await userEvent.keyboard(keys);
   };
   await rename("Wasps{Escape}");

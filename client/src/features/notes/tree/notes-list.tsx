@@ -93,7 +93,9 @@ export function NotesList({ place, heading = false }: ListProps) {
           )}
         </span>
       </div>
-      {isEmpty && <p className="list-empty">No notes yet.{mayWrite && " Make one with +."}</p>}
+      {isEmpty && (
+        <p className="list-empty">No notes yet.{mayWrite && " Press + to create one."}</p>
+      )}
       <ul ref={list}>
         <Notes parent={undefined} shown={shown} />
         {tree.notes.some(({ id, archived }) => archived && !tree.is("trashed", id)) && (

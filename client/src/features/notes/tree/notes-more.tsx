@@ -27,7 +27,7 @@ export function NotesMore() {
   const others: MenuEntry[] = [
     {
       id: "activity",
-      label: "What was changed",
+      label: "Note activity",
       icon: <History aria-hidden />,
       onAction: () => show({ kind: "activity" }),
     },
@@ -54,7 +54,7 @@ export function NotesMore() {
       placement="bottom end"
       groups={[...(made.length > 0 ? [made] : []), sorts, others]}
     >
-      <BareButton className="icon-button" aria-label="More about the notes">
+      <BareButton className="icon-button" aria-label="Notes list options">
         <MoreHorizontal aria-hidden />
       </BareButton>
     </Menu>

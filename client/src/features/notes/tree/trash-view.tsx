@@ -26,7 +26,7 @@ export function TrashView() {
       <div className="trash">
         {rows.length === 0 ? (
           <p className="panel-quiet">
-            Nothing here. Notes that are moved to the trash can come back.
+            The trash is empty. Deleted notes appear here and can be restored.
           </p>
         ) : (
           <ul>
