@@ -15,6 +15,7 @@ import { gossipBench } from "./gossip.ts";
 import { keysBench } from "./keys.ts";
 import { labBench } from "./lab.ts";
 import { meshBench } from "./mesh.ts";
+import { migrationBench } from "./migration.ts";
 import { notesBench } from "./notes.ts";
 import { postgresBench } from "./postgres.ts";
 import { relayBench } from "./relay.ts";
@@ -38,7 +39,7 @@ const benches: readonly Bench[] = [
     gossipBench,
     meshBench,
   ],
-  ...[labBench, keysBench, filesBench, relayBench, yjsBench, postgresBench],
+  ...[labBench, keysBench, filesBench, relayBench, yjsBench, postgresBench, migrationBench],
 ];
 
 const { values, positionals } = parseArgs({

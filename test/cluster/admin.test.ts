@@ -13,6 +13,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { Client } from "pg";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { adminMain } from "@skein/server/admin/cli.ts";
 import { openStore, withStore } from "@skein/server/admin/context.ts";
@@ -32,6 +33,7 @@ import {
 import { PostgresServer } from "../support/postgres.ts";
 import { RelayClient, TestSpace } from "../support/relay-client.ts";
 import { startRelay, startRelayProcess } from "../support/relay.ts";
+import { fixtures, unzip, writeFiles } from "../upgrade/fixture.ts";
 
 let server: PostgresServer;
 let original: Awaited<ReturnType<typeof contentOf>>;
@@ -291,6 +293,56 @@ test.each([["nonsense"], ["backup"], ["backup", ""], ["spaces", "x"], ["spaces",
   },
 );
 
+describe("stored formats", () => {
+  async function postgresWith(dump: string) {
+    const settings = await emptyPostgres();
+    const client = new Client(server.url);
+    await client.connect();
+    await client.query(dump).finally(() => client.end());
+    return settings;
+  }
+
+  test("the fixtures of SQLite 9, PostgreSQL 4 and backup 1 open with the same content", async () => {
+    const fixture = (name: string) =>
+      readFileSync(join(import.meta.dirname, "../../server/src/store/fixtures", name), "utf8");
+    const folder = tempFolder();
+    const copies = sqlite(folder, (database) => {
+      database.exec(fixture("version-9.sql"));
+      return database
+        .prepare("SELECT printf('blobs/%.2s/%s', copy, copy) AS path FROM blobs WHERE size")
+        .all();
+    });
+    for (const { path } of copies) writeFiles(folder, { [String(path)]: Buffer.alloc(40, 1) });
+    writeFileSync(join(folder, "backup.json"), fixture("backup-1.json"));
+    expect(await admin(await emptySqlite(), "restore", folder)).toMatchObject({
+      rows: 42,
+      blobs: 2,
+    });
+    const postgres = await postgresWith(fixture("postgres-version-4.sql"));
+    expect(await contentOf(postgres)).toEqual(await contentOf({ SKEIN_DATA: folder }));
+  });
+
+  test.each(["sqlite", "postgres"])(
+    "a released %s store is backed up without upgrading it",
+    async (kind) => {
+      const files = await unzip(join(fixtures, "c4390acb", `${kind}.zip`));
+      const settings = await (kind === "sqlite"
+        ? emptySqlite()
+        : postgresWith(String(files["dump.sql"])));
+      writeFiles(settings.SKEIN_DATA, files);
+      const checksums = async () => {
+        const folder = tempFolder();
+        expect(await admin(settings, "backup", folder)).toMatchObject({ blobs: 1, lostBlobs: 0 });
+        return readFileSync(join(folder, "backup.json"), "utf8").replace(/"createdAt.*/, "");
+      };
+      const before = await checksums();
+      await expect(admin(settings, "delete", team, "--yes")).rejects.toThrow("older schema");
+      await (await openRelayStore(settings)).close();
+      expect(await checksums()).toBe(before);
+    },
+  );
+});
+
 describe("migrate", () => {
   test("is suggested by a relay on an empty database, and overwrites nothing unasked", async () => {
     const settings = { ...(await emptyPostgres()), ...(await filledSqlite()) };
@@ -335,7 +387,7 @@ async function migrateHalfway(env: Settings): Promise<void> {
   const script = `
     import { adminMain } from "@skein/server/admin/cli.ts";
     const write = (line) => /^Copying rows: [5-9]\\d/.test(line) && process.kill(process.pid, "SIGKILL");
-    await adminMain(["migrate"], { env: process.env, stderr: { write } });`;
+    await adminMain(["migrate"], { env: process.env, stderr: { write, isTTY: true } });`;
   const child = spawn(process.execPath, ["--input-type=module", "-e", script], {
     env,
     cwd: import.meta.dirname,

@@ -112,13 +112,16 @@ async function confirm({ stdin, stderr }: Terminal, warning: string): Promise<vo
   }
 }
 
-/** One updating line per step on a terminal, and a line every ten percent in a log. */
+/** One updating line per step on a terminal, and a line every five seconds in a log. */
 function progressOn({ stderr }: Terminal): Progress {
-  let shown = "";
+  const startMs = performance.now();
+  let shown = "0";
   return (step, done, total) => {
     const percent = Math.floor((100 * done) / total);
-    const key = `${step} ${stderr.isTTY ? percent : Math.floor(percent / 10)}`;
-    if (key === shown) return;
+    const key = stderr.isTTY
+      ? `${step} ${percent}`
+      : `${Math.floor((performance.now() - startMs) / 5_000)}`;
+    if (key === shown && done < total) return;
     shown = key;
     const end = stderr.isTTY && done < total ? "\r" : "\n";
     stderr.write(`${step}: ${percent}% (${done} of ${total})${end}`);

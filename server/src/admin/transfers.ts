@@ -1,5 +1,6 @@
 /** `skein admin backup`, `restore` and `migrate`. */
 import {
+  chmodSync,
   existsSync,
   readdirSync,
   readFileSync,
@@ -48,6 +49,8 @@ export async function backup(context: Context, folder: string): Promise<Report> 
   const result = await withStore(openStore(context, "read"), async (source) => {
     const scanned = await scan(source, "Reading", progress);
     return withStore(openStore({ dataFolder: folder }, "exclusive"), async (target) => {
+      // The folder may have existed with wider permissions, and Yjs rooms are not encrypted.
+      chmodSync(join(folder, "skein.db"), 0o600);
       const copied = await copyStore({ source, scanned, target, state: {}, progress });
       const { tables } = copied.lostBlobs === 0 ? scanned : await scan(target, "Reading", progress);
       const manifest: Manifest = { format: 1, createdAt, tables };

@@ -1,0 +1,124 @@
+/** Blobs in S3, against a real server on loopback. */
+import { globSync } from "node:fs";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { readConfig } from "@skein/server/base/config.ts";
+import { blobBytesContract } from "@skein/server/blobs/blob-bytes.contract.ts";
+import { S3Bucket } from "@skein/server/blobs/s3-bucket.ts";
+import { admin, type Settings, tempFolder } from "../support/admin.ts";
+import { contentOf, fillFolder, openRelayStore, team } from "../support/filled-store.ts";
+import { freePort } from "../support/free-port.ts";
+import { PostgresServer } from "../support/postgres.ts";
+import { startRelayProcess } from "../support/relay.ts";
+import { startSeaweedfs } from "../support/seaweedfs.ts";
+
+let s3: Awaited<ReturnType<typeof startSeaweedfs>>;
+let postgres: PostgresServer;
+
+beforeAll(async () => {
+  [postgres, s3] = await Promise.all([PostgresServer.start(), startSeaweedfs()]);
+});
+afterAll(() => Promise.all([s3.dispose(), postgres.dispose()]));
+
+let prefixes = 0;
+const newPrefix = () => ({ ...s3.settings, SKEIN_S3_PREFIX: `relay-${prefixes++}` });
+
+function bucketOf(settings: Settings): S3Bucket {
+  const verdict = readConfig(settings);
+  if (verdict.kind === "refused" || !verdict.config.s3) throw new Error(JSON.stringify(verdict));
+  return new S3Bucket(verdict.config.s3);
+}
+
+blobBytesContract("S3", async () => {
+  const settings = newPrefix();
+  const bytes = bucketOf(settings);
+  // Listings must skip what is not a blob, even a whole page of it.
+  for (const name of ["0", "00", "000"]) await bytes.put(name, Uint8Array.of(1));
+  return { bytes, reopen: async () => bucketOf(settings), dispose: async () => {} };
+});
+
+async function runUpkeep(settings: Settings): Promise<void> {
+  const store = await openRelayStore(settings);
+  for (const job of store.upkeep) await job.slice(job.countMax);
+  await store.close();
+}
+
+test("files follow a relay into S3, to PostgreSQL, out of S3 and back in", async () => {
+  const local = { SKEIN_DATA: tempFolder() };
+  await fillFolder(local.SKEIN_DATA);
+  const original = await contentOf(local);
+  const sqlite = { ...local, ...newPrefix() };
+  expect(await contentOf(sqlite)).toEqual(original);
+  await runUpkeep(sqlite);
+  expect(globSync(join(local.SKEIN_DATA, "blobs/??/*"))).toEqual([]);
+  expect(await bucketOf(sqlite).list(9)).toHaveLength(2);
+
+  const database = { SKEIN_DATABASE_URL: postgres.url };
+  const inTable = () => postgres.sql("SELECT count(*) FROM skein.blob_bytes");
+  await admin({ ...sqlite, ...database }, "migrate");
+  expect(await contentOf({ ...sqlite, ...database })).toEqual(original);
+  expect(await inTable()).toBe("0");
+
+  const backup = tempFolder();
+  await expect(admin(database, "backup", backup)).rejects.toThrow("SKEIN_S3_BUCKET is not set");
+  await admin({ ...sqlite, ...database }, "backup", backup);
+  await expect(admin({ ...sqlite, SKEIN_DATA: tempFolder() }, "restore", backup)).rejects.toThrow(
+    "takes them over",
+  );
+  await admin(database, "restore", backup, "--yes");
+  expect(await inTable()).toBe("2");
+
+  const again = { ...database, ...newPrefix() };
+  await runUpkeep(again);
+  expect(await inTable()).toBe("0");
+  expect(await contentOf(again)).toEqual(original);
+  await admin(again, "delete", team, "--yes");
+  expect(await bucketOf(again).list(9)).toHaveLength(1);
+});
+
+test("a relay refuses to start on S3 settings that would lose files", async () => {
+  const settings = { SKEIN_DATA: tempFolder(), ...newPrefix() };
+  const { relay } = await startRelayProcess(settings);
+  await relay.kill("SIGTERM");
+  for (const [change, message] of [
+    [{ SKEIN_DATA: tempFolder() }, "another Skein database"],
+    [{ SKEIN_S3_PREFIX: "typo" }, "does not hold this database's files"],
+    [{ SKEIN_S3_BUCKET: "typo" }, "NoSuchBucket"],
+    [{ SKEIN_S3_SECRET_ACCESS_KEY: "typo" }, "SignatureDoesNotMatch"],
+  ] as const) {
+    await expect(openRelayStore({ ...settings, ...change })).rejects.toThrow(message);
+  }
+  await expect(openRelayStore({ SKEIN_DATA: settings.SKEIN_DATA })).rejects.toThrow("is not set");
+});
+
+test.each([
+  ["SKEIN_S3_ENDPOINT", ""],
+  ["SKEIN_S3_ACCESS_KEY_ID", ""],
+  ["SKEIN_S3_SECRET_ACCESS_KEY", ""],
+  ["SKEIN_S3_BUCKET", "s3://files"],
+  ["SKEIN_S3_ENDPOINT", "localhost:9000"],
+  ["SKEIN_S3_PREFIX", "../up"],
+])("%s=%s is refused before any client exists", (name, value) => {
+  expect(readConfig({ ...newPrefix(), [name]: value })).toEqual({
+    kind: "refused",
+    problems: [expect.stringContaining(name)],
+  });
+});
+
+test("an unordered listing or a proxy's 404 page is an error, not a reason to drop blobs", async () => {
+  const names = ["b", "a"].map((digit) => `${digit.repeat(64)}-${"0".repeat(20)}`);
+  const contents = names.map((name) => `<Contents><Key>${name}</Key></Contents>`).join("");
+  const server = createServer(({ url }, response) => {
+    if (url?.includes("list-type"))
+      response.end(`<ListBucketResult>${contents}</ListBucketResult>`);
+    else response.writeHead(404).end();
+  });
+  const port = await freePort();
+  await once(server.listen(port, "127.0.0.1"), "listening");
+  onTestFinished(() => void server.close());
+  const bucket = bucketOf({ ...s3.settings, SKEIN_S3_ENDPOINT: `http://127.0.0.1:${port}` });
+  await expect(bucket.list(9)).rejects.toThrow("in order");
+  await expect(bucket.get("any")).rejects.toMatchObject({ name: "StoreUnavailable" });
+});
