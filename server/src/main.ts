@@ -38,7 +38,9 @@ async function main(args: readonly string[]): Promise<number> {
     return 0;
   }
   if (args.length > 0) {
-    complain(`Skein takes no arguments but --help; ${args.join(" ")} is set by SKEIN_ variables.`);
+    complain(
+      `Unexpected arguments: ${args.join(" ")}. Use SKEIN_ variables to configure the relay; see --help.`,
+    );
     return wronglyCalled;
   }
   const verdict = readConfig(process.env);
@@ -50,7 +52,7 @@ async function main(args: readonly string[]): Promise<number> {
   for (const warning of warnings) complain(warning);
   const log = openLog(config.logLevel);
   const endAtOnce = (error: unknown): never => {
-    log.fatal({ error }, "the relay ends");
+    log.fatal({ error }, "the relay is exiting");
     process.exit(failed);
   };
   process.on("uncaughtException", endAtOnce);
@@ -102,7 +104,7 @@ async function openStore(
     blobBytesMax: spaceFileBytesMax,
   };
   const onBlobsLost = (count: number): void =>
-    log.warn({ count }, "the store has lost blobs; devices bring them again");
+    log.warn({ count }, "blobs are missing from the store; devices will upload them again");
   const bucket = s3 && new (await import("./blobs/s3-bucket.ts")).S3Bucket(s3);
   if (databaseUrl !== undefined) {
     const { PostgresStore: Store } = await import("./store/postgres.ts");
@@ -157,13 +159,13 @@ function leaveWhenTold(running: RunningRelay, log: Log): void {
     toldAtMs = now;
     log.info("draining");
     setTimeout(() => {
-      log.error("the relay did not end in time");
+      log.error("shutdown timed out");
       process.exit(failed);
     }, running.closesWithinMs).unref();
     running.close().then(
       () => process.exit(0),
       (error: unknown) => {
-        log.error({ error }, "the relay did not end in order");
+        log.error({ error }, "shutdown failed");
         process.exit(failed);
       },
     );
@@ -184,13 +186,13 @@ function whyNotListening(error: unknown, config: Config): string {
       );
     case "EACCES":
       return (
-        `This user may not listen on port ${port} (those below 1024 belong to the system). ` +
+        `This user may not listen on port ${port} (ports below 1024 are privileged). ` +
         `Choose another: ${name}_PORT=8787`
       );
     case "EADDRNOTAVAIL":
     case "ENOTFOUND":
     case "EAI_AGAIN":
-      return `${host} is no address of this machine. Choose another: ${name}_HOST=127.0.0.1`;
+      return `${host} is not an address of this machine. Choose another: ${name}_HOST=127.0.0.1`;
     default:
       return `Skein cannot listen on ${host}, port ${port}: ${asWords(error)}`;
   }

@@ -120,7 +120,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
   const origins = new Origins({ listed: config.origins, host: config.host, port, encrypted });
   const visitorOf = visitors({ proxies: config.proxies, log });
   const meter = new Meter();
-  const onBug = (error: unknown): void => log.error({ error }, "a bug");
+  const onBug = (error: unknown): void => log.error({ error }, "internal error");
   let closing: Promise<void> | undefined;
   const isDraining = (): boolean => closing !== undefined;
   const suite = relaySuite();
@@ -209,26 +209,26 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
   const sweeper = new Sweeper({
     jobs: [
       {
-        name: "blobs whose lease has ended",
+        name: "expired blobs",
         everyMs: limits.sweepEveryMs,
         countMax: limits.sweepBlobsMax,
         slice: (countMax) => store.sweepBlobs(env.clock.now(), countMax),
       },
       {
-        name: "what owners have let go of",
+        name: "entries due for pruning",
         everyMs: limits.sweepEveryMs,
         countMax: limits.sweepOrdersMax,
         slice: (countMax) => relay.carryOutOrders(countMax),
       },
       {
-        name: "what other relays have written",
+        name: "changes from other relays",
         everyMs: limits.lookRoundMs,
         firstMs: limits.lookRoundMs,
         countMax: limits.looksPerSliceMax,
         slice: async (countMax) => relay.lookAround(countMax),
       },
       {
-        name: "the balance of the fleet",
+        name: "fleet balancing",
         everyMs: fleetStepMs,
         firstMs: fleetStepMs,
         countMax: Number.POSITIVE_INFINITY,
@@ -313,8 +313,8 @@ function explain(error: unknown, log: Log): ReturnType<RelayOptions["explain"]> 
     return { code: codes.tooFast, retryAfterMs: error.retryAfterMs, detail: error.message };
   }
   const isExpected = error instanceof StoreUnavailable;
-  if (isExpected) log.warn({ error }, "the store is out of reach");
-  else log.error({ error }, "a bug, at the store");
+  if (isExpected) log.warn({ error }, "the store is unreachable");
+  else log.error({ error }, "internal error in the store");
   // A database that restarts is back in a moment; who finds it away again waits longer by themselves.
   const retryAfterMs = isExpected ? 1_000 : 5_000;
   return { code: codes.unavailable, retryAfterMs, detail: "the relay's store is out of reach" };

@@ -57,9 +57,9 @@ test("lines are cut by a click, both sides differ, and the next click makes them
   }
 
   await page.getByRole("button", { name: "Ana", exact: true }).click();
-  await page.getByRole("combobox", { name: "On which line" }).selectOption("Ana and Dora");
+  await page.getByRole("combobox", { name: "Apply to" }).selectOption("Ana and Dora");
   await page.getByRole("slider", { name: "Latency" }).fill("1200");
-  await page.getByRole("combobox", { name: "On which line" }).selectOption("Ana and Ben");
+  await page.getByRole("combobox", { name: "Apply to" }).selectOption("Ana and Ben");
   await expect(page.getByRole("slider", { name: "Latency" })).not.toHaveValue("1200");
 });
 
@@ -69,7 +69,7 @@ test("real tabs write, lose the one that leads, and show the same", async ({ bro
   await page.getByRole("button", { name: "Open 4 tabs" }).click();
   const real = page.getByRole("region", { name: "Real tabs" });
   await expect(real.getByRole("status")).toHaveText(
-    /^All 3 tabs show the same\. Tab \d led, and is closed\.$/,
+    /^All 3 tabs show the same\. Leader tab \d was closed\.$/,
     { timeout: 90_000 },
   );
   await real.getByRole("button", { name: "Close them" }).click();

@@ -301,7 +301,9 @@ describe("a store on PostgreSQL", () => {
     expect(await refusal(url.replace(/:\d+/, ":9"))).toMatch(
       /127\.0\.0\.1:9 cannot be used: .*REFUSED/,
     );
-    expect(await refusal(url.replace("skein@", "stranger@"))).toMatch(/does not let stranger in/);
+    expect(await refusal(url.replace("skein@", "stranger@"))).toMatch(
+      /rejected the login of stranger/,
+    );
 
     await server.sql("CREATE ROLE guest LOGIN", name);
     const guest = url.replace("skein@", "guest@");

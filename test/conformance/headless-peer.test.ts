@@ -253,7 +253,7 @@ test("waits for a relay that is away, and says so", async () => {
   const { link } = await found(origin);
   await relay.kill("SIGTERM");
   const peer = startPeer("--link", link, "--data", newFolder());
-  await says(peer, /^The relay is not responding .*: the link is tried until it does\n$/);
+  await says(peer, /^The relay is not responding .*: retrying\n$/);
   await startRelay({ SKEIN_DATA: data, SKEIN_PORT: String(port) });
   await says(peer, "Joined “Garden: ours”");
   expect(peer.stderr).toBe("");
@@ -270,12 +270,12 @@ test("refuses in words what cannot be", async () => {
   mkdirSync(join(target, "Garden ours"));
   writeFileSync(join(target, "Garden ours", "mine.txt"), "");
   const refusals: [string[], RegExp][] = [
-    [["--data", folder], /^Another peer is at work in /],
+    [["--data", folder], /^Another peer is running in /],
     [["--link", link, "--data", newFolder()], /^This invite has expired\./],
-    [["--link", link.slice(0, -3)], /^--link is no invite link/],
-    [["--data", newFolder()], /is in no space yet/],
+    [["--link", link.slice(0, -3)], /^--link is not a complete invite link/],
+    [["--data", newFolder()], /has not joined a space yet/],
     [["--export", newFolder(), "--data", newFolder()], /^There is no peer in /],
-    [["--export", target, "--data", folder], /holds something else than an export/],
+    [["--export", target, "--data", folder], /contains files that are not a Skein export/],
   ];
   await Promise.all(
     refusals.map(async ([args, words]) => {
@@ -344,7 +344,7 @@ test("a peer that npx has started ends in order when npx is told to", async () =
       // Nobody is left.
     }
   });
-  await vi.waitFor(() => expect(said).toContain("is tried until it does"), eventually);
+  await vi.waitFor(() => expect(said).toContain(": retrying"), eventually);
   npx.kill("SIGTERM");
   await ended;
   expect(said).toMatch(/Stopped\n$/);

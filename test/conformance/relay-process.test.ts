@@ -63,16 +63,14 @@ describe("starting", () => {
     const [code, words] = await fails({ SKEIN_PORT: "x", SKEIN_LOG: "loud" });
     expect(code).toBe(2);
     expect(words.trim().split("\n")).toEqual([
-      expect.stringMatching(/^SKEIN_PORT=x is no whole number/),
-      expect.stringMatching(/^SKEIN_LOG=loud is no level/),
+      expect.stringMatching(/^SKEIN_PORT=x is not a whole number/),
+      expect.stringMatching(/^SKEIN_LOG=loud is not a log level/),
     ]);
   });
 
   test("with an unknown setting warns and runs", async () => {
     const { relay } = await start({ SKEIN_DATE: "x" });
-    expect(relay.stderr).toBe(
-      "SKEIN_DATE is no setting of this relay (did you mean SKEIN_DATA?)\n",
-    );
+    expect(relay.stderr).toBe("SKEIN_DATE is not a known setting (did you mean SKEIN_DATA?)\n");
   });
 
   test("on a port in use says so and what to do", async () => {
@@ -105,7 +103,7 @@ describe("starting", () => {
 
   test("on an address that is not the machine's says so and what to do", async () => {
     const [code, words] = await fails({ SKEIN_HOST: "192.0.2.1", SKEIN_PORT: "0" });
-    expect([code, words]).toEqual([1, expect.stringMatching(/is no address of this machine/)]);
+    expect([code, words]).toEqual([1, expect.stringMatching(/is not an address of this machine/)]);
   });
 });
 

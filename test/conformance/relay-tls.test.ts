@@ -78,8 +78,8 @@ describe("TLS settings", () => {
     expect(read(first.key, first.certificate)).toEqual({
       kind: "refused",
       problems: [
-        expect.stringMatching(/SKEIN_TLS_CERT is no PEM certificate/),
-        expect.stringMatching(/SKEIN_TLS_KEY is no PEM private key/),
+        expect.stringMatching(/SKEIN_TLS_CERT is not a PEM certificate/),
+        expect.stringMatching(/SKEIN_TLS_KEY is not an unencrypted PEM private key/),
       ],
     });
   });
@@ -93,7 +93,7 @@ describe("TLS settings", () => {
     const early = write("early", selfSigned({ from: "20990101000000Z" }));
     expect(read(early.certificate, early.key)).toMatchObject({
       kind: "valid",
-      warnings: [expect.stringMatching(/is valid from/)],
+      warnings: [expect.stringMatching(/is not valid until/)],
     });
   });
 });

@@ -20,7 +20,7 @@ export async function writeExport<T>(
   const folder = join(target, folderName);
   if (existsSync(folder) && !(await isExport(folder))) {
     throw new ExportRefused(
-      `${folder} holds something else than an export of Skein. Move it away, or export into another folder.`,
+      `${folder} contains files that are not a Skein export. Move them or export to another folder.`,
     );
   }
   const next = join(target, `${workingPrefix}new-${folderName}`);

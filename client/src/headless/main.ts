@@ -81,9 +81,7 @@ function run(options: PeerOptions): Promise<void> {
 async function stay(options: PeerOptions, link: string | undefined): Promise<void> {
   const invite = link === undefined ? undefined : parseInviteLink(link);
   if (invite?.kind === "refusal") {
-    throw new Refused(
-      "--link is no invite link, or not all of it. Copy it again, and put it in quotes.",
-    );
+    throw new Refused("--link is not a complete invite link. Copy it again and put it in quotes.");
   }
   const stopping = new AbortController();
   const { signal } = stopping;
@@ -136,9 +134,10 @@ async function exportAll(options: PeerOptions, target: string): Promise<void> {
       }
       if (done === undefined) continue;
       const { missing, isBehind } = done.written;
-      const but = missing === 0 ? "" : `, without ${counted(missing, "file")} that nobody has here`;
+      const but =
+        missing === 0 ? "" : `, without ${counted(missing, "file")} missing from this peer`;
       say(`Wrote “${name}” to ${done.folder}${but}`);
-      if (isBehind) say("Some changes were still on their way here and are not in it.");
+      if (isBehind) say("Some changes were still syncing and are not included.");
     }
     if (refusals.length > 0) throw new ExportRefused(refusals.join("\n"));
   });
@@ -158,20 +157,21 @@ async function importAll(
   { folder, relay, namesAuthors }: Extract<PeerTask, { kind: "import" }>,
 ): Promise<void> {
   const files = await readExports(folder);
-  if (files.length === 0) throw new Refused(`There is no export of Skein in ${folder}.`);
+  if (files.length === 0) throw new Refused(`No Skein export found in ${folder}.`);
   await withDevice(options, openFolder, relay, async ({ app, kv }) => {
     if (app.me.get() === undefined) await app.introduce(options.name ?? machineName());
     const stopWatching = watchDevice(app, say);
     for (const found of files) {
       const { file } = found;
       const space = await importSpace(app, found, { namesAuthors });
-      say(`“${file.name}” is on this disk; it goes to its relay now`);
+      say(`Imported “${file.name}”; uploading it to the relay`);
       await untilAccepted(app, space, process.env["SKEIN_SPACE_TOKEN"] ?? "");
       await space.core.untilSent(space.core.head.get());
       await untilFilesAreSent(kv, space.tag);
       const expiresMs = Date.now() + inviteLifeMs;
       const invite = await space.createInvite({ role: "owner", expiresMs, uses: undefined });
-      if (invite.kind === "failed") throw new Refused(`No link could be made: ${invite.detail}`);
+      if (invite.kind === "failed")
+        throw new Refused(`Could not create an invite link: ${invite.detail}`);
       say(`Who opens this link within a week owns “${file.name}”: ${invite.url}`);
     }
     stopWatching();
@@ -203,7 +203,7 @@ async function withDevice(
     const relay = (await ownRelay(kv)) ?? relayOrigin(origin ?? "");
     if (relay === undefined) {
       throw new Refused(
-        `The peer in ${data} is in no space yet. Start it with --link and an invite link, address and all.`,
+        `The peer in ${data} has not joined a space yet. Start it with --link and a full invite link.`,
       );
     }
     await task({ app: await device.start(relay), kv, isReader });

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { readOptions } from "./options.ts";
 
 test.each([
-  [["--link", "a", "--export", "b"], /one start each/],
-  [["--authors"], /go with --import/],
-  [["--import", "a", "--relay", "b"], /no address of a relay/],
+  [["--link", "a", "--export", "b"], /Use only one of/],
+  [["--authors"], /require --import/],
+  [["--import", "a", "--relay", "b"], /not a relay address/],
   [["here"], /Unexpected argument/],
 ])("arguments that make no sense are refused: %j", (args, reason) => {
   expect(readOptions(args)).toMatch(reason);

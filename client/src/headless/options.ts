@@ -63,22 +63,22 @@ export function readOptions(args: readonly string[]): PeerOptions | string {
       },
     }));
   } catch (error) {
-    return `${error instanceof Error ? error.message : String(error)}. --help lists what there is.`;
+    return `${error instanceof Error ? error.message : String(error)}. See --help for the options.`;
   }
   if (values.help) return "help";
   const { link, export: target, import: source, relay, authors, name } = values;
   const tasks = [link, target, source].filter((each) => each !== undefined);
-  if (tasks.length > 1) return "--link, --export and --import are for one start each.";
-  if (tasks.includes("")) return "--link, --export and --import need a value. --help tells which.";
+  if (tasks.length > 1) return "Use only one of --link, --export and --import.";
+  if (tasks.includes("")) return "--link, --export and --import need a value. See --help.";
   if (source === undefined && (relay !== undefined || authors)) {
-    return "--relay and --authors go with --import.";
+    return "--relay and --authors require --import.";
   }
   const common = { data: resolve(values.data), name, relayOnly: values["relay-only"] };
   if (target !== undefined) return { ...common, task: { kind: "export", folder: resolve(target) } };
   if (source === undefined) return { ...common, task: { kind: "stay", link } };
   const origin = relay === undefined ? undefined : relayOrigin(relay);
   if (relay !== undefined && origin === undefined) {
-    return `--relay ${relay} is no address of a relay. For example --relay https://skein.example`;
+    return `--relay ${relay} is not a relay address. For example --relay https://skein.example`;
   }
   const folder = resolve(source);
   return { ...common, task: { kind: "import", folder, relay: origin, namesAuthors: authors } };

@@ -102,22 +102,22 @@ function networkWords(network: Network): string | undefined {
     case "connected":
       return `Connected to ${network.relay}`;
     case "waiting":
-      return `${network.relay} cannot be reached: it is tried until it can`;
+      return `${network.relay} cannot be reached: retrying`;
     case "refused":
-      return `${network.relay} refuses this peer: ${network.reason}`;
+      return `${network.relay} refused this peer: ${network.reason}`;
   }
 }
 
 function wordsOf(trouble: Trouble, app: LiveApp): string {
   switch (trouble.kind) {
     case "storage full":
-      return "The disk is full: nothing more is kept until there is room";
+      return "The disk is full: free some space to resume saving";
     case "storage failed":
       return `The folder cannot be written: ${trouble.detail}`;
     case "not opened":
       return `A conversation in this folder cannot be opened: ${trouble.detail}`;
     case "update needed":
-      return "A newer version of Skein has written this folder: update this one";
+      return "This folder was written by a newer version of Skein: update to use it";
     default: {
       const name = "space" in trouble ? app.space(trouble.space)?.name.get() : undefined;
       const { title, advice } = troubleWords(trouble, name);

@@ -36,11 +36,11 @@ const speeds = [0.1, 0.25, 1, 4, 20, 240];
 const hourMs = 3_600_000;
 const yearHours = 8_766;
 const clocks = [
-  { value: "0", label: "is right" },
-  { value: "-1", label: "is an hour slow" },
+  { value: "0", label: "is correct" },
+  { value: "-1", label: "is an hour behind" },
   { value: "24", label: "is a day ahead" },
   { value: String(10 * yearHours), label: "is ten years ahead" },
-  { value: String(-10 * yearHours), label: "is ten years slow" },
+  { value: String(-10 * yearHours), label: "is ten years behind" },
 ];
 
 export function LabTime({
@@ -55,15 +55,15 @@ export function LabTime({
   return (
     <div className="lab-time">
       <IconButton
-        label={isPlaying ? "Pause" : "Go on"}
+        label={isPlaying ? "Pause" : "Resume"}
         onPress={() => run.isPlaying.set(!isPlaying)}
       >
         {isPlaying ? <Pause aria-hidden /> : <Play aria-hidden />}
       </IconButton>
-      <IconButton label="Until the next frame arrives" onPress={() => run.step()}>
+      <IconButton label="Step to the next frame" onPress={() => run.step()}>
         <StepForward aria-hidden />
       </IconButton>
-      <IconButton label="From the beginning" onPress={onRestart}>
+      <IconButton label="Restart" onPress={onRestart}>
         <RotateCcw aria-hidden />
       </IconButton>
       <Clock run={run} />
@@ -102,8 +102,8 @@ export function LabChosen({ run, chosen }: ChosenProps) {
   if (only === undefined) {
     return (
       <p className="lab-hint">
-        Large dots are changes on their way; small ones tell who has what. Click a line to cut it,
-        and again to heal it. Click devices or relays to do something to them together.
+        Large dots are changes in transit; small dots are sync metadata. Click a line to cut or
+        restore it. Click devices or relays to select them.
       </p>
     );
   }
@@ -121,7 +121,7 @@ export function LabChosen({ run, chosen }: ChosenProps) {
           icon={<Scissors aria-hidden />}
           onPress={() => run.do({ kind: isApart ? "heal" : "cut", of })}
         >
-          {isApart ? "Reconnect" : "Cut off"}
+          {isApart ? "Reconnect" : "Disconnect"}
         </Button>
       )}
       {!isOff && (
@@ -199,17 +199,17 @@ export function LabNetwork({ run, chosen, line, onLine }: LabNetworkProps) {
   const change = (part: Partial<Network>) =>
     run.do({ kind: "network", network: { ...network, ...part }, ...of });
   return (
-    <section className="lab-settings" aria-label="Network and people">
+    <section className="lab-settings" aria-label="Network and activity">
       <p className="lab-hint">
         {parties.length === 0
-          ? "The network, everywhere. Choose somebody in the picture to change theirs alone, or a single line of theirs."
+          ? "These settings apply to the whole network. Select a device to change only its connections."
           : only === undefined
             ? `The network around ${namesInWords(parties.map(({ name }) => name))}.`
-            : `The network between ${nameOf(only)} alone.`}
+            : `The network between ${nameOf(only)} only.`}
       </p>
       {around.length > 1 && (
         <Choice
-          label="On which line"
+          label="Apply to"
           value={only?.name ?? ""}
           options={[
             { value: "", label: `all ${around.length} of them` },
@@ -235,7 +235,7 @@ export function LabNetwork({ run, chosen, line, onLine }: LabNetworkProps) {
         onChange={(jitterMs) => change({ jitterMs })}
       />
       <Slide
-        label="Packets lost"
+        label="Packet loss"
         unit="%"
         value={network.lossPercent}
         most={50}
@@ -259,10 +259,9 @@ export function LabNetwork({ run, chosen, line, onLine }: LabNetworkProps) {
         onChange={(writes) => run.do({ kind: "pace", writes })}
       />
       <p className="lab-hint">
-        Jitter comes on top of the latency, more for one frame and less for another. Lost packets
-        are sent again: what they carried comes late, and what was behind them waits. Connections
-        never bring anything twice, but devices that cannot know whether something arrived send it
-        again, and here they can be made to.
+        Jitter adds a random delay to each frame. Lost packets are retransmitted, which delays
+        everything behind them. Duplicates simulate a device resending a change that was not
+        acknowledged.
       </p>
     </section>
   );
@@ -279,23 +278,23 @@ function useNames(run: LabRun): (line: LineState) => string {
 /** What they write in. */
 const kindWords: Readonly<Record<DocumentKind, string>> = {
   note: "a note (Yjs)",
-  rich: "a note with bold words",
-  recorded: "a note, as two people once did",
+  rich: "a note with bold text",
+  recorded: "a note, from a recorded editing trace",
   channel: "a channel",
   catalog: "the list of notes (Automerge)",
-  "counter-operations": "a counter, as operations",
-  counter: "a counter, as states",
-  "set-operations": "a set, as operations",
-  set: "a set, as states",
-  "map-operations": "a map, as operations",
-  map: "a map, as states",
-  "list-operations": "a list, as operations",
-  list: "a list, as states",
-  upwards: "a counter that only goes up",
-  maximum: "a number that only grows",
-  growing: "a set that only grows",
-  latest: "one value, the last one wins",
-  "at-once": "one value, or several written at once",
+  "counter-operations": "a counter (operation-based)",
+  counter: "a counter (state-based)",
+  "set-operations": "a set (operation-based)",
+  set: "a set (state-based)",
+  "map-operations": "a map (operation-based)",
+  map: "a map (state-based)",
+  "list-operations": "a list (operation-based)",
+  list: "a list (state-based)",
+  upwards: "a grow-only counter",
+  maximum: "a max register",
+  growing: "a grow-only set",
+  latest: "a last-writer-wins register",
+  "at-once": "a multi-value register",
   tallies: "a map of counters",
 };
 
@@ -309,7 +308,7 @@ export function LabBeginning({
 }) {
   const begin = (part: Partial<Scenario>) => onBegin({ ...scenario, steps: [], ...part });
   return (
-    <section className="lab-settings" aria-label="Begin anew with">
+    <section className="lab-settings" aria-label="Simulation settings">
       <Choice
         label="Devices"
         value={String(scenario.replicas)}
@@ -322,24 +321,24 @@ export function LabBeginning({
         label="Connected"
         value={scenario.topology}
         options={[
-          { value: "relay", label: "by a relay" },
-          { value: "relays", label: "by three relays" },
-          { value: "mesh", label: "each with each" },
+          { value: "relay", label: "through one relay" },
+          { value: "relays", label: "through three relays" },
+          { value: "mesh", label: "in a full mesh" },
           { value: "ring", label: "in a ring" },
         ]}
         onChange={(topology) => begin({ topology })}
       />
       <Choice
-        label="They write in"
+        label="Data type"
         value={scenario.document}
         options={documentKinds.map((value) => ({ value, label: kindWords[value] }))}
         onChange={(document) => begin({ document })}
       />
       <Switch isOn={scenario.isTalkative} onChange={(isTalkative) => begin({ isTalkative })}>
-        They tell who is here
+        Simulate presence
       </Switch>
       <Button size="small" onPress={() => begin({ seed: (scenario.seed + 1) % 0xffff_ffff })}>
-        Other dice (seed {scenario.seed})
+        New random seed (now {scenario.seed})
       </Button>
     </section>
   );
@@ -351,15 +350,11 @@ export function CopyScenario({ run }: { readonly run: LabRun }) {
     if (scenario === undefined) return;
     const link = new URL(`#${pathOfScenario(scenario)}`, location.href).href;
     const isCopied = await copyText(link);
-    tell(
-      isCopied
-        ? "The link replays all that has happened here."
-        : "The browser blocked clipboard access.",
-    );
+    tell(isCopied ? "Link copied. It replays this run." : "The browser blocked clipboard access.");
   };
   return (
     <Button size="small" icon={<Link aria-hidden />} onPress={() => void copy()}>
-      Copy a link to this
+      Copy replay link
     </Button>
   );
 }

@@ -76,7 +76,7 @@ export function StateHash({ hash }: { readonly hash: string }) {
   return (
     <code
       className={`lab-hash hue-${Number.parseInt(hash.slice(0, 4), 16) % 12}`}
-      title="Hash of its state"
+      title="State hash"
     >
       {hash}
     </code>
@@ -148,10 +148,10 @@ export function LabBeliefs({ run }: { readonly run: LabRun }) {
   return (
     <div className="lab-vectors">
       <table>
-        <caption className="visually-hidden">Whom each device believes to be here</caption>
+        <caption className="visually-hidden">Presence as seen by each device</caption>
         <thead>
           <tr>
-            <th scope="col">believes in</th>
+            <th scope="col">sees</th>
             {devices.map(({ party, name }) => (
               <th key={party} scope="col">
                 {name}
@@ -184,10 +184,10 @@ export function LabVectors({ run }: { readonly run: LabRun }) {
   return (
     <div className="lab-vectors">
       <table>
-        <caption className="visually-hidden">How many changes of each log each device has</caption>
+        <caption className="visually-hidden">Changes each device has from each log</caption>
         <thead>
           <tr>
-            <th scope="col">has of</th>
+            <th scope="col">has from</th>
             {logs.map(({ name }, at) => (
               <th key={at} scope="col">
                 {name}

@@ -46,7 +46,7 @@ export function LabView({ path, go }: LabViewProps) {
         </IconButton>
         <h1 className="bar-title">Convergence lab</h1>
       </header>
-      <nav className="lab-presets" aria-label="Stories">
+      <nav className="lab-presets" aria-label="Scenarios">
         {presets.map((each) => (
           <Button
             key={each.name}
@@ -123,28 +123,28 @@ function World({ run, scenario, preset, onBegin, onRestart }: RunningProps & { r
       <div className="lab-sides">
         <LabTexts run={run} />
         <p className="lab-hint">
-          Marked is what not everybody has yet. The letters beside a name are a hash of all that is
-          there: equal letters, equal contents.
+          Highlighted text has not reached every device yet. The code beside each name is a hash of
+          its state: equal hashes mean equal content.
         </p>
         <h2 className="lab-heading">Who has what</h2>
         <p className="lab-hint">
-          A row for each device: how many changes of everybody it has. Where the frame is dashed
-          some are missing.
+          Each row shows how many changes a device has from each author. A dashed border means some
+          are missing.
         </p>
         <LabVectors run={run} />
         {scenario.isTalkative && (
           <>
-            <h2 className="lab-heading">Who is here, as each believes it</h2>
+            <h2 className="lab-heading">Presence</h2>
             <LabBeliefs run={run} />
           </>
         )}
-        <h2 className="lab-heading">Network and people</h2>
+        <h2 className="lab-heading">Network and activity</h2>
         <LabNetwork run={run} chosen={chosen} line={line} onLine={setLine} />
         <h2 className="lab-heading">Start over</h2>
         <LabBeginning scenario={scenario} onBegin={onBegin} />
         <p className="lab-hint">
-          What runs here is the code of the app and of its relay, with simulated time, a simulated
-          network and ciphers that are a toy. Nothing of it touches your spaces.
+          The lab runs the real app and relay code with simulated time, network and encryption. It
+          does not affect your spaces.
         </p>
         <div className="lab-buttons">
           <CopyScenario run={run} />
@@ -184,11 +184,11 @@ function Verdict({ run }: { readonly run: LabRun }) {
       </p>
       <p className="lab-costs">
         {edits > 0 &&
-          `For each of ${edits} edits ${each(frames)} frames with ${each(bytes)} bytes. If every change went alone, once to everybody, it would be ${each(least.frames)} with ${each(least.bytes)}; the rest is signatures, and telling who has what.`}
+          `Average over ${edits} edits: ${each(frames)} frames and ${each(bytes)} bytes. Sending each change once to every device would take ${each(least.frames)} frames and ${each(least.bytes)} bytes; the rest is signatures and sync metadata.`}
       </p>
       {hasBug && (
         <p className="lab-bug">
-          Something happened that never should. Please copy the link below and report it.
+          The simulation hit a bug. Please copy the replay link below and report it.
         </p>
       )}
     </div>

@@ -28,8 +28,8 @@ export const presets: readonly [Preset, ...Preset[]] = [
         { kind: "heal", of: [0], atMs: 20_000 },
       ],
     },
-    look: "After five seconds Ana’s train enters a tunnel. She goes on writing, and so do the others: what not everybody has yet is marked, and what exists only with her is counted. After twenty seconds she is out, and the three hashes become one.",
-    why: "Both sides compare how much of each log they have and send only what the other lacks. In the note every letter has a name of its own and remembers its neighbours, so it finds the same place everywhere, whatever came first.",
+    look: "After five seconds Ana’s train enters a tunnel. Everyone keeps writing. Text that has not reached every device is highlighted, and her unsent changes are counted. After twenty seconds she reconnects and the three hashes match.",
+    why: "Both sides compare their logs and send only what the other is missing. Each character in the note has a unique ID and records its neighbours, so it lands in the same place regardless of arrival order.",
     paper: {
       title:
         "Nicolaescu, Jahns, Derntl, Klamma: Near Real-Time Peer-to-Peer Shared Editing on Extensible Data Types (2016)",
@@ -52,8 +52,8 @@ export const presets: readonly [Preset, ...Preset[]] = [
         { kind: "heal", of: [0, 1, 2], atMs: hourMs + 60_000 },
       ],
     },
-    look: "Six devices without a relay fall into two halves that cannot reach each other. Each half chats on for an hour, a few seconds here. Watch the matrix below: in each half three rows stay behind. Then the halves meet.",
-    why: "Messages are only ever added, and adding is the same in any order. Where a message stands follows from its Lamport time, which is greater than that of everything its author had seen: answers stay below their questions, and no clock on a wall decides anything.",
+    look: "Six devices without a relay split into two groups that cannot reach each other. Each group chats for an hour, compressed to a few seconds. The matrix below shows each group falling behind the other until they reconnect.",
+    why: "Messages are only appended, so arrival order does not matter. They are sorted by Lamport timestamp, which exceeds that of every message the author had seen. Replies stay below their parent messages, without relying on wall clocks.",
     paper: {
       title: "Lamport: Time, Clocks, and the Ordering of Events in a Distributed System (1978)",
       address: "https://doi.org/10.1145/359545.359563",
@@ -77,8 +77,8 @@ export const presets: readonly [Preset, ...Preset[]] = [
         { kind: "heal", of: [1, 4], atMs: 18_000 },
       ],
     },
-    look: "After five seconds Ben’s browser profile is copied to another machine. To everybody both are the same device. Both go offline and write on, so that their log has two continuations. When they are back a new column appears in the matrix: one of the two goes on as a log of its own.",
-    why: "Each entry names the one before it by its hash. Two entries at the same place cannot pass for one another, so nobody has to choose between them: both branches are kept, and everybody comes to hold both.",
+    look: "After five seconds Ben’s browser profile is copied to another machine, so two copies share one device identity. Both write offline, which forks their log. When they reconnect, one branch becomes a separate log and gets a new column in the matrix.",
+    why: "Each entry includes the hash of the previous one, so two entries at the same position are detected as a fork. Both branches are kept and reach every device.",
     paper: {
       title:
         "Kleppmann, Howard: Byzantine Eventual Consistency and the Fundamental Limits of Peer-to-Peer Databases (2020)",
@@ -103,8 +103,8 @@ export const presets: readonly [Preset, ...Preset[]] = [
         { kind: "start", of: [0], atMs: 24_000 },
       ],
     },
-    look: "After five seconds somebody backs up the relay. People talk on, Ana switches her device off, and then the relay’s disk dies. What takes its place knows only the backup. Watch the frames: the devices that are there bring it everything that it has forgotten, and when Ana is back it lacks nothing.",
-    why: "The relay is no authority, only one more that holds entries. Each side tells how far it has every log, and whoever has more gives it. So whatever one party forgets comes back from any other that has it.",
+    look: "After five seconds the relay is backed up. People keep chatting, Ana switches off her device, and the relay’s disk fails. The relay restarts from the backup. Connected devices upload what it lost, so Ana gets everything when she returns.",
+    why: "The relay is just another replica. Each side reports how much of every log it has, and the side with more sends the difference. Data lost by one replica is restored from any other.",
     paper: {
       title:
         "Demers et al.: Epidemic Algorithms for Replicated Database Maintenance (1987), about anti-entropy",
@@ -128,8 +128,8 @@ export const presets: readonly [Preset, ...Preset[]] = [
         { kind: "heal", of: [2], atMs: 16_000 },
       ],
     },
-    look: "Cleo’s clock is ten years ahead, and after six seconds she is alone for a while. When she is back, what she wrote stands among what the others wrote meanwhile, and not at the end for the next ten years.",
-    why: "Nobody asks a clock what came first. Each message has a number that is greater than all that its author had seen, and equal numbers are told apart by who wrote. Every device sorts by the same two things.",
+    look: "Cleo’s clock is ten years ahead, and after six seconds she goes offline for a while. When she reconnects, her messages appear among the others from that time instead of staying at the end for ten years.",
+    why: "Ordering does not use wall clocks. Every device sorts messages by Lamport timestamp and breaks ties by author.",
     paper: {
       title: "Lamport: Time, Clocks, and the Ordering of Events in a Distributed System (1978)",
       address: "https://doi.org/10.1145/359545.359563",
@@ -152,8 +152,8 @@ export const presets: readonly [Preset, ...Preset[]] = [
         { kind: "heal", of: [-1], atMs: 16_000 },
       ],
     },
-    look: "Three relays share a disk and tell each other over a bus what is new. After five seconds the first one hears nothing of the others, and who is connected to it gets news late. Then the second dies, and its devices are led to another. In the end all have the same.",
-    why: "The bus is a hint and nothing depends on it. What it loses shows as a gap in the counts that relays give what they publish, and a look at the disk, which they share, fills it.",
+    look: "Three relays share a database and announce changes over a bus. After five seconds the first loses the bus, so its devices get changes late. Then the second crashes and its devices reconnect to another. All devices still converge.",
+    why: "Correctness does not depend on the bus. Relays number their announcements, detect gaps and fill them from the shared database.",
     paper: {
       title:
         "Shapiro, Preguiça, Baquero, Zawirski: Conflict-free Replicated Data Types (2011), about delivery that may repeat and reorder",
@@ -176,8 +176,8 @@ export const presets: readonly [Preset, ...Preset[]] = [
         { kind: "heal", of: [0], atMs: 16_000 },
       ],
     },
-    look: "Four people put words into a set and take some out again. There is no log here: whoever changes something tells the whole set, and half of what they tell is sent twice. Ana is alone from the fifth second to the sixteenth, and then the sets become one.",
-    why: "Whoever hears of a set merges it into their own. Merging the same once more changes nothing, and neither does the order. A removal takes only additions that its author had seen, so a word that somebody else adds meanwhile stays. Choose “a set, as operations” below to see the same change by change, and compare the bytes of an edit.",
+    look: "Four people add words to a set and remove some. There is no log: each change sends the whole set, and half the messages are sent twice. Ana is offline from second 5 to second 16, and then the sets converge.",
+    why: "Each device merges the sets it receives. Duplicates and order do not affect the result. A removal covers only additions its author had seen, so a concurrent addition wins. Choose “a set (operation-based)” below to compare the bytes per edit.",
     paper: {
       title:
         "Shapiro, Preguiça, Baquero, Zawirski: A comprehensive study of Convergent and Commutative Replicated Data Types (2011)",
@@ -201,8 +201,8 @@ export const presets: readonly [Preset, ...Preset[]] = [
         { kind: "wake", of: [2], atMs: 28_000 },
       ],
     },
-    look: "Nobody keeps a list of who is here. After six seconds Cleo’s device freezes and says nothing more, not even goodbye. Look at the second table: some seconds later one of the others believes her gone, and soon all do. Then she wakes, hears of it, and takes it back.",
-    why: "Each device asks one other now and then, and where no answer comes it has others ask, too, before it believes anything. News travel from one to the next, and only Cleo can say with a greater number that she is there.",
+    look: "There is no central list of who is online. After six seconds Cleo’s device freezes without warning. In the second table, one device soon marks her offline and the rest follow. When she wakes, she announces that she is back.",
+    why: "Each device periodically pings another. If there is no response, it asks others to try before suspecting a failure. Updates spread by gossip, and only Cleo can refute one, with a higher incarnation number.",
     paper: {
       title:
         "Das, Gupta, Motivala: SWIM: Scalable Weakly-consistent Infection-style Process Group Membership Protocol (2002)",
@@ -225,8 +225,8 @@ export const presets: readonly [Preset, ...Preset[]] = [
         { kind: "heal", of: [0, 1], atMs: 17_000 },
       ],
     },
-    look: "Four people rename notes and move them into one another, two and two apart from each other after six seconds. One may put a note into a folder that somebody else has just put into that note. When they meet, everybody has the same tree, and no note is lost.",
-    why: "A move writes only where the note belongs now. What was moved by several at once stands where the last of them has put it, by the same order on every device; and a circle is opened at the same place everywhere.",
+    look: "Four people rename and nest notes. After six seconds they split into two pairs, which may move two notes into each other. When they reconnect, everyone has the same tree and no note is lost.",
+    why: "A move records only the note’s new position. Concurrent moves are resolved in the same order on every device, and a cycle is broken at the same place everywhere.",
     paper: {
       title:
         "Kleppmann, Mulligan, Gomes, Beresford: A Highly-Available Move Operation for Replicated Trees (2021)",

@@ -26,9 +26,8 @@ export function RealTabs() {
   return (
     <section className="lab-real" aria-label="Real tabs">
       <p className="lab-hint">
-        The app itself, {crewTabs} times, on a device and in a space that are there for this alone.
-        The tabs write for half a minute; some reload, the device goes offline, and the tab that
-        leads is closed in the middle of it.
+        Opens the real app in {crewTabs} tabs, using a separate test device and space. The tabs
+        write for 30 seconds while some reload, the device goes offline and the leader tab closes.
       </p>
       {opened > 0 && (
         <output className="lab-verdict" data-equal={areEqual(state)}>
@@ -91,13 +90,13 @@ const areEqual = ({ tabs }: CrewState): boolean =>
 function verdictWords(state: CrewState): string {
   const { tabs, isWorking, closed } = state;
   if (tabs.length < 2) return "The tabs are opening.";
-  const since = closed === undefined ? "" : ` Tab ${closed} led, and is closed.`;
+  const since = closed === undefined ? "" : ` Leader tab ${closed} was closed.`;
   if (areEqual(state)) return `All ${tabs.length} tabs show the same.${since}`;
   const states = new Set(tabs.map(({ hash }) => hash)).size;
-  return `${tabs.length} tabs show ${states} different states${isWorking ? "" : ", and nobody writes any more"}.${since}`;
+  return `${tabs.length} tabs show ${states} different states${isWorking ? "" : ", and writing has stopped"}.${since}`;
 }
 
 function tabWords({ leads, isOffline, isSilent }: CrewTab): string {
-  const words = [isSilent && "loading, or gone", leads && "leads", isOffline && "offline"];
+  const words = [isSilent && "loading or closed", leads && "leads", isOffline && "offline"];
   return words.filter((word) => word !== false).join(", ") || "follows";
 }

@@ -22,8 +22,8 @@ export function SideBySideView() {
   return (
     <section className="lab-real" aria-label="Side by side">
       <p className="lab-hint">
-        Operations are small, and everybody needs each of them exactly once. States may be lost and
-        repeated, and grow; deltas are states that have only what is new. All must end alike.
+        Operations are small but must arrive exactly once. States tolerate loss and duplicates but
+        grow. Deltas are states that contain only what changed. All three must give the same result.
       </p>
       {rows.length > 0 && (
         <div className="lab-vectors">
@@ -31,8 +31,8 @@ export function SideBySideView() {
             <thead>
               <tr>
                 <th scope="col">sent as</th>
-                <th scope="col">bytes a change</th>
-                <th scope="col">ms for all</th>
+                <th scope="col">bytes per change</th>
+                <th scope="col">total ms</th>
               </tr>
             </thead>
             {rows.map(({ what, ways, isEqual }) => (
@@ -57,7 +57,7 @@ export function SideBySideView() {
       )}
       <div className="lab-buttons">
         <Button size="small" isBusy={isBusy} onPress={() => void measure()}>
-          Measure it here
+          Run benchmark
         </Button>
       </div>
     </section>

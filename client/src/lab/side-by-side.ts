@@ -218,7 +218,7 @@ function textInBoth(): SideBySide {
   const yjs = inYjs(edits, before);
   const automerge = inAutomerge(edits, before);
   return {
-    what: "Text, key by key as two people once typed it",
+    what: "Text, from a recorded two-person editing trace",
     ways: [yjs.way, automerge.way],
     isEqual: yjs.shown === automerge.shown,
   };

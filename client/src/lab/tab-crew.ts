@@ -114,7 +114,7 @@ export class TabCrew {
       const leader = here.find(({ leads }) => leads);
       if (leader !== undefined && here.length > 2) {
         this.#show({ closed: leader.tab });
-        return this.#do(leader.tab, "close", "is closed, though it leads");
+        return this.#do(leader.tab, "close", "(the leader) closes");
       }
     }
     const luck = dice.fraction();

@@ -77,7 +77,7 @@ export async function join(options: JoiningOptions): Promise<string | undefined>
     const { title, advice } = refusalWords(joined);
     if (!isPassing(joined)) return `${title}. ${advice}`;
     const words = `${title}${joined.detail === "" ? "" : ` (${joined.detail})`}`;
-    if (words !== said) say(`${words}: the link is tried until it does`);
+    if (words !== said) say(`${words}: retrying`);
     said = words;
     await pause(waitMs, signal);
   }

@@ -65,7 +65,7 @@ const refusalOf = (open: () => unknown): string => {
 test("a folder is for one peer at a time, and for any number of readers, who cannot write", async () => {
   const path = newFolder();
   const peer = openFolder(path);
-  expect(refusalOf(() => openFolder(path))).toMatch(/^Another peer is at work in /);
+  expect(refusalOf(() => openFolder(path))).toMatch(/^Another peer is running in /);
   await peer.kv.write(["meta"], "strict", async (tx) => tx.put("meta", "x", 1));
   const reader = readFolder(path);
   expect(await reader.kv.read(["meta"], (tx) => tx.get("meta", "x"))).toBe(1);

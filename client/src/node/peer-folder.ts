@@ -79,7 +79,7 @@ export function readFolder(folder: string): PeerFolder {
     if (Number(pragma(database, "user_version")) < rowsVersion) {
       database.close();
       throw new FolderRefused(
-        `${folder} was last written by an older Skein. Start its peer once, then it can be read.`,
+        `${folder} was last written by an older Skein. Start the peer once to upgrade it.`,
       );
     }
     const disk = new SqliteDisk(database, deviceStores);
@@ -103,7 +103,7 @@ function lockFolder(folder: string): DatabaseSync {
     lock.close();
     if (codeOf(error) !== busy) throw error;
     throw new FolderInUse(
-      `Another peer is at work in ${folder}. Stop it first, or give this one a folder of its own with --data.`,
+      `Another peer is running in ${folder}. Stop it first, or choose another folder with --data.`,
     );
   }
 }
@@ -137,7 +137,7 @@ function explained<T>(folder: string, step: () => T): T {
     if (error instanceof FolderRefused) throw error;
     const reason = error instanceof Error ? error.message : String(error);
     throw new FolderRefused(
-      `${folder} cannot be used: ${reason}. Give the peer a folder that this user may write in with --data.`,
+      `${folder} cannot be used: ${reason}. Choose a writable folder with --data.`,
     );
   }
 }

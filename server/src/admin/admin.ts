@@ -46,7 +46,8 @@ export class Admin {
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     if (!isRead(request)) return refuseMethod(response, "GET, HEAD");
-    if (request.url !== "/metrics") return answerText(response, 404, "There is /metrics here.");
+    if (request.url !== "/metrics")
+      return answerText(response, 404, "Not found. Metrics are at /metrics.");
     if (this.#metrics === undefined) return answerText(response, 503, "The relay is starting.");
     const text = await this.#metrics.text();
     response.setHeader("Content-Type", this.#metrics.contentType);

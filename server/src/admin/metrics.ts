@@ -63,49 +63,63 @@ export class Metrics {
       });
     };
 
-    gauge("skein_connections", "WebSockets that are open.", () => sockets.size);
-    gauge("skein_connections_max", "WebSockets there may be: SKEIN_SESSIONS.", () => sessionsMax);
+    gauge("skein_connections", "Open WebSocket connections.", () => sockets.size);
+    gauge(
+      "skein_connections_max",
+      "Maximum WebSocket connections (SKEIN_SESSIONS).",
+      () => sessionsMax,
+    );
     gauge(
       "skein_connections_paused",
-      "Those that sent too fast and are not read just now.",
+      "Connections currently paused by rate limits.",
       () => sockets.pausedCount,
     );
-    gauge("skein_rooms", "Spaces that somebody is in.", () => relay.roomCount);
-    gauge("skein_yjs_rooms", "Rooms of Yjs editors.", () => yjs?.roomCount ?? 0);
+    gauge("skein_rooms", "Spaces with at least one connection.", () => relay.roomCount);
+    gauge("skein_yjs_rooms", "Open Yjs rooms.", () => yjs?.roomCount ?? 0);
     gauge(
       "skein_yjs_held_bytes",
-      "What open ones hold in memory, beside what they can read again.",
+      "Memory held by open Yjs rooms, excluding caches.",
       () => yjs?.heldBytes ?? 0,
     );
     gauge(
       "skein_yjs_stored_bytes",
-      "What all of them take up in the store: SKEIN_YJS_BYTES at most.",
+      "Storage used by Yjs rooms, limited by SKEIN_YJS_BYTES.",
       () => yjs?.storedBytes ?? 0,
     );
     gauge(
       "skein_out_waiting_bytes",
-      "Sent, and not yet taken by those who read.",
+      "Outgoing bytes that clients have not read yet.",
       () => sockets.waitingBytes,
     );
-    gauge("skein_draining", "1 from SIGTERM on.", () => Number(isDraining()));
-    gauge("skein_bus_up", "1 while other relays are heard.", () =>
-      Number(bus.health.state === "up"),
-    );
-    gauge("skein_relays", "Relays that hear each other, this one included.", () => fleet.size);
+    gauge("skein_draining", "1 while draining after SIGTERM.", () => Number(isDraining()));
+    gauge("skein_bus_up", "1 while the bus is connected.", () => Number(bus.health.state === "up"));
+    gauge("skein_relays", "Relays on the bus, including this one.", () => fleet.size);
 
     counter("skein_messages_in_total", "WebSocket messages received.", () => meter.messagesIn);
-    counter("skein_bytes_in_total", "Their bytes.", () => meter.bytesIn);
+    counter(
+      "skein_bytes_in_total",
+      "Total bytes of these WebSocket messages.",
+      () => meter.bytesIn,
+    );
     counter("skein_messages_out_total", "WebSocket messages sent.", () => meter.messagesOut);
-    counter("skein_bytes_out_total", "Their bytes.", () => meter.bytesOut);
+    counter(
+      "skein_bytes_out_total",
+      "Total bytes of these WebSocket messages.",
+      () => meter.bytesOut,
+    );
     counter(
       "skein_copies_out_total",
-      "Of those sent, the ones that went to somebody else just before: fan-out.",
+      "Sent messages that repeated the previous one to another client (fan-out).",
       () => meter.copiesOut,
     );
-    counter("skein_pauses_total", "How often a fast sender was not read.", () => meter.pauses);
+    counter(
+      "skein_pauses_total",
+      "Times a connection was paused by rate limits.",
+      () => meter.pauses,
+    );
     counter(
       "skein_dropped_connections_total",
-      "Cut at once: more than the process, or one address, may have open.",
+      "Connections dropped at the per-process or per-address limit.",
       () => meter.dropped,
     );
 
@@ -118,35 +132,35 @@ export class Metrics {
     tally("skein_whispers_lost_total", "Presence and cursors.", ["reason"], meter.whispersLost);
     tally(
       "skein_ended_total",
-      "Conversations by who ended them and the code (docs/protocol.md, section 8.2).",
+      "Ended sync sessions, by closing side and close code.",
       ["by", "code"],
       meter.ended,
     );
     tally(
       "skein_closed_total",
-      "WebSockets that this relay closed, whatever was spoken on them.",
+      "WebSockets closed by this relay, for all protocols.",
       ["code"],
       meter.closed,
     );
     tally(
       "skein_yjs_refused_total",
-      "People sent away from Yjs rooms by the limit that was met.",
+      "Clients disconnected from Yjs rooms, by limit reached.",
       ["reason"],
       meter.yjsRefused,
     );
     tally(
       "skein_refused_total",
-      "Spaces and requests that were refused while the conversation went on.",
+      "Spaces and requests refused without closing the session.",
       ["frame", "code"],
       meter.refused,
     );
     tally(
       "skein_broken_messages_total",
-      "WebSocket messages against the rules or beyond the limits.",
+      "WebSocket messages that violated the protocol or a limit.",
       ["error"],
       meter.broken,
     );
-    tally("skein_http_answers_total", "HTTP answers.", ["place", "status"], meter.answers);
+    tally("skein_http_answers_total", "HTTP responses.", ["place", "status"], meter.answers);
 
     for (const metric of [options.storeTimes, ...options.others]) {
       this.#registry.registerMetric(metric);

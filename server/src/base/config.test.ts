@@ -83,28 +83,28 @@ test.each([
 });
 
 test.each([
-  ["SKEIN_PORT", "http", /is no whole number from 0 to 65535/],
-  ["SKEIN_PORT", "65536", /is no whole number/],
-  ["SKEIN_PORT", "-1", /is no whole number/],
-  ["SKEIN_PORT", "1e3", /is no whole number/],
+  ["SKEIN_PORT", "http", /is not a whole number from 0 to 65535/],
+  ["SKEIN_PORT", "65536", /is not a whole number/],
+  ["SKEIN_PORT", "-1", /is not a whole number/],
+  ["SKEIN_PORT", "1e3", /is not a whole number/],
   ["SKEIN_HOST", "http://localhost", /neither an IP address nor a host name/],
   ["SKEIN_HOST", "localhost:8787", /neither an IP address nor a host name/],
   ["SKEIN_HOST", "1.2.3", /neither an IP address nor a host name/],
   ["SKEIN_ORIGIN", "skein.example", /does not begin with http/],
   ["SKEIN_ORIGIN", "ftp://skein.example", /does not begin with http/],
-  ["SKEIN_ORIGIN", "https://skein.example/app", /only scheme, host and port count/],
-  ["SKEIN_ORIGIN", ",", /names no address/],
+  ["SKEIN_ORIGIN", "https://skein.example/app", /only a scheme, host and port are allowed/],
+  ["SKEIN_ORIGIN", ",", /contains no address/],
   ["SKEIN_CONNECT", "wss://relay.example", /does not begin with http/],
-  ["SKEIN_STUN", "turn:me@turn.example", /is no host with or without a port/],
-  ["SKEIN_STUN", ",", /names no server/],
-  ["SKEIN_PROXIES", "proxy.local", /names proxy.local, which is neither an IP address nor a range/],
-  ["SKEIN_PROXIES", "10.0.0.0/33", /names 10.0.0.0\/33, which is neither/],
-  ["SKEIN_PROXIES", " , ", /names no address/],
-  ["SKEIN_LOG", "loud", /is no level; there are silent, fatal/],
-  ["SKEIN_SESSIONS", "0", /is no whole number from 1/],
-  ["SKEIN_SPACE_BYTES", "lots", /is no number of bytes/],
+  ["SKEIN_STUN", "turn:me@turn.example", /is not a host or host:port/],
+  ["SKEIN_STUN", ",", /contains no server/],
+  ["SKEIN_PROXIES", "proxy.local", /contains proxy.local, which is not an IP address or range/],
+  ["SKEIN_PROXIES", "10.0.0.0/33", /contains 10.0.0.0\/33, which is not/],
+  ["SKEIN_PROXIES", " , ", /contains no address/],
+  ["SKEIN_LOG", "loud", /is not a log level; use one of silent, fatal/],
+  ["SKEIN_SESSIONS", "0", /is not a whole number from 1/],
+  ["SKEIN_SPACE_BYTES", "lots", /is not a size in bytes/],
   ["SKEIN_SPACE_BYTES", "5K", /less than 1M/],
-  ["SKEIN_SPACE_BYTES", "99999999999T", /more than any disk/],
+  ["SKEIN_SPACE_BYTES", "99999999999T", /is too large/],
   ["SKEIN_TLS_CERT", "/nowhere.pem", /cannot be read \(ENOENT/],
 ])("%s=%s is refused with the reason and an example", (name, value, reason) => {
   const found = problems({ [name]: value });
@@ -119,7 +119,7 @@ test("Redis goes with a database that relays share, and is missed where they hav
   expect(valid(environment)).toMatchObject({ databaseUrl, redisUrl: "rediss://:x@redis/1" });
   expect(warnings(environment)).toEqual([]);
   expect(warnings({ SKEIN_DATABASE_URL: databaseUrl })).toEqual([
-    expect.stringMatching(/without SKEIN_REDIS_URL: enough for one relay/),
+    expect.stringMatching(/without SKEIN_REDIS_URL\. That is fine for one relay/),
   ]);
   expect(problems({ SKEIN_REDIS_URL: "redis://redis" })).toEqual([
     expect.stringMatching(/without SKEIN_DATABASE_URL/),
@@ -151,7 +151,7 @@ test("metrics are served nowhere, on the machine itself, or where it is said", (
     port: 9187,
   });
   expect(problems({ SKEIN_PORT: "9000", SKEIN_ADMIN_PORT: "9000" })).toEqual([
-    expect.stringMatching(/SKEIN_ADMIN_PORT is the relay's own port/),
+    expect.stringMatching(/SKEIN_ADMIN_PORT must differ from SKEIN_PORT/),
   ]);
 });
 
@@ -177,11 +177,11 @@ describe("a secret", () => {
 
   test("that was set in vain is complained of", () => {
     const cases: [Record<string, string>, RegExp][] = [
-      [{ SKEIN_SPACE_TOKEN_FILE: "/nowhere" }, /is not known: \/nowhere cannot be read/],
-      [{ SKEIN_SPACE_TOKEN_FILE: fileWith("\n") }, /is not known: .* is empty/],
+      [{ SKEIN_SPACE_TOKEN_FILE: "/nowhere" }, /could not be loaded: \/nowhere cannot be read/],
+      [{ SKEIN_SPACE_TOKEN_FILE: fileWith("\n") }, /could not be loaded: .* is empty/],
       [
         { SKEIN_SPACE_TOKEN: "three-cups-of-tea", SKEIN_SPACE_TOKEN_FILE: fileWith("x") },
-        /is set twice, by itself and by SKEIN_SPACE_TOKEN_FILE/,
+        /is set twice, directly and by SKEIN_SPACE_TOKEN_FILE/,
       ],
     ];
     for (const [environment, reason] of cases) {
@@ -191,13 +191,13 @@ describe("a secret", () => {
 
   test("is not repeated in what is said of it", () => {
     for (const [name, secret, reason] of [
-      ["SKEIN_SPACE_TOKEN", "hunter2", /has less than 16/],
-      ["SKEIN_SPACE_TOKEN", "hunter and his cups of tea", /may have letters/],
-      ["SKEIN_DATABASE_URL", "mysql://skein:hunter2@db/skein", /is no address of a PostgreSQL/],
-      ["SKEIN_DATABASE_URL", "postgres://skein:hunter2@db", /is no address of a PostgreSQL/],
-      ["SKEIN_REDIS_URL", "http://:hunter2@redis", /is no address of a Redis/],
-      ["SKEIN_REDIS_URL", "redis://:hunter2@redis/spaces", /is no address of a Redis/],
-      ["SKEIN_DATABASE_URL", "postgres://skein:hunter/2@db/skein", /written as %40/],
+      ["SKEIN_SPACE_TOKEN", "hunter2", /must have at least 16/],
+      ["SKEIN_SPACE_TOKEN", "hunter and his cups of tea", /may contain only letters/],
+      ["SKEIN_DATABASE_URL", "mysql://skein:hunter2@db/skein", /is not a PostgreSQL/],
+      ["SKEIN_DATABASE_URL", "postgres://skein:hunter2@db", /is not a PostgreSQL/],
+      ["SKEIN_REDIS_URL", "http://:hunter2@redis", /is not a Redis/],
+      ["SKEIN_REDIS_URL", "redis://:hunter2@redis/spaces", /is not a Redis/],
+      ["SKEIN_DATABASE_URL", "postgres://skein:hunter/2@db/skein", /write .* as %40/],
     ] as const) {
       const [told] = problems({ [name]: secret });
       expect(told).toMatch(reason);
@@ -209,13 +209,13 @@ describe("a secret", () => {
 describe("an unknown variable", () => {
   test("is named together with the one that was meant", () => {
     expect(warnings({ SKEIN_PROT: "9000" })).toEqual([
-      "SKEIN_PROT is no setting of this relay (did you mean SKEIN_PORT?)",
+      "SKEIN_PROT is not a known setting (did you mean SKEIN_PORT?)",
     ]);
     expect(warnings({ SKEIN_ORIGINS: "x" })[0]).toMatch(/did you mean SKEIN_ORIGIN\?/);
   });
 
   test("that resembles none leads to the list of all", () => {
-    expect(warnings({ SKEIN_MAGIC_CARPET: "1" })[0]).toMatch(/--help lists all/);
+    expect(warnings({ SKEIN_MAGIC_CARPET: "1" })[0]).toMatch(/see --help/);
   });
 });
 

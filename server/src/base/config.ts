@@ -111,11 +111,11 @@ export function readConfig(environment: Environment): ConfigVerdict {
     push: read(settings.push) === "on" ? push : undefined,
   };
   if (config.admin !== undefined && config.port > 0 && config.admin.port === config.port) {
-    problems.push("SKEIN_ADMIN_PORT is the relay's own port: metrics need one of their own");
+    problems.push("SKEIN_ADMIN_PORT must differ from SKEIN_PORT");
   }
   if (config.isUnlimited && !isLoopback(config.host)) {
     problems.push(
-      `SKEIN_LIMITS=off lets everybody who reaches ${config.host} use this relay up: it goes with ` +
+      `SKEIN_LIMITS=off would let anyone who reaches ${config.host} overload this relay. Use it with ` +
         "SKEIN_HOST=127.0.0.1 only",
     );
   }
@@ -128,8 +128,8 @@ export function readConfig(environment: Environment): ConfigVerdict {
   // A database that could not be read has been complained of already.
   if (config.redisUrl !== undefined && config.databaseUrl === undefined && problems.length === 0) {
     problems.push(
-      "SKEIN_REDIS_URL is set without SKEIN_DATABASE_URL: Redis tells relays of each other that share " +
-        "a database. A single relay with its own files needs none",
+      "SKEIN_REDIS_URL is set without SKEIN_DATABASE_URL. Redis connects relays that share " +
+        "a PostgreSQL database; a single SQLite relay does not need it",
     );
   }
   if (problems.length > 0) return { kind: "refused", problems };
@@ -139,14 +139,12 @@ export function readConfig(environment: Environment): ConfigVerdict {
     ...(tls?.warnings ?? []),
   ];
   if (config.isUnlimited) {
-    warnings.push(
-      "RATE LIMITS ARE OFF (SKEIN_LIMITS=off): good for benchmarks, and for nothing else.",
-    );
+    warnings.push("RATE LIMITS ARE OFF (SKEIN_LIMITS=off). Use this only for benchmarks.");
   }
   if (config.databaseUrl !== undefined && config.redisUrl === undefined) {
     warnings.push(
-      "SKEIN_DATABASE_URL is set without SKEIN_REDIS_URL: enough for one relay. Several on one " +
-        "database hear of each other only minutes later.",
+      "SKEIN_DATABASE_URL is set without SKEIN_REDIS_URL. That is fine for one relay, but relays sharing a " +
+        "database will see each other's changes minutes late.",
     );
   }
   return { kind: "valid", config, warnings };
@@ -179,16 +177,16 @@ export function help(): string {
   const rows = allSettings.map(({ name, standard, what, secret }) => [
     name,
     standard,
-    secret ? `${what} Or ${name}_FILE: a file that holds it.` : what,
+    secret ? `${what} Or set ${name}_FILE to read it from a file.` : what,
   ]);
   const widths = [0, 1].map((column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
   const lines = rows.map(([name = "", standard = "", what = ""]) =>
     `  ${name.padEnd(widths[0] ?? 0)}  ${standard.padEnd(widths[1] ?? 0)}  ${what}`.trimEnd(),
   );
   return [
-    "Skein's relay: serves the app, keeps and forwards what it cannot read.",
+    "Skein's relay serves the app, and stores and forwards encrypted data.",
     "",
-    "Set by environment variables (name, standard, meaning):",
+    "Environment variables (name, default, description):",
     "",
     ...lines,
     "",
@@ -218,10 +216,12 @@ function textOf({ name, secret }: Setting<unknown>, environment: Environment): s
   const text = unquote(environment[name] ?? "");
   const path = secret ? unquote(environment[`${name}_FILE`] ?? "") : "";
   if (path === "") return text;
-  if (text !== "") return new Wrong(`is set twice, by itself and by ${name}_FILE`);
+  if (text !== "") return new Wrong(`is set twice, directly and by ${name}_FILE`);
   const content = readText(path);
-  if (content instanceof Wrong) return new Wrong(`is not known: ${path} ${content.because}`);
-  return content.trim() === "" ? new Wrong(`is not known: ${path} is empty`) : content.trim();
+  if (content instanceof Wrong) return new Wrong(`could not be loaded: ${path} ${content.because}`);
+  return content.trim() === ""
+    ? new Wrong(`could not be loaded: ${path} is empty`)
+    : content.trim();
 }
 
 /** A typing mistake in a name would otherwise look like a setting that has no effect. */
@@ -239,8 +239,8 @@ function unknownVariables(environment: Environment): string[] {
           .map((each) => ({ each, far: editDistance(name, each) }))
           .filter(({ far }) => far <= 3)
           .sort((a, b) => a.far - b.far);
-        const meant = nearest === undefined ? "--help lists all" : `did you mean ${nearest.each}?`;
-        return `${name} is no setting of this relay (${meant})`;
+        const meant = nearest === undefined ? "see --help" : `did you mean ${nearest.each}?`;
+        return `${name} is not a known setting (${meant})`;
       })
   );
 }

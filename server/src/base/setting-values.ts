@@ -19,7 +19,7 @@ export class Wrong {
 export function integerBetween(text: string, min: number, max: number): number | Wrong {
   const value = Number(text.replaceAll(/[,_]/g, ""));
   if (!/^(\d+|\d{1,2}([,_]000)+|\d+(_\d{3})+)$/.test(text) || value < min || value > max) {
-    return new Wrong(`is no whole number from ${min} to ${max}`);
+    return new Wrong(`is not a whole number from ${min} to ${max}`);
   }
   return value;
 }
@@ -70,12 +70,12 @@ export function parseDuration(
 
 export function parseBytes(text: string): number | Wrong {
   const match = /^(\d+|\d*\.\d+)\s*([kmgt]?)(i?b)?$/i.exec(text);
-  if (match === null) return new Wrong("is no number of bytes");
+  if (match === null) return new Wrong("is not a size in bytes");
   const power = "kmgt".indexOf((match[2] ?? "").toLowerCase()) + 1;
   const bytes = Math.round(Number(match[1]) * 1_024 ** (match[2] === "" ? 0 : power));
   const least = 1_048_576;
-  if (!Number.isSafeInteger(bytes)) return new Wrong("is more than any disk holds");
-  return bytes < least ? new Wrong("is less than 1M, which no space can live with") : bytes;
+  if (!Number.isSafeInteger(bytes)) return new Wrong("is too large");
+  return bytes < least ? new Wrong("is less than 1M, the minimum") : bytes;
 }
 
 export function parseHost(text: string): string | Wrong {
@@ -90,8 +90,7 @@ export function parseDatabaseUrl(text: string): string | Wrong {
   const url = URL.parse(text);
   if (url === null || !/^postgres(ql)?:$/.test(url.protocol) || url.pathname.length < 2) {
     return new Wrong(
-      "is no address of a PostgreSQL database (of a password, @ : / ? # % are written as %40 %3A " +
-        "%2F %3F %23 %25)",
+      "is not a PostgreSQL URL (in a password, write @ : / ? # % as %40 %3A " + "%2F %3F %23 %25)",
     );
   }
   return text;
@@ -102,8 +101,8 @@ export function parseRedisUrl(text: string): string | Wrong {
   const isRedis = url !== null && /^rediss?:$/.test(url.protocol) && url.hostname !== "";
   if (!isRedis || !/^\/?\d*$/.test(url.pathname)) {
     return new Wrong(
-      "is no address of a Redis (redis://, or rediss:// with TLS, then name:password@ if it wants " +
-        "them, host, port, and /1 for its second database)",
+      "is not a Redis URL (redis://, or rediss:// for TLS, then an optional name:password@, " +
+        "the host and port, and an optional database number such as /1)",
     );
   }
   return text;
@@ -116,14 +115,14 @@ export function parseOrigins(text: string): readonly string[] | Wrong {
     if (address === "") continue;
     const url = URL.parse(address);
     if (url === null || (url.protocol !== "http:" && url.protocol !== "https:")) {
-      return new Wrong(`names ${address}, which does not begin with http:// or https://`);
+      return new Wrong(`contains ${address}, which does not begin with http:// or https://`);
     }
     if (url.pathname !== "/" || url.search !== "" || url.hash !== "" || url.username !== "") {
-      return new Wrong(`names ${address}, but only scheme, host and port count`);
+      return new Wrong(`contains ${address}, but only a scheme, host and port are allowed`);
     }
     origins.push(url.origin);
   }
-  return origins.length === 0 ? new Wrong("names no address") : [...new Set(origins)];
+  return origins.length === 0 ? new Wrong("contains no address") : [...new Set(origins)];
 }
 
 /** As WebRTC wants them: `stun:host:port`. */
@@ -133,11 +132,11 @@ export function parseStunServers(text: string): readonly string[] | Wrong {
     const server = part.trim().replace(/^stun:/, "");
     if (server === "") continue;
     if (!/^(?:[\w-]+(?:\.[\w-]+)*|\[[\da-fA-F:.]+\])(?::\d{1,5})?$/.test(server)) {
-      return new Wrong(`names ${server}, which is no host with or without a port`);
+      return new Wrong(`contains ${server}, which is not a host or host:port`);
     }
     servers.push(`stun:${server}`);
   }
-  return servers.length === 0 ? new Wrong("names no server") : servers;
+  return servers.length === 0 ? new Wrong("contains no server") : servers;
 }
 
 export function readText(path: string): string | Wrong {
@@ -150,8 +149,8 @@ export function readText(path: string): string | Wrong {
 
 /** It is typed by people and travels in a header. */
 export function parseToken(text: string): string | Wrong {
-  if (!/^[\w.~+/=-]+$/.test(text)) return new Wrong("may have letters, digits and -._~+/= only");
-  return text.length < 16 ? new Wrong("has less than 16 characters: it could be guessed") : text;
+  if (!/^[\w.~+/=-]+$/.test(text)) return new Wrong("may contain only letters, digits and -._~+/=");
+  return text.length < 16 ? new Wrong("must have at least 16 characters") : text;
 }
 
 /** Addresses and ranges in CIDR notation. */
@@ -165,10 +164,10 @@ export function parseAddresses(text: string): BlockList | Wrong {
     const bits = version === 4 ? 32 : 128;
     const length = prefix === undefined ? bits : integerBetween(prefix, 0, bits);
     if (version === 0 || length instanceof Wrong) {
-      return new Wrong(`names ${part.trim()}, which is neither an IP address nor a range of them`);
+      return new Wrong(`contains ${part.trim()}, which is not an IP address or range`);
     }
     list.addSubnet(address, length, version === 4 ? "ipv4" : "ipv6");
     count++;
   }
-  return count === 0 ? new Wrong("names no address") : list;
+  return count === 0 ? new Wrong("contains no address") : list;
 }

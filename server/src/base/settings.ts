@@ -50,7 +50,7 @@ export const settings = {
   port: setting({
     name: "SKEIN_PORT",
     standard: "8787",
-    what: "Port to listen on; 0 takes any free one.",
+    what: "Port to listen on; 0 picks a free port.",
     example: "9000",
     unset: 8787,
     parse: (text) => integerBetween(text, 0, 65_535),
@@ -66,7 +66,7 @@ export const settings = {
   dataFolder: setting({
     name: "SKEIN_DATA",
     standard: "./data",
-    what: "Folder of the database; is made if it is missing.",
+    what: "Data folder; created if missing.",
     example: "/var/lib/skein",
     unset: resolve("data"),
     parse: parsePath,
@@ -74,7 +74,7 @@ export const settings = {
   databaseUrl: setting<string | undefined>({
     name: "SKEIN_DATABASE_URL",
     standard: "SQLite in SKEIN_DATA",
-    what: "PostgreSQL database that the relays of a fleet share.",
+    what: "PostgreSQL database, which several relays can share.",
     example: "postgresql://skein:password@db.example/skein",
     unset: undefined,
     secret: true,
@@ -83,7 +83,7 @@ export const settings = {
   redisUrl: setting<string | undefined>({
     name: "SKEIN_REDIS_URL",
     standard: "none",
-    what: "Redis through which the relays of a fleet hear of each other. Needs SKEIN_DATABASE_URL.",
+    what: "Redis server that carries updates between relays. Needs SKEIN_DATABASE_URL.",
     example: "redis://:password@redis.example:6379",
     unset: undefined,
     secret: true,
@@ -93,7 +93,7 @@ export const settings = {
   origins: setting<readonly string[] | undefined>({
     name: "SKEIN_ORIGIN",
     standard: "this machine's",
-    what: "Addresses people open, separated by commas. Set it behind a proxy or a domain name.",
+    what: "Public URLs of this relay, separated by commas. Set it when using a proxy or a domain name.",
     example: "https://skein.example",
     unset: undefined,
     parse: parseOrigins,
@@ -101,7 +101,7 @@ export const settings = {
   otherRelays: setting<readonly string[]>({
     name: "SKEIN_CONNECT",
     standard: "none",
-    what: "Addresses of other relays that the app from here may use, separated by commas.",
+    what: "URLs of other relays that the app may connect to, separated by commas.",
     example: "https://relay.example",
     unset: [],
     parse: parseOrigins,
@@ -109,7 +109,7 @@ export const settings = {
   stunServers: setting<readonly string[]>({
     name: "SKEIN_STUN",
     standard: "none",
-    what: "STUN servers by which devices of different networks find each other, separated by commas.",
+    what: "STUN servers for direct connections across networks, separated by commas.",
     example: "stun.example:3478",
     unset: [],
     parse: parseStunServers,
@@ -117,7 +117,7 @@ export const settings = {
   proxies: setting<BlockList | undefined>({
     name: "SKEIN_PROXIES",
     standard: "none",
-    what: "Addresses or ranges of proxies whose X-Forwarded-For, -Proto and -Host are believed.",
+    what: "Addresses or ranges of proxies trusted to set X-Forwarded-For, -Proto and -Host.",
     example: "10.0.0.0/8,fd00::/8",
     unset: undefined,
     parse: parseAddresses,
@@ -141,7 +141,7 @@ export const settings = {
   adminPort: setting<number | undefined>({
     name: "SKEIN_ADMIN_PORT",
     standard: "off",
-    what: "Port of /metrics for Prometheus; 0 takes any free one.",
+    what: "Port for Prometheus /metrics; 0 picks a free port.",
     example: "9187",
     unset: undefined,
     parse: (text) => integerBetween(text, 0, 65_535),
@@ -149,7 +149,7 @@ export const settings = {
   adminHost: setting({
     name: "SKEIN_ADMIN_HOST",
     standard: "127.0.0.1",
-    what: "Address of that port. Whoever reaches it needs no password.",
+    what: "Address for the metrics port, which has no authentication.",
     example: "10.0.0.5",
     unset: "127.0.0.1",
     parse: parseHost,
@@ -163,7 +163,9 @@ export const settings = {
     parse: (text) => {
       const level =
         parseSwitch(text) === "off" ? "silent" : text.toLowerCase().replace(/^warning$/, "warn");
-      return isLevel(level) ? level : new Wrong(`is no level; there are ${levels.join(", ")}`);
+      return isLevel(level)
+        ? level
+        : new Wrong(`is not a log level; use one of ${levels.join(", ")}`);
     },
   }),
   appFolder: setting({
@@ -177,7 +179,7 @@ export const settings = {
   sessionsMax: setting({
     name: "SKEIN_SESSIONS",
     standard: "10000",
-    what: "Connections at a time; more are told to come back.",
+    what: "Maximum concurrent connections; further clients are told to retry.",
     example: "500",
     unset: 10_000,
     parse: (text) => integerBetween(text, 1, 1_000_000),
@@ -185,7 +187,7 @@ export const settings = {
   spaceBytesMax: setting({
     name: "SKEIN_SPACE_BYTES",
     standard: "1G",
-    what: "What people may write in one space, in bytes or with K, M, G or T.",
+    what: "Quota per space for notes and messages, in bytes or with K, M, G or T.",
     example: "500M",
     unset: gibibyte,
     parse: parseBytes,
@@ -193,7 +195,7 @@ export const settings = {
   spaceFileBytesMax: setting({
     name: "SKEIN_SPACE_FILES",
     standard: "2G",
-    what: "What files and snapshots of one space may take up beside that.",
+    what: "Separate quota per space for files and snapshots.",
     example: "20G",
     unset: 2 * gibibyte,
     parse: parseBytes,
@@ -201,7 +203,7 @@ export const settings = {
   retentionDays: setting({
     name: "SKEIN_RETENTION_DAYS",
     standard: "30",
-    what: "Days for which entries stay after an owner let go of them, since a snapshot covers them.",
+    what: "Days to retain entries after an owner replaces them with a snapshot.",
     example: "90",
     unset: 30,
     parse: (text) => parseDuration(text, "days", 1, 3_650),
@@ -209,7 +211,7 @@ export const settings = {
   drainSeconds: setting({
     name: "SKEIN_DRAIN_SECONDS",
     standard: "0",
-    what: "Behind a load balancer: seconds it is given to notice, before people are sent to other relays.",
+    what: "Seconds to wait at shutdown for a load balancer to notice, before disconnecting clients.",
     example: "5",
     unset: 0,
     parse: (text) => parseDuration(text, "seconds", 0, 3_600),
@@ -217,7 +219,7 @@ export const settings = {
   limits: setting<"on" | "off">({
     name: "SKEIN_LIMITS",
     standard: "on",
-    what: "off lifts all rate limits: for benchmarks, and only while SKEIN_HOST is this machine itself.",
+    what: "off disables all rate limits, for benchmarks. Needs a loopback SKEIN_HOST.",
     example: "off",
     unset: "on",
     parse: parseSwitch,
@@ -225,7 +227,7 @@ export const settings = {
   spaceToken: setting<string | undefined>({
     name: "SKEIN_SPACE_TOKEN",
     standard: "none",
-    what: "Needed to bring new spaces here; without it everybody may.",
+    what: "Token required to create spaces; if unset, anyone can.",
     example: "$(openssl rand -hex 16)",
     unset: undefined,
     secret: true,
@@ -273,15 +275,13 @@ export const settings = {
       // "true" is refused: it could mean either of the other modes.
       if (parseSwitch(text) === "off") return "off";
       const mode = text.toLowerCase();
-      return mode === "token" || mode === "open"
-        ? mode
-        : new Wrong("is neither off nor token nor open");
+      return mode === "token" || mode === "open" ? mode : new Wrong("must be off, token or open");
     },
   }),
   yjsToken: setting<string | undefined>({
     name: "SKEIN_YJS_TOKEN",
     standard: "none",
-    what: "What editors show with SKEIN_YJS=token, as ?token= in the address.",
+    what: "Token that editors pass as ?token= when SKEIN_YJS=token.",
     example: "$(openssl rand -hex 16)",
     unset: undefined,
     secret: true,
@@ -290,7 +290,7 @@ export const settings = {
   yjsBytesMax: setting({
     name: "SKEIN_YJS_BYTES",
     standard: "10G",
-    what: "What all Yjs rooms may take up together.",
+    what: "Total storage quota for all Yjs rooms.",
     example: "500M",
     unset: 10 * gibibyte,
     parse: parseBytes,

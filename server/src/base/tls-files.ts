@@ -30,18 +30,18 @@ export function checkTls(
   const leaf = attempt(() => new X509Certificate(certificate));
   const privateKey = attempt(() => createPrivateKey(key));
   if (leaf === undefined) {
-    problems.push("SKEIN_TLS_CERT is no PEM certificate (-----BEGIN CERTIFICATE-----)");
+    problems.push("SKEIN_TLS_CERT is not a PEM certificate (-----BEGIN CERTIFICATE-----)");
   }
   if (privateKey === undefined) {
     problems.push(
-      "SKEIN_TLS_KEY is no PEM private key without a passphrase (-----BEGIN PRIVATE KEY-----)",
+      "SKEIN_TLS_KEY is not an unencrypted PEM private key (-----BEGIN PRIVATE KEY-----)",
     );
   }
   if (leaf === undefined || privateKey === undefined) return undefined;
   if (!leaf.checkPrivateKey(privateKey)) {
     problems.push(
       "SKEIN_TLS_KEY is not the key of SKEIN_TLS_CERT. In a file with a chain the relay's own " +
-        "certificate stands first",
+        "certificate must come first",
     );
     return undefined;
   }
@@ -54,7 +54,7 @@ function datesOf(leaf: X509Certificate): string[] {
     return [`The certificate of SKEIN_TLS_CERT expired on ${leaf.validTo}: browsers refuse it.`];
   }
   if (leaf.validFromDate.getTime() > now) {
-    return [`The certificate of SKEIN_TLS_CERT is valid from ${leaf.validFrom} only.`];
+    return [`The certificate of SKEIN_TLS_CERT is not valid until ${leaf.validFrom}.`];
   }
   return [];
 }

@@ -160,7 +160,7 @@ export class LeasedBlobs {
   /** For the relay's sweeper. */
   get stocktaking(): Job {
     return {
-      name: "bytes of blobs that nobody names",
+      name: "unreferenced blob data",
       everyMs: nameWithinMs,
       countMax: 1_000,
       slice: (countMax) => this.takeStock(countMax),

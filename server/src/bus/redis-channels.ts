@@ -40,7 +40,7 @@ export class RedisChannels implements ScriptRunner {
   readonly #options: ChannelsOptions;
   readonly times = new Histogram({
     name: "skein_bus_seconds",
-    help: "From publishing until Redis had it.",
+    help: "Time for Redis to acknowledge a publication.",
     buckets: [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1],
     registers: [],
   });
@@ -91,7 +91,7 @@ export class RedisChannels implements ScriptRunner {
 
   /** For others who keep something in Redis for a moment: over the same connection, as it comes and goes. */
   async eval(script: string, options: { keys: string[]; arguments: string[] }): Promise<unknown> {
-    if (this.#client === undefined) throw new Error("Redis is out of reach");
+    if (this.#client === undefined) throw new Error("Redis is unreachable");
     return this.#client.eval(script, options);
   }
 
@@ -131,12 +131,12 @@ export class RedisChannels implements ScriptRunner {
       const beganMs = performance.now();
       const reason = await this.#useConnection(() => {
         this.#health = { state: "up", sinceMs: Date.now() };
-        log.info("Redis is there");
+        log.info("Redis is connected");
         isToldOf = false;
       });
       if (signal.aborted) return;
       if (this.#health.state === "up") this.#health = { state: "down", sinceMs: Date.now() };
-      if (!isToldOf) log.warn({ error: wordsOf(reason) }, "Redis is out of reach");
+      if (!isToldOf) log.warn({ error: wordsOf(reason) }, "Redis is unreachable");
       isToldOf = true;
       // One that breaks again and again is no better than none.
       failures = performance.now() - beganMs > limits.busLastedMs ? 0 : failures + 1;
@@ -213,7 +213,7 @@ export class RedisChannels implements ScriptRunner {
       this.#channels.get(name.toString("latin1"))?.receive(bytes);
     } catch (error) {
       // Thrown on, it would be taken for a fault of the connection, on every relay at once.
-      this.#options.log.error({ error }, "a bug, in taking what another relay has published");
+      this.#options.log.error({ error }, "internal error while handling a bus message");
     }
   };
 

@@ -131,7 +131,9 @@ async function readFolder(folder: string): Promise<Map<string, Buffer>> {
     found.set(path, content);
     bytes += content.length;
     if (found.size > filesMax || bytes > bytesMax) {
-      throw new Error(`${folder} holds more than an app has: ${found.size} files, ${bytes} bytes`);
+      throw new Error(
+        `${folder} is too large to be the app folder: ${found.size} files, ${bytes} bytes`,
+      );
     }
   }
   return found;

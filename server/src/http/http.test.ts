@@ -100,7 +100,7 @@ describe("the app", () => {
     for (const path of paths) {
       const { status, body } = await get(path);
       expect([path, status]).toEqual([path, 404]);
-      expect(body.toString()).toMatch(/There is nothing here/);
+      expect(body.toString()).toMatch(/Page not found/);
     }
     expect((await get("/index.html?x=1#y")).status).toBe(200);
   });

@@ -280,7 +280,7 @@ class Pages {
       const hash = fromHex(code);
       return await (uses ? store.useInvite(hash, now()) : store.peekInvite(hash, now()));
     } catch (error) {
-      log.warn({ error }, "the store did not answer for an invite");
+      log.warn({ error }, "the store failed during an invite request");
       return { kind: "unavailable" };
     }
   }
@@ -364,13 +364,13 @@ const page = (title: string, ...paragraphs: string[]): string =>
   ].join("\n");
 
 const notFound = page(
-  "There is nothing here",
-  'Skein is <a href="/">at the start page</a>. Was that an invite? Check that the whole link was copied.',
+  "Page not found",
+  'Go to <a href="/">the start page</a>. If this was an invite, check that you copied the whole link.',
   "Setting up a proxy? Skein needs a host name or port of its own. It does not work under a sub-path.",
 );
 
 const notBuilt = page(
   "The app is not built yet",
-  "The relay runs, but it has no app to serve. Stop it and run <code>npm start</code> in Skein's " +
-    "folder, which builds the app first; or name the folder of a built one with SKEIN_APP.",
+  "The relay is running but has no app to serve. Stop it and run <code>npm start</code> in Skein's " +
+    "folder to build the app, or set SKEIN_APP to the folder of a built app.",
 );

@@ -87,7 +87,7 @@ export class NewSpaces {
     } catch (error) {
       if (isBlockedError(error))
         return answerText(response, 403, "The operator has blocked this space.");
-      this.#options.log.warn({ error }, "the store did not take a new space");
+      this.#options.log.warn({ error }, "the store failed to create a space");
       setRetryAfter(response, 5_000);
       return answerText(response, 503, "The store is out of reach. Try again.");
     }

@@ -40,8 +40,8 @@ export function visitors({ proxies = new BlockList(), log }: VisitorsOptions): V
     if (!warned && headers["x-forwarded-for"] !== undefined) {
       warned = true;
       log.warn(
-        "X-Forwarded-For came from an address that is not in SKEIN_PROXIES and is not believed: " +
-          "if that is your proxy, all who come through it count as one",
+        "X-Forwarded-For was ignored because it came from an address that is not in SKEIN_PROXIES: " +
+          "if that is your proxy, add it, or all its clients will share one rate limit",
       );
     }
     const address = addressKey(socket.remoteAddress);

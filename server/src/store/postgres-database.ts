@@ -151,7 +151,7 @@ export class Database {
 const breakerGauge = (breaker: CircuitBreaker): Metric =>
   new Gauge({
     name: "skein_database_breaker_open",
-    help: "1 while the database has failed several times in a row and is not asked.",
+    help: "1 while the database circuit breaker is open.",
     registers: [],
     collect() {
       this.set(Number(!breaker.isClosed));

@@ -240,16 +240,16 @@ function explain(error: unknown, url: string): string {
   switch (codeOf(error)) {
     case sqlStates.wrongPassword:
     case sqlStates.notAllowed:
-      return `PostgreSQL at ${server} does not let ${user} in (${what}). Check SKEIN_DATABASE_URL.`;
+      return `PostgreSQL at ${server} rejected the login of ${user} (${what}). Check SKEIN_DATABASE_URL.`;
     case sqlStates.noDatabase:
-      return `PostgreSQL at ${server} has no database ${database}. Make it: createdb ${database}`;
+      return `PostgreSQL at ${server} has no database ${database}. Create it: createdb ${database}`;
     case sqlStates.noPrivilege:
       return (
-        `${user} may not make tables in ${database} (${what}). Let its owner run: ` +
+        `${user} may not create tables in ${database} (${what}). As its owner, run: ` +
         `CREATE SCHEMA skein AUTHORIZATION "${user}"`
       );
     case sqlStates.readOnly:
-      return `PostgreSQL at ${server} takes no writes: it is a standby. Name the primary.`;
+      return `PostgreSQL at ${server} is a read-only standby. Point SKEIN_DATABASE_URL at the primary.`;
     default:
       return (
         `PostgreSQL at ${server} cannot be used: ${what}. Check that it runs, and ` +

@@ -157,7 +157,7 @@ test("a store whose folder of blobs is missing is not opened, unless an empty on
   const refused = await SqliteStore.open(optionsFor(folder));
   expect(refused).toMatchObject({
     name: "StoreRefused",
-    message: expect.stringMatching(/blobs is missing.*Put the folder back/) as string,
+    message: expect.stringMatching(/blobs is missing.*Restore the folder/) as string,
   });
   renameSync(join(folder, "elsewhere"), path);
   const again = await open(folder);

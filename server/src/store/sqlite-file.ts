@@ -316,11 +316,11 @@ export function explain(error: unknown, path: string): string {
   if (code === sqliteCodes.notADatabase || code === sqliteCodes.corrupt) {
     return (
       `${path} is damaged or not a database (${what}). Move it away and restore a backup; without ` +
-      `one, a new file is made and devices upload again what they hold.`
+      `one, a new file is created and devices upload their data again.`
     );
   }
   if (code === sqliteCodes.full || systemCode === "ENOSPC") {
-    return `The disk with ${path} is full. Make room and start again.`;
+    return `The disk with ${path} is full. Free some space and start again.`;
   }
   if (code === sqliteCodes.busy) {
     return `${path} is locked by another program. Close it and start again.`;
@@ -333,7 +333,7 @@ export function explain(error: unknown, path: string): string {
     systemCode === "EPERM";
   if (mayNotWrite) {
     return (
-      `Skein cannot write to ${path} (${what}). Let the user who runs it write there, or choose ` +
+      `Skein cannot write to ${path} (${what}). Give the relay's user write access, or choose ` +
       `another folder with SKEIN_DATA.`
     );
   }

@@ -40,9 +40,9 @@ export async function openBlobs(
   const [left] = await thread.call("someWithin", [1]);
   if (bucket === undefined && named !== undefined && left === undefined && !existsSync(path)) {
     return new StoreRefused(
-      `${path} is missing, and the database names files that were in it. Put the folder back, from ` +
-        `the backup if need be; to go on without them make an empty one, and devices upload again ` +
-        `what they hold.`,
+      `${path} is missing, but the database refers to files in it. Restore the folder from ` +
+        `a backup, or create an empty one to continue; devices will then upload ` +
+        `the files they have.`,
     );
   }
   let files: BlobFiles;

@@ -7,7 +7,7 @@ export type StoreTimes = Histogram<"verb" | "outcome">;
 export const newStoreTimes = (): StoreTimes =>
   new Histogram({
     name: "skein_store_seconds",
-    help: "How long the store took to answer.",
+    help: "Duration of store calls.",
     labelNames: ["verb", "outcome"],
     // An embedded store answers within one; a database that is going down takes more.
     buckets: [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1, 5],

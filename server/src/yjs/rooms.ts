@@ -87,7 +87,7 @@ export class YjsRooms {
       store,
       withinMs: limits.yjsCompactWithinMs,
       heapMegabytesMax: limits.yjsCompactHeapMegabytes,
-      onTrouble: (what) => log.warn(what, "somebody has written what Yjs cannot take in"),
+      onTrouble: (what) => log.warn(what, "a client sent an update that Yjs cannot apply"),
     });
     this.#stored.tick(env.clock.now());
     this.#ticking = setInterval(() => {
@@ -194,8 +194,8 @@ export class YjsRooms {
 
   #failed(error: unknown): void {
     const { log } = this.#options;
-    if (error instanceof StoreUnavailable) log.warn({ error }, "the store is out of reach");
-    else log.error({ error }, "a bug, in a Yjs room");
+    if (error instanceof StoreUnavailable) log.warn({ error }, "the store is unreachable");
+    else log.error({ error }, "internal error in a Yjs room");
   }
 }
 

@@ -273,9 +273,9 @@ const exportWith = (path: string): string => {
 };
 
 test.each([
-  ["{", /^it is no JSON/],
-  ["[]", "it holds no space of Skein"],
-  ['{"format":"skein space","version":5}', "a newer version of Skein has written it"],
+  ["{", /^it is not valid JSON/],
+  ["[]", "it does not contain a Skein space"],
+  ['{"format":"skein space","version":5}', "it was written by a newer version of Skein"],
   ['{"format":"skein space","version":1,"name":"x","notes":[{}]}', "a note in it is damaged"],
   [exportWith("../../etc/passwd"), "a channel in it is damaged"],
   [exportWith("C:\\secrets"), "a channel in it is damaged"],

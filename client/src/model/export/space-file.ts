@@ -129,11 +129,11 @@ export function readSpaceFile(text: string): SpaceFile | string {
   try {
     file = JSON.parse(text);
   } catch (error) {
-    return `it is no JSON: ${error instanceof Error ? error.message : String(error)}`;
+    return `it is not valid JSON: ${error instanceof Error ? error.message : String(error)}`;
   }
-  if (!isRecord(file) || file["format"] !== spaceFormat) return "it holds no space of Skein";
+  if (!isRecord(file) || file["format"] !== spaceFormat) return "it does not contain a Skein space";
   if (typeof file["version"] !== "number" || file["version"] > spaceFileVersion) {
-    return "a newer version of Skein has written it";
+    return "it was written by a newer version of Skein";
   }
   const isPlaced = (note: Readonly<Record<string, unknown>>): boolean =>
     [note["parent"] ?? "", note["icon"] ?? ""].every((each) => typeof each === "string") &&
