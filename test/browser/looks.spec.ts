@@ -139,7 +139,7 @@ async function walk(
   await screen.check("what publishing means");
   await keyboard.press("Enter");
   await expect(page.getByText("kept up to date")).toBeVisible();
-  await page.getByText("For y-websocket").click();
+  await page.getByText("Example for y-websocket").click();
   await screen.check("a published note's address");
   await page.getByRole("button", { name: "Stop publishing" }).click();
   await page.getByRole("button", { name: "Stop publishing" }).click();

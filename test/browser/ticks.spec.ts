@@ -108,7 +108,7 @@ test("ticks and message info tell each step when it is true, and not before", as
   const waiting = info.getByRole("region", { name: "Waiting" });
   await ana.tab.tick("one").click();
   await expect(read).toContainText(/Ben\s*by /);
-  await expect(info).toContainText(/Safe by /);
+  await expect(info).toContainText(/Sent by /);
   await expect(waiting).toBeHidden();
   await ana.tab.message("four").press("ArrowLeft");
   await ana.tab.page.keyboard.press("Shift+V");
