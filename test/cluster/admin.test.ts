@@ -2,12 +2,14 @@ import { spawn } from "node:child_process";
 import { hash } from "node:crypto";
 import { once } from "node:events";
 import {
+  chownSync,
   cpSync,
   existsSync,
   globSync,
   mkdtempSync,
   readFileSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -250,6 +252,17 @@ async function enter(port: number, space: TestSpace) {
   await client.greet();
   return { client, answer: await client.enter(space) };
 }
+
+test.runIf(process.getuid?.() === 0)(
+  "a restore by root belongs to the folder's owner",
+  async () => {
+    const folder = tempFolder();
+    chownSync(folder, 1234, 1234);
+    await admin(await emptySqlite(), "restore", template, "--data", folder);
+    const paths = [join(folder, "skein.db"), ...blobFiles(folder)];
+    expect(paths.map((path) => statSync(path).uid)).toEqual([1234, 1234, 1234]);
+  },
+);
 
 test("a damaged backup is refused before anything changes", async () => {
   const [settings, folder] = [await filledSqlite(), tempFolder()];

@@ -23,16 +23,19 @@ With the relay stopped:
   migrate          Copy SQLite in SKEIN_DATA to PostgreSQL at SKEIN_DATABASE_URL
 
 Options:
+  --data FOLDER    The data folder; overrides SKEIN_DATA
+  --env-file FILE  Read settings from this file instead of .env
   --json           Print the result as JSON
   -y, --yes        Do not ask before deleting or replacing data
   --sponsored      delete: include the spaces that its members created on a private relay
   --replace        migrate: discard what PostgreSQL already holds
 
-Run it as the relay's user, with the relay's SKEIN_ variables.
+Run it as the relay's user or as root, with the relay's SKEIN_ variables.
 An interrupted restore or migration resumes when you run it again.
 `;
 
 const options = {
+  data: { type: "string" },
   json: { type: "boolean", default: false },
   yes: { type: "boolean", short: "y", default: false },
   sponsored: { type: "boolean", default: false },
@@ -40,7 +43,7 @@ const options = {
   help: { type: "boolean", short: "h", default: false },
 } as const;
 
-type Flags = Readonly<Record<keyof typeof options, boolean>>;
+type Flags = Readonly<Record<"sponsored" | "replace", boolean>>;
 
 interface Command {
   readonly operand?: string;
@@ -76,7 +79,7 @@ export async function adminMain(
     }
     const command = commands.get(name);
     if (!command) throw new AdminError(`Unknown command "${name}". See skein admin --help.`);
-    if (operands.length !== (command.operand ? 1 : 0) || operands.includes("")) {
+    if (operands.length !== (command.operand ? 1 : 0) || [...operands, flags.data].includes("")) {
       throw new AdminError(`Usage: skein admin ${name} ${command.operand ?? ""}`);
     }
     const verdict = readConfig(terminal.env);
@@ -84,7 +87,7 @@ export async function adminMain(
     failureCode = 1;
     const { dataFolder, databaseUrl, s3 } = verdict.config;
     const context: Context = {
-      dataFolder,
+      dataFolder: resolve(flags.data ?? dataFolder),
       databaseUrl,
       bucket: s3 && new (await import("../blobs/s3-bucket.ts")).S3Bucket(s3),
       progress: progressOn(terminal),

@@ -2,10 +2,13 @@
 import {
   chmodSync,
   existsSync,
+  lchownSync,
+  lstatSync,
   readdirSync,
   readFileSync,
   realpathSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from "node:fs";
 import { randomUUID } from "node:crypto";
@@ -76,6 +79,7 @@ export function restore(context: Context, folder: string): Promise<Report> {
       if (await holdsData(target)) await confirmReplacing(context, source, target);
       const state = await adoptBucket(context, target);
       const result = await copyStore({ source, scanned, target, state, progress });
+      if (databaseUrl === undefined) giveToOwner(dataFolder);
       return report(`Restored ${folder} into ${target.location}`, result);
     });
   });
@@ -120,6 +124,19 @@ export async function migrationHint(address: StoreAddress): Promise<string | und
     `The PostgreSQL database is empty, but ${join(dataFolder, "skein.db")} holds data that this ` +
     `relay does not use. To bring it over, stop the relay and run: skein admin migrate`
   );
+}
+
+/** Files that root has restored must belong to the relay's user, who owns the folder. */
+function giveToOwner(folder: string): void {
+  const { uid, gid } = statSync(folder);
+  if (process.getuid?.() !== 0 || uid === 0) return;
+  // Does not follow symbolic links.
+  const visit = (path: string): void => {
+    lchownSync(path, uid, gid);
+    if (!lstatSync(path).isDirectory()) return;
+    for (const name of readdirSync(path)) visit(join(path, name));
+  };
+  for (const name of ["skein.db", "skein.lock", "blobs"]) visit(join(folder, name));
 }
 
 /** Runs before the target is touched. */
