@@ -50,6 +50,14 @@ const NotifyOffer = later(() =>
     () => () => null,
   ),
 );
+const StorageActions = later<{ readonly isErased: boolean }>(() =>
+  import("./storage-actions.tsx").then(
+    (part) => part.StorageActions,
+    () => () => null,
+  ),
+);
+const stopsSaving = ({ kind }: Trouble): boolean =>
+  kind.startsWith("storage") || kind === "update needed";
 const hasMissed = new Cell(false);
 
 /** It comes while the person is elsewhere, so nothing moves under their hand. */
@@ -140,6 +148,8 @@ export function Troubles({ hasDetails, children }: TroublesProps) {
   const update = useObservable(waitingUpdate);
   const troubles = useObservable(app.troubles);
   const storage = useObservable(app.storage);
+  const isUnsaved = useObservable(app.unsaved);
+  const mustStay = (trouble: Trouble): boolean => isUnsaved && stopsSaving(trouble);
   const [closed, setClosed] = useState<ReadonlySet<string>>(new Set());
   const close = (key: string) => setClosed(new Set([...closed, key]));
 
@@ -147,7 +157,7 @@ export function Troubles({ hasDetails, children }: TroublesProps) {
   for (const trouble of troubles) newestByKind.set(trouble.kind, trouble);
   if (update !== undefined) newestByKind.set(update.kind, update);
   const shown = [...newestByKind.values()]
-    .filter((trouble) => !closed.has(keyOf(trouble)))
+    .filter((trouble) => mustStay(trouble) || !closed.has(keyOf(trouble)))
     .toReversed()
     .slice(0, shownMax);
   const isPrivate = storage.isPrivate && !closed.has("private");
@@ -160,7 +170,7 @@ export function Troubles({ hasDetails, children }: TroublesProps) {
           key={keyOf(trouble)}
           trouble={trouble}
           hasDetails={hasDetails}
-          onClose={() => close(keyOf(trouble))}
+          onClose={mustStay(trouble) ? undefined : () => close(keyOf(trouble))}
         />
       ))}
       {isPrivate && (
@@ -183,7 +193,7 @@ function TroubleLine({
 }: {
   readonly trouble: Trouble;
   readonly hasDetails: boolean;
-  readonly onClose: () => void;
+  readonly onClose: (() => void) | undefined;
 }) {
   const { app, setSide, show } = useWays();
   const spaces = useObservable(app.spaces);
@@ -198,6 +208,11 @@ function TroubleLine({
       <span className="trouble-words">
         <b>{title}</b> {advice}
       </span>
+      {stopsSaving(trouble) && (
+        <Meanwhile>
+          <StorageActions isErased={trouble.kind === "storage evicted"} />
+        </Meanwhile>
+      )}
       {action !== undefined && (hasDetails || action.does !== "open sync") && (
         <Button
           size="small"
@@ -212,9 +227,11 @@ function TroubleLine({
           {action.label}
         </Button>
       )}
-      <IconButton label="Close" onPress={onClose}>
-        <X aria-hidden />
-      </IconButton>
+      {onClose && (
+        <IconButton label="Close" onPress={onClose}>
+          <X aria-hidden />
+        </IconButton>
+      )}
     </BarLine>
   );
 }

@@ -27,8 +27,10 @@ export function pillState(
   troubles: readonly Trouble[],
   /** What the browser says of the machine's network. */
   online: boolean,
+  isUnsaved = false,
 ): PillState {
   const what = troubleWords(troubles, sync.network);
+  if (isUnsaved) return { kind: "trouble", what: `${what ?? "storage failed"}, unsaved changes` };
   if (what !== undefined) return { kind: "trouble", what };
   const { network, waiting } = sync;
   if (network.kind === "off") return { kind: "offline", waiting, byChoice: true };

@@ -14,8 +14,9 @@ export function usePill(): PillState {
     () =>
       heldSteady(
         derived(
-          [space.sync, app.troubles, online],
-          (sync, troubles, isOnline) => pillState(sync, troublesOf(space.tag, troubles), isOnline),
+          [space.sync, app.troubles, online, app.unsaved],
+          (sync, troubles, isOnline, isUnsaved) =>
+            pillState(sync, troublesOf(space.tag, troubles), isOnline, isUnsaved),
           sameValue,
         ),
         pillRules,

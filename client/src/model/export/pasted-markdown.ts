@@ -23,6 +23,8 @@ const codeLine = /^(?:#!|\$ |@@ |[\w.]+ ?= ?\S|[a-z][\w-]*:(?: |$))|(?:[{}]|\)[;
 const address = /https?:\/\/[^\s*)]+/gu;
 /** Bounds the search for an opening delimiter. */
 const emphasisCharsMax = 500;
+/** Pairing more than this would freeze the page. */
+const delimitersMax = 10_000;
 
 /** Undefined if the text should be pasted as it is. */
 export function readPastedMarkdown(pasted: string): JSONContent | undefined {
@@ -30,6 +32,7 @@ export function readPastedMarkdown(pasted: string): JSONContent | undefined {
   if (unshield(text) !== text) return undefined;
   const lines = text.split("\n");
   const prose = withoutFences(lines);
+  if (prose.join("").split(/[*_]/u).length > delimitersMax) return undefined;
   if (changesMarkers(prose)) return undefined;
   if (!onlyInMarkdown.test(text) && !isSimpleMarkdown(prose)) return undefined;
   const source = protect(prose).map((line, index) => line || lines[index]);

@@ -31,6 +31,11 @@ export interface App {
   /** False at the start, while `space` does not have all conversations yet. */
   readonly isWhole: Observable<boolean>;
 
+  /** The notes, messages and drafts whose latest changes are not stored yet, as plain text. */
+  unsavedText(): string;
+  /** After "storage evicted": stores this tab's keys again. Content syncs back once the app is opened anew. */
+  restoreErased(): Promise<void>;
+
   introduce(name: string): Promise<void>;
   rename(name: string): Promise<void>;
   /**

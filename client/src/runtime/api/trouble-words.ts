@@ -69,7 +69,7 @@ export function troubleWords(
       return {
         title: "The browser erased Skein’s data on this device",
         advice:
-          "What had reached a relay or another device comes back by joining again. To prevent it, make storage persistent.",
+          "What had reached a relay or another device comes back when you restore this device or join again. To prevent it, make storage persistent.",
         weight: "serious",
         action: openSync,
       };

@@ -277,7 +277,9 @@ export class LiveChannel implements OpenChannel {
     queueMicrotask(() => this.#changed());
     // It stands there; where that cannot be read it is on its way all the same.
     this.#meanwhile(this.toNewest());
+    core.device.troubles.pendingText.set(drafted, () => said);
     void appending.then(({ head, lamport, index }) => {
+      core.device.troubles.pendingText.delete(drafted);
       const id = { replica: head.replica, seq: head.to, index };
       this.#committed(operations, id, lamport);
       this.#window.commit(key, { id, lamport, timeMs, text: said });
@@ -312,7 +314,9 @@ export class LiveChannel implements OpenChannel {
     const drafted = draftEdit(stamp, said, core.device.env.clock.now());
     if (drafted.kind === "refused") return drafted;
     this.#options.onTyping(false);
+    core.device.troubles.pendingText.set(drafted, () => said);
     await this.#append(stored, drafted.operation);
+    core.device.troubles.pendingText.delete(drafted);
     return { kind: "posted", message };
   }
 

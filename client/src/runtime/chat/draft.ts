@@ -142,6 +142,7 @@ export class KeptDraft {
     const [before, text] = [this.#kept, this.#text.get()];
     this.#kept = text;
     this.#writing++;
+    device.troubles.pendingText.set(this, () => this.now.get().edit?.text ?? this.now.get().text);
     // A message that waited for its files goes out while its author may be writing in another tab.
     const isBehind =
       before !== undefined && !device.platform.page.active.get() && (text === "" || !this.#isTyped);
@@ -154,7 +155,9 @@ export class KeptDraft {
           device.troubles.writing("drafts", undefined);
           // Another tab may show these words, and Enter there would send them again.
           if (text === "") device.tabs.post({ kind: "draft", space: tag, channel: this.#channel });
-          if (this.#writing === 1) forgetBeside(this.#core, this.#channel);
+          if (this.#writing > 1) return;
+          forgetBeside(this.#core, this.#channel);
+          device.troubles.pendingText.delete(this);
         },
         (error: unknown) => {
           this.#kept = undefined;

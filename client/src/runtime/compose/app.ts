@@ -5,6 +5,7 @@
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { KvDeviceStore } from "@skein/shared/device/device-store.ts";
+import type { Kv } from "@skein/shared/device/kv.ts";
 import { ReadModels } from "@skein/shared/device/read-models.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
@@ -47,6 +48,7 @@ import { Troubles } from "../core/troubles.ts";
 import { TypingTurns } from "../core/typing-turns.ts";
 import { untilWritten } from "../core/until-written.ts";
 import { webSuite } from "../crypto/web-suite.ts";
+import { holdsReplicas, warnUntilSaved } from "./database-watch.ts";
 import type { NotifyPermission } from "../../platform/ports.ts";
 import type { Backup, BackupOptions } from "../api/transfer.ts";
 import type { LockedDoor, OwnDevice, Linking, LinkingRefusal, Arrival } from "../api/devices.ts";
@@ -78,9 +80,15 @@ export async function openApp(options: AppOptions): Promise<LiveApp> {
   const relay = relayOrigin(platform.origin);
   if (relay === undefined) throw new Error(`a page at ${platform.origin} has no relay`);
   const troubles = new Troubles(platform.env.clock);
-  let ended: (end: DatabaseEnd) => void = () => {};
+  let opened: LiveApp | undefined = undefined;
   const [opening, suite] = await Promise.all([
-    platform.openKv({ name, onEnd: (end) => ended(end), onBlocked: () => {} }),
+    platform.openKv({
+      name,
+      onEnd: (end) => opened?.databaseEnded(end),
+      onLost: (reopened) => opened?.databaseLost(reopened),
+      isIntact: async (kv) => opened?.ownsDatabase(kv) ?? true,
+      onBlocked: () => {},
+    }),
     webSuite(platform.crypto, lazyBulk),
   ]);
   if (opening.kind !== "open") throw new CannotOpenDatabase(opening.kind, opening.detail);
@@ -118,7 +126,7 @@ export async function openApp(options: AppOptions): Promise<LiveApp> {
   };
   const app = new LiveApp(device, lock);
   untilAllIsWritten = () => app.untilWritten();
-  ended = (end) => app.databaseEnded(end);
+  opened = app;
   await app.begin(options.first);
   return app;
 }
@@ -227,9 +235,10 @@ export class LiveApp implements App {
   async #takePart(identity: OwnIdentity | undefined): Promise<void> {
     const { platform } = this.#device;
     if (this.#closed) return;
-    const { isPrivate } = await this.#storage.look();
+    const { isPrivate, persistent } = await this.#storage.look();
     if (this.#closed) return;
-    this.#role.begin(!isPrivate);
+    // Peers say "safe to close" on this word, and a private window cannot always be detected.
+    this.#role.begin(persistent && !isPrivate);
     const looking = setInterval(() => {
       if (platform.page.visible.get()) void this.#storage.look();
       void this.#role.endSpaces();
@@ -512,6 +521,27 @@ export class LiveApp implements App {
     return untilWritten(this.#held.cores.get(), writtenWithinMs);
   }
 
+  unsavedText(): string {
+    const texts = Array.from(this.#device.troubles.pendingText.values(), (text) => text());
+    return texts.filter((text) => text !== "").join("\n\n");
+  }
+
+  async restoreErased(): Promise<void> {
+    const { restoreErased } = await import("../backup/restore-erased.ts");
+    const settings = { offline: this.#offline.get(), relayOnly: this.relayOnly.get() };
+    await restoreErased(this.#device, this.lock, this.#me, this.#held.cores.get(), settings);
+  }
+
+  databaseLost(reopened: Promise<void>): void {
+    const isSaving = (): boolean =>
+      !this.#closed && this.#held.cores.get().some(({ pending }) => pending > 0);
+    void warnUntilSaved(this.#device.troubles, reopened, isSaving);
+  }
+
+  ownsDatabase(kv: Kv): Promise<boolean> {
+    return holdsReplicas(this.lock.over(kv), this.#held.cores.get());
+  }
+
   /** The database is gone from under us: nothing can be kept any more in this tab. */
   databaseEnded(end: DatabaseEnd): void {
     const { troubles, env } = this.#device;
@@ -524,10 +554,8 @@ export class LiveApp implements App {
         return troubles.raise({ kind: "update needed", atMs });
       case "erased":
         return troubles.raise({ kind: "storage evicted", atMs });
-      case "lost": {
-        const detail = "the browser closed the database; reload to open it again";
-        return troubles.raise({ kind: "storage failed", atMs, detail });
-      }
+      case "lost":
+        return troubles.storage("database", "the database connection was lost");
     }
   }
 

@@ -3,7 +3,7 @@
  * memory and stand-ins. Nothing in `runtime/` reaches for a global but through here.
  */
 import type { Env } from "@skein/shared/env.ts";
-import { openIdbKv } from "../../storage/idb-kv.ts";
+import { openReopeningKv } from "../../storage/reopening-kv.ts";
 import { clock } from "../../platform/clock.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { Page, StoragePort } from "../../platform/ports.ts";
@@ -43,7 +43,7 @@ export function browserPlatform(): Platform {
     crypto,
     locks: navigator.locks,
     page: browserPage(),
-    openKv: openIdbKv,
+    openKv: openReopeningKv,
     newChannel: (name) => new BroadcastChannel(name),
     newSocket: (address) => new WebSocket(address),
     newPeerSocket: "browser",
@@ -72,7 +72,8 @@ export function browserStorage(storage: StorageManager | undefined): StoragePort
 
 /**
  * No browser says it. Firefox and Safari refuse the origin's own file system in private windows;
- * Chromium gives a private window less room than twice its heap may take.
+ * older Chromium gives a private window less room than twice its heap may take. Current Chromium cannot be told
+ * apart, so a `false` promises nothing.
  */
 async function isPrivate(storage: StorageManager): Promise<boolean> {
   try {

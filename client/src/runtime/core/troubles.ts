@@ -11,6 +11,8 @@ import type { Trouble } from "../api/app.ts";
 import { Cell, type Observable, sameValue } from "../../platform/observable.ts";
 
 export class Troubles {
+  /** Text that is not committed yet, by the note, draft or message that holds it. */
+  readonly pendingText = new Map<object, () => string>();
   readonly #clock: Clock;
   readonly #cell = new Cell<readonly Trouble[]>([]);
   /** Whose storage fails now: it is over when the last one works again. */

@@ -24,6 +24,7 @@ import { noteEntries } from "./note-entries.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import type { NotePeer, NotePeers } from "./note-peers.ts";
 import { isCutOff } from "../receipts/cut-off.ts";
+import { plainTextOf } from "../../model/content/plain-text.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** Entries of this very device are applied within moments while any tab leads. */
@@ -282,12 +283,15 @@ export class LiveNote {
   async #persist(operations: readonly NoteOperation<NotePeer>[]): Promise<void> {
     const { core, document } = this.#options;
     this.#saving.set(true);
+    const { pendingText } = core.device.troubles;
+    pendingText.set(this, () => plainTextOf(this.#session.doc.getXmlFragment(this.fragment)));
     for (const build of noteEntries(operations)) {
       const written = await core.append(document, build);
       const { to } = written.head;
       this.#vector.set(core.replica, Math.max(to, this.#vector.get(core.replica) ?? 0));
       this.#ownSeq.set(Math.max(to, this.#ownSeq.get()));
     }
+    pendingText.delete(this);
     this.#session.persisted();
     this.#cursors.saved();
     this.#saving.set(!this.#session.saved);

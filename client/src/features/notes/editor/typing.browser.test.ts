@@ -207,6 +207,13 @@ describe("a plain paste", () => {
     expect(note.tree()).toBe(tree);
   });
 
+  it("is literal when it has too many delimiters to pair", async () => {
+    const note = open();
+    const text = `## a\n\n${"**b** ".repeat(3_000)}`;
+    await note.paste(text);
+    expect(note.text()).toBe(text);
+  });
+
   it.each(["V", "М"])("is literal with Ctrl+Shift+%s, once", async (key) => {
     const note = open();
     const text = "keep **these** and `those` marks, 80 * 30 * 2";

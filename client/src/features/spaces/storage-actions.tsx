@@ -1,0 +1,62 @@
+/** What a user can do while the device cannot save: take the unsaved text along, and restore an erased device. */
+import { useState } from "react";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import { copyText } from "../../ui/clipboard.ts";
+import { tell } from "../../ui/notices.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { useApp } from "../common/app-context.ts";
+import { saveBlob } from "../files/save-file.ts";
+
+export function StorageActions({ isErased }: { readonly isErased: boolean }) {
+  const app = useApp();
+  const isUnsaved = useObservable(app.unsaved);
+  const hasKeys = useObservable(app.me) !== undefined;
+  const [isRestored, setRestored] = useState(false);
+  const withText = (use: (text: string) => unknown) => (): void => {
+    const text = app.unsavedText();
+    if (text === "") tell("There is no unsaved text.");
+    else use(text);
+  };
+  const restore = async (): Promise<void> => {
+    await app.restoreErased();
+    setRestored(true);
+    tell("Device restored. Copy anything that had not synced, then reload.");
+  };
+  return (
+    <>
+      {isUnsaved && (
+        <>
+          <Button size="small" onPress={withText(copy)}>
+            Copy unsaved text
+          </Button>
+          <Button size="small" onPress={withText(download)}>
+            Download
+          </Button>
+        </>
+      )}
+      {isErased && hasKeys && (
+        <Button
+          size="small"
+          onPress={() =>
+            isRestored
+              ? location.reload()
+              : attempt(restore(), "The device could not be restored. Try again.")
+          }
+        >
+          {isRestored ? "Reload" : "Restore this device"}
+        </Button>
+      )}
+    </>
+  );
+}
+
+async function copy(text: string): Promise<void> {
+  tell(
+    (await copyText(text)) ? "Copied." : "The browser blocked copying. Download the text instead.",
+  );
+}
+
+function download(text: string): void {
+  saveBlob(new Blob([text], { type: "text/plain" }), "skein-unsaved.txt");
+}

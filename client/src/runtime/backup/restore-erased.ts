@@ -1,0 +1,52 @@
+/**
+ * Refills a database that was erased under an open tab with the keys that the tab still has in memory. Every space
+ * gets a new replica: nobody here knows how far the old log reached, so continuing it could reuse a position.
+ */
+import { stores } from "@skein/shared/device/stores.ts";
+import type { Device } from "../core/device.ts";
+import { type DeviceSettings, DeviceSettingsRecord } from "../core/device-settings.ts";
+import { identityRecords, type OwnIdentity, storeKeys } from "../core/identity.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { newReplica, type SpaceRecord, spaceRecords } from "../core/space-records.ts";
+import type { DeviceLock } from "../lock/device-lock.ts";
+
+/** Changes nothing if another tab has restored the device, or has set up a new one. */
+export async function restoreErased(
+  { name, platform, suite }: Device,
+  lock: DeviceLock,
+  me: OwnIdentity,
+  cores: readonly SpaceCore[],
+  settings: Partial<DeviceSettings>,
+): Promise<void> {
+  const spaces = await Promise.all(
+    cores.map(async ({ tag, record }) => {
+      const restored: SpaceRecord = {
+        ...record.get(),
+        replica: await newReplica(suite, me, tag),
+        admission: { kind: record.get().kind === "personal" ? "founder" : "named" },
+      };
+      return [tag, restored] as const;
+    }),
+  );
+  const opening = await platform.openKv({ name, onEnd: () => {}, onBlocked: () => {} });
+  if (opening.kind !== "open") throw new Error(opening.detail);
+  try {
+    const kv = lock.over(opening.kv);
+    await kv.write([stores.meta, stores.spaces], "strict", async (tx) => {
+      if ((await tx.get(stores.meta, "identity")) !== undefined) return;
+      lock.copyInto(tx);
+      new DeviceSettingsRecord(kv).begin(tx, settings);
+      identityRecords(kv).put(tx, "identity", {
+        name: me.name,
+        ...(me.seed && { seed: me.seed }),
+        ...(me.member && { member: storeKeys(suite, me.member) }),
+        device: storeKeys(suite, me.device),
+        deviceCertificate: me.deviceCertificate,
+        isFurther: true,
+      });
+      for (const [tag, record] of spaces) spaceRecords(kv).put(tx, tag, record);
+    });
+  } finally {
+    opening.kv.close();
+  }
+}

@@ -1,0 +1,39 @@
+/** What the app does while its database is reopened: it warns, and checks that the data is still its own. */
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { spaceRecords } from "../core/space-records.ts";
+import type { Troubles } from "../core/troubles.ts";
+
+const pollMs = 50;
+let losses = 0;
+
+export async function warnUntilSaved(
+  troubles: Troubles,
+  reopened: Promise<void>,
+  isSaving: () => boolean,
+): Promise<void> {
+  // The next loss may come before this one is over.
+  const who = `database ${losses++}`;
+  troubles.writing(who, "the database connection was lost");
+  await reopened;
+  while (isSaving()) await new Promise((resolve) => setTimeout(resolve, pollMs));
+  troubles.writing(who, undefined);
+}
+
+/** False if the database is empty or was set up anew. This tab would then write its log from position 1 again. */
+export async function holdsReplicas(kv: Kv, cores: readonly SpaceCore[]): Promise<boolean> {
+  const personal = cores.find(({ record }) => record.get().kind === "personal");
+  if (personal === undefined) return true;
+  try {
+    const stored = await spaceRecords(kv).get(personal.tag);
+    return (
+      stored !== undefined &&
+      equalBytes(stored.replica.publicKey, personal.record.get().replica.publicKey)
+    );
+  } catch (error) {
+    if (error instanceof KvFailure) throw error;
+    // The row is sealed under another key.
+    return false;
+  }
+}
