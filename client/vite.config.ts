@@ -156,6 +156,17 @@ export default defineConfig({
         display: "standalone",
         theme_color: "#00605c",
         background_color: "#f4f7f7",
+        share_target: {
+          action: "/share",
+          method: "POST",
+          enctype: "multipart/form-data",
+          params: {
+            title: "title",
+            text: "text",
+            url: "url",
+            files: [{ name: "files", accept: ["*/*"] }],
+          },
+        },
         icons: [
           icon(192),
           icon(512),

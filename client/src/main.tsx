@@ -26,6 +26,8 @@ const invite = takeInvite({ location, history });
 if (/^\/lab\/?$/.test(location.pathname)) {
   history.replaceState(null, "", `/${location.search}${location.hash || "#/lab"}`);
 }
+// The service worker holds it in memory only, so this cannot wait for a passphrase.
+const shared = location.hash === "#/share" ? fetch("/share") : undefined;
 
 const element = document.getElementById("root");
 if (element === null) throw new Error("the page has no #root");
@@ -54,7 +56,7 @@ async function start(): Promise<void> {
     lendHandToLab(app);
     guardUnsaved(app.unsaved, globalThis);
     await openAhead(app, location.hash.slice(1));
-    flushSync(() => root.render(<AppView app={app} invite={invite} />));
+    flushSync(() => root.render(<AppView app={app} invite={invite} shared={shared} />));
   } catch (error) {
     root.render(<CannotOpen error={error} />);
   }

@@ -47,15 +47,20 @@ const Tips = later(() =>
     () => () => null,
   ),
 );
+const ShareDialog = later(
+  async () => (await import("../features/chat/share-dialog.tsx")).ShareDialog,
+);
 const Dialogs = later(async () => (await import("./dialogs.tsx")).Dialogs);
 
 export interface AppViewProps {
   readonly app: App;
   /** The invite link that this page was opened with, already gone from the address bar. */
   readonly invite: string | undefined;
+  /** What another app has shared with this one. */
+  readonly shared?: Promise<Response> | undefined;
 }
 
-export function AppView({ app, invite }: AppViewProps) {
+export function AppView({ app, invite, shared }: AppViewProps) {
   const me = useObservable(app.me);
   const spaces = useObservable(app.spaces);
   const isWhole = useObservable(app.isWhole);
@@ -116,7 +121,7 @@ export function AppView({ app, invite }: AppViewProps) {
     [go],
   );
   useLetIn(app, beginning, enter);
-  useSoughtMessage(place, go, setSide);
+  useSoughtMessage(app, place, go, setSide);
   useLastPlace(place, space !== undefined, go);
   useDocumentTitle(app, place);
 
@@ -157,6 +162,13 @@ export function AppView({ app, invite }: AppViewProps) {
             </Meanwhile>
           </Failure>
         </SpaceContext>
+      )}
+      {shared && !beginning && (
+        <Failure what="This dialog">
+          <Meanwhile>
+            <ShareDialog shared={shared} />
+          </Meanwhile>
+        </Failure>
       )}
       <Notices />
       <Announcer />
@@ -264,19 +276,23 @@ function useFocusBack(isFree: boolean): void {
 }
 
 /** An address that leads to a message or a comment (a notification's) opens it, and is that of its channel or note then. */
-function useSoughtMessage(place: Place, go: Ways["go"], setSide: Ways["setSide"]): void {
+function useSoughtMessage(app: App, place: Place, go: Ways["go"], setSide: Ways["setSide"]): void {
   const path = pathOf(place);
   useEffect(() => {
     const to = placeOf(path);
     if (!("message" in to) || to.message === undefined) return;
+    if (app.space(to.space) === undefined) {
+      void import("../features/chat/late-message.ts").then((late) => late.goWhenOpen(app, to, go));
+      return;
+    }
     const { message, ...there } = to;
-    if (to.kind === "channel") soughtMessage.set({ channel: to.channel, message });
+    if (to.kind === "channel") soughtMessage.set({ channel: to.channel, message, mayBeLate: true });
     else {
       threadInList.set({ note: to.note, name: message });
       setSide({ kind: "comments", note: to.note });
     }
     go(there, { replace: true });
-  }, [path, go, setSide]);
+  }, [app, path, go, setSide]);
 }
 
 /** Opens a space where it was left on this device, on screens that show list and content side by side. */

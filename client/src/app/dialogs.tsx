@@ -12,6 +12,7 @@ import { DayDialog } from "../features/channels/day-dialog.tsx";
 import { ConverseDialog, LeaveDialog } from "../features/channels/conversation-dialogs.tsx";
 import { FindDialog } from "../features/find/find-dialog.tsx";
 import { InviteDialog } from "../features/invites/invite-dialog.tsx";
+import { InstallDialog } from "../features/devices/install-dialog.tsx";
 import { SettingsDialog } from "../features/settings/settings-dialog.tsx";
 import {
   MoveNoteDialog,
@@ -148,6 +149,8 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
           <PassphraseDialog onClose={onClose} />
         </Meanwhile>
       );
+    case "install":
+      return <InstallDialog onClose={onClose} />;
     case "recovery words":
       return <RecoveryWords onClose={onClose} />;
     case "new channel":

@@ -9,6 +9,7 @@ import { TextField } from "../ui/field.tsx";
 import { Mark } from "../ui/mark.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
 import { useObservable } from "../ui/observable.ts";
+import { InstallHint } from "../features/devices/install-hint.tsx";
 import { Asked } from "../features/invites/asked.tsx";
 import { JoinForm } from "../features/invites/join-form.tsx";
 import { linksDevice } from "../model/places/place.ts";
@@ -66,6 +67,7 @@ export function FirstMinute({ link, onLinkDone }: FirstMinuteProps) {
       <div className="first-inner">
         <Mark size={44} />
         <Meanwhile>{step()}</Meanwhile>
+        {me === undefined && !links && <InstallHint link={link} />}
       </div>
     </main>
   );

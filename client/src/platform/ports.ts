@@ -1,5 +1,6 @@
 /** Ports to the page, its storage and system notifications. */
 import type { Observable } from "./observable.ts";
+import type { PushPort } from "./push-port.ts";
 
 /** As `localStorage` has them. */
 export type Marks = Pick<Storage, "getItem" | "setItem" | "removeItem" | "key" | "length">;
@@ -34,11 +35,20 @@ export interface NotificationPort {
   ask(): Promise<NotifyPermission>;
   /** Those that are still there. */
   shown(): Promise<readonly SystemNotification[]>;
-  /** Takes the place of one with the same tag. @param isNews whether it is to be heard as well. */
-  show(notification: SystemNotification, isNews: boolean): Promise<void>;
+  /**
+   * Takes the place of one with the same tag.
+   * @param isNews whether it is to be heard as well.
+   * @param messages the new ones, which a push may have announced already.
+   */
+  show(
+    notification: SystemNotification,
+    isNews: boolean,
+    messages?: readonly string[],
+  ): Promise<void>;
   close(tag: string): Promise<void>;
   /** On the icon of the installed app; 0 takes it away. */
   badge(count: number): void;
+  readonly push?: PushPort | undefined;
 }
 
 /** "missing": the browser has none, or none here. */

@@ -135,14 +135,14 @@ async function readAtMost(response: Response, bytesMax: number): Promise<Uint8Ar
   return concatBytes(...parts);
 }
 
-class Passes {
-  readonly #options: BlobsOverHttpOptions;
+export class Passes {
+  readonly #options: Omit<BlobsOverHttpOptions, "fetch">;
   #pass = "";
   #untilMs = 0;
   /** How far the relay's clock is ahead of ours. */
   #aheadMs = 0;
 
-  constructor(options: BlobsOverHttpOptions) {
+  constructor(options: Omit<BlobsOverHttpOptions, "fetch">) {
     this.#options = options;
   }
 

@@ -7,6 +7,8 @@
 import { createHandlerBoundToURL, precacheAndRoute } from "workbox-precaching";
 import { NavigationRoute, registerRoute } from "workbox-routing";
 import type { FromWorker, NotificationData, ToWorker } from "../platform/messages.ts";
+import { listenForPushes } from "./push.ts";
+import { routeShares } from "./share-target.ts";
 
 interface Kept {
   readonly url: string;
@@ -25,10 +27,13 @@ const restPaths = files.filter(isRest).map(({ url }) => new URL(url, self.locati
 
 precacheAndRoute(files.filter((file) => !isRest(file)) as Kept[]);
 
+listenForPushes();
+routeShares();
+
 // Every address of the app is the same page; what the relay itself answers is left to the network.
 registerRoute(
   new NavigationRoute(createHandlerBoundToURL("index.html"), {
-    denylist: [/^\/(?:sync|yjs|invites|spaces|blobs|healthz|readyz|metrics)(?:\/|$)/],
+    denylist: [/^\/(?:sync|yjs|invites|spaces|blobs|push|healthz|readyz|metrics)(?:\/|$)/],
   }),
 );
 

@@ -37,6 +37,8 @@ export type RegisterTopic =
   | { readonly kind: "past" }
   /** Keys of conversations, for other members' devices. */
   | { readonly kind: "handovers" }
+  /** Web Push preferences. */
+  | { readonly kind: "push" }
   /** Who somebody is who may only read. */
   | { readonly kind: "introduction" };
 
@@ -74,6 +76,8 @@ const none: VersionVector = new Map();
 export class RegisterBoard {
   /** Whether what a replica finds of others' snapshots counts: not of who may only read. */
   hasVoice: (replica: ReplicaId) => boolean = () => true;
+  /** Web Push preferences, still encoded and padded. */
+  readonly pushes = new Map<ReplicaId, { readonly number: number; readonly plain: Uint8Array }>();
 
   readonly #keyring: Keyring;
   readonly #topics = new Map<RegisterName, RegisterTopic>();
@@ -219,6 +223,11 @@ export class RegisterBoard {
       const before = this.#pasts.get(replica);
       if (isMalformed(handedOn) || (before !== undefined && before.number >= number)) return false;
       this.#pasts.set(replica, { number, ...handedOn });
+      return true;
+    }
+    if (topic.kind === "push") {
+      if ((this.pushes.get(replica)?.number ?? -1) >= number) return false;
+      this.pushes.set(replica, { number, plain });
       return true;
     }
     if (topic.kind === "handovers") {

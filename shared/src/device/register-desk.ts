@@ -51,7 +51,7 @@ import {
 /** Of each register at most one version in so many ms. */
 const everyMs = 1_000;
 
-/** A vector is merged, anything else replaced. An introduction is kept as its bytes. */
+/** A vector is merged, anything else replaced. Introductions and push preferences are kept as bytes. */
 type Value = VersionVector | string | Sharing | SnapshotNotice | HandedOn | Handovers | Uint8Array;
 type Handovers = readonly Handover[];
 
@@ -228,6 +228,15 @@ export class RegisterDesk {
     if (isSame(desk.value, handovers)) return;
     desk.value = handovers;
     desk.dirty = true;
+  }
+
+  /** False if nothing changes. @param preferences text without zero bytes, which are taken for padding. */
+  setPush(preferences: Uint8Array): boolean {
+    const desk = this.#desk({ kind: "push" });
+    if (isSame(desk.value, preferences)) return false;
+    desk.value = preferences;
+    desk.dirty = true;
+    return true;
   }
 
   /** Of who may only read. Undefined: nobody has heard of them yet, after `readBack`. */
@@ -424,6 +433,7 @@ function firstValue({ kind }: RegisterTopic): Value {
     case "handovers":
       return [];
     case "introduction":
+    case "push":
       return new Uint8Array(0);
     case "clock":
     case "read":
@@ -452,6 +462,8 @@ function decodeValue({ kind }: RegisterTopic, plain: Uint8Array): Value | Malfor
       return decodeHandedOn(plain);
     case "handovers":
       return decodeHandovers(plain);
+    case "push":
+      return plain.filter((byte) => byte !== 0);
     case "introduction": {
       const introduction = decodeIntroduction(plain);
       return isMalformed(introduction) ? introduction : encodeIntroduction(introduction);

@@ -33,13 +33,14 @@ export const atSecondRelay: BrowserContextOptions = {
   },
 };
 
-export async function startTwoRelays(): Promise<TwoRelays> {
+export async function startTwoRelays(environment: NodeJS.ProcessEnv = {}): Promise<TwoRelays> {
   await using started = new AsyncDisposableStack();
   const postgres = started.adopt(await PostgresServer.start(), (server) => server.dispose());
   const redis = started.adopt(await RedisServer.start(), (server) => server.dispose());
   const port = await freePort();
   const origin = `http://localhost:${port}`;
   const settings = {
+    ...environment,
     SKEIN_ORIGIN: origin,
     SKEIN_DATABASE_URL: postgres.url,
     SKEIN_REDIS_URL: redis.url,

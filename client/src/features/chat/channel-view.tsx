@@ -80,9 +80,15 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
   useEffect(() => {
     if (openChannel === undefined || wanted?.channel !== openChannel.id) return;
     soughtMessage.set(undefined);
+    if ("mayBeLate" in wanted) {
+      return lead(
+        import("./late-message.ts").then((late) => late.reach(openChannel, wanted.message)),
+        notHere,
+      );
+    }
     if ("message" in wanted) return seek(wanted.message);
     lead(openChannel.reachDay(wanted.sinceMs), "What was said then is not on this device yet.");
-  }, [openChannel, wanted, seek, lead]);
+  }, [openChannel, wanted, seek, lead, notHere]);
   return (
     <>
       <header className="bar">

@@ -28,6 +28,7 @@ export type Overlay =
   | { readonly kind: "sign out"; readonly device: DeviceId; readonly name: string }
   | { readonly kind: "new keys" }
   | { readonly kind: "recovery words" }
+  | { readonly kind: "install" }
   | { readonly kind: "backup" }
   /** `relay`: where an owner has moved the space. */
   | { readonly kind: "relay"; readonly space: SpaceTag; readonly relay?: string }

@@ -6,6 +6,8 @@ export type SoughtMessage = { readonly channel: DocumentId } & (
   | {
       /** As `OpenChannel.reach` takes it. */
       readonly message: string;
+      /** A push may have announced it before it was synced. */
+      readonly mayBeLate?: true;
     }
   /** The first from then on. */
   | { readonly sinceMs: number }

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
+import { recoverySeenKey } from "./installation.ts";
 import "./recovery-words.css";
 
 type Shown =
@@ -14,6 +15,8 @@ export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
   const app = useApp();
   const [shown, setShown] = useState<Shown>({ kind: "asking" });
   const show = () => {
+    // If this is not saved, the reminder just appears again.
+    app.setSetting(recoverySeenKey, "1").catch(() => {});
     app.recoveryWords().then(
       (words) =>
         setShown(

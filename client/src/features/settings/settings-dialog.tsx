@@ -3,8 +3,7 @@ import type { ReactNode } from "react";
 import { Tab, TabList, TabPanel, Tabs } from "react-aria-components";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { useObservable } from "../../ui/observable.ts";
-import { install } from "../common/install.ts";
+import { InstallButton } from "../devices/install-dialog.tsx";
 import { NotificationSettings } from "../unread/notification-settings.tsx";
 import { AppearanceSettings } from "./appearance-settings.tsx";
 import { DeviceSettings } from "./device-settings.tsx";
@@ -36,7 +35,6 @@ export interface SettingsDialogProps {
 }
 
 export function SettingsDialog({ section = "profile", onClose, onShortcuts }: SettingsDialogProps) {
-  const installs = useObservable(install);
   return (
     <Dialog title="Settings" size="wide" onClose={onClose}>
       <Tabs className="dialog-content settings" defaultSelectedKey={section}>
@@ -53,7 +51,7 @@ export function SettingsDialog({ section = "profile", onClose, onShortcuts }: Se
           </TabPanel>
         ))}
         <div className="dialog-actions">
-          {installs !== undefined && <Button onPress={() => void installs()}>Install Skein</Button>}
+          <InstallButton />
           <Button look="quiet" onPress={onShortcuts}>
             Keyboard shortcuts
           </Button>

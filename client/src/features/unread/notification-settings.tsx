@@ -15,6 +15,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { Switch } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import type { NotifyPermission } from "../../platform/ports.ts";
+import { PushSettings } from "./push-settings.tsx";
 import "./notification-settings.css";
 
 const notSaved = "The switch could not be saved.";
@@ -52,6 +53,7 @@ export function NotificationSettings() {
             Show what messages say
           </Switch>
         )}
+        {isOn && me !== undefined && <PushSettings device={me.device} />}
       </div>
       <div className="field">
         <Switch isOn={quiet !== undefined} onChange={(on) => setQuiet(on ? night : undefined)}>
@@ -135,6 +137,6 @@ function hintFor(permission: NotifyPermission | "asked" | undefined): string {
     case "asked":
       return "You have not allowed it in your browser yet. Switch this on again to be asked once more.";
     default:
-      return "Of new messages while you are not looking. Skein has to be open in some tab or window for that: relays cannot read messages, so they cannot announce them.";
+      return "Of new messages while you are not looking.";
   }
 }

@@ -73,8 +73,8 @@ export const linksDevice = (link: string): boolean => /#\/?link(?:\/|$)/i.test(l
 export const isComparison = (link: string): boolean => /#\/?compare(?:\/|$)/i.test(link);
 
 interface Page {
-  readonly location: Pick<Location, "hash" | "href" | "pathname" | "search">;
-  readonly history: Pick<History, "replaceState">;
+  readonly location: Pick<URL, "hash" | "href" | "pathname" | "search">;
+  readonly history: { replaceState(data: unknown, unused: string, url: string): void };
 }
 
 /**

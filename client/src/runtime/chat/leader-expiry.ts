@@ -14,6 +14,7 @@ import { leftEntries, nextExpiryMs } from "@skein/shared/device/expiry-rows.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
+import { tellHollow } from "../outbox/hollow-entries.ts";
 import { dropKeyIn, mayOrderDrops } from "./body-drops.ts";
 import { forgetEdits } from "./draft.ts";
 import { eraseDeleted } from "./erase-deleted.ts";
@@ -139,7 +140,6 @@ export class LeaderExpiry implements Sleeper {
   async #letGo(nowMs: number): Promise<void> {
     const { core, beforeGoing } = this.#options;
     const { kv, store } = core.device;
-    const { tellHollow } = await import("../outbox/hollow-entries.ts");
     const mayOrder = (log: ReplicaId) => mayOrderDrops(core, log);
     // Those of others are due by this device's clock, too (`expiresAtMs`), whatever their authors' said.
     const goesAtMs: ExpiringOptions["goesAtMs"] = (log, seq, dueMs) =>

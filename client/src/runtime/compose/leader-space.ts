@@ -516,6 +516,12 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#host.onChanged();
   }
 
+  setPush(preferences: Uint8Array): void {
+    if (!this.#desk.setPush(preferences)) return;
+    this.replica.tick();
+    this.#host.onDue();
+  }
+
   /** Keys of conversations, for devices that have not come in yet. */
   handOver(handovers: readonly Handover[]): void {
     this.#desk.setHandovers(handovers);

@@ -42,6 +42,9 @@ export type { SpaceAwareness } from "../core/leader-link.ts";
 /** Other tabs and views hear of changes at most so often. */
 const tellEveryMs = 50;
 
+// Loaded together with the leader, so that it sees the first message that is sent.
+export { LeaderPush } from "../push/leader-push.ts";
+
 export interface LeaderOptions {
   readonly device: Device;
   readonly epoch: number;
@@ -335,6 +338,10 @@ export class Leader {
       if (!isComing && this.#transport.stateOf(space).kind !== "connecting") return;
       await new Promise((done) => setTimeout(done, tellEveryMs));
     }
+  }
+
+  setPush(space: SpaceTag, preferences: Uint8Array): void {
+    this.#spaces.get(space)?.setPush(preferences);
   }
 
   close(): void {

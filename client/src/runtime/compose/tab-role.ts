@@ -8,7 +8,7 @@ import type { DeviceSettingsRecord } from "../core/device-settings.ts";
 import type { Device } from "../core/device.ts";
 import type { HeldSpaces } from "./held-spaces.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
-import type { Leader } from "./leader.ts";
+import type { Leader, LeaderPush } from "./leader.ts";
 import { Leadership } from "../core/leadership.ts";
 import type { Notifier } from "../unread/notifier.ts";
 import { deviceKey, quietKey } from "../../model/settings/notify-settings.ts";
@@ -18,7 +18,7 @@ import type { OwnSpacesHost } from "../devices/own-spaces.ts";
 
 export interface TabRoleOptions {
   readonly device: Device;
-  readonly app: Pick<App, "me" | "setting">;
+  readonly app: Pick<App, "me" | "setting"> & Partial<Pick<App, "lock">>;
   readonly spaces: HeldSpaces;
   readonly link: LeaderLink;
   readonly attention: AttentionDesk;
@@ -36,6 +36,7 @@ export class TabRole {
   #leadership: Leadership | undefined;
   #leader: Leader | undefined;
   #notifier: Notifier | undefined;
+  #push: LeaderPush | undefined;
   #epoch: number | undefined;
   #isEnding = false;
   #closed = false;
@@ -117,7 +118,7 @@ export class TabRole {
 
   async #beginToLead(epoch: number, durable: boolean): Promise<void> {
     const { link, attention, offline, relayOnly, person } = this.#options;
-    const { Leader: LeadingTab } = await loadLeader();
+    const { Leader: LeadingTab, LeaderPush: Push } = await loadLeader();
     // Another tab may have changed them before this one listened, or died before it could tell.
     const settings = await this.#options.settings.read();
     if (this.#epoch !== epoch || this.#closed) return;
@@ -144,6 +145,14 @@ export class TabRole {
     });
     link.setLeader(this.#leader);
     attention.sayAll();
+    this.#push = new Push({
+      device: this.#device,
+      app: this.#options.app,
+      spaces: this.#spaces.all,
+      personal: this.#spaces.personal,
+      status: link.status,
+      publish: (space, register) => this.#leader?.setPush(space, register),
+    });
     this.#notify(epoch, this.#leader.onlookers);
   }
 
@@ -176,6 +185,8 @@ export class TabRole {
   #follow(): void {
     this.#epoch = undefined;
     this.#spaces.lead(undefined);
+    this.#push?.close();
+    this.#push = undefined;
     this.#notifier?.close();
     this.#notifier = undefined;
     this.#leader?.close();

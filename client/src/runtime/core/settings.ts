@@ -65,6 +65,11 @@ export class PersonalSettings {
     return written && { value: new TextDecoder().decode(written.value), lamport: written.lamport };
   }
 
+  /** Includes keys that have been unset. */
+  keysWritten(): readonly string[] {
+    return [...this.#settings.state.keys()];
+  }
+
   /** Of a setting that is no text. */
   bytesOf(key: string): Uint8Array | undefined {
     const value = this.#settings.get(key)?.value;

@@ -18,6 +18,7 @@ export const deviceTopics: readonly RegisterTopic[] = [
   { kind: "snapshot" },
   { kind: "past" },
   { kind: "handovers" },
+  { kind: "push" },
   { kind: "introduction" },
 ];
 

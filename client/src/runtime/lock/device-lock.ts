@@ -289,7 +289,7 @@ export class DeviceLock {
       this.#rows = rows;
       throw error;
     }
-    await this.#clearScreen();
+    await this.#clearScreen(true);
     onErased();
   }
 
@@ -299,11 +299,12 @@ export class DeviceLock {
   }
 
   /** What notifications say. */
-  async #clearScreen(): Promise<void> {
+  async #clearScreen(endsPush = false): Promise<void> {
     const clear = async () => {
       const port = await this.#options.platform.loadNotifications?.();
       for (const { tag } of (await port?.shown()) ?? []) await port?.close(tag);
       port?.badge(0);
+      if (endsPush) await port?.push?.forget(this.#options.name);
     };
     // The service worker, which knows them, may hang.
     const late = new Promise((done) => setTimeout(done, clearsWithinMs));

@@ -2,6 +2,9 @@
  * Notifications by the browser's service worker, which stays to answer a click when every tab is closed
  * (worker/service-worker.ts). `Notification` alone would do without, but not on phones.
  */
+import { browserPush } from "../../platform/browser-push.ts";
+import { claimMessages } from "../../platform/push-database.ts";
+import { showNotification } from "../../platform/show-notification.ts";
 import type { NotificationData } from "../../platform/messages.ts";
 import type {
   NotificationPort,
@@ -30,6 +33,7 @@ export function browserNotifications(): NotificationPort {
   };
   return {
     permission,
+    push: isThere ? browserPush(worker) : undefined,
     async ask() {
       if (isThere) await Notification.requestPermission();
       return permission();
@@ -40,16 +44,17 @@ export function browserNotifications(): NotificationPort {
         return { tag, title, body, address, newest };
       });
     },
-    async show({ tag, title, body, address, newest }, isNews) {
-      const data: NotificationData = { address, newest };
-      // Not every browser knows `renotify`, nor do TypeScript's types.
-      const options: NotificationOptions & { readonly renotify: boolean } = {
-        ...{ tag, body, data, icon: "/icon-192.png", dir: "auto" },
-        ...{ renotify: isNews, silent: !isNews },
-      };
+    async show(notification, isNews, messages = []) {
       const registration = await worker();
+      if (registration === undefined) return;
+      const show = async () => {
+        const isPushed =
+          (await claimMessages("tab", notification.tag, messages).catch(() => {})) === "push";
+        if (isPushed && (await all(notification.tag)).length === 0) return;
+        await showNotification(registration, notification, isNews && !isPushed);
+      };
       // Refused where the permission was taken away a moment ago: then nobody wants to be told.
-      await registration?.showNotification(title, options).catch(() => {});
+      await navigator.locks.request("skein.push", show).catch(() => {});
     },
     async close(tag) {
       for (const notification of await all(tag)) notification.close();

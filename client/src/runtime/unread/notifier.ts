@@ -22,6 +22,7 @@ import { notificationWords } from "../../model/chat/notification-words.ts";
 import { pathOf } from "../../model/places/place.ts";
 import type { SpaceSummary } from "../api/app.ts";
 import type { Device } from "../core/device.ts";
+import { stampOfName } from "../messages/message-views.ts";
 import { newsIn } from "./new-messages.ts";
 import {
   type DeviceNotifies,
@@ -226,12 +227,16 @@ export class Notifier {
         const found = await this.#newsOf(space, channel, { seen, applied, notifies });
         const before = shown.get(this.#tagOf(tag, channel));
         if (found === undefined) continue;
-        const { notification, ids } = found;
+        const { notification, messages } = found;
         shown.delete(notification.tag);
-        const isNews = !isQuiet && ids.some(({ replica, seq }) => !covers(told, replica, seq));
+        const untold = messages.filter(
+          ({ stored, namedBy: id = stored.id }) => !covers(told, id.replica, id.seq),
+        );
+        const isNews = !isQuiet && untold.length > 0;
+        const names = untold.map(({ message }) => message);
         // One that was swept away comes back for nothing but news.
         if ((isNews || before !== undefined) && !sameValue(before, notification) && !this.#closed)
-          await port.show(notification, isNews);
+          await port.show(notification, isNews, names);
       }
       const asking = this.#askingOf(space);
       if (asking !== undefined) {
@@ -244,7 +249,14 @@ export class Notifier {
       }
     }
     // What these were about was read, or deleted, or somebody is here.
-    for (const old of shown.keys()) await port.close(old);
+    for (const old of shown.values()) {
+      // A push may arrive before its message does.
+      const { id } = stampOfName(old.newest) ?? {};
+      const isAhead =
+        !isKnown ||
+        (id !== undefined && !core.logsOf(id.replica).some((log) => covers(applied, log, id.seq)));
+      if (!isAhead || !isOn || onlookers.areThere) await port.close(old.tag);
+    }
     const told = isAway && !isKnown ? row.told : applied;
     // Who switches them on again later is not told of what came until then.
     const after = isOn ? { seen: isAway ? row.seen : applied, told } : undefined;
@@ -336,7 +348,7 @@ export class Notifier {
       address: this.#addressOf(path),
       newest: newest.message,
     };
-    return { notification, ids: messages.map(({ stored, namedBy }) => namedBy ?? stored.id) };
+    return { notification, messages };
   }
 
   /** Whole devices may stand side by side in one browser. */

@@ -1,0 +1,26 @@
+/** A click on a pushed notification opens the app before the message, or even its conversation, has synced. */
+import type { Place } from "../../model/places/place.ts";
+import type { App } from "../../runtime/api/app.ts";
+import type { OpenChannel } from "../../runtime/api/chat.ts";
+
+const waitMs = 10_000;
+const pollMs = 200;
+
+async function poll<T>(find: () => Promise<T | undefined> | T | undefined): Promise<T | undefined> {
+  for (let waitedMs = 0; ; waitedMs += pollMs) {
+    const found = await find();
+    if (found !== undefined || waitedMs >= waitMs) return found;
+    await new Promise((done) => setTimeout(done, pollMs));
+  }
+}
+
+export const reach = (channel: OpenChannel, message: string): Promise<string | undefined> =>
+  poll(() => channel.reach(message));
+
+export async function goWhenOpen(
+  app: App,
+  place: Exclude<Place, { kind: "start" }>,
+  go: (place: Place) => void,
+): Promise<void> {
+  if (await poll(() => app.space(place.space)?.conversation.get())) go(place);
+}

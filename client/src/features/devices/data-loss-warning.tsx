@@ -1,0 +1,82 @@
+/** Warns that Safari erases unused sites, and asks users with a single device to save their recovery words. */
+import { useEffect, useState } from "react";
+import { X } from "lucide-react";
+import type { Observable } from "../../platform/observable.ts";
+import type { OwnDevice } from "../../runtime/api/devices.ts";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
+import { Shape } from "../../ui/shape.tsx";
+import { useWays } from "../common/app-context.ts";
+import { BarLine } from "../common/bar-line.tsx";
+import { installation, recoverySeenKey } from "./installation.ts";
+
+const dayMs = 86_400_000;
+
+export function DataLossWarning() {
+  const { app, show } = useWays();
+  const { isWebKit, isInstalled } = installation();
+  const [isInstallDue, postponeInstall] = useReminder("install", 0, 30);
+  // Other browsers keep data, so the first day is left undisturbed.
+  const [areWordsDue, postponeWords] = useReminder("recovery", isWebKit ? 0 : 1, 5);
+  const hasSeenWords = useObservable(app.setting(recoverySeenKey)) === "1";
+  const [source, setSource] = useState<Observable<readonly OwnDevice[]>>();
+  useEffect(() => {
+    if (areWordsDue && !hasSeenWords) app.ownDevices().then(setSource, () => {});
+  }, [app, areWordsDue, hasSeenWords]);
+  const isOnlyDevice = useMaybeObservable(source)?.filter(({ isTold }) => !isTold).length === 1;
+
+  const isToInstall = isWebKit && !isInstalled && isInstallDue;
+  if (!isToInstall && (!areWordsDue || hasSeenWords || !isOnlyDevice)) return null;
+  return (
+    <BarLine>
+      <Shape of="alert" />
+      <span className="trouble-words">
+        {isToInstall ? (
+          <>
+            <b>Install Skein to keep your data.</b> This browser erases it after seven days without
+            a visit.
+          </>
+        ) : (
+          <>
+            <b>This is your only device.</b> Save your recovery words in case you lose it.
+          </>
+        )}
+      </span>
+      <Button
+        size="small"
+        onPress={() => show({ kind: isToInstall ? "install" : "recovery words" })}
+      >
+        {isToInstall ? "Install" : "Save words"}
+      </Button>
+      <IconButton label="Remind me later" onPress={isToInstall ? postponeInstall : postponeWords}>
+        <X aria-hidden />
+      </IconButton>
+    </BarLine>
+  );
+}
+
+function useReminder(
+  name: string,
+  firstDays: number,
+  againDays: number,
+): readonly [isDue: boolean, postpone: () => void] {
+  const key = `skein.remind-${name}`;
+  const schedule = (days: number) => localStorage.setItem(key, String(Date.now() + days * dayMs));
+  const [isDue, setDue] = useState(() => {
+    try {
+      if (localStorage.getItem(key) === null && firstDays > 0) schedule(firstDays);
+      return Date.now() >= Number(localStorage.getItem(key));
+    } catch {
+      return firstDays === 0;
+    }
+  });
+  const postpone = () => {
+    setDue(false);
+    try {
+      schedule(againDays);
+    } catch {
+      // It is shown again after a reload.
+    }
+  };
+  return [isDue, postpone];
+}

@@ -1,0 +1,35 @@
+/** On the welcome page in Safari, where installing before the first step saves linking later. */
+import { Button } from "../../ui/button.tsx";
+import { tell } from "../../ui/notices.tsx";
+import { installation } from "./installation.ts";
+
+export function InstallHint({ link }: { readonly link: string | undefined }) {
+  const { isWebKit, isInstalled, steps } = installation();
+  if (!isWebKit) return null;
+  if (isInstalled) {
+    return (
+      <p className="field-hint">
+        <b>Already using Skein in your browser?</b> The installed app has its own storage. Link it
+        as another device to get your spaces.
+      </p>
+    );
+  }
+  const copy = (text: string) =>
+    void navigator.clipboard.writeText(text).then(
+      () => tell("Link copied. Paste it in the installed app."),
+      () => tell("The link could not be copied."),
+    );
+  return (
+    <>
+      <p className="field-hint">
+        <b>Install Skein first.</b> This browser erases a site’s data after seven days without a
+        visit. {steps} Then continue in the installed app.
+      </p>
+      {link !== undefined && (
+        <Button wide onPress={() => copy(link)}>
+          Copy the link for the installed app
+        </Button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,24 @@
+/** The personal setting that is "1" once the user has looked at their recovery words. */
+export const recoverySeenKey = "recovery/seen";
+
+export interface Installation {
+  /** Safari's storage rules apply, as in every browser on iOS. */
+  readonly isWebKit: boolean;
+  readonly isInstalled: boolean;
+  readonly steps: string;
+}
+
+export function installation(): Installation {
+  const { userAgent, maxTouchPoints } = navigator;
+  const isWebKit = /iPhone|iPad|Macintosh/.test(userAgent) && !/Chrome\/|Firefox\//.test(userAgent);
+  // An iPad calls itself a Macintosh.
+  const apple =
+    maxTouchPoints > 0 ? "Tap Share, then Add to Home Screen." : "Choose File, then Add to Dock.";
+  return {
+    isWebKit,
+    isInstalled:
+      matchMedia("(display-mode: standalone)").matches ||
+      Reflect.get(navigator, "standalone") === true,
+    steps: isWebKit ? apple : "Open the browser’s menu and choose Install or Add to Home screen.",
+  };
+}

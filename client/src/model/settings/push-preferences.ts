@@ -1,0 +1,66 @@
+/** The `push` register: where a device receives pushes, and which messages its user wants. Senders apply it. */
+import type { DeviceId } from "@skein/shared/id/id.ts";
+import type { PushDetail } from "../../platform/push-port.ts";
+import { isQuietAt, quietHoursOf } from "./notify-settings.ts";
+
+/** The personal setting that is "1" while a device wants pushes. */
+export const pushKey = (device: DeviceId): string => `notify/push/${device}`;
+
+export interface PushTarget {
+  /** The subscription's id at the relay. */
+  readonly id: string;
+  /** The X25519 key for previews, in hexadecimal. */
+  readonly key: string;
+  readonly shows: PushDetail;
+  readonly timeZone: string;
+}
+
+export interface PushPreferences {
+  /** Each device of a user publishes the preferences. The highest version counts for all of them. */
+  readonly version: number;
+  readonly muted: readonly string[];
+  readonly mentionsOnly: readonly string[];
+  /** The value of the quiet hours setting. */
+  readonly quiet: string;
+  readonly signedOut: readonly string[];
+  readonly target?: PushTarget | undefined;
+}
+
+export const encodePreferences = (preferences: PushPreferences | undefined): Uint8Array =>
+  new TextEncoder().encode(preferences && JSON.stringify({ format: 1, ...preferences }));
+
+/** Undefined for an empty register, an unknown format or invalid content. */
+export function decodePreferences(bytes: Uint8Array): PushPreferences | undefined {
+  try {
+    const json = new TextDecoder().decode(bytes.filter((byte) => byte !== 0));
+    const { format, ...preferences } = JSON.parse(json) as PushPreferences & { format: unknown };
+    const { version, muted, mentionsOnly, signedOut, quiet, target } = preferences;
+    const isValid =
+      format === 1 &&
+      typeof version === "number" &&
+      typeof quiet === "string" &&
+      [muted, mentionsOnly, signedOut].every((list) => Array.isArray(list)) &&
+      (target === undefined ||
+        (isHex(target.id, 16) && isHex(target.key, 32) && typeof target.timeZone === "string"));
+    return isValid ? preferences : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+const isHex = (value: unknown, bytes: number): boolean =>
+  typeof value === "string" && value.length === 2 * bytes && /^[0-9a-f]+$/.test(value);
+
+/** False in a time zone that this device does not know. */
+export function isQuietIn(quiet: string, timeZone: string, nowMs: number): boolean {
+  const hours = quietHoursOf(quiet);
+  if (hours === undefined) return false;
+  try {
+    return isQuietAt(
+      hours,
+      new Date(nowMs).toLocaleTimeString("en-GB", { timeZone, timeStyle: "short" }),
+    );
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,49 @@
+/**
+ * A small database beside the device's own, for pages and the service worker. A passphrase does not seal it, so it
+ * holds no text and no key of a space.
+ */
+import { type DBSchema, type IDBPDatabase, openDB } from "idb";
+import type { PushDevice } from "./push-port.ts";
+
+type Announcer = "push" | "tab";
+
+interface Schema extends DBSchema {
+  devices: { key: string; value: PushDevice };
+  announced: { key: "recent"; value: [message: string, by: Announcer][] };
+}
+
+const announcedMax = 1_000;
+
+export async function withPushDatabase<T>(
+  work: (database: IDBPDatabase<Schema>) => Promise<T>,
+): Promise<T> {
+  const database = await openDB<Schema>("skein.push", 1, {
+    upgrade(created) {
+      created.createObjectStore("devices", { keyPath: "name" });
+      created.createObjectStore("announced");
+    },
+  });
+  return work(database).finally(() => database.close());
+}
+
+/**
+ * Records that `by` announces these messages of the channel with this notification tag. Resolves with whoever
+ * announced the last of them first, if anybody did.
+ */
+export const claimMessages = (
+  by: Announcer,
+  tag: string,
+  messages: readonly string[],
+): Promise<Announcer | undefined> =>
+  withPushDatabase(async (database) => {
+    if ((await database.count("devices")) === 0) return undefined;
+    const { store } = database.transaction("announced", "readwrite");
+    const announced = new Map(await store.get("recent"));
+    let earlier: Announcer | undefined;
+    for (const message of messages) {
+      earlier = announced.get(`${tag} ${message}`);
+      announced.set(`${tag} ${message}`, earlier ?? by);
+    }
+    await store.put([...announced].slice(-announcedMax), "recent");
+    return earlier;
+  });

@@ -1,0 +1,34 @@
+/** The browser's push subscription, and what a device shares with the service worker. */
+import type { WebPushSubscription } from "@skein/shared/protocol/push.ts";
+
+/** How much a pushed notification reveals. A device with a passphrase shows nothing. */
+export type PushDetail = "text" | "names" | "nothing";
+
+export interface PushKeys {
+  /** Changes or ends the subscription at the relay. */
+  readonly secret: string;
+  /** Of the key that opens previews, and nothing else. */
+  readonly seed: Uint8Array;
+}
+
+export interface PushDevice {
+  /** The name of the device's database. */
+  readonly name: string;
+  /** The page's address without a fragment. */
+  readonly page: string;
+  readonly shows: PushDetail;
+  /** By space tag. */
+  readonly spaces: Readonly<Record<string, PushKeys>>;
+}
+
+export type PushFailure = "unsupported" | "relay off" | "service not allowed" | "unreachable";
+
+export interface PushPort {
+  /** Reuses the current subscription, unless its endpoint is `expired` or the relay has another key. */
+  subscribe(expired?: string): Promise<WebPushSubscription | PushFailure>;
+  read(name: string): Promise<PushDevice | undefined>;
+  /** Also unsubscribes from spaces that the device no longer lists. */
+  write(device: PushDevice): Promise<void>;
+  /** Deletes the device's keys and ends its subscriptions. */
+  forget(name: string): Promise<void>;
+}

@@ -1,0 +1,197 @@
+/** Web Push in the leading tab: keeps this device subscribed, publishes its user's preferences, and runs the senders. */
+import { toHex } from "@skein/shared/bytes/bytes.ts";
+import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
+import { subscriptionIdOf } from "@skein/shared/protocol/push.ts";
+import { deviceKey, deviceNotifiesOf } from "../../model/settings/notify-settings.ts";
+import {
+  encodePreferences,
+  pushKey,
+  type PushTarget,
+} from "../../model/settings/push-preferences.ts";
+import { derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
+import type { PushDevice, PushKeys, PushPort } from "../../platform/push-port.ts";
+import type { App } from "../api/app.ts";
+import type { Device } from "../core/device.ts";
+import type { OpenSpace } from "../core/open-space.ts";
+import type { PersonalSettings } from "../core/settings.ts";
+import type { LeaderStatus } from "../core/status.ts";
+import { ownPreferences } from "./own-preferences.ts";
+import { preferencesOf, subscribedSpaceOf } from "./recipients.ts";
+import { isTemporary, requestPush } from "./relay-request.ts";
+import { RetryingTask } from "./retrying-task.ts";
+import { PushSender } from "./sender.ts";
+
+interface LeaderPushOptions {
+  readonly device: Device;
+  readonly app: Pick<App, "me"> & Partial<Pick<App, "lock">>;
+  readonly spaces: Observable<readonly OpenSpace[]>;
+  readonly personal: Observable<PersonalSettings | undefined>;
+  readonly status: Observable<LeaderStatus>;
+  /** Sets this device's `push` register in a space. */
+  readonly publish: (space: SpaceTag, register: Uint8Array) => void;
+}
+
+const renewEveryMs = 3_600_000;
+
+export class LeaderPush {
+  readonly #options: LeaderPushOptions;
+  readonly #publishing = new RetryingTask(() => this.#publish());
+  /** Apart from publishing, which must not wait for the network. */
+  readonly #subscribing = new RetryingTask(() => this.#subscribe());
+  readonly #watched = new Map<OpenSpace, () => void>();
+  /** By the subscription's secret. */
+  readonly #renewedAtMs = new Map<string, number>();
+  readonly #undo: readonly ((() => void) | undefined)[];
+  #own: PushDevice | undefined;
+  #isForgotten = false;
+  #expiredEndpoint: string | undefined;
+
+  constructor(options: LeaderPushOptions) {
+    const { app, spaces, personal, status, device } = options;
+    const { request } = this.#publishing;
+    this.#options = options;
+    this.#undo = [
+      spaces.subscribe(() => this.#watch()),
+      nested(personal, (settings) => settings?.changed).subscribe(request),
+      app.lock?.state.subscribe(request),
+      derived([status], (now) =>
+        [...now.spaces.values()].map(({ network }) => network.kind === "connected").join(),
+      ).subscribe(request),
+      device.platform.page.visible.subscribe(request),
+    ];
+    this.#watch();
+  }
+
+  close(): void {
+    this.#publishing.close();
+    this.#subscribing.close();
+    for (const undo of [...this.#undo, ...this.#watched.values()]) undo?.();
+  }
+
+  #watch(): void {
+    const spaces = this.#options.spaces.get();
+    for (const [space, stop] of this.#watched) {
+      if (spaces.includes(space)) continue;
+      stop();
+      this.#watched.delete(space);
+    }
+    for (const space of spaces.filter((each) => !this.#watched.has(each))) {
+      const { core } = space;
+      const sender = new PushSender(space, this.#options.status);
+      const own = derived(
+        [core.registersVersion, core.membership],
+        () => preferencesOf(core, core.me),
+        sameValue,
+      );
+      const undo = [own, core.record].map((source) => source.subscribe(this.#publishing.request));
+      this.#watched.set(space, () => {
+        sender.close();
+        for (const each of undo) each();
+      });
+    }
+    this.#publishing.request();
+  }
+
+  async #publish(): Promise<boolean> {
+    const { app, personal, spaces, publish } = this.#options;
+    const [me, settings] = [app.me.get(), personal.get()];
+    if (me === undefined || settings === undefined) return true;
+    await settings.ready;
+    if (settings.written(pushKey(me.device)) !== undefined)
+      await this.#storeKeys(settings, me.device);
+    const written = settings.keysWritten();
+    for (const { core, tag } of spaces.get()) {
+      const target = await this.#targetIn(tag);
+      if (this.#publishing.isClosed) return true;
+      // Users without push disclose no preferences.
+      const isNeeded =
+        target !== undefined ||
+        preferencesOf(subscribedSpaceOf(core), core.me).some((each) => each.target !== undefined);
+      publish(
+        tag,
+        encodePreferences(
+          isNeeded ? { ...ownPreferences(core, settings, written), target } : undefined,
+        ),
+      );
+    }
+    this.#subscribing.request();
+    return true;
+  }
+
+  async #port(): Promise<PushPort | undefined> {
+    return (await this.#options.device.platform.loadNotifications?.())?.push;
+  }
+
+  /** Gives the service worker a key for each space, or takes all of them away. */
+  async #storeKeys(settings: PersonalSettings, me: DeviceId): Promise<void> {
+    const { device, spaces, app } = this.#options;
+    const { name, env, platform } = device;
+    const port = await this.#port();
+    if (port === undefined) return;
+    const notifies = deviceNotifiesOf(settings.get(deviceKey(me)).get());
+    if (notifies === "off" || settings.get(pushKey(me)).get() !== "1") {
+      this.#own = undefined;
+      if (!this.#isForgotten) await port.forget(name);
+      this.#isForgotten = true;
+      return;
+    }
+    const before = this.#own ?? (await port.read(name));
+    const keys: Record<string, PushKeys> = {};
+    for (const { tag, core } of spaces.get()) {
+      const { within, removed, relays } = core.record.get();
+      if (within !== undefined || removed !== undefined || !relays.includes(device.relay)) continue;
+      keys[tag] = before?.spaces[tag] ?? {
+        secret: toHex(env.random.bytes(32)),
+        seed: env.random.bytes(32),
+      };
+    }
+    const own: PushDevice = {
+      name,
+      page: platform.replica === undefined ? "/" : `/?replica=${platform.replica}`,
+      shows: app.lock?.state.get().hasPassphrase === true ? "nothing" : notifies,
+      spaces: keys,
+    };
+    if (!sameValue(before, own) && !this.#publishing.isClosed) await port.write(own);
+    this.#own = own;
+    this.#isForgotten = false;
+  }
+
+  async #targetIn(space: SpaceTag): Promise<PushTarget | undefined> {
+    const { suite } = this.#options.device;
+    const own = this.#own;
+    const keys = own?.spaces[space];
+    if (own === undefined || keys === undefined) return undefined;
+    return {
+      id: subscriptionIdOf(suite, keys.secret),
+      key: toHex((await suite.agreementPairFromSeed(keys.seed)).publicKey),
+      shows: own.shows,
+      timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
+    };
+  }
+
+  async #subscribe(): Promise<boolean> {
+    const { spaces, status, device } = this.#options;
+    const nowMs = device.env.clock.now();
+    const due = spaces.get().flatMap(({ tag, core }) => {
+      const secret = this.#own?.spaces[tag]?.secret;
+      if (secret === undefined || status.get().spaces.get(tag)?.network.kind !== "connected")
+        return [];
+      return nowMs - (this.#renewedAtMs.get(secret) ?? 0) < renewEveryMs ? [] : [{ core, secret }];
+    });
+    if (due.length === 0) return true;
+    const subscription = await (await this.#port())?.subscribe(this.#expiredEndpoint);
+    if (typeof subscription !== "object") return subscription !== "unreachable";
+    let isDone = true;
+    for (const { core, secret } of due) {
+      const response = await requestPush(core, "PUT", { secret, subscription });
+      if (response?.status === 410) {
+        this.#expiredEndpoint = subscription.endpoint;
+        this.#renewedAtMs.clear();
+        return false;
+      }
+      if (isTemporary(response)) isDone = false;
+      else this.#renewedAtMs.set(secret, nowMs);
+    }
+    return isDone;
+  }
+}

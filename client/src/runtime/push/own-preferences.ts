@@ -1,0 +1,39 @@
+import { levelOf, quietKey } from "../../model/settings/notify-settings.ts";
+import type { PushPreferences } from "../../model/settings/push-preferences.ts";
+import type { PersonalSettings } from "../core/settings.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { goneKey, isSignedOut, outKey } from "../devices/signed-out.ts";
+
+/** Of each list, so that both fit a register. */
+const channelsMax = 1_500;
+
+/** The user's personal settings, as far as senders in this space need them. */
+export function ownPreferences(
+  core: SpaceCore,
+  settings: PersonalSettings,
+  written: readonly string[],
+): PushPreferences {
+  const all = settings.all.get();
+  const prefix = `notify/${core.tag}/`;
+  const levels = written.filter((key) => key.startsWith(prefix));
+  const channelsAt = (...wanted: readonly string[]): string[] =>
+    levels
+      .filter((key) => wanted.includes(levelOf(all.get(key))))
+      .map((key) => key.slice(prefix.length))
+      .sort()
+      .slice(0, channelsMax);
+  const devices =
+    core.membership
+      .get()
+      .members.get(core.me)
+      ?.replicas.map(({ device }) => device) ?? [];
+  const keys = [quietKey, ...levels, ...devices.map(outKey), ...devices.map(goneKey)];
+  return {
+    // A device that knows more changes arrives at a higher sum.
+    version: keys.reduce((sum, key) => sum + (settings.written(key)?.lamport ?? 0), 0),
+    muted: channelsAt("none", "left"),
+    mentionsOnly: channelsAt("mentions"),
+    quiet: all.get(quietKey) ?? "",
+    signedOut: devices.filter((device) => isSignedOut(all, device)),
+  };
+}

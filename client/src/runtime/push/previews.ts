@@ -1,0 +1,76 @@
+/** Decides who is woken for this device's new messages in a channel, and what they are shown. */
+import type { PushPreview } from "@skein/shared/chat/push-preview.ts";
+import { type AmendedMessage, signedId } from "@skein/shared/crdt/op/amendment.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { calls } from "../../model/chat/inlines.ts";
+import { mentionsIn } from "../../model/chat/markdown.ts";
+import { notificationWords } from "../../model/chat/notification-words.ts";
+import { isQuietIn } from "../../model/settings/push-preferences.ts";
+import { namesInWords } from "../../model/text/list-words.ts";
+import type { OpenSpace } from "../core/open-space.ts";
+import { textOf } from "../messages/amended-messages.ts";
+import { authorsIn } from "../messages/channel-amendments.ts";
+import { nameOfStamp } from "../messages/message-views.ts";
+import type { Recipient } from "./recipients.ts";
+
+export interface PlannedPush {
+  readonly recipient: Recipient;
+  /** The message's entry in this device's log. */
+  readonly seq: number;
+  readonly preview: PushPreview;
+}
+
+/** At most one push for each recipient: messages that are sent together are announced together. */
+export function planPushes(
+  space: OpenSpace,
+  channel: DocumentId,
+  sent: readonly AmendedMessage[],
+  recipients: readonly Recipient[],
+): PlannedPush[] {
+  const { core } = space;
+  const row = space.channels.get().find(({ id }) => id === channel);
+  const note = row === undefined ? space.noteCommentedIn(channel) : undefined;
+  if (note?.trashed === true) return [];
+  const isDirect = core.record.get().kind === "direct";
+  const members = [...core.membership.get().members.keys()];
+  const names = members.map((member) => core.nameOf(member));
+  const author = core.nameOf(core.me);
+  const parsed = sent.map((each) => ({
+    ...each.message,
+    text: textOf(each),
+    mentions: mentionsIn(textOf(each), names),
+  }));
+  return recipients.flatMap((recipient) => {
+    const { member, target, muted, mentionsOnly, quiet } = recipient;
+    if (muted.includes(channel) || isQuietIn(quiet, target.timeZone, core.device.env.clock.now()))
+      return [];
+    const messages = parsed
+      .map((each) => ({
+        ...each,
+        author,
+        namesMe: each.mentions.some((name) => calls(name, core.nameOf(member))),
+      }))
+      .filter(({ namesMe }) => namesMe || !mentionsOnly.includes(channel));
+    const newest = messages.at(-1);
+    if (newest === undefined) return [];
+    const text = notificationWords({
+      channel: isDirect ? namesInWords(names.filter((_, at) => members[at] !== member)) : row?.name,
+      note: note && (note.title.trim() || "Untitled"),
+      isDirect,
+      isGroup: members.length > 2,
+      space: undefined,
+      messages,
+      count: messages.length,
+      isMore: false,
+      showsText: target.shows === "text",
+    });
+    const preview = {
+      space: core.tag,
+      channel,
+      note: note?.id,
+      message: nameOfStamp({ id: signedId(authorsIn(core), newest.id), lamport: newest.lamport }),
+      ...(target.shows === "nothing" ? { title: "", body: "" } : text),
+    };
+    return [{ recipient, seq: newest.id.seq, preview }];
+  });
+}

@@ -1,0 +1,52 @@
+/** Which devices can be woken for a space, according to the members' `push` registers. */
+import type { DeviceId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import {
+  decodePreferences,
+  type PushPreferences,
+  type PushTarget,
+} from "../../model/settings/push-preferences.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+export interface Recipient extends Pick<PushPreferences, "muted" | "mentionsOnly" | "quiet"> {
+  readonly member: MemberId;
+  /** The device's replica in the space or conversation; undefined until it has opened a new conversation. */
+  readonly replica: ReplicaId | undefined;
+  readonly target: PushTarget;
+}
+
+/** Conversations use the subscriptions of their space, so that their first message can be pushed. */
+export const subscribedSpaceOf = (core: SpaceCore): SpaceCore => core.outer?.() ?? core;
+
+/** What a current member's devices have published, the newest preferences first. */
+export function preferencesOf(
+  core: SpaceCore,
+  member: MemberId,
+): (PushPreferences & { readonly device: DeviceId })[] {
+  const { replicas = [], hasLeft = true } = core.membership.get().members.get(member) ?? {};
+  return (hasLeft ? [] : replicas)
+    .flatMap(({ replica, device }) => {
+      const register = core.board.pushes.get(replica);
+      const preferences = register && decodePreferences(register.plain);
+      return preferences === undefined ? [] : [{ ...preferences, device }];
+    })
+    .sort((a, b) => b.version - a.version);
+}
+
+export function recipientsIn(core: SpaceCore): Recipient[] {
+  const space = subscribedSpaceOf(core);
+  if (space.board.pushes.size === 0) return [];
+  return [...core.membership.get().members.values()].flatMap(
+    ({ id: member, hasLeft, replicas }) => {
+      const published = hasLeft || member === core.me ? [] : preferencesOf(space, member);
+      const [newest] = published;
+      if (newest === undefined) return [];
+      const { muted = [], mentionsOnly = [] } =
+        (space === core ? newest : preferencesOf(core, member)[0]) ?? {};
+      return published.flatMap(({ device, target }) => {
+        if (target === undefined || newest.signedOut.includes(device)) return [];
+        const replica = replicas.findLast((each) => each.device === device)?.replica;
+        return [{ member, replica, target, muted, mentionsOnly, quiet: newest.quiet }];
+      });
+    },
+  );
+}

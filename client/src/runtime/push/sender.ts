@@ -1,0 +1,174 @@
+/**
+ * Asks the relay to push this device's messages in one space once they are stored. A stored cursor lets the next
+ * leading tab continue where this one stopped.
+ */
+import { toBase64Url } from "@skein/shared/bytes/base64url.ts";
+import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
+import { postKind } from "@skein/shared/chat/post.ts";
+import { sealPreview } from "@skein/shared/chat/push-preview.ts";
+import { covers, seqOf } from "@skein/shared/clock/version-vector.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import { pushesPerRequestMax, type PushRequest } from "@skein/shared/protocol/push.ts";
+import { derived, type Observable } from "../../platform/observable.ts";
+import type { OpenSpace } from "../core/open-space.ts";
+import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
+import { amendedMessages } from "../messages/amended-messages.ts";
+import { type PlannedPush, planPushes } from "./previews.ts";
+import { type Recipient, recipientsIn, subscribedSpaceOf } from "./recipients.ts";
+import { isTemporary, requestPush } from "./relay-request.ts";
+import { RetryingTask } from "./retrying-task.ts";
+
+/** A device that is in use gets a push only if it does not confirm the message within this time. */
+const confirmWithinMs = 4_000;
+/** Older messages, such as imported ones, wake nobody. */
+const ageMsMax = 7 * 86_400_000;
+const messagesPerChannelMax = 200;
+
+export class PushSender {
+  readonly #space: OpenSpace;
+  readonly #status: () => SpaceStatus | undefined;
+  readonly #task = new RetryingTask(() => this.#run());
+  readonly #undo: readonly (() => void)[];
+  /** Entries up to here are dealt with. */
+  #cursor: number | undefined;
+  #isCursorStored = false;
+  /** The last entry that may hold a message. Other entries cost no database access. */
+  #postedTo = 0;
+
+  constructor(space: OpenSpace, status: Observable<LeaderStatus>) {
+    const { core } = space;
+    this.#space = space;
+    this.#status = () => status.get().spaces.get(core.tag);
+    this.#undo = [
+      core.onApplied.on((entries) => {
+        const post = entries.findLast(
+          ({ replica, operations }) =>
+            replica === core.log && operations.some(({ kind }) => kind === postKind),
+        );
+        this.#postedTo = Math.max(this.#postedTo, post?.seq ?? 0);
+        this.#task.request();
+      }),
+      core.sent.subscribe(this.#task.request),
+      derived([status], () => this.#isConnected).subscribe(this.#task.request),
+    ];
+    this.#task.request();
+  }
+
+  close(): void {
+    this.#task.close();
+    for (const undo of this.#undo) undo();
+  }
+
+  get #isConnected(): boolean {
+    return !this.#task.isClosed && this.#status()?.network.kind === "connected";
+  }
+
+  get #cursorKey(): readonly string[] {
+    return [this.#space.tag, "pushed", this.#space.core.replica];
+  }
+
+  async #run(): Promise<boolean> {
+    const { core } = this.#space;
+    const from = (this.#cursor ??= await this.#readCursor());
+    const to = Math.min(core.sent.get().storedTo, seqOf(core.vector.get(), core.log));
+    if (from >= Math.min(to, this.#postedTo) || !this.#isConnected) return true;
+    const recipients = recipientsIn(core);
+    const planned = recipients.length === 0 ? [] : await this.#plan(from, to, recipients);
+    if (planned.length > 0 && !this.#isCursorStored) await this.#moveCursor(from, true);
+    for (const [seq, pushes] of Map.groupBy(planned, (push) => push.seq)) {
+      const { now = [], later = [] } = Object.groupBy(pushes, (push) =>
+        this.#isInUse(push) ? "later" : "now",
+      );
+      if (!(await this.#send(seq, now))) return false;
+      if (later.length > 0)
+        setTimeout(() => void this.#send(seq, later).catch(() => {}), confirmWithinMs);
+      await this.#moveCursor(seq, true);
+    }
+    if (this.#cursor !== to) await this.#moveCursor(to, recipients.length > 0);
+    return true;
+  }
+
+  async #readCursor(): Promise<number> {
+    const { core } = this.#space;
+    await core.ready;
+    const { sentTo } = core.sent.get();
+    this.#postedTo = core.head.get();
+    const stored = await core.device.kv.read([stores.receipts], (tx) =>
+      tx.get(stores.receipts, this.#cursorKey),
+    );
+    this.#isCursorStored = stored !== undefined;
+    return (stored as number | undefined) ?? sentTo;
+  }
+
+  /** The cursor is stored only while somebody in the space wants pushes. */
+  async #moveCursor(seq: number, isToStore: boolean): Promise<void> {
+    this.#cursor = seq;
+    if (this.#task.isClosed || (!isToStore && !this.#isCursorStored)) return;
+    await this.#space.core.device.kv.write([stores.receipts], "relaxed", async (tx) => {
+      if (isToStore) tx.put(stores.receipts, this.#cursorKey, seq);
+      else tx.delete(stores.receipts, this.#cursorKey);
+    });
+    this.#isCursorStored = isToStore;
+  }
+
+  async #plan(from: number, to: number, recipients: readonly Recipient[]): Promise<PlannedPush[]> {
+    const { core, tag } = this.#space;
+    const { models, env } = core.device;
+    const planned: PlannedPush[] = [];
+    for (const [channel, { authors }] of await models.channels(tag)) {
+      if ((authors.get(core.log)?.seqs.at(-1) ?? 0) <= from) continue;
+      const others = new Set([...authors.keys()].filter((log) => log !== core.log));
+      const { messages } = await models.unread(
+        tag,
+        channel,
+        new Map([[core.log, from]]),
+        others,
+        messagesPerChannelMax,
+      );
+      const due = messages.filter(
+        ({ id, timeMs }) =>
+          id.replica === core.log && id.seq <= to && timeMs > env.clock.now() - ageMsMax,
+      );
+      const sent = (await amendedMessages(core, channel, due)).filter(
+        ({ isDeleted }) => !isDeleted,
+      );
+      planned.push(...planPushes(this.#space, channel, sent, recipients));
+    }
+    return planned.sort((a, b) => a.seq - b.seq);
+  }
+
+  #isInUse({ recipient }: PlannedPush): boolean {
+    const present = this.#status()?.presence ?? [];
+    return present.some(
+      ({ replica, presence }) => replica === recipient.replica && presence === "online",
+    );
+  }
+
+  /** False if it is to be tried again. */
+  async #send(seq: number, planned: readonly PlannedPush[]): Promise<boolean> {
+    const { core } = this.#space;
+    const { tag: space, log, board, device } = core;
+    // A device that has the message is running, and notifies by itself.
+    const due = planned.filter(
+      ({ recipient: { replica } }) =>
+        replica === undefined || !covers(board.clock(replica), log, seq),
+    );
+    for (let at = 0; at < due.length; at += pushesPerRequestMax) {
+      if (!this.#isConnected) return false;
+      const [hash] = await device.store.hashes(space, log, seq, seq);
+      if (hash === undefined) return true;
+      const sealed = await Promise.all(
+        due.slice(at, at + pushesPerRequestMax).map(async ({ recipient: { target }, preview }) => {
+          const data = await sealPreview(device.suite, fromHex(target.key), preview);
+          return data === undefined ? [] : [{ to: target.id, data: toBase64Url(data) }];
+        }),
+      );
+      const request: PushRequest = {
+        entry: { space, log, seq, hash: toHex(hash) },
+        pushes: sealed.flat(),
+      };
+      if (isTemporary(await requestPush(subscribedSpaceOf(core), "POST", request))) return false;
+    }
+    return true;
+  }
+}

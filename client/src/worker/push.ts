@@ -1,0 +1,93 @@
+/** Turns pushes into notifications. Browsers revoke a subscription whose pushes show none, so every path shows one. */
+import { fromBase64Url } from "@skein/shared/bytes/base64url.ts";
+import { openPreview } from "@skein/shared/chat/push-preview.ts";
+import { idBytes } from "@skein/shared/id/id.ts";
+import { pathOf } from "../model/places/place.ts";
+import { renewSubscription } from "../platform/browser-push.ts";
+import type { NotificationData } from "../platform/messages.ts";
+import { claimMessages, withPushDatabase } from "../platform/push-database.ts";
+import {
+  closeNotifications,
+  type NotificationContent,
+  showNotification,
+} from "../platform/show-notification.ts";
+import { webSuite } from "../runtime/crypto/web-suite.ts";
+
+declare const self: ServiceWorkerGlobalScope;
+
+const generic: NotificationContent = {
+  tag: "push",
+  title: "New message",
+  body: "",
+  address: "/",
+  newest: "",
+};
+
+export function listenForPushes(): void {
+  self.addEventListener("push", (event) => {
+    const payload = event.data?.text() ?? "";
+    const announced = navigator.locks.request("skein.push", () => announce(payload));
+    event.waitUntil(announced.catch(() => showNotification(self.registration, generic, true)));
+  });
+  self.addEventListener("pushsubscriptionchange", (event) => {
+    event.waitUntil(renewSubscription(self.registration.pushManager));
+  });
+}
+
+async function announce(payload: string): Promise<void> {
+  const { registration } = self;
+  const content = await contentOf(payload);
+  const { tag, newest, address } = content;
+  const isRepeat = newest !== "" && (await claimMessages("push", tag, [newest])) !== undefined;
+  const { search } = new URL(address, self.location.href);
+  const tabs = await self.clients.matchAll({ type: "window" });
+  const isInFront = tabs.some(({ focused, url }) => focused && new URL(url).search === search);
+  if (!isRepeat) return showNotification(registration, content, !isInFront);
+  const shown = (await registration.getNotifications()).find((each) => each.tag === tag);
+  const same = shown && {
+    tag,
+    title: shown.title,
+    body: shown.body,
+    ...(shown.data as NotificationData),
+  };
+  await showNotification(registration, same ?? content, false);
+  // The user has already dismissed it.
+  if (shown === undefined) await closeNotifications(registration, tag);
+}
+
+/** The payload is the tag of the subscribed space, followed by the sealed preview in base64url. */
+async function contentOf(payload: string): Promise<NotificationContent> {
+  const subscribed = payload.slice(0, 2 * idBytes.space);
+  const devices = await withPushDatabase((database) => database.getAll("devices"));
+  let fallback = generic;
+  for (const { name, page, shows, spaces } of devices) {
+    const keys = spaces[subscribed];
+    if (keys === undefined) continue;
+    fallback = {
+      ...generic,
+      tag: `${name} ${subscribed} push`,
+      address: `${page}#/s/${subscribed}`,
+    };
+    const preview = await openPreview(
+      await webSuite(),
+      keys.seed,
+      fromBase64Url(payload.slice(subscribed.length)),
+    );
+    if (preview === undefined) continue;
+    const { space, channel, note, message, title, body } = preview;
+    const path = pathOf(
+      note === undefined
+        ? { kind: "channel", space, channel, message }
+        : { kind: "note", space, note, message },
+    );
+    // The sender may not know yet that this device now shows less.
+    return {
+      tag: `${name} ${space} ${channel}`,
+      title: shows === "nothing" || title === "" ? generic.title : title,
+      body: shows === "text" ? body : "",
+      address: `${page}#${path}`,
+      newest: message,
+    };
+  }
+  return fallback;
+}

@@ -1,0 +1,82 @@
+/** What a push says about a message. It is sealed to one device, and all previews have the same length. */
+import { concatBytes } from "../bytes/bytes.ts";
+import { isMalformed, Malformed } from "../bytes/malformed.ts";
+import { decode } from "../bytes/reader.ts";
+import { Writer } from "../bytes/writer.ts";
+import { openWithKey, sealToKey } from "../crypto/sealing-to-key.ts";
+import type { Suite } from "../crypto/suite.ts";
+import {
+  bytesOfId,
+  documentId,
+  type DocumentId,
+  idBytes,
+  spaceTag,
+  type SpaceTag,
+} from "../id/id.ts";
+
+const format = 1;
+const previewBytes = 1_152;
+const ephemeralBytes = 32;
+const label = new TextEncoder().encode("skein/push-preview/1");
+
+export interface PushPreview {
+  /** The space or conversation that has the message. */
+  readonly space: SpaceTag;
+  readonly channel: DocumentId;
+  /** Set if the message is a comment. */
+  readonly note: DocumentId | undefined;
+  /** The message's name, as in links to it. */
+  readonly message: string;
+  readonly title: string;
+  readonly body: string;
+}
+
+/** Undefined if `publicKey` is not a usable X25519 key. */
+export async function sealPreview(
+  suite: Suite,
+  publicKey: Uint8Array,
+  { space, channel, note, message, title, body }: PushPreview,
+): Promise<Uint8Array | undefined> {
+  // At most three bytes for each UTF-16 unit, so both fit.
+  const clip = (text: string): string => text.slice(0, 165).toWellFormed();
+  const writer = new Writer(previewBytes).u8(format).raw(bytesOfId(space)).raw(bytesOfId(channel));
+  writer.list(note === undefined ? [] : [note], (to, id) => to.raw(bytesOfId(id)));
+  writer.text(message).text(clip(title)).text(clip(body));
+  const box = await sealToKey(
+    suite,
+    publicKey,
+    writer.zeros(previewBytes - writer.length).finish(),
+    label,
+  );
+  return box && concatBytes(box.ephemeral, box.sealed);
+}
+
+/** Undefined if it was not sealed to the key of `seed`, or is malformed. */
+export async function openPreview(
+  suite: Suite,
+  seed: Uint8Array,
+  bytes: Uint8Array,
+): Promise<PushPreview | undefined> {
+  if (bytes.length <= ephemeralBytes + previewBytes) return undefined;
+  const pair = await suite.agreementPairFromSeed(seed);
+  const plain = await openWithKey(
+    suite,
+    pair,
+    bytes.subarray(0, ephemeralBytes),
+    bytes.subarray(ephemeralBytes),
+    label,
+  );
+  if (plain === undefined) return undefined;
+  const preview = decode(plain, (reader) => {
+    if (reader.u8() !== format) throw new Malformed("unknown preview format", "version");
+    const space = spaceTag(reader.raw(idBytes.space));
+    const channel = documentId(reader.raw(idBytes.document));
+    const [note] = reader.list(1, (from) => documentId(from.raw(idBytes.document)));
+    const message = reader.text(previewBytes);
+    if (!/^[0-9a-f@:]+$/.test(message)) throw new Malformed("invalid message name");
+    const [title, body] = [reader.text(previewBytes), reader.text(previewBytes)];
+    reader.rest();
+    return { space, channel, note, message, title, body };
+  });
+  return isMalformed(preview) ? undefined : preview;
+}

@@ -1,0 +1,212 @@
+/** Whom a sending device wakes, and with what. The relay's `/push` route is a stand-in that records requests. */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import {
+  deviceKey,
+  deviceValue,
+  levelKey,
+  levelValue,
+  quietKey,
+  quietValue,
+} from "@skein/client/model/settings/notify-settings.ts";
+import { pushKey } from "@skein/client/model/settings/push-preferences.ts";
+import type { PushDevice, PushPort } from "@skein/client/platform/push-port.ts";
+import { outKey } from "@skein/client/runtime/api/devices.ts";
+import { recipientsIn } from "@skein/client/runtime/push/recipients.ts";
+import { fromBase64Url } from "@skein/shared/bytes/base64url.ts";
+import { openPreview } from "@skein/shared/chat/push-preview.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import type { PushRequest, WebPushSubscription } from "@skein/shared/protocol/push.ts";
+import {
+  another,
+  eventually,
+  openGeneral,
+  spaceOf,
+  type Talker,
+  talking,
+  untilAlone,
+} from "../support/app-people.ts";
+import { AppWorld } from "../support/app-world.ts";
+import { alsoOn } from "../support/second-device.ts";
+
+let world: AppWorld;
+let ana: Talker;
+let ben: Talker;
+let phone: PushDevice | undefined;
+/** What Ben's phone can read of each push. */
+let pushed: string[];
+let endpoints: string[];
+/** Statuses for the next requests. */
+let refusals: number[];
+
+const port: PushPort = {
+  subscribe: async (expired) => ({
+    endpoint: expired ? "renewed" : "first",
+    keys: { p256dh: "", auth: "" },
+  }),
+  read: async () => phone,
+  write: async (device) => void (phone = device),
+  forget: async () => void (phone = undefined),
+};
+
+beforeEach(async () => {
+  [world, phone, pushed, endpoints, refusals] = [new AppWorld(), undefined, [], [], []];
+  const relay = world.relay();
+  const otherRoutes = relay.fetch.bind(relay);
+  relay.fetch = async (address, init) => {
+    const [, space] = address.split("/push/");
+    if (space === undefined) return otherRoutes(address, init);
+    const status = refusals.shift();
+    if (status !== undefined) return new Response("", { status });
+    const { pushes = [], subscription } = JSON.parse(init.body as string) as Partial<
+      PushRequest & { subscription: WebPushSubscription }
+    >;
+    if (subscription) endpoints.push(subscription.endpoint);
+    for (const { data } of pushes) {
+      const seed = phone?.spaces[space]?.seed ?? new Uint8Array(32);
+      const preview = await openPreview(ana.space.core.device.suite, seed, fromBase64Url(data));
+      pushed.push(`${preview?.title}|${preview?.body}`);
+    }
+    return new Response("");
+  };
+  [ana, ben] = await talking(world, "Ana", "Ben");
+  Object.assign(ben.browser.tray, { push: port });
+  await ben.tab.app.setSetting(deviceKey(deviceOf(ben)), deviceValue("text"));
+  await ben.tab.app.setSetting(pushKey(deviceOf(ben)), "1");
+  await anaKnows({});
+});
+afterEach(() => world.end());
+
+const deviceOf = ({ space }: Talker) => space.core.identity().deviceId;
+
+const anaKnows = (...recipients: object[]) =>
+  vi.waitFor(() => expect(recipientsIn(ana.space.core)).toMatchObject(recipients), eventually);
+
+async function closePhone() {
+  ben.tab.active.set(false);
+  await vi.waitFor(
+    () => expect(ana.space.members.get().find(({ isMe }) => !isMe)?.presence).not.toBe("online"),
+    eventually,
+  );
+  ben.tab.close();
+}
+
+/** Resolves once the sender has decided about the message. */
+async function say(text: string) {
+  const { device, tag, replica, head } = ana.space.core;
+  const before = head.get();
+  await ana.channel.post(text);
+  const cursor = () =>
+    device.kv.read([stores.receipts], (tx) => tx.get(stores.receipts, [tag, "pushed", replica]));
+  await vi.waitFor(async () => expect(await cursor()).toBeGreaterThan(before), eventually);
+}
+
+it("pushes messages, and no notes, edits or reactions", async () => {
+  await closePhone();
+  await say("**Lunch?**");
+  const key = ana.channel.messages.get()[0]?.key ?? "";
+  await ana.channel.edit(key, "Dinner?");
+  await ana.channel.react(key, "👍", true);
+  await ana.space.createNote("Menu");
+  await say("語".repeat(500));
+  expect(pushed).toEqual(["Ana in #general|Lunch?", `Ana in #general|${"語".repeat(160)}…`]);
+});
+
+it("follows what the user sets on another device while the phone is closed", async () => {
+  await closePhone();
+  ben = await another(ben, { isUnattended: true });
+  const { app } = (await alsoOn(world, ben)).tab;
+  ben.tab.close();
+  const level = levelKey(ana.space.tag, ana.channel.id);
+  await app.setSetting(level, levelValue("none"));
+  await anaKnows({ muted: [ana.channel.id] });
+  await say("@Ben muted");
+  await app.setSetting(level, levelValue("mentions"));
+  await anaKnows({ muted: [] });
+  await say("no mention");
+  await say("@Ben hello");
+  const allDay = quietValue({ from: "00:00", to: "00:00" });
+  await app.setSetting(level, levelValue("all"));
+  await app.setSetting(quietKey, allDay);
+  await anaKnows({ quiet: allDay, mentionsOnly: [] });
+  await say("@Ben quiet");
+  expect(pushed).toEqual(["Ana mentions you in #general|@Ben hello"]);
+  await app.setSetting(outKey(deviceOf(ben)), "1");
+  await anaKnows();
+});
+
+it("pushes the first message of a conversation, and nothing to a removed member", async () => {
+  await closePhone();
+  const { me } = ben.space.core;
+  const direct = spaceOf(
+    ana.tab,
+    await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [me] }),
+  );
+  await (await openGeneral(direct)).post("psst");
+  await vi.waitFor(() => expect(pushed).toEqual(["Ana|psst"]), eventually);
+  const without = await ana.tab.app.converse(ana.space.tag, {
+    kind: "private",
+    name: "mine",
+    others: [],
+  });
+  expect(recipientsIn(spaceOf(ana.tab, without).core)).toEqual([]);
+  await ana.space.removeMember(me);
+  await anaKnows();
+  expect(recipientsIn(direct.core)).toEqual([]);
+});
+
+it("pushes offline messages once, across reloads and a refusal", async () => {
+  await closePhone();
+  await ana.tab.app.setOffline(true);
+  await untilAlone(ana);
+  for (const text of ["one", "two"]) await ana.channel.post(text);
+  await vi.waitFor(() => expect(ana.space.core.pending).toBe(0), eventually);
+  ana.tab.close();
+  ana = await another(ana);
+  refusals.push(409);
+  await ana.tab.app.setOffline(false);
+  await vi.waitFor(() => expect(pushed).toEqual(["2 messages in #general|Ana: two"]), eventually);
+  await say("three");
+  ana.tab.close();
+  ana = await another(ana);
+  await say("four");
+  expect(pushed.slice(1)).toEqual(["Ana in #general|three", "Ana in #general|four"]);
+});
+
+it("wakes a device that seems to be in use only if it does not confirm the message", async () => {
+  await vi.waitFor(
+    () =>
+      expect(ana.space.members.get().map(({ presence }) => presence)).toEqual(["online", "online"]),
+    eventually,
+  );
+  await say("seen");
+  const { board, log, head } = ana.space.core;
+  await vi.waitFor(
+    () => expect(board.clock(ben.space.core.replica).get(log)).toBe(head.get()),
+    eventually,
+  );
+  ben.browser.full = true;
+  await say("missed");
+  await vi.waitFor(() => expect(pushed).toEqual(["Ana in #general|missed"]), eventually);
+});
+
+it("sends no text or names to a device with a passphrase", async () => {
+  await ben.tab.app.lock.setPassphrase("correct horse battery");
+  await anaKnows({ target: { shows: "nothing" } });
+  await closePhone();
+  await say("secret");
+  expect(pushed).toEqual(["|"]);
+});
+
+it("replaces an expired endpoint, and forgets its keys when switched off or erased", async () => {
+  ben.tab.close();
+  refusals.push(410);
+  ben = await another(ben);
+  await vi.waitFor(() => expect(endpoints).toEqual(["first", "renewed"]), eventually);
+  await ben.tab.app.setSetting(pushKey(deviceOf(ben)), "");
+  await anaKnows();
+  expect(phone).toBeUndefined();
+  await ben.tab.app.setSetting(pushKey(deviceOf(ben)), "1");
+  await anaKnows({});
+  await ben.tab.app.lock.erase();
+  expect(phone).toBeUndefined();
+});
