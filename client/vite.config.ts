@@ -97,12 +97,12 @@ export default defineConfig({
             // With how the text of a note lies in it.
             {
               name: "yjs",
-              test: /node_modules[\\/](?:yjs|lib0|y-protocols)[\\/]|note[\\/](?:lines|comment-places)\.ts$/,
+              test: /node_modules[\\/](?:yjs|lib0|y-protocols)[\\/]|content[\\/]plain-text\.ts$|note[\\/](?:lines|comment-places)\.ts$/,
             },
             // What notes are made of, with the editor's engine that it needs.
             {
               name: "note-kit",
-              test: /(?:model[\\/]note|notes[\\/]editor)[\\/](?:attributes|links|note-kit|quiet-binding|use-editor-state|choose-files)\.ts$/,
+              test: /(?:model[\\/]note|notes[\\/]editor)[\\/](?:attributes|emphasis|paste-slices|links|note-kit|quiet-binding|undo-selection|use-editor-state|choose-files)\.ts$/,
             },
             // Comes with the first menu, dialog or tooltip, and for all of them.
             {
