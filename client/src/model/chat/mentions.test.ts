@@ -10,8 +10,8 @@ describe("names behind an @", () => {
     ["hi @an", ["Ana", "Ana Maria"]],
     ["(@Ana M", ["Ana Maria"]],
     ["你好@b", ["Ben"]],
-    ["@ç", ["Çağla"]],
-    ["@c", ["channel"]],
+    ["@ç", ["Çağla", "channel"]],
+    ["@c", ["channel", "Çağla"]],
   ])("are offered for %j", (text, expected) => {
     expect(at(text)?.names).toEqual(expected);
   });
@@ -52,4 +52,15 @@ it("titles behind [[ are offered by any part of them, and closed", () => {
     text: "see [[Our plans]] now",
     caret: 18,
   });
+});
+
+it.each([
+  ["@os", "Óscar Núñez"],
+  ["@Núñ", "Óscar Núñez"],
+  ["@oscar nunez", "Óscar Núñez"],
+  ["[[creme", "Crème brûlée"],
+])("%s offers %s", (text, name) => {
+  expect(
+    completionAt(text, text.length, ["Óscar Núñez", "Rosa"], () => ["Crème brûlée"])?.names,
+  ).toEqual([name]);
 });

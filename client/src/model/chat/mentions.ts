@@ -1,6 +1,7 @@
 /** Completes the names of members behind an `@`, and the titles of notes behind `[[`. */
 import { everybody } from "./inlines.ts";
 import { isWordBefore } from "../text/word-edges.ts";
+import { folded } from "../text/fold.ts";
 
 export interface Completion {
   readonly of: "members" | "notes";
@@ -26,8 +27,8 @@ function notesAt(
 ): Completion | undefined {
   const part = begunNote.exec(text.slice(Math.max(0, caret - 80), caret))?.[1];
   if (part === undefined) return undefined;
-  const lower = part.toLowerCase();
-  const placeOf = (title: string) => title.toLowerCase().indexOf(lower);
+  const lower = folded(part);
+  const placeOf = (title: string) => folded(title).indexOf(lower);
   const names = titles()
     .filter((title) => placeOf(title) >= 0)
     .sort((a, b) => Math.min(placeOf(a), 1) - Math.min(placeOf(b), 1))
@@ -35,6 +36,13 @@ function notesAt(
   return names.length === 0
     ? undefined
     : { of: "notes", from: caret - part.length, to: caret, names };
+}
+
+/** Names with a word that begins with `typed`. Those that begin with its exact letters come first. */
+export function matchingNames(names: readonly string[], typed: string): string[] {
+  const words = (text: string): string => ` ${folded(text).replaceAll("-", " ")}`;
+  const exact = names.filter((name) => name.toLowerCase().startsWith(typed.toLowerCase()));
+  return [...new Set([...exact, ...names.filter((name) => words(name).includes(words(typed)))])];
 }
 
 /** Undefined where no name is being written, or where it stands there already. */
@@ -52,8 +60,7 @@ export function completionAt(
   if (isWordBefore(text, caret - written.length - 1)) return undefined;
   const lower = written.toLowerCase();
   const isWritten = (name: string) => name.toLowerCase() === lower;
-  const fitting = [...new Set([...names, everybody])]
-    .filter((name) => name.toLowerCase().startsWith(lower))
+  const fitting = matchingNames([...names, everybody], written)
     // Enter takes the first.
     .sort((a, b) => Number(isWritten(b)) - Number(isWritten(a)));
   const isDone = fitting.length === 1 && fitting.every(isWritten);

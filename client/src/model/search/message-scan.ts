@@ -8,7 +8,7 @@ import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { writtenTags } from "../text/written-tags.ts";
 import { foundMax, isWhereSought, saysLink, type TextQuery } from "./text-query.ts";
-import { indexedTermsOf, spellingsOf, termsOf } from "../text/words.ts";
+import { matchesInside, indexedTermsOf, spellingsOf, termsOf } from "../text/words.ts";
 
 /** A message as it is now. */
 export interface SaidMessage extends Stamp {
@@ -39,11 +39,11 @@ export interface Stretch {
 }
 
 /** Raised also when `indexedTermsOf` or `writtenTags` make something else of a text. */
-export const wordsForm = 3;
+export const wordsForm = 4;
 
 const messageNumbers = 5;
-/** No term begins like one of these, or like a tag. */
-const [linkMark, fileMark] = [" <link>", " <file>"];
+/** Terms are lowercase, so none matches inside these. */
+const [linkMark, fileMark] = [" <LINK>", " <FILE>"];
 /** With a stroke at its end, so that `garden` finds `garden/beds` and not `gardens`. */
 const tagMark = (tag: string): string => ` #${tag}/`;
 
@@ -66,7 +66,7 @@ function lineOf({ text, files }: SaidMessage): string {
 }
 
 interface Found {
-  readonly channel: DocumentId;
+  readonly stretch: Stretch;
   readonly key: string;
   readonly lamport: number;
 }
@@ -84,13 +84,31 @@ export class MessageScan {
 
   /**
    * Those that have words beginning with all of the query's and pass its filters, the newest first: each as its
-   * channel, a space and its order key.
+   * channel, a space and its order key. Matches inside words follow those.
    */
   find(query: TextQuery): string[] {
-    const meant = [...this.#stretches.values()]
+    const inside = this.#find(query, true);
+    // If both kinds together do not fill the list, only their batches need a second scan.
+    const among =
+      inside.length < foundMax.message ? new Set(inside.map(({ stretch }) => stretch)) : undefined;
+    const found = [...this.#find(query, false, among), ...inside];
+    return [...new Set(found.map(({ stretch, key }) => `${stretch.channel} ${key}`))].slice(
+      0,
+      foundMax.message,
+    );
+  }
+
+  #find(
+    query: TextQuery,
+    isInside: boolean,
+    among: Iterable<Stretch> = this.#stretches.values(),
+  ): Found[] {
+    const meant = [...among]
       .filter(({ channel }) => isWhereSought(channel, query))
       .sort((a, b) => (a.to < b.to ? 1 : a.to > b.to ? -1 : 0));
-    const spellings = spellingsOf(query.words).map((words) => soughtBy({ ...query, words }));
+    const spellings = spellingsOf(query.words).map((words) =>
+      soughtBy({ ...query, words }, isInside),
+    );
     let found: Found[] = [];
     for (const stretch of meant) {
       if (stretch.to < (found[foundMax.message - 1]?.lamport ?? 0)) break;
@@ -101,24 +119,28 @@ export class MessageScan {
         .sort((a, b) => (a.key < b.key ? 1 : -1))
         .slice(0, foundMax.message);
     }
-    return found.map(({ channel, key }) => `${channel} ${key}`);
+    return found;
   }
 }
 
 /** What a line has to have; first the longest, which fewest will. */
-const soughtBy = ({ words, tags = [], hasLink, hasFile }: TextQuery): readonly string[] =>
+const soughtBy = (
+  { words, tags = [], hasLink, hasFile }: TextQuery,
+  isInside: boolean,
+): readonly string[] =>
   [
-    ...termsOf(words).map((term) => ` ${term}`),
+    ...termsOf(words).map((term) => (isInside && matchesInside(term) ? term : ` ${term}`)),
     ...tags.map(({ tag }) => tagMark(tag)),
     ...(hasLink ? [linkMark] : []),
     ...(hasFile ? [fileMark] : []),
   ].sort((a, b) => b.length - a.length);
 
 function foundIn(
-  { channel, words, members }: Stretch,
+  stretch: Stretch,
   sought: readonly string[],
   { from, beforeMs = Number.POSITIVE_INFINITY }: TextQuery,
 ): Found[] {
+  const { words, members } = stretch;
   const found: Found[] = [];
   for (const line of linesWith(words.lines, sought)) {
     const at = line * messageNumbers;
@@ -130,7 +152,7 @@ function foundIn(
     const isFrom = from === undefined || (member !== undefined && from.includes(member));
     if (replica === undefined || !isFrom || atMs >= beforeMs) continue;
     const key = orderKey({ id: { replica, seq, index }, lamport });
-    if (found.push({ channel, key, lamport }) === foundMax.message) break;
+    if (found.push({ stretch, key, lamport }) === foundMax.message) break;
   }
   return found;
 }

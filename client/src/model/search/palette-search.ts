@@ -1,5 +1,5 @@
 /** Ranks what the switcher offers against a few typed letters: whole beginnings, then words, then letters. */
-import { folded } from "../text/words.ts";
+import { folded } from "../text/fold.ts";
 
 export interface Findable {
   readonly label: string;

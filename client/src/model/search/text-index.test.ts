@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { type OrderKey, stampOfKey } from "@skein/shared/chat/order-key.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import { marked } from "../text/words.ts";
 import { TextIndex } from "./text-index.ts";
 import type { TextQuery } from "./text-query.ts";
 
@@ -148,7 +149,8 @@ it("of many messages the fifty newest of all channels, in whatever order they ca
     put(many, said, stretch % 2 === 0 ? document : ("random" as DocumentId));
   }
   expect(found(many, "pl")).toEqual(Array.from({ length: 50 }, (_, at) => 999 - at));
-  expect(found(many, "lums")).toEqual([]);
+  expect(found(many, "lums")).toEqual(found(many, "pl"));
+  expect(found(many, "lu")).toEqual([]);
 });
 
 it("messages by their files, links and tags, which nobody can feign with words", () => {
@@ -164,4 +166,37 @@ it("messages by their files, links and tags, which nobody can feign with words",
   expect(found(some, "see", { hasLink: true })).toEqual([2]);
   expect(found(some, "", { tags: [{ tag: "plums", notes: [] }] })).toEqual([4, 3]);
   expect(found(some, "file")).toEqual([5]);
+});
+
+it.each([
+  ["ذهبت إلى المكتبة", "مكتبة"],
+  ["המפתח במחסן", "מחסן"],
+  ["내일주간회의있어요", "회의"],
+  ["Der Haustürschlüssel liegt hier", "schlüssel"],
+  ["Invoice INV20931 paid", "20931"],
+  ["الغرفة ٣٤٥", "345"],
+  ["این کتاب است", "كتاب"],
+  ["कमरा १०९", "109"],
+  ["می\u200Cروم", "میروم"],
+  ["Schlüs\u00ADsel", "schlussel"],
+  ["הלכנו לים", "ים"],
+  ["my iPhone broke", "broke phone"],
+])("%s is found by %s, in notes and messages", (text, typed) => {
+  const some = new TextIndex();
+  put(some, [
+    { lamport: 1, text },
+    { lamport: 2, text: "other" },
+  ]);
+  some.putNotes([{ id: note, text }]);
+  expect(found(some, typed)).toEqual([note, 1]);
+  expect(marked(text, typed).some(({ isMatch }) => isMatch)).toBe(true);
+});
+
+it("matches inside words never displace a word that begins with the query", () => {
+  const some = new TextIndex();
+  put(
+    some,
+    Array.from({ length: 80 }, (_, at) => ({ lamport: at + 1, text: at ? "party" : "art" })),
+  );
+  expect(found(some, "art").slice(0, 2)).toEqual([1, 80]);
 });

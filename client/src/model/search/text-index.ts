@@ -1,8 +1,8 @@
 /**
- * The index of everything that is written in a space: which texts have words that begin with those that somebody
+ * The index of everything that is written in a space: which texts have the words that somebody
  * types. Runs in a worker (worker/search-worker.ts).
  */
-import MiniSearch from "minisearch";
+import MiniSearch, { type Query } from "minisearch";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import {
   MessageScan,
@@ -12,7 +12,7 @@ import {
   wordsOf,
 } from "./message-scan.ts";
 import { foundMax, isWhereSought, saysLink, saysTag, type TextQuery } from "./text-query.ts";
-import { indexedTermsOf, naming, spellingsOf, termsOf } from "../text/words.ts";
+import { matchesInside, indexedTermsOf, naming, spellingsOf, termsOf } from "../text/words.ts";
 
 export interface IndexedNote {
   readonly id: DocumentId;
@@ -21,11 +21,33 @@ export interface IndexedNote {
   readonly addresses?: string;
 }
 
+class NoteIndex extends MiniSearch<IndexedNote> {
+  /** Best first: notes with words that begin with the typed ones, then matches inside words. */
+  idsFor(typed: string): string[] {
+    const spellings = spellingsOf(typed).map(termsOf);
+    const terms = spellings.flat().some(matchesInside) ? [...this._index.keys()] : [];
+    const inside = (sought: string): Query =>
+      matchesInside(sought)
+        ? {
+            combineWith: "OR",
+            prefix: false,
+            queries: terms.filter((term) => term.includes(sought)),
+          }
+        : sought;
+    const ids = (queryOf: (sought: string) => Query): string[] =>
+      this.search({
+        combineWith: "OR",
+        queries: spellings.map((all) => ({ combineWith: "AND", queries: all.map(queryOf) })),
+      }).map(({ id }) => id as string);
+    return [...new Set([...ids((sought) => sought), ...ids(inside)])];
+  }
+}
+
 export class TextIndex {
   readonly #messages = new MessageScan();
   /** MiniSearch removes a note only by its words. */
   readonly #notes = new Map<string, IndexedNote>();
-  readonly #index = new MiniSearch<IndexedNote>({
+  readonly #index = new NoteIndex({
     fields: ["text", "addresses"],
     tokenize: indexedTermsOf,
     // They come folded.
@@ -63,14 +85,8 @@ export class TextIndex {
     const hasWords = termsOf(words).length > 0;
     const isFiltered = Object.values(filters).some((each) => each !== undefined && each !== false);
     if (!hasWords && !isFiltered) return [];
-    const queries = spellingsOf(words).map((each) => ({
-      combineWith: "AND" as const,
-      queries: [each],
-    }));
     const notes = hasWords
-      ? this.#index
-          .search({ combineWith: "OR", queries })
-          .flatMap(({ id }) => this.#notes.get(id as string) ?? [])
+      ? this.#index.idsFor(words).flatMap((id) => this.#notes.get(id) ?? [])
       : [...this.#notes.values()];
     const ranked = notes.filter((note) => isMeant(note, query)).slice(0, foundMax.note);
     return [...ranked.map(({ id }) => id), ...this.#messages.find(query)];

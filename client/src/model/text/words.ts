@@ -3,6 +3,10 @@
  * letter by letter, so that what stands in the middle of a sentence is found as well.
  */
 import { unspaced } from "./word-edges.ts";
+import { voicing, isPlain, folded } from "./fold.ts";
+
+/** @public */
+export { folded } from "./fold.ts";
 
 export interface Word {
   readonly term: string;
@@ -11,19 +15,16 @@ export interface Word {
   readonly end: number;
 }
 
-/** What makes "pa" and "ba" of the Japanese "ha", where that is written apart. */
-const voicing = String.raw`\u3099\u309A\uFF9E\uFF9F`;
 const word = new RegExp(
   String.raw`[${unspaced}\p{Extended_Pictographic}][${voicing}]?|[[\p{L}\p{N}\p{M}]--[${unspaced}]]+`,
   "gv",
 );
 
 /** Longer ones are no words: of keys and addresses the beginning is enough. */
-const termUnitsMax = 40;
+const termUnitsMax = 120;
 
 /** Most texts need no more, and take a third of the time with it. */
 const plainWord = /[a-z0-9]+/gi;
-const isPlain = (text: string): boolean => /^[\p{ASCII}]*$/u.test(text);
 
 function* wordsIn(text: string): Generator<Word> {
   for (const match of text.matchAll(isPlain(text) ? plainWord : word)) {
@@ -39,8 +40,8 @@ export function termsOf(text: string): string[] {
 }
 
 /** A hyphen or an apostrophe in a word, a separator in a number: people type "wifi", "dont" and "1000". */
-const joint = /[\p{L}\p{M}\p{N}][-‐‑'’][\p{L}\p{N}]|\d[,.]\d/uy;
-const mayHaveJoint = /\S[-‐‑'’]\S|\d[,.]\d/u;
+const joint = /[\p{L}\p{M}\p{N}][-‐‑'’\u00AD\u200C][\p{L}\p{N}]|\d[,.]\d/uy;
+const mayHaveJoint = /\S[-‐‑'’\u00AD\u200C]\S|\d[,.]\d/u;
 
 /** Those that are written in parts, each as one. */
 function* compoundsIn(text: string): Generator<Word> {
@@ -83,35 +84,24 @@ export function spellingsOf(typed: string): string[] {
 /** 1.5 is not 15. */
 const decimal = /\d[,.](?!\d{3}(?!\d))/u;
 
+/** Shorter terms match only the start of a word. Scripts that attach particles have shorter words. */
+export const matchesInside = (sought: string): boolean =>
+  sought.length >= (/[\p{sc=Arabic}\p{sc=Hebrew}\p{sc=Hangul}]/u.test(sought) ? 2 : 3);
+
+const hasTerm = (term: string, sought: string): boolean =>
+  matchesInside(sought) ? term.includes(sought) : term.startsWith(sought);
+
 /** The terms of that spelling by which a text was found. */
 function soughtIn(text: string, typed: string): string[] {
   const [parted = [], joined] = spellingsOf(typed).map(termsOf);
   if (joined === undefined) return parted;
   const terms = indexedTermsOf(text);
-  const isThere = (sought: string) => terms.some((term) => term.startsWith(sought));
-  return !parted.every(isThere) && joined.every(isThere) ? joined : parted;
+  const isThere = (sought: string) => terms.some((term) => hasTerm(term, sought));
+  const isBegun = (sought: string) => terms.some((term) => term.startsWith(sought));
+  return !parted.every(isBegun) && joined.every(isThere) ? joined : parted;
 }
 
 const plainCompound = /(?<![a-z0-9])[a-z0-9]+(?:(?:[-']|(?<=\d)[,.](?=\d))[a-z0-9]+)+/g;
-
-/** Marks that people leave out: accents, the points of Arabic and Hebrew, the nukta. Not the vowels of Hindi. */
-const accent = new RegExp(
-  String.raw`[[\p{M}&&[\p{sc=Inherited}\p{sc=Arabic}\p{sc=Hebrew}\u093C]]--[${voicing}]]`,
-  "gv",
-);
-
-/** As texts are compared: without case and accents. */
-export const folded = (text: string): string =>
-  isPlain(text)
-    ? text.toLowerCase()
-    : text.normalize("NFKD").replaceAll(accent, "").toLowerCase().replaceAll(unparted, plainLetter);
-
-/** Letters that Unicode does not take apart, and that people type without their strokes all the same. */
-const plainByLetter: Readonly<Record<string, string>> = {
-  ...{ ı: "i", ł: "l", ø: "o", đ: "d", ħ: "h", ß: "ss", æ: "ae", œ: "oe", ς: "σ" },
-};
-const unparted = new RegExp(`[${Object.keys(plainByLetter).join("")}]`, "gu");
-const plainLetter = (letter: string): string => plainByLetter[letter] ?? letter;
 
 /**
  * Finds a title wherever a text names it: as words of its own, in any case, in one line. Undefined for those that
@@ -134,7 +124,7 @@ export interface Piece {
   readonly isMatch: boolean;
 }
 
-/** The text in pieces: those words that begin with a word of `typed` are matches. */
+/** The text in pieces: those words that match a word of `typed` are matches. */
 export function marked(text: string, typed: string): Piece[] {
   const pieces: Piece[] = [];
   let shown = 0;
@@ -151,7 +141,7 @@ export function marked(text: string, typed: string): Piece[] {
 /** In the order in which they stand. A word in parts is one only for what none of its parts begins with. */
 function matchesIn(text: string, sought: readonly string[]): Word[] {
   const beginningWith = (some: readonly string[]) => (each: Word) =>
-    some.some((begun) => each.term.startsWith(begun));
+    some.some((begun) => hasTerm(each.term, begun));
   const words = [...wordsIn(text)].filter(beginningWith(sought));
   const left = sought.filter((each) => !words.some(beginningWith([each])));
   if (left.length === 0) return words;
@@ -166,7 +156,7 @@ const unitsMax = 200;
 export function excerptAround(text: string, typed: string): string {
   for (const sought of soughtIn(text, typed).sort((a, b) => b.length - a.length)) {
     for (const words of [wordsIn(text), compoundsIn(text)]) {
-      for (const { term, at } of words) if (term.startsWith(sought)) return excerptAt(text, at);
+      for (const { term, at } of words) if (hasTerm(term, sought)) return excerptAt(text, at);
     }
   }
   return excerptAt(text, 0);

@@ -1,5 +1,6 @@
 /** What somebody is about to put in by its first letters: a block, a member, a note, a tag, an emoji. */
 import type { EditorState } from "@tiptap/pm/state";
+import { folded } from "../../../model/text/fold.ts";
 
 export interface Completing {
   readonly of: "block" | "member" | "note" | "tag" | "emoji";
@@ -41,9 +42,9 @@ export function completingIn({ selection }: EditorState): Completing | undefined
 
 /** Those whose words begin with what was typed first, then those that have it anywhere. */
 export function fitting<T>(items: readonly T[], typed: string, wordsOf: (item: T) => string): T[] {
-  const sought = typed.trim().toLowerCase();
+  const sought = folded(typed.trim());
   const ranked = items.flatMap((item) => {
-    const words = wordsOf(item).toLowerCase();
+    const words = folded(wordsOf(item));
     const at = ` ${words}`.indexOf(` ${sought}`);
     const rank = at === 0 ? 0 : at > 0 ? 1 : words.includes(sought) ? 2 : 3;
     return rank === 3 ? [] : [{ item, rank }];

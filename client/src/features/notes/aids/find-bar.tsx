@@ -7,7 +7,7 @@ import { Button, IconButton } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { useEditorState } from "../editor/use-editor-state.ts";
 import { findIn, type Found, foundMax } from "./finding.ts";
-import { canPaint, paint, rangeIn, unpaint } from "./painting.ts";
+import { paint, rangeIn, unpaint } from "./painting.ts";
 import { ReplaceWords } from "./replacing.ts";
 
 export interface FindBarProps {
@@ -171,7 +171,7 @@ function show(editor: Editor, found: Found | undefined): void {
 
 function usePainted(editor: Editor, found: readonly Found[], now: Found | undefined): void {
   useEffect(() => {
-    if (!canPaint() || editor.isDestroyed) return;
+    if (editor.isDestroyed) return;
     const rangesOf = (all: readonly Found[]) => all.map((each) => rangeIn(editor, each));
     paint("found", rangesOf(found));
     paint("found-now", rangesOf(now ? [now] : []), 1);

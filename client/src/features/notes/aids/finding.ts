@@ -1,5 +1,6 @@
 /** Finds words in a note. */
 import type { Node } from "@tiptap/pm/model";
+import { findFolded } from "../../../model/text/find-folded.ts";
 
 export interface Found {
   readonly from: number;
@@ -17,18 +18,18 @@ export function findIn(
 ): Found[] {
   const found: Found[] = [];
   if (words === "") return found;
-  const sought = new RegExp(
-    words.replaceAll(/[\\^$.*+?()[\]{}|/]/gu, "\\$&"),
-    matchesCase ? "gu" : "giu",
-  );
+  const sought = new RegExp(words.replaceAll(/[\\^$.*+?()[\]{}|/]/gu, "\\$&"), "gu");
   doc.descendants((node, at) => {
     if (found.length >= countMax) return false;
     if (!node.isTextblock) return true;
     // What stands in a line and is no text takes one place in it.
     const text = node.textBetween(0, node.content.size, undefined, "\uFFFC");
-    for (const { index, 0: match } of text.matchAll(sought)) {
+    const ranges = matchesCase
+      ? Array.from(text.matchAll(sought), ({ index }) => [index, index + words.length] as const)
+      : findFolded(text, words);
+    for (const [from, to] of ranges) {
       if (found.length >= countMax) break;
-      found.push({ from: at + 1 + index, to: at + 1 + index + match.length });
+      found.push({ from: at + 1 + from, to: at + 1 + to });
     }
     return false;
   });

@@ -1,8 +1,9 @@
 /**
  * Paints over the text of a note (CSS custom highlights): neither the document nor the page has anything of it,
- * and the editor has no part in it. A browser that does not know them shows plain text.
+ * and the editor has no part in it. A browser that does not know them gets paint-overlay.ts.
  */
 import type { Editor } from "@tiptap/core";
+import { paintOverlay } from "./paint-overlay.ts";
 
 const registry = (): HighlightRegistry | undefined =>
   (CSS as { readonly highlights?: HighlightRegistry }).highlights;
@@ -12,7 +13,7 @@ export const canPaint = (): boolean => registry() !== undefined;
 /** In the place of what had this look. Of two that meet the greater priority is on top. */
 export function paint(look: string, ranges: readonly Range[], priority = 0): void {
   const highlights = registry();
-  if (highlights === undefined) return;
+  if (highlights === undefined) return paintOverlay(look, ranges);
   // Each one that is set has the browser paint the page anew, and most notes have nothing of most looks.
   if (ranges.length === 0 && !highlights.get(look)?.size) return;
   const all = new Highlight(...ranges);
@@ -21,7 +22,10 @@ export function paint(look: string, ranges: readonly Range[], priority = 0): voi
 }
 
 export function unpaint(looks: readonly string[]): void {
-  for (const look of looks) registry()?.delete(look);
+  for (const look of looks) {
+    registry()?.delete(look);
+    paintOverlay(look, []);
+  }
 }
 
 /** From one position of the document to another. */

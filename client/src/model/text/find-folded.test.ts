@@ -1,0 +1,17 @@
+import { expect, it } from "vitest";
+import { findFolded } from "./find-folded.ts";
+
+it.each([
+  ["Meet at the café, don’t wait.", "cafe", ["café"]],
+  ["Meet at the café, don’t wait.", "don't", ["don’t"]],
+  ["My Re\u0301sume\u0301.", "Résumé", ["Re\u0301sume\u0301"]],
+  ["😀 Straße, STRASSE", "strasse", ["Straße", "STRASSE"]],
+  ["Maß", "s", []],
+  ["한 하", "하", ["하"]],
+  ["a\u00A0b", "a b", ["a\u00A0b"]],
+  ["abc", "\u0301", []],
+])("in %j, %j matches whole characters", (text, typed, matches) => {
+  expect(Array.from(findFolded(text, typed), ([from, to]) => text.slice(from, to))).toEqual(
+    matches,
+  );
+});
