@@ -8,19 +8,65 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { crc32, deflateSync } from "node:zlib";
 import { type Browser, chromium } from "@playwright/test";
+import { counted } from "@skein/client/model/text/list-words.ts";
 import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 import { arrive } from "../browser/harness/people.ts";
 import { RelayProcess } from "../browser/harness/relay-process.ts";
-import type { Figure } from "./figure.ts";
+import type { Bench, Figure } from "./figure.ts";
 
 const folders = 12;
 const waitMsMax = 900_000;
+
+export const importBench: Bench = {
+  name: "import",
+  about: "how the time of an import grows with its size",
+  async run(say, isShort) {
+    const notes = isShort ? 20 : 500;
+    const few = await timedImport(say, notes, 0);
+    const many = await timedImport(say, notes * 10, 0);
+    return [
+      {
+        figure: `import of ${notes * 10} linked notes in Chromium, beside ${notes}`,
+        value: many.tookS,
+        unit: "s",
+        reference: few.tookS,
+        goal: null,
+      },
+      {
+        figure: "  the ratio",
+        value: many.tookS / few.tookS,
+        unit: "times",
+        reference: null,
+        goal: "<= 11",
+      },
+    ];
+  },
+};
 
 export async function importFigures(
   say: (words: string) => void,
   notes: number,
 ): Promise<readonly Figure[]> {
   const pictures = Math.ceil(notes / 4);
+  const { tookS, usedS } = await timedImport(say, notes, pictures);
+  const count = (notes + pictures).toLocaleString("en-GB");
+  return [
+    {
+      figure: `import of ${count} files with links and pictures, in Chromium`,
+      ...{ value: tookS, unit: "s", reference: null, goal: "<= 10" },
+    },
+    {
+      figure: "  the processor's time that the browser took for it",
+      ...{ value: usedS, unit: "s", reference: null, goal: null },
+    },
+  ];
+}
+
+async function timedImport(
+  say: (words: string) => void,
+  notes: number,
+  pictures: number,
+): Promise<{ readonly tookS: number; readonly usedS: number }> {
   // The relay serves what was built last.
   execFileSync(process.execPath, [join(import.meta.dirname, "../../scripts/build.ts")]);
   const vault = await mkdtemp(join(tmpdir(), "skein-vault-"));
@@ -44,20 +90,10 @@ export async function importFigures(
     const usedS = await processorS(browser);
     const begunMs = performance.now();
     await (await choosing).setFiles(vault);
-    const words = `${notes} notes and ${pictures} files came in.`;
+    const words = `${counted(notes, "note")} and ${counted(pictures, "file")} came in.`;
     await page.getByText(words).waitFor({ timeout: waitMsMax });
     const tookS = (performance.now() - begunMs) / 1_000;
-    const count = (notes + pictures).toLocaleString("en-GB");
-    return [
-      {
-        figure: `import of ${count} files with links and pictures, in Chromium`,
-        ...{ value: tookS, unit: "s", reference: null, goal: "<= 10" },
-      },
-      {
-        figure: "  the processor's time that the browser took for it",
-        ...{ value: (await processorS(browser)) - usedS, unit: "s", reference: null, goal: null },
-      },
-    ];
+    return { tookS, usedS: (await processorS(browser)) - usedS };
   } finally {
     await browser.close();
     await relay.remove();
@@ -80,7 +116,8 @@ async function writeVault(folder: string, notes: number, pictures: number): Prom
   const parts = Array.from({ length: 8 }, (_, at) => `## Part ${at}\n\n${words}\n\n- one\n- two\n`);
   for (let at = 0; at < folders; at++) await mkdir(join(folder, `Folder ${at}`));
   for (let at = 0; at < notes; at++) {
-    const text = `See [[Note ${(at + 7) % notes}]].\n\n${parts.join("\n")}\n![[${at % pictures}.png]]`;
+    const embed = pictures === 0 ? "" : `![[${at % pictures}.png]]`;
+    const text = `See [[Note ${(at + 7) % notes}]].\n\n${parts.join("\n")}\n${embed}`;
     await writeFile(join(folder, `Folder ${at % folders}`, `Note ${at}.md`), text);
   }
   await mkdir(join(folder, "files"));

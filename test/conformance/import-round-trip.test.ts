@@ -182,6 +182,20 @@ it.each([
   expect((await read(text)).body).toBe(text);
 });
 
+it("keeps list numbers that do not count up", async () => {
+  const { nodes } = await read("1. a\n1. b\n1984. c");
+  expect(nodes.map(({ attrs }) => attrs)).toEqual([{ start: 1 }, { start: 1984 }]);
+});
+
+it("ignores spaces after a Notion property", async () => {
+  const id = "a".repeat(32);
+  const { first } = await readNotes({
+    [`Seeds/Kale ${id}.md`]: "# Kale\n\nStock: 03 \nBed: 1",
+    [`Seeds ${id}.csv`]: "",
+  });
+  expect(first?.text).toContain("---\nStock: 03\nBed: 1\n");
+});
+
 it("invents no tags", async () => {
   const { tags } = await read(
     "#real [[No#one]] (#two) \\#three $a #four$ <font color=#fff>x</font>\n#also",

@@ -50,5 +50,12 @@ export async function pictureAt(
   if (read === undefined) return undefined;
   const head = new Uint8Array(await read.slice(0, headBytes).arrayBuffer());
   const kind = pictureKind(head, pixelsMax);
-  return kind && URL.createObjectURL(read.slice(0, read.size, kind.type));
+  if (kind !== undefined) return URL.createObjectURL(read.slice(0, read.size, kind.type));
+  // A preview, which has its own limit, is never SVG.
+  if (pixelsMax !== undefined) return undefined;
+  const svg = await import("../../model/files/svg.ts").then(
+    ({ drawSvg }) => drawSvg(read),
+    () => undefined,
+  );
+  return svg && URL.createObjectURL(svg.png);
 }

@@ -194,9 +194,19 @@ function Block({ part }: { readonly part: Extract<Part, { readonly kind: "elemen
     case "hardBreak":
       return <br />;
     case "noteLink":
-      return <span className="version-link">{words(wordsIn(attributes["title"]))}</span>;
+      return (
+        <span className="version-link">
+          {words(wordsIn(attributes["label"] ?? attributes["title"]))}
+        </span>
+      );
     case "file":
       return <p>{words(`File: ${wordsIn(attributes["name"])}`)}</p>;
+    case "footnote":
+      return (
+        <div className={look}>
+          [^{wordsIn(attributes["label"])}]: {inside}
+        </div>
+      );
     case "callout":
       return <div className={`callout ${look ?? ""}`}>{inside}</div>;
     default:

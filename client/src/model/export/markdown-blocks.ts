@@ -172,8 +172,9 @@ class Writer {
   /** Tasks and other items stand in lists of their own. */
   #lists({ open, inside }: Piece): readonly Piece[] {
     const form = this.#isForeign ? foreignBox : box;
-    const lists: { readonly isTasks: boolean; readonly items: Piece[] }[] = [];
-    for (const item of inside) {
+    const lists: { readonly isTasks: boolean; readonly start: number; readonly items: Piece[] }[] =
+      [];
+    for (const [at, item] of inside.entries()) {
       const line = firstLine(item);
       const mark = form.exec(line?.content ?? "")?.[1];
       const isTasks = mark !== undefined;
@@ -186,14 +187,15 @@ class Writer {
           })
         : { ...item, inside: content };
       const last = lists.at(-1);
-      if (last?.isTasks === isTasks) last.items.push(written);
-      else lists.push({ isTasks, items: [written] });
+      const next = last === undefined ? Number(item.open.info) : last.start + last.items.length;
+      // Repeating one number asks for counting. Any other number, such as a year, is meant.
+      const isMeant = this.#isForeign && item.open.info !== inside[at - 1]?.open.info;
+      const start = isMeant ? Number(item.open.info) : next;
+      if (last?.isTasks === isTasks && start === next) last.items.push(written);
+      else lists.push({ isTasks, start, items: [written] });
     }
     const isOrdered = open.type === "ordered_list_open";
-    let next = Number(open.attrGet("start") ?? 1);
-    return lists.map(({ isTasks, items }) => {
-      const start = next;
-      next += items.length;
+    return lists.map(({ isTasks, start, items }) => {
       return isTasks
         ? this.#wrapped("task_list", items, { firstNumber: isOrdered ? String(start) : null })
         : this.#wrapped(isOrdered ? "ordered_list" : "bullet_list", items, { start });

@@ -1,6 +1,7 @@
 /** A small picture of a picture, made on the device that sends it: others fetch no more than that unasked. */
 import { pieceBytes } from "@skein/shared/crypto/sealed-object.ts";
 import { headBytes, pictureKind } from "./picture-kind.ts";
+import { drawSvg } from "./svg.ts";
 
 export interface DrawnPreview {
   readonly bytes: Blob;
@@ -16,7 +17,11 @@ const quality = 0.75;
 /** Undefined for what is no picture that anybody would be shown. */
 export async function previewOf(file: Blob): Promise<DrawnPreview | undefined> {
   const head = new Uint8Array(await file.slice(0, headBytes).arrayBuffer());
-  if (pictureKind(head) === undefined) return undefined;
+  if (pictureKind(head) === undefined) {
+    const svg = await drawSvg(file);
+    const preview = svg && (await previewOf(svg.png));
+    return svg && preview && { ...preview, width: svg.width, height: svg.height };
+  }
   let picture: ImageBitmap;
   try {
     picture = await createImageBitmap(file);

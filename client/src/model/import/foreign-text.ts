@@ -128,7 +128,7 @@ const bare = (text: string): string =>
     .toLowerCase()
     .replaceAll(/[^\p{L}\p{M}\p{N}]/gu, "");
 
-const isSame = (a: string, b: string): boolean => a.trim() === b.trim();
+const isSame = (a: string, b: string): boolean => a.trim().normalize() === b.trim().normalize();
 
 const wordsOf = ({ text, attrs, content = [] }: SavedNode): string =>
   text ?? (typeof attrs?.["title"] === "string" ? attrs["title"] : content.map(wordsOf).join(""));

@@ -7,8 +7,13 @@ import { Extension, InputRule } from "@tiptap/core";
 import { segmentsOf } from "../text/linkify.ts";
 import { parseUrl } from "../../platform/parse-url.ts";
 
-/** Web and mail addresses in full; nothing relative, no scripts, no data. */
+/** Not every scheme: some start programs with arguments that the link chooses. */
+const appAddress =
+  /^(?:tel|sms|zotero|obsidian|logseq|notion|evernote|bear|x-devonthink-item):[^\s<>]+$/iu;
+
+/** Web, mail and known app addresses in full; nothing relative, no scripts, no data. */
 export function isLinkAddress(address: string | null | undefined): boolean {
+  if (typeof address === "string" && appAddress.test(address)) return true;
   if (typeof address !== "string" || !/^(?:https?|mailto):/iu.test(address)) return false;
   const url = parseUrl(address);
   return url !== null && (url.protocol === "mailto:" || url.hostname !== "");

@@ -254,4 +254,10 @@ export type FoundText =
       /** A line of it, with what was looked for. */
       readonly excerpt: string;
     }
-  | { readonly kind: "note"; readonly document: DocumentId; readonly excerpt: string };
+  | {
+      readonly kind: "note";
+      readonly document: DocumentId;
+      readonly excerpt: string;
+      /** Its front matter, if it has any. */
+      readonly properties?: string;
+    };

@@ -5,6 +5,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { linklessBlocks, linklessMarks } from "../../model/mentions/linkless.ts";
+import { propertiesLanguage, targetsOf } from "../../model/note/source-syntax.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 export interface NoteWords {
@@ -12,6 +13,8 @@ export interface NoteWords {
   readonly text: string;
   /** Where its links to the web lead, each with a space behind it. */
   readonly addresses: string;
+  /** Its front matter, if it has any. */
+  readonly properties?: string;
   /** Stretches of it that can become no link to a note, in order: they are one, or another link, or code. */
   readonly taken: readonly Taken[];
 }
@@ -41,13 +44,14 @@ export async function noteWords(
   const reading = new Reading();
   reading.read(noteContent(session.doc));
   session.close();
-  const { text, addresses, taken } = reading;
-  return { text, addresses, taken, upTo };
+  const { text, addresses, taken, properties } = reading;
+  return { text, addresses, taken, upTo, ...(properties !== "" && { properties }) };
 }
 
 class Reading implements NoteWords {
   text = "";
   addresses = "";
+  properties = "";
   readonly taken: Taken[] = [];
 
   read(node: unknown): void {
@@ -57,7 +61,9 @@ class Reading implements NoteWords {
     const name = node instanceof Y.XmlElement ? node.nodeName : "";
     const from = this.text.length;
     if (node instanceof Y.XmlElement && name === "noteLink") {
-      this.text += wordsOf(node.getAttribute("title"));
+      this.text += ["label", "title", "anchor"]
+        .flatMap((key) => wordsOf(node.getAttribute(key)) || [])
+        .join(" ");
       const note = wordsOf(node.getAttribute("note")) as DocumentId;
       this.taken.push({ from, to: this.text.length, note });
     } else if (node instanceof Y.XmlElement && name === "file") {
@@ -72,6 +78,13 @@ class Reading implements NoteWords {
         const goesOn = areTexts && node instanceof Y.XmlElement;
         if (at > 0 && !goesOn) this.text += "\n";
         this.read(child);
+      }
+      if (node instanceof Y.XmlElement && node.getAttribute("language") === propertiesLanguage) {
+        this.properties = this.text.slice(from);
+        for (const [linked, note] of targetsOf(node.getAttribute("targets"))) {
+          const at = this.text.indexOf(`[[${linked}`, from);
+          if (at >= 0) this.taken.push({ from: at, to: at, note: note as DocumentId });
+        }
       }
       if (linklessBlocks.has(name)) {
         this.taken.push({ from, to: this.text.length, note: undefined });

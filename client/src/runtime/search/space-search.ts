@@ -205,7 +205,8 @@ export class SpaceSearch {
     const [document, key] = id.split(" ") as [DocumentId, OrderKey | undefined];
     if (key === undefined) {
       const excerpt = excerptAround(this.#notes.get(document)?.text ?? "", words);
-      return { kind: "note", document, excerpt };
+      const properties = this.#notes.get(document)?.properties;
+      return { kind: "note", document, excerpt, ...(properties && { properties }) };
     }
     const amended = await this.#message(document, key);
     if (amended === undefined || amended.isDeleted) return undefined;

@@ -18,6 +18,8 @@ import { type Completing, completingIn, fitting } from "./completing.ts";
 import { emojiCalled } from "./emoji-names.ts";
 import { Floating } from "./floating.tsx";
 import { Place } from "../editor/place.ts";
+import { useSpace } from "../../common/app-context.ts";
+import { type Alias, useAliases } from "../source/aliases.ts";
 import { tableActions } from "./table-actions.tsx";
 
 interface Entry {
@@ -169,6 +171,7 @@ function useEntries(
 ): readonly Entry[] {
   const [emoji, setEmoji] = useState<readonly Entry[]>([]);
   const { of, typed = "" } = completing ?? {};
+  const aliases = useAliases(useSpace(), of === "note" ? typed.trim() : "");
   useEffect(() => {
     if (of !== "emoji") return;
     let isOver = false;
@@ -191,7 +194,7 @@ function useEntries(
     case undefined:
       return [];
     case "note":
-      return noteEntries(typed, notes, createNote);
+      return noteEntries(typed, notes, aliases, createNote);
     case "tag":
       return tagEntries(typed, notes);
     case "emoji":
@@ -226,6 +229,7 @@ function tagEntries(typed: string, notes: readonly NoteRow[]): readonly Entry[] 
 function noteEntries(
   typed: string,
   notes: readonly NoteRow[],
+  aliases: readonly Alias[],
   createNote: CompletionsProps["createNote"],
 ): readonly Entry[] {
   const named = notes.flatMap((note) => {
@@ -240,6 +244,20 @@ function noteEntries(
       ...{ key: id, name: title, icon: <FileText aria-hidden /> },
       put: (editor: Editor) => name(editor, id, title),
     })),
+    ...fitting(aliases, typed, ({ alias }) => alias)
+      .slice(0, shownMax)
+      .map(({ note, alias }) => {
+        const title = named.find(({ id }) => id === note)?.title ?? alias;
+        const link = { type: "noteLink", attrs: { note, title, label: alias } };
+        return {
+          ...{
+            key: `${note} ${alias}`,
+            name: `${alias} (${title})`,
+            icon: <FileText aria-hidden />,
+          },
+          put: (editor: Editor) => void editor.commands.insertContent(link),
+        };
+      }),
     ...(wanted === "" || isThere
       ? []
       : [

@@ -43,7 +43,8 @@ function graphFormat(): NoteFormat {
       for (const line of text.split("\n")) {
         label = /^\s*- (?:#+ )?(.*)/u.exec(line)?.[1] ?? label;
         const id = /^\s*id:: ([\da-f-]{36})\s*$/u.exec(line)?.[1];
-        if (id !== undefined) blocks.set(id, { path, label: label.replaceAll(/\[\[|\]\]/gu, "") });
+        if (id !== undefined)
+          blocks.set(id, { path, label: label.replaceAll(/\[\[|\]\]/gu, "").trim() });
       }
       const head = headOf(path, text);
       const { properties } = splitPage(text);

@@ -72,7 +72,7 @@ function splitRow(text: string): {
   for (const line of block.trimEnd().split("\n")) {
     const [, name, value = ""] = /^(?![-*>`|<![]|#+ |\d+\. )([^:]{1,80}): (.*)/su.exec(line) ?? [];
     const last = properties.at(-1);
-    if (name !== undefined) properties.push([name, value]);
+    if (name !== undefined) properties.push([name, value.trim()]);
     else if (last === undefined) return { properties, body: text };
     else last[1] += `\n${line}`;
   }
