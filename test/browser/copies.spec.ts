@@ -76,7 +76,9 @@ test("what two copies of one device wrote apart reaches everybody, and both writ
       }
     }
     for (const tab of tabs) {
-      await expect(tab.page.getByText("Two copies of this device write in “Garden”")).toBeVisible();
+      await expect(
+        tab.page.getByText("Two copies of this device are active in “Garden”"),
+      ).toBeVisible();
       await expect(tab.page.getByRole("link", { name: /general/ })).not.toContainText(/[1-9]/);
     }
   } finally {

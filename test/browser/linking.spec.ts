@@ -46,14 +46,17 @@ test("a second device is linked by a code, has the whole history, and ticks are 
   await expect(second.tick("The plums are ripe")).toHaveAccessibleName(/Read by everyone/);
   await expect(second.syncPill).toContainText("Up to date");
 
-  const further = ben.tab.page.getByText("Ana is here with a further device.");
+  const further = ben.tab.page.getByText("Ana is using a new device.");
   await expect(further).toBeVisible();
-  await expect(ana.tab.page.getByText("You are here with a further device.")).toBeVisible();
+  await expect(ana.tab.page.getByText("You are using a new device.")).toBeVisible();
   await ben.tab.page
     .locator(".trouble", { has: further })
     .getByRole("button", { name: "Close" })
     .click();
   await expect(further).toHaveCount(0);
+  await ana.tab.page.getByRole("button", { name: "Your devices" }).click();
+  await expect(ana.tab.page.getByRole("tabpanel", { name: "Devices and recovery" })).toBeVisible();
+  await ana.tab.page.keyboard.press("Escape");
 
   await ana.tab.openNote("Welcome");
   await second.say("And I a basket");

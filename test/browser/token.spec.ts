@@ -5,7 +5,7 @@ import { RelayProcess } from "./harness/relay-process.ts";
 import { test } from "./harness/test.ts";
 
 const token = "three-cups-of-tea";
-const asked = "takes new spaces only with its operator’s token";
+const asked = "requires a token for new spaces";
 
 let relay: RelayProcess;
 test.beforeAll(async () => {
@@ -19,7 +19,7 @@ test("a new space stays on its device until the token is entered, once for all o
   const { tab: ana } = await arrive(browser, relay, "Ana");
   await ana.createSpace("Garden");
   await expect(ana.page.getByText(asked)).toBeVisible();
-  await expect(ana.syncPill).toContainText("Needs attention: the relay wants its token");
+  await expect(ana.syncPill).toContainText("Needs attention: relay token required");
   await ana.openChannel();
   await ana.say("written before anybody took it");
   await expect(ana.tick("written before")).toHaveAccessibleName(/Not sent\. .*token/);

@@ -61,7 +61,7 @@ test("a full disk is said, keeps what was written, and goes on by itself with ro
     quotaSize: usage + 8_192,
   });
   // Chromium asks for the room that is left only now and then: up to half a minute all goes well still.
-  const full = tab.page.getByText("This device has no room left");
+  const full = tab.page.getByText("This device is out of storage");
   let count = 0;
   await expect(async () => {
     const words = `message ${count++} of ${"many words ".repeat(400)}`;

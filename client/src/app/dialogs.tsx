@@ -86,7 +86,13 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
         </Meanwhile>
       );
     case "settings":
-      return <SettingsDialog onClose={onClose} onShortcuts={() => show({ kind: "shortcuts" })} />;
+      return (
+        <SettingsDialog
+          section={overlay.section}
+          onClose={onClose}
+          onShortcuts={() => show({ kind: "shortcuts" })}
+        />
+      );
     case "storage":
       return (
         <Meanwhile>

@@ -89,7 +89,7 @@ function NameStep({ invited, onLink }: NameStepProps) {
       <h1 className="first-title">{invited ? "You’re invited" : "Welcome to Skein"}</h1>
       <p className="first-lead">
         {invited
-          ? "First a name, so that the others know who joins."
+          ? "Enter your name so that others know who is joining."
           : "Notes and chat that live on your devices, work offline, and that no server can read."}
       </p>
       <form
@@ -111,7 +111,7 @@ function NameStep({ invited, onLink }: NameStepProps) {
           startsFocused
           autoComplete="nickname"
           maxLength={60}
-          hint="As others will see it. You can change it at any time."
+          hint="Others will see this name. You can change it at any time."
           problem={failed ? "The browser could not save it. Please try again." : undefined}
           after={
             <span className="first-avatar" aria-hidden="true">

@@ -63,7 +63,7 @@ describe("the app", () => {
     );
     expect(said).toEqual([
       "Skein could not open its storage",
-      "This device has no room left",
+      "This device is out of storage",
       "A newer version of Skein was used here",
       "A newer version of Skein was used here",
     ]);

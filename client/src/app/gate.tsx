@@ -110,7 +110,7 @@ function cannotOpenWords(error: unknown): readonly [string, string, ...string[]]
   }
   if (error instanceof CannotOpenDatabase && error.kind === "full") {
     return [
-      "This device has no room left",
+      "This device is out of storage",
       "Skein could not start because the browser’s storage is full. Your saved data is unchanged.",
       "Free some space on the disk, or remove other sites’ data, and reload.",
     ];

@@ -86,7 +86,7 @@ export class DeviceTab {
 
   async rename(name: string): Promise<void> {
     await this.openSettings("Profile");
-    await this.page.getByLabel("My name").fill(name);
+    await this.page.getByLabel("Display name").fill(name);
     const save = this.page.getByRole("button", { name: "Save", exact: true });
     await save.click();
     await expect(save).toBeDisabled();
@@ -98,7 +98,7 @@ export class DeviceTab {
   async notify(): Promise<void> {
     await this.openSettings("Notifications");
     await this.page.getByText("Notify me on this device").click();
-    await expect(this.page.getByText("Show what messages say")).toBeVisible();
+    await expect(this.page.getByText("Show message previews")).toBeVisible();
     await this.page.keyboard.press("Escape");
     await expect(this.page.getByRole("dialog")).toBeHidden();
   }

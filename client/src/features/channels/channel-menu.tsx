@@ -97,7 +97,7 @@ export function ChannelMenu({ channel, isCurrent, inRow = false }: ChannelMenuPr
         notify,
         [
           ...(archived && mayMove
-            ? [entry("Bring back", <ArchiveRestore aria-hidden />, bringBack)]
+            ? [entry("Restore", <ArchiveRestore aria-hidden />, bringBack)]
             : []),
           ...(archive ? [entry("Archive", <Archive aria-hidden />, archive)] : []),
           ...(leave ? [entry("Leave", <LogOut aria-hidden />, leave)] : []),
@@ -163,7 +163,8 @@ export function useChannelGestures(
       if (mayWrite) show({ kind: "channel", space: tag, channel: id });
     },
     pin: () => attempt(space.pinChannel(id, !pinned), "The channel could not be moved. Try again."),
-    bringBack: () => attempt(bringBack(app, space, id), "The channel could not be brought back."),
+    bringBack: () =>
+      attempt(bringBack(app, space, id), "The channel could not be restored. Try again."),
     archive:
       stays || archived || !mayMove
         ? undefined

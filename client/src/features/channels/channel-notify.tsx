@@ -36,7 +36,7 @@ export function useNotifyEntries({ id, notify }: ChannelRow): readonly MenuEntry
     if (level !== "none" && isOff)
       tell("Notifications are off on this device.", {
         label: "Settings",
-        run: () => show({ kind: "settings" }),
+        run: () => show({ kind: "settings", section: "notifications" }),
       });
   };
   return levels.map(({ level, label }) => {

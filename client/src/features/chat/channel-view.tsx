@@ -51,7 +51,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
       if (key === undefined) tell(nowhere);
       else setSought({ message: key });
     });
-    attempt(led, "The messages there could not be read. Try again.");
+    attempt(led, "Those messages could not be loaded. Try again.");
   }, []);
   // Of one that has disappeared nothing is left that would tell.
   const notHere =
@@ -87,7 +87,10 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
       );
     }
     if ("message" in wanted) return seek(wanted.message);
-    lead(openChannel.reachDay(wanted.sinceMs), "What was said then is not on this device yet.");
+    lead(
+      openChannel.reachDay(wanted.sinceMs),
+      "Messages from that date are not on this device yet.",
+    );
   }, [openChannel, wanted, seek, lead, notHere]);
   return (
     <>
@@ -183,20 +186,23 @@ function AwayLine({ channel }: { readonly channel: ChannelRow }) {
     <div className="channel-archived">
       <p>
         {isLeft
-          ? "You have left this channel: it is not in your list, and you are not told of messages."
+          ? "You left this channel. It is hidden from your list and does not notify you."
           : space.within === undefined
-            ? "This channel is archived: it has left everybody’s list."
-            : "You have archived this: it has left your list, and nobody else’s."}
+            ? "This channel is archived for everyone."
+            : "This conversation is archived for you only."}
         {mayWrite && " You can still write here."}
       </p>
       {(mayWrite || isLeft) && (
         <Button
           size="small"
           onPress={() =>
-            attempt(bringBack(app, space, channel.id), "The channel could not be brought back.")
+            attempt(
+              bringBack(app, space, channel.id),
+              "The channel could not be restored. Try again.",
+            )
           }
         >
-          {isLeft ? "Come back" : "Bring back"}
+          {isLeft ? "Rejoin" : "Restore"}
         </Button>
       )}
     </div>
@@ -314,8 +320,8 @@ function ForReaders() {
   return (
     <p className="channel-readers">
       {useObservable(useSpace().isRemoved)
-        ? "You were removed. What is here stays readable."
-        : "You can read what is said here. Only owners and editors can write."}
+        ? "You were removed. You can still read earlier messages."
+        : "You have read-only access. Only owners and editors can write."}
     </p>
   );
 }

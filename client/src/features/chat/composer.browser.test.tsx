@@ -229,7 +229,7 @@ it("a message that will disappear says so, whatever is set later; who only reads
   await show(undefined);
   vi.spyOn(space.myRole, "get").mockReturnValue("reader");
   await show(general, <textarea />);
-  await expect.element(page.getByText(/^You can read what is said/), eventually).toBeVisible();
+  await expect.element(page.getByText(/^You have read-only access/), eventually).toBeVisible();
   await expect.element(page.getByText("Disappears after 1 day")).toBeVisible();
 });
 

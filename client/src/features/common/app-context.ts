@@ -5,11 +5,13 @@ import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import type { Place } from "../../model/places/place.ts";
 
+export type SettingsSection = "profile" | "devices" | "notifications" | "privacy" | "appearance";
+
 /** What may lie over the app: one at a time. */
 export type Overlay =
   | { readonly kind: "invite" }
   | { readonly kind: "member history" }
-  | { readonly kind: "settings" }
+  | { readonly kind: "settings"; readonly section?: SettingsSection }
   | { readonly kind: "storage" }
   | { readonly kind: "export" }
   /** The space itself. */

@@ -76,6 +76,8 @@ describe("the tick of a message", () => {
   it("gives the reason of what is not sent, and what to do", () => {
     const failed = { ...receipt("failed"), reason: { kind: "damaged" } as const };
     expect(tickOf(failed)).toMatchObject({ glyph: "alert", label: "Not sent" });
-    expect(tickOf(failed).sentence).toMatch(/^Not sent\. This device’s disk .*: copy what matters/);
+    expect(tickOf(failed).sentence).toMatch(
+      /^Not sent\. Unsent changes .* corrupted\. Copy anything important/,
+    );
   });
 });

@@ -46,7 +46,7 @@ function wordsOf(arrival: Arrival): string {
     case "coming":
       return `${arrival.names.join(", ")}: opening …`;
     case "nothing":
-      return "The relay of this page knows of no space of yours. If you have used Skein at another address, open it there. If that address is gone, ask for a new invite: you rejoin as the same member. If you have only just linked this device, keep the other one open for a moment.";
+      return "This relay has none of your spaces. If you used Skein at another address, open it there. If that address is gone, ask for a new invite: you rejoin as the same member. If you have only just linked this device, keep the other one open for a moment.";
     case "looking":
       return arrival.isConnected
         ? "Looking for your spaces …"

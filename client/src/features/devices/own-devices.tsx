@@ -23,7 +23,7 @@ export function OwnDevices() {
   return (
     <section className="field" aria-labelledby="own-devices">
       <h3 className="field-label" id="own-devices">
-        My devices
+        Your devices
       </h3>
       <ul className="own-devices">
         {devices.map((device) => (

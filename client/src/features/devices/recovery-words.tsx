@@ -29,9 +29,8 @@ export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
     <Dialog title="Recovery words" onClose={onClose}>
       <div className="dialog-content">
         <p className="panel-quiet">
-          If all your devices are lost, twelve words bring you back on a new one, with every space
-          that your relay still has. Write them on paper. Whoever has them reads everything that you
-          can read, and can write in your name.
+          If you lose all your devices, these twelve words restore your identity and every space
+          your relay still has. Write them on paper. Anyone who has them can read and write as you.
         </p>
         {shown.kind === "words" && app.isRecoveryRefused() && (
           <p className="field-problem" role="alert">
@@ -49,8 +48,8 @@ export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
         )}
         {shown.kind === "none" && (
           <p className="field-problem" role="alert">
-            There are none for you: you have used Skein since before it had them. Link a second
-            device, so that you lose nothing with this one.
+            Your identity was created before Skein supported recovery words. Link a second device in
+            case you lose this one.
           </p>
         )}
         <div className="dialog-actions">

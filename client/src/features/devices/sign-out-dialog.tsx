@@ -15,7 +15,7 @@ export function SignOutDialog({ device, name, onClose }: SignOutDialogProps) {
   const signOut = () => {
     setState("busy");
     app.setSetting(outKey(device), String(Date.now())).then(
-      () => show({ kind: "settings" }),
+      () => show({ kind: "settings", section: "devices" }),
       () => setState("failed"),
     );
   };
@@ -41,7 +41,7 @@ export function SignOutDialog({ device, name, onClose }: SignOutDialogProps) {
           <Button look="quiet" onPress={() => show({ kind: "new keys" })}>
             Reset identity …
           </Button>
-          <Button startsFocused onPress={() => show({ kind: "settings" })}>
+          <Button startsFocused onPress={() => show({ kind: "settings", section: "devices" })}>
             Not now
           </Button>
           <Button look="danger" isBusy={state === "busy"} onPress={signOut}>

@@ -391,7 +391,7 @@ function useEntries(): Entry[] {
     command(
       offline ? "Work online" : "Work offline",
       <WifiOff aria-hidden />,
-      () => attempt(app.setOffline(!offline), "The switch could not be saved."),
+      () => attempt(app.setOffline(!offline), "The setting could not be saved."),
       "network disconnect",
     ),
     command(

@@ -41,8 +41,8 @@ const doors = [
 ] as const;
 const roles = [
   { value: "reader", label: "Reader: can read" },
-  { value: "editor", label: "Editor: can read and write" },
-  { value: "owner", label: "Owner: can manage the space" },
+  { value: "editor", label: "Editor: can edit" },
+  { value: "owner", label: "Owner: full access" },
 ] as const;
 
 export function InviteDialog({ onClose }: { readonly onClose: () => void }) {

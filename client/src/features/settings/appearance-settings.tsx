@@ -6,7 +6,7 @@ import { useObservable } from "../../ui/observable.ts";
 import { showTheme, themeOf, themeSetting, type Theme } from "../../ui/theme.ts";
 
 const themes: readonly { readonly value: Theme; readonly label: string }[] = [
-  { value: "system", label: "As the system" },
+  { value: "system", label: "System" },
   { value: "light", label: "Light" },
   { value: "dark", label: "Dark" },
 ];

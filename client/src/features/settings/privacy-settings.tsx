@@ -15,7 +15,7 @@ export function PrivacySettings() {
       <div className="field">
         <Switch
           isOn={relayOnly}
-          onChange={(on) => attempt(app.setRelayOnly(on), "The switch could not be saved.")}
+          onChange={(on) => attempt(app.setRelayOnly(on), "The setting could not be saved.")}
         >
           Hide my IP address
         </Switch>

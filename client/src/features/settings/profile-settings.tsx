@@ -26,7 +26,7 @@ export function ProfileSettings() {
         }}
       >
         <TextField
-          label="My name"
+          label="Display name"
           value={name}
           onChange={setName}
           maxLength={60}

@@ -34,7 +34,7 @@ function SpaceSwitch({ space, name }: { readonly space: Space; readonly name: st
   return (
     <Switch
       isOn={shares}
-      onChange={(on) => attempt(space.setSharesReads(on), "The switch could not be saved.")}
+      onChange={(on) => attempt(space.setSharesReads(on), "The setting could not be saved.")}
     >
       <bdi>{name}</bdi>
     </Switch>

@@ -4,14 +4,13 @@ import { Tab, TabList, TabPanel, Tabs } from "react-aria-components";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { InstallButton } from "../devices/install-dialog.tsx";
+import type { SettingsSection } from "../common/app-context.ts";
 import { NotificationSettings } from "../unread/notification-settings.tsx";
 import { AppearanceSettings } from "./appearance-settings.tsx";
 import { DeviceSettings } from "./device-settings.tsx";
 import { PrivacySettings } from "./privacy-settings.tsx";
 import { ProfileSettings } from "./profile-settings.tsx";
 import "./settings-dialog.css";
-
-type SettingsSection = "profile" | "devices" | "notifications" | "privacy" | "appearance";
 
 interface Section {
   readonly id: SettingsSection;

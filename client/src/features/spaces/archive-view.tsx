@@ -86,7 +86,7 @@ function ArchivedNote({ note: { id, kind, title }, depth }: AwayRow) {
             attempt(space.archiveNote(id, false), "The note could not be restored. Try again.")
           }
         >
-          Bring back
+          Restore
         </Button>
       )}
     </li>
@@ -124,11 +124,11 @@ function ArchivedRow(row: ArchivedRowProps) {
           label={`Restore ${name}`}
           onPress={() => {
             const its = app.space(place.space) ?? space;
-            attempt(bringBack(app, its, channel), "The channel could not be brought back.");
+            attempt(bringBack(app, its, channel), "The channel could not be restored. Try again.");
             go(place);
           }}
         >
-          Bring back
+          Restore
         </Button>
       )}
     </li>

@@ -87,9 +87,10 @@ function EndingLine() {
       <Shape of="alert" />
       <span className="trouble-words">
         <b>
-          <bdi>{ending.by || "An owner"}</bdi> deletes this space for everybody.
+          <bdi>{ending.by || "An owner"}</bdi> is deleting this space for everyone.
         </b>{" "}
-        It goes from your devices {onDay(ending.atMs, nowMs)}. Export what you want to keep.
+        It will be removed from your devices {onDay(ending.atMs, nowMs)}. Export what you want to
+        keep.
       </span>
       <Button size="small" onPress={() => show({ kind: "export" })}>
         Export
@@ -120,8 +121,8 @@ function FurtherDevicesLine() {
         <b>{title}</b> {advice}
       </span>
       {members.some(({ isMe }) => isMe) && (
-        <Button size="small" onPress={() => show({ kind: "settings" })}>
-          My devices
+        <Button size="small" onPress={() => show({ kind: "settings", section: "devices" })}>
+          Your devices
         </Button>
       )}
       <IconButton

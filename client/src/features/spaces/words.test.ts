@@ -42,7 +42,7 @@ describe("trouble", () => {
     expect(troubleWords(troubles[6]!, "Garden").title).toBe("Ana removed you from “Garden”");
     const inside = troubleWords(troubles[6]!, "Garden", true);
     expect(inside.title).toBe("Ana removed you from a conversation in “Garden”");
-    expect(inside.advice).toContain("no export has it");
+    expect(inside.advice).toContain("cannot export them");
     expect(troubleWords(troubles[7]!, undefined).title).toMatch(/^A space has new keys/);
   });
 });
@@ -52,11 +52,11 @@ describe("a fork", () => {
     const words = (author: string | undefined, healed: boolean) =>
       troubleWords({ kind: "fork", atMs: 0, space, replica, author, healed }, "Garden");
     expect(words(undefined, true)).toMatchObject({ weight: "calm" });
-    expect(words(undefined, true).advice).toMatch(/kept and reaches everybody/);
+    expect(words(undefined, true).advice).toMatch(/kept and synced/);
     expect(words(undefined, false)).toMatchObject({ weight: "serious" });
     expect(words(undefined, false).advice).toMatch(/copy over/);
-    expect(words("Ben", true).advice).toMatch(/You see what both wrote/);
-    expect(words("Ben", false).advice).toMatch(/You see what one of the two wrote/);
+    expect(words("Ben", true).advice).toMatch(/You see changes from both/);
+    expect(words("Ben", false).advice).toMatch(/You see changes from only one/);
   });
 });
 
@@ -67,12 +67,14 @@ describe("damaged entries", () => {
         { ...hole, changes: 1, author: undefined, shown: true, sent: true, ...trouble },
         "Garden",
       );
-    expect(words({}).advice).toMatch(/^1 change made here can no longer be read .*put back/);
+    expect(words({}).advice).toMatch(
+      /^1 change made here can no longer be read .*will be restored/,
+    );
     expect(words({}).weight).toBe("calm");
     const bens = words({ author: "Ben", changes: 12, shown: false });
     expect(bens.advice).toMatch(/^12 changes by Ben .*not shown/);
     expect(bens.weight).toBe("serious");
-    expect(words({ sent: false }).advice).toMatch(/nobody else can give them back/);
+    expect(words({ sent: false }).advice).toMatch(/cannot be recovered/);
     expect(words({ sent: false }).weight).toBe("serious");
   });
 });

@@ -52,7 +52,7 @@ export function Connection() {
       )}
       <Switch
         isOn={isOff}
-        onChange={(off) => attempt(app.setOffline(off), "The switch could not be saved.")}
+        onChange={(off) => attempt(app.setOffline(off), "The setting could not be saved.")}
       >
         Work offline
       </Switch>

@@ -56,7 +56,7 @@ describe("the sync pill says", () => {
     ["Needs attention: access ended", { network: refused(codes.forbidden) }],
     ["Needs attention: update needed", { network: refused(codes.noCommonVersion) }],
     ["Needs attention: the relay is full", { network: refused(codes.quota) }],
-    ["Needs attention: the relay refuses this device", { network: refused(codes.malformed) }],
+    ["Needs attention: the relay refused this device", { network: refused(codes.malformed) }],
   ])("%s", (expected, sync) => {
     expect(words(sync)).toBe(expected);
   });

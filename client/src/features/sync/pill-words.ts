@@ -118,7 +118,7 @@ function troubleWords(troubles: readonly Trouble[], network: Network): string | 
     if (words !== undefined) return words;
   }
   if (network.kind !== "refused") return undefined;
-  return wordsByCode.get(network.code) ?? "the relay refuses this device";
+  return wordsByCode.get(network.code) ?? "the relay refused this device";
 }
 
 /** What this device writes in a space does not reach the others, however long it tries. */
@@ -137,7 +137,7 @@ const wordsByTrouble: Readonly<Record<Trouble["kind"], string | undefined>> = {
   "update ready": undefined,
   "left out": undefined,
   "access ended": "access ended",
-  "token needed": "the relay wants its token",
+  "token needed": "relay token required",
   "relay moved": "a space has moved",
   fork: undefined,
   "snapshot disputed": undefined,
@@ -150,6 +150,6 @@ const wordsByCode: ReadonlyMap<number, string> = new Map([
   [codes.noCommonVersion, "update needed"],
   [codes.unproven, "access ended"],
   [codes.forbidden, "access ended"],
-  [codes.unknownSpace, "the relay does not know this space"],
+  [codes.unknownSpace, "space not found on the relay"],
   [codes.quota, "the relay is full"],
 ]);

@@ -18,7 +18,7 @@ import type { NotifyPermission } from "../../platform/ports.ts";
 import { PushSettings } from "./push-settings.tsx";
 import "./notification-settings.css";
 
-const notSaved = "The switch could not be saved.";
+const notSaved = "The setting could not be saved.";
 const night: QuietHours = { from: "22:00", to: "07:00" };
 
 export function NotificationSettings() {
@@ -50,7 +50,7 @@ export function NotificationSettings() {
             isOn={notifies === "text"}
             onChange={(shows) => attempt(set(shows ? "text" : "names"), notSaved)}
           >
-            Show what messages say
+            Show message previews
           </Switch>
         )}
         {isOn && me !== undefined && <PushSettings device={me.device} />}
@@ -61,7 +61,7 @@ export function NotificationSettings() {
         </Switch>
         {quiet !== undefined && <Hours kept={quiet} onChange={setQuiet} />}
         <p className="field-hint">
-          Then none of your devices notifies you. What comes meanwhile is there as unread.
+          Pause notifications on all your devices. Messages still arrive as unread.
         </p>
       </div>
     </>
@@ -131,12 +131,12 @@ function usePermission() {
 function hintFor(permission: NotifyPermission | "asked" | undefined): string {
   switch (permission) {
     case "denied":
-      return "Your browser blocks notifications from this address. Open its settings for the site, beside the address, allow notifications there, and switch this on again.";
+      return "Your browser blocks notifications for this site. Allow them in the site settings next to the address bar, then turn this on again.";
     case "missing":
-      return "This browser has no notifications here. On an iPhone or iPad install Skein first: Share, then Add to Home Screen. A private window has none either.";
+      return "Notifications are unavailable in this browser or private window. On an iPhone or iPad, install Skein first: Share, then Add to Home Screen.";
     case "asked":
-      return "You have not allowed it in your browser yet. Switch this on again to be asked once more.";
+      return "Your browser needs your permission. Turn this on again and choose Allow.";
     default:
-      return "Of new messages while you are not looking.";
+      return "Get notified of new messages while Skein is in the background.";
   }
 }

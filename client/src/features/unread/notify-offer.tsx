@@ -45,7 +45,7 @@ export function NotifyOffer() {
     if (isOn) await app.setSetting(deviceKey(me.device), deviceValue("text"));
     tell(isOn ? "Notifications are on for this device." : "Notifications stay off.", {
       label: "Settings",
-      run: () => show({ kind: "settings" }),
+      run: () => show({ kind: "settings", section: "notifications" }),
     });
   };
   return (

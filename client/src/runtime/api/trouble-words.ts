@@ -30,30 +30,30 @@ export function troubleWords(
   switch (trouble.kind) {
     case "storage full":
       return {
-        title: "This device has no room left",
+        title: "This device is out of storage",
         advice:
-          "What you write stays in this tab and is tried again. Free some space, and keep the tab open.",
+          "Your changes are not saved yet. Keep this tab open and free some space; Skein will retry.",
         weight: "serious",
         action: openSync,
       };
     case "storage failed":
       return {
         title: "The browser cannot save right now",
-        advice: `What you write stays in this tab and is tried again; keep it open. The browser says: ${trouble.detail}.`,
+        advice: `Your changes are not saved yet. Keep this tab open; Skein will retry. Error: ${trouble.detail}.`,
         weight: "serious",
         action: openSync,
       };
     case "left out":
       return {
-        title: "Something was too large and was left out",
+        title: "A change was too large to save",
         advice:
-          "A single piece of this note was larger than anybody could take. Insert it in smaller parts.",
+          "Part of this note exceeded the size limit and was left out. Insert it in smaller parts.",
         weight: "serious",
         action: undefined,
       };
     case "note damaged":
       return {
-        title: "This note can only be read here",
+        title: "This note is read-only on this device",
         advice: `Its copy on this device is damaged: ${trouble.detail}. What you see may be incomplete; other devices are not affected. Nothing that was saved is lost.`,
         weight: "serious",
         action: undefined,
@@ -61,7 +61,7 @@ export function troubleWords(
     case "not opened":
       return {
         title: "A conversation could not be opened",
-        advice: `It is left out here, and nothing of it was deleted; everything else works. Reload to try again. The browser says: ${trouble.detail}.`,
+        advice: `Nothing was deleted, and everything else still works. Reload to try again. Error: ${trouble.detail}.`,
         weight: "serious",
         action: reload,
       };
@@ -69,22 +69,21 @@ export function troubleWords(
       return {
         title: "The browser erased Skein’s data on this device",
         advice:
-          "What had reached a relay or another device comes back when you restore this device or join again. To prevent it, make storage persistent.",
+          "Restore this device or rejoin your spaces to recover everything that had synced. To prevent this, make storage persistent in the sync panel.",
         weight: "serious",
         action: openSync,
       };
     case "signed out":
       return {
-        title: "This device was signed out from another one of yours",
-        advice:
-          "Nothing that you had here is stored on it any more. To use it again, link it as a new device.",
+        title: "This device was signed out from another of your devices",
+        advice: "Your data was erased from it. To use it again, link it as a new device.",
         weight: "calm",
         action: undefined,
       };
     case "update needed":
       return {
         title: "A newer version of Skein is in use here",
-        advice: "This tab cannot go on saving. Reload to update; nothing that was saved is lost.",
+        advice: "This tab can no longer save changes. Reload to update. Your saved data is safe.",
         weight: "serious",
         action: reload,
       };
@@ -100,17 +99,17 @@ export function troubleWords(
         return {
           title: `${trouble.by ?? "An owner"} removed you from ${space}`,
           advice: isOfConversation
-            ? "Nothing new from there reaches this device. What is here stays readable until you leave it; no export has it. What you had not sent yet is listed in the details."
-            : "Nothing new from there reaches this device. What is here stays readable, and Export this space saves it. What you had not sent yet is among it, and listed in the details.",
+            ? "You will receive nothing new. You can read existing messages until you leave, but cannot export them. Unsent changes are listed under Details."
+            : "You will receive nothing new. You can still read and export what is on this device, including the unsent changes listed under Details.",
           weight: "serious",
           action: openSync,
         };
       }
       if (trouble.why === "new keys") {
         return {
-          title: `${capital(space)} has new keys, and this device is still to get them`,
+          title: `${capital(space)} has new keys that this device has not received yet`,
           advice:
-            "An owner’s device has to be online for that. Go on reading and writing here: what you write is sent then.",
+            "They arrive when an owner’s device is online. You can keep working; your changes will be sent then.",
           weight: "calm",
           action: openSync,
         };
@@ -123,8 +122,8 @@ export function troubleWords(
       };
     case "token needed":
       return {
-        title: `${trouble.relay} takes new spaces only with its operator’s token`,
-        advice: `Until then ${space} stays on this device, and nobody can be invited.`,
+        title: `${trouble.relay} requires a token for new spaces`,
+        advice: `Until you enter it, ${space} stays on this device and you cannot invite anyone.`,
         weight: "serious",
         action: enterToken,
       };
@@ -137,8 +136,8 @@ export function troubleWords(
       };
     case "snapshot disputed":
       return {
-        title: `A summary of ${space} is wrong`,
-        advice: `A device of ${trouble.author} published a summary of the history that does not match what this device has received itself. Skein does not use it, and devices that join are warned. Nothing here is affected; tell ${trouble.author}.`,
+        title: `A snapshot of ${space} is invalid`,
+        advice: `One of ${trouble.author}’s devices published a snapshot that does not match this device’s history. Skein ignores it and warns new devices. Your data is not affected. Let ${trouble.author} know.`,
         weight: "calm",
         action: openSync,
       };
@@ -158,15 +157,15 @@ function forkWords(
 ): TroubleWords {
   const title =
     author === undefined
-      ? `Two copies of this device write in ${space}`
-      : `Two copies of a device of ${author} write in ${space}`;
+      ? `Two copies of this device are active in ${space}`
+      : `Two copies of ${author}’s device are active in ${space}`;
   if (author !== undefined) {
     const seen = healed
-      ? "You see what both wrote"
-      : "You see what one of the two wrote; nothing that is here is lost";
+      ? "You see changes from both"
+      : "You see changes from only one of them; nothing on this device is lost";
     return {
       title,
-      advice: `${seen}. ${author} should go on in one of them only.`,
+      advice: `${seen}. ${author} should use only one copy.`,
       weight: "calm",
       action: openSync,
     };
@@ -175,14 +174,14 @@ function forkWords(
     ? {
         title,
         advice:
-          "A browser profile was copied, or put back from a backup. All that was written in either is kept and reaches everybody. Better go on in one of them only: the two speak for one device, and may differ in what they say it has read.",
+          "A browser profile was copied or restored from a backup. Changes from both copies are kept and synced. Use only one from now on, because their read receipts may conflict.",
         weight: "calm",
         action: openSync,
       }
     : {
         title,
         advice:
-          "A browser profile was copied, or put back from a backup. Each copy keeps all that was written in it, but what they wrote since they parted has not reached the other. Go on in one of them, and copy over what the other one has.",
+          "A browser profile was copied or restored from a backup. Each copy keeps its own changes, but they have not synced with each other. Use only one from now on, and copy over what you need from the other.",
         weight: "serious",
         action: openSync,
       };
@@ -198,10 +197,10 @@ function damagedWords(
     title: `This device’s copy of ${space} is damaged`,
     advice: [
       `${what} can no longer be read from its disk.`,
-      shown ? "You still see what they said." : "What they say is not shown.",
+      shown ? "Their content is still shown." : "Their content is not shown.",
       isLost
-        ? "They had not been sent, so nobody else can give them back, and what you write here after them does not reach the others either: copy what matters, and write it from another device."
-        : "They are asked of the relay and of everybody who has them, and put back when they come.",
+        ? "They were never sent and cannot be recovered. Later changes from this device cannot sync either. Copy anything important and continue on another device."
+        : "They will be restored from the relay or another device when available.",
     ].join(" "),
     weight: shown && !isLost ? "calm" : "serious",
     action: openSync,
@@ -211,28 +210,28 @@ function damagedWords(
 /** Why something cannot be sent, and what to do about it. */
 export function faultWords(fault: SendingFault): string {
   if (fault.kind === "damaged") {
-    return "This device’s disk has spoilt what was to be sent: copy what matters, and write it from another device.";
+    return "Unsent changes on this device are corrupted. Copy anything important and continue on another device.";
   }
   if (fault.kind === "read only") {
-    return "You may only read here now. It stays on this device, and is sent if an owner lets you write again.";
+    return "You now have read-only access. This stays on your device and will be sent if an owner lets you write again.";
   }
   if (fault.kind === "does not count") {
-    return "An owner had made you a reader meanwhile, so others may not see it. They will if an owner lets you write again.";
+    return "An owner made you a reader, so others may not see this until you can write again.";
   }
   if (fault.code === codes.unknownSpace) {
-    return `${fault.relay} takes new spaces only with its operator’s token. Enter it, and this is sent.`;
+    return `${fault.relay} requires a token for new spaces. Enter it to send this.`;
   }
-  return `${endedBecause(fault.code)} It stays on this device: copy it to wherever it is needed.`;
+  return `${endedBecause(fault.code)} This stays on your device, where you can still copy it.`;
 }
 
 function endedBecause(code: number): string {
   switch (code) {
     case codes.quota:
-      return "The relay has no room left for this space.";
+      return "This space has reached its storage limit on the relay.";
     case codes.noCommonVersion:
-      return "The relay speaks another version.";
+      return "The relay runs an incompatible version.";
     default:
-      return "The relay does not accept this device for it any more.";
+      return "The relay no longer accepts this device for this space.";
   }
 }
 
@@ -241,8 +240,8 @@ export function storageCaution(storage: {
   readonly isPrivate: boolean;
   readonly persistent: boolean;
 }): string | undefined {
-  if (storage.isPrivate) return "Private window: when you close it, what is only here is gone.";
-  if (!storage.persistent) return "The browser may erase this device’s data when it needs room.";
+  if (storage.isPrivate) return "Private window: unsent changes are lost when you close it.";
+  if (!storage.persistent) return "The browser may erase this device’s data when storage is low.";
   return undefined;
 }
 
@@ -255,9 +254,9 @@ export function furtherDevicesWords(members: readonly FurtherDevice[]) {
   ];
   const verb = names.length > 1 || isMine ? "are" : "is";
   return {
-    title: `${namesInWords(names)} ${verb} here with a further device.`,
+    title: `${namesInWords(names)} ${verb} using a new device.`,
     advice: isMine
-      ? "If you have not added one, somebody else has your keys."
-      : "It reads all that they can. If in doubt, ask them outside Skein whether it is theirs.",
+      ? "If you did not add it, someone else has your keys."
+      : "It can read everything they can. If in doubt, ask them outside Skein whether it is theirs.",
   };
 }
