@@ -15,6 +15,8 @@ import { webSuite } from "../runtime/crypto/web-suite.ts";
 
 declare const self: ServiceWorkerGlobalScope;
 
+const lockWaitMs = 3_000;
+
 const generic: NotificationContent = {
   tag: "push",
   title: "New message",
@@ -26,7 +28,10 @@ const generic: NotificationContent = {
 export function listenForPushes(): void {
   self.addEventListener("push", (event) => {
     const payload = event.data?.text() ?? "";
-    const announced = navigator.locks.request("skein.push", () => announce(payload));
+    // A frozen tab may hold the lock for good.
+    const announced = navigator.locks
+      .request("skein.push", { signal: AbortSignal.timeout(lockWaitMs) }, () => announce(payload))
+      .catch(() => announce(payload));
     event.waitUntil(announced.catch(() => showNotification(self.registration, generic, true)));
   });
   self.addEventListener("pushsubscriptionchange", (event) => {

@@ -7,6 +7,7 @@ import { useApp, useSpace, useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { isElsewhere } from "../../ui/attention.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
+import { afterFrames } from "../../ui/frames.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useNow, useObservable, useShown } from "../../ui/observable.ts";
 import { dayWords, sameDay } from "../../ui/time-words.ts";
@@ -39,6 +40,9 @@ export function TroublesBar({ isTalking }: { readonly isTalking: boolean }) {
         </p>
       )}
       <MissedLine />
+      <Meanwhile>
+        <DataLossWarning />
+      </Meanwhile>
     </Troubles>
   );
 }
@@ -58,6 +62,14 @@ const StorageActions = later<{ readonly isErased: boolean }>(() =>
 );
 const stopsSaving = ({ kind }: Trouble): boolean =>
   kind.startsWith("storage") || kind === "update needed";
+const DataLossWarning = later(() =>
+  afterFrames(2)
+    .then(() => import("../devices/data-loss-warning.tsx"))
+    .then(
+      (part) => part.DataLossWarning,
+      () => () => null,
+    ),
+);
 const hasMissed = new Cell(false);
 
 /** It comes while the person is elsewhere, so nothing moves under their hand. */

@@ -1,0 +1,187 @@
+/**
+ * Web Push from the sender's composer to the recipient's service worker. The push service runs on loopback, and the
+ * browser's `PushManager` is replaced, so that it never subscribes with its vendor.
+ */
+import { type Browser, type BrowserContextOptions, expect } from "@playwright/test";
+import type { PushOffer, WebPushSubscription } from "@skein/shared/protocol/push.ts";
+import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
+import { PushService } from "../support/push-service.ts";
+import { type DeviceTab, openTab } from "./harness/device.ts";
+import { keepsApp, pairUp } from "./harness/people.ts";
+import { RelayProcess } from "./harness/relay-process.ts";
+import { test } from "./harness/test.ts";
+import { atSecondRelay, hasFleetPrograms, startTwoRelays } from "./harness/two-relays.ts";
+
+// The headless shell has no notifications.
+test.use({ launchOptions: chromiumLaunchOptions() });
+test.skip(({ browserName }) => browserName !== "chromium", "pushes are delivered through CDP");
+
+/** A script for a page or the service worker. */
+const subscribingTo = (subscription: WebPushSubscription) => `
+  if (globalThis.PushManager) Object.assign(PushManager.prototype, {
+    getSubscription: async () => null,
+    subscribe: async (options) => {
+      const json = ${JSON.stringify(subscription)};
+      return { options, endpoint: json.endpoint, toJSON: () => json, unsubscribe: async () => true };
+    },
+  });`;
+
+/** Registers go out in order: when Ana sees Ben's second new name, she has what he published before. */
+async function untilPublished(ben: DeviceTab, ana: DeviceTab) {
+  for (const name of ["Benjamin", "Benny"]) {
+    await ben.rename(name);
+    await expect(ana.members).toContainText(name);
+  }
+}
+
+async function setUp(
+  browser: Browser,
+  origin: string,
+  service: PushService,
+  ofBen: BrowserContextOptions = {},
+) {
+  const { ana, ben } = await pairUp(
+    browser,
+    { origin },
+    { ofBen: { ...ofBen, ...keepsApp, permissions: ["notifications"] } },
+  );
+  const {
+    context,
+    tab: { page },
+  } = ben;
+  await context.addInitScript(subscribingTo(service.subscription("phone")));
+  await page.evaluate(subscribingTo(service.subscription("phone")));
+  await ben.tab.keptForOffline();
+  await ben.tab.notify();
+  await ben.tab.openSettings("Notifications");
+  const subscribed = page.waitForResponse((response) => response.url().includes("/push/"));
+  await page.getByText("Notify me when Skein is closed").click();
+  expect((await subscribed).status()).toBe(200);
+  await page.keyboard.press("Escape");
+
+  const cdp = await context.newCDPSession(await context.newPage());
+  const registered = new Promise<string>((resolve) =>
+    cdp.on(
+      "ServiceWorker.workerRegistrationUpdated",
+      ({ registrations: [first] }) => first && resolve(first.registrationId),
+    ),
+  );
+  await cdp.send("ServiceWorker.enable");
+  const registrationId = await registered;
+  const { key } = (await (await context.request.get(`${origin}/push`)).json()) as PushOffer;
+  const inWorker = async (script: string) => context.serviceWorkers().at(-1)?.evaluate(script);
+  const deliver = (data: string) =>
+    cdp.send("ServiceWorker.deliverPushMessage", { origin, registrationId, data });
+  return {
+    ana: ana.tab,
+    ben,
+    inWorker,
+    deliver,
+    async payload(index: number) {
+      await expect.poll(() => service.requests.length).toBe(index + 1);
+      return service.open(index, key).toString();
+    },
+    shown: () =>
+      inWorker(`navigator.locks.request("skein.push", () => registration.getNotifications())
+      .then((all) => all.map(({ title, body, silent }) => ({ title, body, silent })))`),
+  };
+}
+
+test("a message reaches a closed app once, and a muted channel does not", async ({ browser }) => {
+  using service = await PushService.start();
+  await using started = new AsyncDisposableStack();
+  const relay = started.adopt(
+    await RelayProcess.start({ SKEIN_PUSH_SERVICES: service.origin, SKEIN_LOG: "trace" }),
+    (each) => each.remove(),
+  );
+  const { ana, ben, inWorker, deliver, payload, shown } = await setUp(
+    browser,
+    relay.origin,
+    service,
+  );
+  await ana.newChannel("noise");
+  await ben.tab.openChannel("noise");
+  await ben.tab.page
+    .getByRole("button", { name: /Options for #?noise/ })
+    .last()
+    .click();
+  await ben.tab.page.getByRole("menuitem", { name: "Mute" }).click();
+  await untilPublished(ben.tab, ana);
+  await ben.tab.page.close();
+
+  const posted: string[] = [];
+  ana.page.on("request", (request) => {
+    if (request.url().includes("/push/")) posted.push(request.postData() ?? "");
+  });
+  await ana.say("Nobody needs this");
+  await ana.openChannel("general");
+  await ana.say("The quinces are ripe");
+  const data = await payload(0);
+  await deliver(data);
+  const notification = { title: "Ana in #general", body: "The quinces are ripe" };
+  await expect.poll(shown).toEqual([{ ...notification, silent: false }]);
+  await deliver(data);
+  await expect.poll(shown).toEqual([{ ...notification, silent: true }]);
+  expect([posted.length, service.requests.length]).toEqual([1, 1]);
+  const seenByRelay = Buffer.concat([
+    await relay.everything(),
+    Buffer.from(posted.join() + data),
+    Buffer.from(data.slice(32), "base64url"),
+  ]);
+  expect(["quinces", "general"].filter((text) => seenByRelay.includes(text))).toEqual([]);
+
+  await test.step("the service worker reports a changed subscription", async () => {
+    await inWorker(`${subscribingTo(service.subscription("renewed"))}
+      new Promise((waitUntil) => dispatchEvent(Object.assign(new Event("pushsubscriptionchange"), { waitUntil })))`);
+    await ana.say("So are the plums");
+    await deliver(await payload(1));
+    expect(service.requests.map(({ path }) => path)).toEqual(["/phone", "/renewed"]);
+    await expect.poll(shown).toMatchObject([{ body: "So are the plums", silent: false }]);
+  });
+
+  await test.step("a click opens the message", async () => {
+    // A scripted click may not open a window, so the test opens the address that the worker asks for.
+    const address =
+      await inWorker(`registration.getNotifications().then(([notification]) => new Promise((open) => {
+      clients.openWindow = open;
+      dispatchEvent(new NotificationEvent("notificationclick", { notification }));
+    }))`);
+    expect(address).toContain("/m/");
+    const opened = await openTab(ben.context, relay.origin + String(address));
+    await expect(opened.message("So are the plums")).toBeInViewport();
+    await expect(opened.page.getByText("not on this device yet")).toHaveCount(0);
+    await opened.page.close();
+  });
+
+  await deliver("unreadable");
+  await expect.poll(shown).toMatchObject([{ title: "New message", body: "" }]);
+});
+
+test("two relays send one push, and an open tab does not announce it again", async ({
+  browser,
+}) => {
+  test.skip(!hasFleetPrograms() && !process.env["CI"], "needs postgres and redis-server");
+  using service = await PushService.start();
+  await using relays = await startTwoRelays({ SKEIN_PUSH_SERVICES: service.origin });
+  const { ana, ben, deliver, payload, shown } = await setUp(
+    browser,
+    relays.origin,
+    service,
+    atSecondRelay,
+  );
+  await untilPublished(ben.tab, ana);
+  await ben.tab.page.close();
+  await ana.openChannel();
+  for (const [index, body] of ["One", "Two"].entries()) {
+    await ana.say(body);
+    await deliver(await payload(index));
+    await expect.poll(shown).toEqual([{ title: "Ana in #general", body, silent: false }]);
+  }
+
+  await ben.context.addInitScript(() => (document.hasFocus = () => false));
+  await openTab(ben.context, relays.origin);
+  await expect
+    .poll(shown)
+    .toEqual([{ title: "2 messages in #general", body: "Ana: Two", silent: true }]);
+  expect(service.requests).toHaveLength(2);
+});
