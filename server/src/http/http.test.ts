@@ -185,7 +185,7 @@ describe("the app", () => {
       const own = `127.0.0.1:${port}`;
       expect(headers["content-security-policy"]).toBe(
         "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; " +
-          "img-src 'self' blob: data:; font-src 'self'; " +
+          "img-src 'self' blob: data:; media-src blob:; font-src 'self'; " +
           `connect-src 'self' http://${own} https://relay.example ws://${own} wss://relay.example; ` +
           "worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'; " +
           "frame-ancestors 'none'; require-trusted-types-for 'script'; " +

@@ -337,6 +337,7 @@ function contentSecurityPolicy(relays: readonly string[]): string {
     "script-src 'self' 'wasm-unsafe-eval'",
     "style-src 'self'",
     "img-src 'self' blob: data:",
+    "media-src blob:",
     "font-src 'self'",
     ["connect-src 'self'", ...relays, ...sockets].join(" "),
     "worker-src 'self'",

@@ -3,7 +3,7 @@
  * text, and nothing typed is ever lost: the draft is kept with every keystroke and stays when sending is refused.
  */
 import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
-import { ArrowUp, Check, Paperclip } from "lucide-react";
+import { ArrowUp, Check, Mic, Paperclip } from "lucide-react";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { OpenChannel, PostResult } from "../../runtime/api/chat.ts";
@@ -39,6 +39,7 @@ import { WritingAbout } from "./writing-about.tsx";
 import "./composer.css";
 
 const ChosenList = later(async () => (await import("../files/chosen-list.tsx")).ChosenList);
+const VoiceDialog = later(async () => (await import("../files/voice-dialog.tsx")).VoiceDialog);
 
 /** Channels in which a message waits for its files, which may take longer than its composer stays. */
 const waitingForFiles = new Cell<ReadonlySet<DocumentId>>(new Set());
@@ -76,6 +77,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const [chosen, setChosen] = useState(0);
   const [problem, setProblem] = useState<string>();
   const isWaiting = useObservable(waitingForFiles).has(channel.id);
+  const [isRecording, setRecording] = useState(false);
   const isBusy = useRef(false);
   const field = useRef<HTMLTextAreaElement>(null);
   const picker = useRef<HTMLInputElement>(null);
@@ -339,6 +341,11 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
         <div className="composer-emoji">
           <EmojiPanel label="Emoji" onPick={insert} />
         </div>
+        {edited === undefined && text === "" && (
+          <IconButton label="Record voice" onPress={() => setRecording(true)}>
+            <Mic aria-hidden />
+          </IconButton>
+        )}
         <BareButton
           type="submit"
           className="composer-send"
@@ -350,6 +357,13 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
           {edited === undefined ? <ArrowUp aria-hidden /> : <Check aria-hidden />}
         </BareButton>
       </div>
+      {isRecording && (
+        <Failure what="The recorder" onClose={() => setRecording(false)}>
+          <Meanwhile>
+            <VoiceDialog onRecorded={take} onClose={() => setRecording(false)} />
+          </Meanwhile>
+        </Failure>
+      )}
     </form>
   );
 }

@@ -20,6 +20,7 @@ import { previewOf } from "../../model/files/preview.ts";
 import { largestChoices } from "./sizes.ts";
 import { pictureAt } from "./use-picture.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
+import { withoutLocation } from "../../model/files/photo-location.ts";
 
 export interface ChosenFile {
   readonly id: number;
@@ -50,6 +51,8 @@ export class ChosenFiles {
     { readonly quit: AbortController; readonly isKept: Promise<boolean> }
   >();
   #next = 0;
+  /** Whether photos added from now on keep their GPS coordinates. */
+  keepsLocation = false;
 
   constructor(files: SpaceFiles, channel: DocumentId) {
     this.#files = files;
@@ -196,7 +199,11 @@ export class ChosenFiles {
     const small = drawn && (await this.#files.keep(drawn.bytes, nothing, signal));
     const preview = small && { width, height, object: small };
     const onBytes = (bytes: number) => this.#change(id, { state: { kind: "keeping", bytes } });
-    const object = await this.#files.keep(file, onBytes, signal);
+    const object = await this.#files.keep(
+      this.keepsLocation ? file : await withoutLocation(file),
+      onBytes,
+      signal,
+    );
     const kept = { name, object, preview };
     await this.#files.intoDraft(this.#channel, kept, place);
     if (signal.aborted) return this.#files.discard(this.#channel, kept);

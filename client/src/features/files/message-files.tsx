@@ -1,6 +1,6 @@
 /** The files of a message: pictures as small ones, everything else by its name. */
 import { useMemo, useState } from "react";
-import { Download, FileText, RotateCw, X } from "lucide-react";
+import { Download, FileText, Play, Square, RotateCw, X } from "lucide-react";
 import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
 import type { Transfer } from "@skein/shared/device/file-transfers.ts";
 import { useSpace } from "../common/app-context.ts";
@@ -18,6 +18,8 @@ import { usePicture } from "./use-picture.ts";
 import { useSpaceFiles } from "./use-space-files.ts";
 import { useTryNow } from "./use-try-now.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
+import { hasMediaName } from "../../model/files/media-kind.ts";
+import { MediaPlayer } from "./media-player.tsx";
 import "./message-files.css";
 
 const PictureDialog = later(async () => (await import("./picture-dialog.tsx")).PictureDialog);
@@ -144,33 +146,47 @@ export function FileCard({ files, file, isStop }: FileProps) {
   const name = plainName(file.name);
   const coming = place.kind === "away" ? place.transfer : undefined;
   const moving = sending ?? coming;
+  const [isPlaying, setPlaying] = useState(false);
   return (
-    <div className="file-card">
-      <FileText aria-hidden />
-      <p className="file-about">
-        <bdi className="file-name">{name}</bdi>
-        <span className="file-state">
-          {moving === undefined ? bytesInWords(file.object.size) : transferWords(moving)}
-        </span>
-      </p>
-      {moving && <TryNow transfer={moving} {...{ name, isStop }} />}
-      {coming === undefined ? (
-        <IconButton
-          label={`Save ${name}`}
-          excludeFromTabOrder={!isStop}
-          onPress={() => saveFile(files, file)}
-        >
-          <Download aria-hidden />
-        </IconButton>
-      ) : (
-        <IconButton
-          label={`Stop downloading ${name}`}
-          excludeFromTabOrder={!isStop}
-          onPress={() => files.leave(file.object)}
-        >
-          <X aria-hidden />
-        </IconButton>
-      )}
-    </div>
+    <>
+      <div className="file-card">
+        {hasMediaName(name) ? (
+          <IconButton
+            label={`${isPlaying ? "Stop" : "Play"} ${name}`}
+            excludeFromTabOrder={!isStop}
+            onPress={() => setPlaying(!isPlaying)}
+          >
+            {isPlaying ? <Square aria-hidden /> : <Play aria-hidden />}
+          </IconButton>
+        ) : (
+          <FileText aria-hidden />
+        )}
+        <p className="file-about">
+          <bdi className="file-name">{name}</bdi>
+          <span className="file-state">
+            {moving === undefined ? bytesInWords(file.object.size) : transferWords(moving)}
+          </span>
+        </p>
+        {moving && <TryNow transfer={moving} {...{ name, isStop }} />}
+        {coming === undefined ? (
+          <IconButton
+            label={`Save ${name}`}
+            excludeFromTabOrder={!isStop}
+            onPress={() => saveFile(files, file)}
+          >
+            <Download aria-hidden />
+          </IconButton>
+        ) : (
+          <IconButton
+            label={`Stop downloading ${name}`}
+            excludeFromTabOrder={!isStop}
+            onPress={() => files.leave(file.object)}
+          >
+            <X aria-hidden />
+          </IconButton>
+        )}
+      </div>
+      {isPlaying && <MediaPlayer files={files} file={file} />}
+    </>
   );
 }

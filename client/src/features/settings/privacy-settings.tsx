@@ -5,6 +5,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { Switch } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { ReadReceipts } from "./read-receipts.tsx";
+import { PhotoLocation } from "./photo-location.tsx";
 
 export function PrivacySettings() {
   const app = useApp();
@@ -12,6 +13,7 @@ export function PrivacySettings() {
   return (
     <>
       <ReadReceipts />
+      <PhotoLocation />
       <div className="field">
         <Switch
           isOn={relayOnly}

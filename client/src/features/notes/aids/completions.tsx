@@ -21,6 +21,7 @@ import { Place } from "../editor/place.ts";
 import { useSpace } from "../../common/app-context.ts";
 import { type Alias, useAliases } from "../source/aliases.ts";
 import { tableActions } from "./table-actions.tsx";
+import { matchingNames } from "../../../model/chat/mentions.ts";
 
 interface Entry {
   readonly key: string;
@@ -208,9 +209,7 @@ function useEntries(
       );
     }
     case "member": {
-      const sought = typed.toLowerCase();
-      return [...new Set(names)]
-        .filter((name) => name.toLowerCase().startsWith(sought))
+      return matchingNames(names, typed)
         .slice(0, shownMax)
         .map((name) => ({ key: name, name, put: write(`@${name} `) }));
     }

@@ -9,6 +9,7 @@ import type { Space } from "../../../runtime/api/space.ts";
 import { bytesInWords, bytesOverInWords } from "../../../model/text/list-words.ts";
 import type { FileAttributes } from "../../../model/note/note-file.ts";
 import { Place } from "../editor/place.ts";
+import { withoutLocation, photoLocationSetting } from "../../../model/files/photo-location.ts";
 
 export interface PuttingFiles {
   readonly app: App;
@@ -36,7 +37,7 @@ export async function putFiles(
         continue;
       }
       try {
-        const kept = await keep(space, file, name, (share) =>
+        const kept = await keep(app, space, file, name, (share) =>
           onWords(`Reading “${name}”, ${Math.floor(share * 100)} %`),
         );
         await note.files.attach([kept]);
@@ -61,12 +62,13 @@ export async function keepFile(
   file: File,
 ): Promise<Partial<FileAttributes>> {
   if (file.size > largestOf(app.setting(largestSetting).get()) * 1e6) throw new Error("too large");
-  const kept = await keep(space, file, file.name, () => {});
+  const kept = await keep(app, space, file, file.name, () => {});
   await note.files.attach([kept]);
   return attributesOf(kept);
 }
 
 async function keep(
+  app: App,
   space: Space,
   file: File,
   name: string,
@@ -76,7 +78,9 @@ async function keep(
   const { signal } = new AbortController();
   const drawn = await previewOf(file);
   const small = drawn && (await files.keep(drawn.bytes, () => {}, signal));
-  const object = await files.keep(file, (bytes) => onShare(bytes / file.size), signal);
+  const source =
+    app.setting(photoLocationSetting).get() === "keep" ? file : await withoutLocation(file);
+  const object = await files.keep(source, (bytes) => onShare(bytes / file.size), signal);
   const preview = small && drawn && { width: drawn.width, height: drawn.height, object: small };
   const kept = { name, object, preview };
   if ((await files.say([kept])).length > 0) throw new Error("gone before it was put anywhere");

@@ -1,0 +1,78 @@
+/** Plays an attachment inline once all of it is on this device. */
+import { createElement, type ReactNode, useEffect, useMemo, useState } from "react";
+import type { AttachedFile } from "@skein/shared/chat/file.ts";
+import { plainName } from "../../model/files/file-words.ts";
+import { hasVideoName, mediaHeadBytes, mediaType } from "../../model/files/media-kind.ts";
+import type { SpaceFiles } from "../../runtime/api/files.ts";
+import { useObservable } from "../../ui/observable.ts";
+
+interface Media {
+  readonly src: string;
+  readonly tag: "audio" | "video";
+}
+
+interface MediaPlayerProps {
+  readonly files: SpaceFiles;
+  readonly file: AttachedFile;
+}
+
+export function MediaPlayer({ files, file }: MediaPlayerProps): ReactNode {
+  // A reaction or an edit makes a new object for the same file, which must not restart playback.
+  const [{ name, object }] = useState(file);
+  const { kind } = useObservable(useMemo(() => files.place(object), [files, object]));
+  const [media, setMedia] = useState<Media | "unsupported">();
+  useEffect(() => {
+    if (kind !== "here") return kind === "away" ? files.fetch(object) : undefined;
+    const loading = files
+      .open(object, "")
+      .then(probe)
+      .catch(() => "unsupported" as const);
+    void loading.then(setMedia);
+    return () =>
+      void loading.then((loaded) => loaded !== "unsupported" && URL.revokeObjectURL(loaded.src));
+  }, [files, object, kind]);
+
+  if (media === undefined) return null;
+  if (media === "unsupported") {
+    return (
+      <output className="file-state file-player">
+        This browser cannot play this file. Save it to open it in another app.
+      </output>
+    );
+  }
+  return (
+    <>
+      {createElement(media.tag, {
+        className: "file-player",
+        "aria-label": plainName(name),
+        src: media.src,
+        controls: true,
+        autoPlay: true,
+        playsInline: true,
+        onError: () => setMedia("unsupported"),
+      })}
+      {media.tag === "audio" && hasVideoName(name) && (
+        <output className="file-state file-player">
+          Playing sound only. If this is a video, save it to watch it.
+        </output>
+      )}
+    </>
+  );
+}
+
+/** Only the decoder knows whether a container holds a picture, and in a codec that it supports. */
+async function probe(blob: Blob | undefined): Promise<Media | "unsupported"> {
+  const type = blob && mediaType(new Uint8Array(await blob.slice(0, mediaHeadBytes).arrayBuffer()));
+  if (blob === undefined || type === undefined) return "unsupported";
+  const src = URL.createObjectURL(blob.slice(0, blob.size, type));
+  const video = Object.assign(document.createElement("video"), { preload: "metadata", src });
+  await new Promise((settle) => {
+    for (const event of ["loadedmetadata", "error"]) video.addEventListener(event, settle);
+  });
+  const { error, videoWidth } = video;
+  video.removeAttribute("src");
+  video.load();
+  if (error === null) return { src, tag: videoWidth > 0 ? "video" : "audio" };
+  URL.revokeObjectURL(src);
+  return "unsupported";
+}

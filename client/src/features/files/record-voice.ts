@@ -1,0 +1,42 @@
+/** Records the microphone into a file. */
+
+export const recordingMinutesMax = 30;
+
+/** In order of preference: AAC plays on the most devices. */
+const formats: readonly string[] = [
+  "audio/mp4;codecs=mp4a.40.2",
+  "audio/webm;codecs=opus",
+  "audio/mp4",
+];
+
+/** Records until `stop`, the time limit or the loss of the microphone. Undefined if nothing was recorded. */
+export async function recordVoice(
+  stop: AbortSignal,
+  onSecond: (seconds: number) => void,
+): Promise<File | undefined> {
+  const stream = await navigator.mediaDevices.getUserMedia({ audio: true });
+  let timer: ReturnType<typeof setInterval> | undefined;
+  try {
+    if (stop.aborted) return undefined;
+    const mimeType = formats.find((type) => MediaRecorder.isTypeSupported(type)) ?? "";
+    const recorder = new MediaRecorder(stream, { mimeType, audioBitsPerSecond: 96_000 });
+    const parts: Blob[] = [];
+    recorder.addEventListener("dataavailable", ({ data }) => parts.push(data));
+    stop.addEventListener("abort", () => recorder.stop());
+    // Without a time slice the browser can write the duration, which seeking needs.
+    recorder.start();
+    const startMs = performance.now();
+    onSecond(0);
+    timer = setInterval(() => {
+      const seconds = Math.round((performance.now() - startMs) / 1_000);
+      onSecond(seconds);
+      if (seconds >= recordingMinutesMax * 60) recorder.stop();
+    }, 1_000);
+    await new Promise((done) => recorder.addEventListener("stop", done));
+    const file = new File(parts, `Voice message.${mimeType.includes("mp4") ? "m4a" : "weba"}`);
+    return file.size > 0 ? file : undefined;
+  } finally {
+    clearInterval(timer);
+    for (const track of stream.getTracks()) track.stop();
+  }
+}

@@ -1,0 +1,61 @@
+/** Records a voice message. Any way of leaving but Discard attaches it to the draft. */
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { recordingMinutesMax, recordVoice } from "./record-voice.ts";
+
+interface VoiceDialogProps {
+  readonly onRecorded: (files: readonly File[]) => void;
+  readonly onClose: () => void;
+}
+
+export function VoiceDialog(props: VoiceDialogProps): ReactNode {
+  // A recording belongs to the channel in which it began.
+  const [{ onRecorded, onClose }] = useState(props);
+  const [seconds, setSeconds] = useState<number>();
+  const [problem, setProblem] = useState<string>();
+  const isDiscarded = useRef(false);
+  useEffect(() => {
+    const stop = new AbortController();
+    const { signal } = stop;
+    addEventListener("beforeunload", (event) => event.preventDefault(), { signal });
+    recordVoice(signal, setSeconds).then(
+      (file) => {
+        if (file !== undefined && !isDiscarded.current) onRecorded([file]);
+        if (!signal.aborted) onClose();
+      },
+      (error: unknown) =>
+        setProblem(
+          error instanceof Error && error.name === "NotAllowedError"
+            ? "Microphone access is blocked. Allow it in your browser's settings for this site."
+            : "Recording could not start. Check that a microphone is connected and not in use.",
+        ),
+    );
+    return () => stop.abort();
+  }, [onRecorded, onClose]);
+  const discard = (): void => {
+    isDiscarded.current = true;
+    onClose();
+  };
+  return (
+    <Dialog title="Voice message" onClose={onClose}>
+      {problem === undefined ? (
+        <p role="timer">
+          {seconds === undefined
+            ? "Waiting for the microphone…"
+            : `Recording ${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")} (up to ${recordingMinutesMax} minutes)`}
+        </p>
+      ) : (
+        <p className="field-problem" role="alert">
+          {problem}
+        </p>
+      )}
+      <div className="dialog-actions">
+        <Button onPress={discard}>Discard</Button>
+        <Button look="primary" isDisabled={seconds === undefined} onPress={onClose}>
+          Stop and attach
+        </Button>
+      </div>
+    </Dialog>
+  );
+}

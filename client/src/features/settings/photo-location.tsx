@@ -1,0 +1,26 @@
+import { type ReactNode, useMemo } from "react";
+import { photoLocationSetting } from "../../model/files/photo-location.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Switch } from "../../ui/field.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { useApp } from "../common/app-context.ts";
+
+export function PhotoLocation(): ReactNode {
+  const app = useApp();
+  const value = useObservable(useMemo(() => app.setting(photoLocationSetting), [app]));
+  const change = (isOn: boolean): void =>
+    attempt(
+      app.setSetting(photoLocationSetting, isOn ? "" : "keep"),
+      "The setting could not be saved.",
+    );
+  return (
+    <div className="field">
+      <Switch isOn={value !== "keep"} onChange={change}>
+        Remove location from photos
+      </Switch>
+      <p className="field-hint">
+        Applies to photos you add to a message or note. Videos and imported files are not changed.
+      </p>
+    </div>
+  );
+}
