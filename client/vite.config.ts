@@ -102,7 +102,7 @@ export default defineConfig({
             // What notes are made of, with the editor's engine that it needs.
             {
               name: "note-kit",
-              test: /(?:model[\\/]note|notes[\\/]editor)[\\/](?:attributes|emphasis|paste-slices|links|note-kit|quiet-binding|undo-selection|use-editor-state|choose-files)\.ts$/,
+              test: /(?:model[\\/]note|notes[\\/]editor)[\\/](?:attributes|emphasis|paste-slices|links|note-kit|quiet-binding|undo-selection|use-editor-state|choose-files|normalize-html|undo-selection|place)\.ts$/,
             },
             // Comes with the first menu, dialog or tooltip, and for all of them.
             {
