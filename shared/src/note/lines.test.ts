@@ -271,37 +271,59 @@ it("a row of a table that is there for late words has these in their column", ()
 });
 
 it.each([
-  [0, 1, 0],
-  [1, 1, 0],
-  [2, 1, 1],
-  [0, 2, 0],
-])(
-  "late words in a column from which on %i cells are taken away are in the next that stays",
-  (at, count, place) => {
-    const row = putTable().get(0) as Y.XmlElement;
-    const his = ben.block(0).get(0) as Y.XmlElement;
-    const [block] = (his.get(at) as Y.XmlElement).toArray() as Y.XmlElement[];
-    row.delete(at, count);
-    const late = new Y.XmlText("late");
-    block?.insert(0, [late]);
-    meet(ana, ben);
-    const texts = () =>
-      (row.toArray() as Y.XmlElement[]).map((cell) => cell.toArray().map((each) => each.toJSON()));
-    const [empty, withWords] = ["<paragraph></paragraph>", "<paragraph>late</paragraph>"];
-    const cells = Array.from({ length: 3 - count }, () => [empty]);
-    cells[place]?.push(withWords);
-    expect(texts()).toEqual(cells);
-    expect(block?.parent).toBe(his.get(place));
+  [0, 1],
+  [1, 1],
+  [2, 1],
+  [0, 2],
+])("late text in a deleted cell keeps a cell of its own (from %i, %i deleted)", (at, count) => {
+  const row = putTable().get(0) as Y.XmlElement;
+  const his = ben.block(0).get(0) as Y.XmlElement;
+  const [block] = (his.get(at) as Y.XmlElement).toArray() as Y.XmlElement[];
+  row.delete(at, count);
+  const late = new Y.XmlText("late");
+  block?.insert(0, [late]);
+  meet(ana, ben);
+  const texts = () =>
+    (row.toArray() as Y.XmlElement[]).map((cell) => cell.toArray().map((each) => each.toJSON()));
+  const empty = "<paragraph></paragraph>";
+  const others = Array.from({ length: 3 - count }, () => [empty]);
+  const withCell = (cell: string[]) => [...others.slice(0, at), cell, ...others.slice(at)];
+  expect(texts()).toEqual(withCell(["<paragraph>late</paragraph>"]));
+  expect(block?.parent).toBe(his.get(at));
 
-    // Who writes on there, or puts something behind it, has the same cells.
-    late.insert(4, "r");
-    (his.get(place) as Y.XmlElement).insertAfter(block ?? null, [new Y.XmlElement("paragraph")]);
-    meet(ana, ben);
-    expect(row.length).toBe(3 - count);
-    expect(texts()[place]).toEqual([empty, "<paragraph>later</paragraph>", empty]);
-    // Who takes away that cell takes these along.
-    row.delete(place, 1);
-    meet(ana, ben);
-    expect(texts().flat()).toEqual(Array.from({ length: 2 - count }, () => empty));
+  late.insert(4, "r");
+  (his.get(at) as Y.XmlElement).insertAfter(block ?? null, [new Y.XmlElement("paragraph")]);
+  meet(ana, ben);
+  expect(texts()).toEqual(withCell(["<paragraph>later</paragraph>", empty]));
+  row.delete(at, 1);
+  meet(ana, ben);
+  expect(texts()).toEqual(others);
+});
+
+it.each([[null], [7], ["9:9"], [[]], [[{}, {}, {}]], [["9:9+x", "", "0:0"]]])(
+  "text stays visible when identity attributes are malformed: %j",
+  (value) => {
+    const table = putTable();
+    const row = table.get(0) as Y.XmlElement;
+    const cell = row.get(1) as Y.XmlElement;
+    (cell.get(0) as Y.XmlElement).insert(0, [new Y.XmlText("kept")]);
+    for (const name of ["slot", "area", "added", "removed", "column x", "shown x", "colspan"]) {
+      for (const type of [table, row, cell]) type.setAttribute(name, value as never);
+      meet(ana, ben);
+      expect(ben.content.toJSON()).toContain("kept");
+    }
   },
 );
+
+it("a program can write in the cell that pads a short row", () => {
+  const table = putTable();
+  const row = new Y.XmlElement("tableRow");
+  table.push([row]);
+  const cell = row.get(2) as Y.XmlElement;
+  cell.insert(0, [new Y.XmlElement("horizontalRule")]);
+  cell.setAttribute("align", "right");
+  meet(ana, ben);
+  expect((ben.block(0).get(1) as Y.XmlElement).get(2).toJSON()).toBe(
+    '<tablecell align="right"><horizontalrule></horizontalrule></tablecell>',
+  );
+});

@@ -10,114 +10,111 @@
  *    and with them what others write in between.
  * 3. Where a line stands follows from the document alone. Of several blocks that claim one line at once one has it, and
  *    the others are not seen.
- * 4. What somebody writes in a column of a table that somebody else takes away is seen in the cell before it, so that
- *    all other cells stay in their columns.
+ * 4. Other blocks move as a whole (moves.ts), and a cell belongs to a row and a column (table-grid.ts).
  *
  * Yjs' own methods for children answer and change what is seen, for all who read or write a note.
  */
 import * as Y from "yjs";
 import { omissionOrigin } from "../crdt/engine/omission.ts";
+import {
+  insertStored,
+  patchDocument,
+  storedChildren as childrenOf,
+  type TreeView,
+} from "../crdt/engine/yjs-patches.ts";
+import {
+  addedAttribute,
+  areaAttribute,
+  attributeItem,
+  attributeOf,
+  type Child,
+  columnPrefix,
+  goneAttribute,
+  idOf,
+  isCell,
+  isElement,
+  isIdentityAttribute,
+  isInTextBlock,
+  isLeaf,
+  isLine,
+  isRow,
+  isSlot,
+  isTable,
+  isTask,
+  isTextBlock,
+  lineElement,
+  markOf,
+  newestFirst,
+  ofAttribute,
+  removedAttribute,
+  replacedBy,
+  setAttribute,
+  storedParent,
+  typeIn,
+  typeWithId,
+  unmark,
+} from "./elements.ts";
+import { Moves } from "./moves.ts";
+import { isSpan } from "./table-areas.ts";
+import { isBaseCell, leadingCell } from "./table-grid.ts";
+import { MissingCell, type TableLayout } from "./table-layout.ts";
+import { Tables } from "./tables.ts";
 
-type Child = Y.XmlElement | Y.XmlText;
-
-export const goneAttribute = "gone";
-export const lineElement = "line";
+export { goneAttribute, lineElement };
 /** Of transactions that put right what two did to a line at once: nobody writes in them. */
 export const mendingOrigin = Symbol("mending");
-/** The id of the block, `<client>:<clock>`. */
-const ofAttribute = "of";
-
-const textBlocks: ReadonlySet<string> = new Set([
-  ...["paragraph", "heading", "codeBlock", "detailsSummary"],
-]);
-/** Nobody can write in these, so they are deleted like anything in Yjs. */
-const leaves: ReadonlySet<string> = new Set([
-  ...["hardBreak", "horizontalRule", "noteLink", "file", lineElement],
-]);
-/** A table keeps its form, whatever is in its cells. */
-const cells: ReadonlySet<string> = new Set(["tableCell", "tableHeader"]);
 
 /** Far beyond what people nest and join, below what recursion bears. */
 const depthMax = 1_500;
 
-const isElement = (type: unknown): type is Y.XmlElement => type instanceof Y.XmlElement;
-const isLine = (type: unknown): type is Y.XmlElement =>
-  isElement(type) && type.nodeName === lineElement;
-const isTextBlock = (type: unknown): type is Y.XmlElement =>
-  isElement(type) && textBlocks.has(type.nodeName);
-const isCell = (type: unknown): type is Y.XmlElement => isElement(type) && cells.has(type.nodeName);
-const typeIn = ({ content }: Y.Item): unknown =>
-  content instanceof Y.ContentType ? content.type : undefined;
-
-const markOf = (type: Child): Y.Item | undefined => {
-  const mark = type._map.get(goneAttribute);
-  return mark?.deleted === false ? mark : undefined;
-};
-
-// oxlint-disable typescript/unbound-method -- called on what they belong to.
-const { toArray, insert, insertAfter, delete: remove } = Y.XmlFragment.prototype;
-const { toString: textOf } = Y.XmlFragment.prototype;
-const { getAttributes } = Y.XmlElement.prototype;
-const { delete: deleteItem, integrate } = Y.Item.prototype;
-// oxlint-enable typescript/unbound-method
-
-/** All that Yjs has, seen or not. */
-const childrenOf = (type: Y.XmlFragment): Child[] => toArray.call(type) as Child[];
-
-/** Of a row that stays: where words are seen that came too late into a cell that was taken away. */
-interface LostCells {
-  /** By the cell that was taken away the one that shows what is in it, and the other way round. */
-  readonly showing: ReadonlyMap<unknown, Y.XmlElement>;
-  readonly shown: ReadonlyMap<unknown, readonly Y.XmlElement[]>;
-}
-
-function lostCells(row: Y.XmlElement): LostCells {
-  const cellsInRow = childrenOf(row).filter(isCell);
-  let shows = cellsInRow.find((cell) => markOf(cell) === undefined);
-  const showing = new Map<unknown, Y.XmlElement>();
-  const shown = new Map<unknown, Y.XmlElement[]>();
-  for (const cell of cellsInRow) {
-    if (markOf(cell) === undefined) shows = cell;
-    else if (shows !== undefined) {
-      showing.set(cell, shows);
-      const others = shown.get(shows);
-      if (others === undefined) shown.set(shows, [cell]);
-      else others.push(cell);
-    }
-  }
-  return { showing, shown };
-}
-
-const noneLost: LostCells = { showing: new Map(), shown: new Map() };
-
 /** What is seen of one note, and where. */
-class Lines {
+class Lines implements TreeView {
+  readonly moves = new Moves();
+  readonly tables = new Tables((type) => this.#hasWords(type));
+  /** Transactions that did more than type in lines that had text. */
+  readonly structural = new WeakSet<Y.Transaction>();
+  #arrangement: object | undefined;
   readonly #elements = new Set<Y.XmlElement>();
   /** By block the `line` that shows its line elsewhere; undefined until somebody asks. */
   #elsewhere: ReadonlyMap<unknown, Y.XmlElement> | undefined;
   /** A `line` names a block that is not there. */
   #isIncomplete = false;
   #seen: WeakMap<Y.XmlFragment, Child[]> | undefined;
-  /** By row, as long as what is seen is the same. */
-  readonly #lost = new WeakMap<Y.XmlElement, { readonly of: unknown; readonly cells: LostCells }>();
   #depth = 0;
 
   /** `item` has come or gone. */
-  changed(item: Y.Item): void {
+  changed(item: Y.Item, transaction?: Y.Transaction): void {
     const { parent, parentSub } = item;
     if (parent === null) return;
-    if (parentSub !== null && parentSub !== goneAttribute && parentSub !== ofAttribute) return;
+    if (parentSub === "checked" && isTask(parent) && this.#isReplaced(parent)) {
+      this.#arrangement = undefined;
+    }
+    if (parentSub !== null && !isStructural(parentSub)) return;
     // A letter more or less changes nothing but that there are any.
     const isLetter = parentSub === null && parent instanceof Y.XmlText;
     if (isLetter && parent.length > (item.deleted ? 0 : item.length)) return;
     this.#seen = undefined;
+    if (transaction) this.structural.add(transaction);
+    this.tables.changed(item);
+    if (this.moves.changed(item)) this.#arrangement = undefined;
     const type = typeIn(item);
     if (isLine(type)) {
       if (item.deleted) this.#elements.delete(type);
       else this.#elements.add(type);
     }
     const isNamed = isTextBlock(type) && (this.#isIncomplete || this.#elsewhere?.has(type));
-    if (isLine(type) || isNamed || parentSub === ofAttribute) this.#elsewhere = undefined;
+    if (isLine(type) || isNamed || parentSub === ofAttribute) {
+      this.#elsewhere = this.#arrangement = undefined;
+    }
+  }
+
+  get arrangement(): object {
+    return (this.#arrangement ??= {});
+  }
+
+  /** Errs towards true while the lines have to be resolved again. */
+  #isReplaced(task: Y.XmlElement): boolean {
+    return this.#elsewhere?.has(childrenOf(task)[0]) ?? true;
   }
 
   /** Another map whenever lines may stand elsewhere than before. */
@@ -156,38 +153,55 @@ class Lines {
 
   /** What holds this: of the block of a line that stands elsewhere the block that it stands in. */
   above(type: unknown): unknown {
-    const holder = (this.elsewhere.get(type) ?? (type as Y.XmlElement))._item?.parent ?? null;
-    return this.shownAs(holder);
+    return this.shownAs(storedParent(this.elsewhere.get(type) ?? this.moves.placeOf(type)) ?? null);
+  }
+
+  parent(type: unknown): unknown {
+    let parent = this.above(type);
+    while (this.elsewhere.has(parent)) parent = this.above(parent);
+    return parent;
   }
 
   /** The cell that shows what is in this one, or else what was given. */
   shownAs(type: unknown): unknown {
-    return (isCell(type) ? this.#cellFor(type) : undefined) ?? type;
+    return (isCell(type) && leadingCell(this.tables.cellsWith(type))) || type;
   }
 
-  /** The cell that shows what is in one that was taken away from a row that stays. */
-  #cellFor(cell: Child): Y.XmlElement | undefined {
-    return markOf(cell) === undefined ? undefined : this.#lostBeside(cell).showing.get(cell);
+  showAttributes(type: Y.XmlElement, attributes: Record<string, unknown>): void {
+    for (const name in attributes) {
+      if (name === goneAttribute || isIdentityAttribute(name)) delete attributes[name];
+    }
+    if (isCell(type)) this.tables.showSpans(type, attributes);
+    else if (isTask(type) && "checked" in attributes) attributes["checked"] = tickOf(type);
   }
 
-  /** Those that were taken away, and whose late words this one shows. */
-  #cellsIn(cell: Child): readonly Y.XmlElement[] {
-    return this.#lostBeside(cell).shown.get(cell) ?? [];
+  insertAfter(parent: Y.XmlFragment, previous: Child | null, content: Child[]): void {
+    if (previous instanceof MissingCell) previous = previous.stored();
+    if (parent instanceof MissingCell) parent = parent.stored();
+    // A child may be stored in another element than the one that shows it.
+    const place = previous && this.moves.placeOf(previous);
+    // A new element inserts its initial content before it has its attributes.
+    const first = place || parent._prelimContent ? undefined : this.tables.cellsWith(parent)?.[0];
+    insertStored((storedParent(place) ?? first ?? parent) as Y.XmlFragment, place, content);
   }
 
-  /** Once for each row: some have lost thousands. */
-  #lostBeside(cell: Child): LostCells {
-    const row = cell._item?.parent;
-    if (!isElement(row) || markOf(row) !== undefined) return noneLost;
-    this.#seen ??= new WeakMap();
-    const known = this.#lost.get(row);
-    if (known?.of === this.#seen) return known.cells;
-    const found = lostCells(row);
-    this.#lost.set(row, { of: this.#seen, cells: found });
-    return found;
+  readonly beforeIntegrate = putBehindSeen;
+
+  interceptDelete(item: Y.Item, transaction: Y.Transaction): boolean {
+    const { local, origin } = transaction as { readonly local: boolean; readonly origin: unknown };
+    if (!local || origin === omissionOrigin || (item.parent as Child)._item?.deleted) return false;
+    const type = typeIn(item);
+    if (origin instanceof Y.UndoManager && isPermanent(item)) return true;
+    const isHolder = type instanceof Y.XmlText || (isElement(type) && !isLeaf(type));
+    if (isHolder) this.layAside(type, transaction);
+    return isHolder;
   }
 
-  seenIn(type: Y.XmlFragment): Child[] {
+  children(type: Y.XmlFragment): readonly Child[] {
+    const inTable = isRow(type)
+      ? this.tables.layoutOf(storedParent(type))?.cells.get(type)
+      : this.tables.layoutOf(type)?.rows;
+    if (inTable !== undefined) return inTable;
     this.#seen ??= new WeakMap();
     const known = this.#seen.get(type);
     if (known !== undefined) return known;
@@ -195,16 +209,14 @@ class Lines {
     if (this.#depth > depthMax) return [];
     this.#depth++;
     const seen: Child[] = [];
-    for (const child of childrenOf(type)) {
+    const joined = this.tables.cellsWith(type)?.flatMap((cell) => this.moves.childrenOf(cell));
+    for (const child of joined ?? this.moves.childrenOf(type)) {
       if (!isLine(child)) {
         if (this.#isSeen(child)) seen.push(child);
         continue;
       }
       const block = this.blockAt(child);
-      if (block !== undefined) for (const each of this.seenIn(block)) seen.push(each);
-    }
-    if (isCell(type)) {
-      for (const cell of this.#cellsIn(type)) for (const each of this.seenIn(cell)) seen.push(each);
+      if (block !== undefined) for (const each of this.children(block)) seen.push(each);
     }
     this.#depth--;
     this.#seen.set(type, seen);
@@ -212,17 +224,12 @@ class Lines {
   }
 
   #isSeen(type: Child): boolean {
-    if (isCell(type)) {
-      // A row that is seen for a word in it keeps that in its column.
-      if (!isInStayingRow(type)) return true;
-      if (this.#cellFor(type) !== undefined) return false;
-    }
     if (this.elsewhere.has(type) || this.isShell(type)) return false;
     if (!isElement(type) || markOf(type) !== undefined || type._start === null) return true;
-    if (leaves.has(type.nodeName) || isCell(type)) return true;
+    if (isLeaf(type) || isCell(type)) return true;
     const children = childrenOf(type);
     if (!isTextBlock(type)) {
-      return children.length === 0 || this.#depth > depthMax || this.seenIn(type).length > 0;
+      return children.length === 0 || this.#depth > depthMax || this.children(type).length > 0;
     }
     if (!children.some(isLine)) return true;
     // Nothing is left where a line went elsewhere, or back to where it was.
@@ -242,10 +249,8 @@ class Lines {
     if (depth > depthMax) return true;
     if (type instanceof Y.XmlText) return type.length > 0;
     if (!isElement(type)) return false;
-    if (leaves.has(type.nodeName)) return type.nodeName !== "hardBreak";
-    for (let item = type._start; item !== null; item = item.right) {
-      if (item.deleted) continue;
-      const child = typeIn(item);
+    if (isLeaf(type)) return type.nodeName !== "hardBreak";
+    for (const child of this.moves.childrenOf(type)) {
       const part = isLine(child) ? this.blockAt(child) : child;
       if ((part !== child || !this.elsewhere.has(part)) && this.#hasWords(part, depth + 1))
         return true;
@@ -257,10 +262,9 @@ class Lines {
   layAside(type: Child, transaction: Y.Transaction): void {
     // Who undoes takes back their own letters one by one, and none of others'.
     if (!(transaction.origin instanceof Y.UndoManager)) {
-      for (const each of isCell(type) ? this.#cellsIn(type) : []) this.#empty(each, transaction);
-      this.#empty(type, transaction);
+      for (const each of this.tables.cellsWith(type) ?? [type]) this.#empty(each, transaction);
     }
-    type.setAttribute(goneAttribute, true as never);
+    setAttribute(type, isRow(type) ? removedAttribute : goneAttribute, true);
   }
 
   #empty(type: Child, transaction: Y.Transaction): void {
@@ -268,7 +272,7 @@ class Lines {
       for (let item = type._start; item !== null; item = item.right) item.delete(transaction);
       return;
     }
-    for (const child of childrenOf(type)) {
+    for (const child of this.moves.childrenOf(type)) {
       const block = isLine(child) ? this.blockAt(child) : undefined;
       if (block !== undefined) this.layAside(block, transaction);
       // A row that is there again has all of them.
@@ -280,32 +284,34 @@ class Lines {
   }
 }
 
-const isInStayingRow = ({ _item: item }: Child): boolean =>
-  !isElement(item?.parent) || markOf(item.parent) === undefined;
+const isStructural = (name: string): boolean =>
+  name === goneAttribute || name === ofAttribute || isSpan(name) || isIdentityAttribute(name);
 
-/** Any order would do that is everybody's. */
-function newestFirst(a: Y.XmlElement, b: Y.XmlElement): number {
-  const [one, other] = [a._item?.id, b._item?.id];
-  if (one === undefined || other === undefined) return 0;
-  return other.clock - one.clock || other.client - one.client;
+/** What gives others' text its place, and so must survive an undo. */
+function isPermanent(item: Y.Item): boolean {
+  const { parent, parentSub: name } = item;
+  const type = typeIn(item);
+  if (name === null) return isSlot(type) || (isCell(type) && isBaseCell(type));
+  // Yjs also deletes a value when a later one replaces it.
+  if (item.right !== null) return false;
+  if (name === areaAttribute || name === addedAttribute) return true;
+  return isSlot(parent) || isSpan(name) || name.startsWith(columnPrefix);
+}
+
+/** Older versions move a task by copying it. Until the copy is ticked itself, it follows the original. */
+function tickOf(task: Y.XmlElement): unknown {
+  let at: unknown = task;
+  for (let count = 0; isTask(at) && count < standInsMax; count++, at = replacedBy(at)) {
+    if (attributeItem(at, "checked")?.origin) return attributeOf(at, "checked");
+  }
+  return attributeOf(task, "checked");
 }
 
 function blockOf(line: Y.XmlElement): Y.XmlElement | undefined {
-  let holder: unknown = line._item?.parent;
-  if (!isTextBlock(holder)) return undefined;
+  const holder = storedParent(line);
   // A block within a line could be what it stands in.
-  do holder = (holder as Child)._item?.parent;
-  while (isElement(holder) && !isTextBlock(holder));
-  if (isTextBlock(holder)) return undefined;
-  const name: unknown = line.getAttribute(ofAttribute);
-  const [, client, clock] = (typeof name === "string" && /^(\d+):(\d+)$/u.exec(name)) || [];
-  if (client === undefined || line.doc === null) return undefined;
-  const id = Y.createID(Number(client), Number(clock));
-  const { store } = line.doc;
-  if (Y.getState(store, id.client) <= id.clock) return undefined;
-  const item: unknown = Y.getItem(store, id);
-  if (!(item instanceof Y.Item) || item.id.clock !== id.clock || item.deleted) return undefined;
-  const type = typeIn(item);
+  if (!isTextBlock(holder) || isInTextBlock(holder)) return undefined;
+  const type = typeWithId(line, attributeOf(line, ofAttribute));
   return isTextBlock(type) ? type : undefined;
 }
 
@@ -313,10 +319,39 @@ const linesByNote = new WeakMap<Y.Doc, Lines>();
 const linesOf = ({ doc }: { readonly doc: Y.Doc | null }): Lines | undefined =>
   doc === null ? undefined : linesByNote.get(doc);
 
-/** Another value whenever lines may stand in other blocks than before. */
-export const arrangementOf = (type: Y.XmlFragment): unknown => linesOf(type)?.elsewhere;
+/** Another value whenever lines or blocks may have moved: what was read before is then stale. */
+export const arrangementOf = (type: Y.XmlFragment): unknown => linesOf(type)?.arrangement;
 
-/** What shows the children of `type`: of a cell that was taken away it is another one in its row. */
+/** Undefined outside a note, and for a table that is malformed or has too many gaps. */
+export const tableLayoutOf = (table: Y.XmlFragment): TableLayout | undefined =>
+  linesOf(table)?.tables.layoutOf(table);
+
+/** Shows `block` after `previous` in `parent`, which must not be inside it. Call in a transaction. */
+export function moveBlock(
+  block: Y.XmlElement,
+  parent: Y.XmlFragment,
+  previous: Child | null,
+): void {
+  linesOf(block)?.moves.move(block, parent, previous);
+}
+
+/** All types that may read differently after a transaction that kept the arrangement. */
+export function affectedBy(transaction: Y.Transaction): ReadonlySet<object> {
+  const affected = new Set<object>();
+  for (const type of transaction.changed.keys()) {
+    let at = holderShown(type);
+    for (; at instanceof Y.AbstractType && !affected.has(at); at = at.parent) affected.add(at);
+  }
+  if (!linesOf(transaction)?.structural.has(transaction)) return affected;
+  // The first character in one cell can bring back a column or split a merged cell.
+  for (const table of [...affected].filter(isTable)) {
+    const { rows = [], areas } = tableLayoutOf(table) ?? {};
+    for (const part of [...rows, ...(areas?.keys() ?? [])]) affected.add(part);
+  }
+  return affected;
+}
+
+/** What shows the children of `type`: of several cells at one position, the leading one. @public */
 export const holderShown = (type: unknown): unknown =>
   linesOf(type as Child)?.shownAs(type) ?? type;
 
@@ -334,10 +369,9 @@ export function takeOverLine(into: Y.XmlElement, from: Y.XmlElement): void {
       for (const { _item: line } of childrenOf(from)) line?.delete(transaction);
       from._item?.delete(transaction);
     }
-    const { client, clock } = ((before ?? from)._item as Y.Item).id;
     const line = new Y.XmlElement(lineElement);
-    line.setAttribute(ofAttribute, `${client}:${clock}`);
-    insertAfter.call(into, childrenOf(into).at(-1) ?? null, [line]);
+    line.setAttribute(ofAttribute, idOf(before ?? from));
+    insertStored(into, childrenOf(into).at(-1) ?? null, [line]);
   });
 }
 
@@ -357,7 +391,7 @@ function standInsOf(block: Y.XmlElement): number {
 /** Whoever writes on in a block that was taken away has it there again, and first: it may be empty in between. */
 export function bringBack(block: Y.XmlElement): void {
   for (const type of [block, ...(block.toArray() as Child[])]) {
-    if (markOf(type) !== undefined) type.removeAttribute(goneAttribute);
+    if (markOf(type) !== undefined) unmark(type);
   }
 }
 
@@ -366,6 +400,7 @@ export function keepWords(doc: Y.Doc): void {
   if (linesByNote.has(doc)) return;
   const lines = new Lines();
   linesByNote.set(doc, lines);
+  patchDocument(doc, lines);
   // A view for readers is filled before it is a note.
   for (const item of [...doc.store.clients.values()].flat()) {
     if (item instanceof Y.Item && !item.deleted) lines.changed(item);
@@ -375,7 +410,7 @@ export function keepWords(doc: Y.Doc): void {
     const used = usedShells(transaction, lines);
     if (used.size === 0) return;
     doc.transact(() => {
-      for (const type of used) type.removeAttribute(goneAttribute);
+      for (const type of used) unmark(type);
     });
   });
 }
@@ -384,13 +419,13 @@ export function keepWords(doc: Y.Doc): void {
 function usedShells({ changed, beforeState }: Y.Transaction, lines: Lines): ReadonlySet<Child> {
   const used = new Set<Child>();
   for (const [changedType, keys] of changed) {
-    if (keys.size === 1 && keys.has(goneAttribute)) continue;
+    if (!keys.has(null)) continue;
     let type = lines.shownAs(changedType);
     while (type instanceof Y.XmlElement || type instanceof Y.XmlText) {
       const mark = markOf(type as Child);
       // It has just been taken away.
       if (mark && mark.id.clock >= (beforeState.get(mark.id.client) ?? 0)) break;
-      if (mark) used.add(type as Child);
+      if (mark && !isCell(type)) used.add(type as Child);
       type = lines.above(type);
     }
   }
@@ -412,86 +447,3 @@ function putBehindSeen(item: Y.Item, { local, origin }: Y.Transaction): void {
   item.origin = seen?.lastId ?? null;
   item.rightOrigin = item.right?.id ?? null;
 }
-
-// ── Yjs' own methods ───────────────────────────────────────────────────────────────────────────
-
-Y.XmlFragment.prototype.toArray = function seenChildren() {
-  return linesOf(this)?.seenIn(this).slice() ?? toArray.call(this);
-};
-
-Y.XmlFragment.prototype.get = function seenChild(index) {
-  return this.toArray()[index] as Child;
-};
-
-Y.XmlFragment.prototype.slice = function seenPart(start, end) {
-  return this.toArray().slice(start, end) as Child[];
-};
-
-Y.XmlFragment.prototype.toString = function seenText() {
-  if (linesOf(this) === undefined) return textOf.call(this);
-  return (this.toArray() as Child[]).map((child) => child.toJSON()).join("");
-};
-
-Object.defineProperty(Y.XmlFragment.prototype, "length", {
-  get(this: Y.XmlFragment) {
-    const { _prelimContent: content } = this as { _prelimContent: readonly unknown[] | null };
-    return (content ?? this.toArray()).length;
-  },
-});
-
-Object.defineProperty(Y.AbstractType.prototype, "parent", {
-  get(this: Y.AbstractType<unknown>) {
-    const lines = linesOf(this);
-    if (lines === undefined) return this._item?.parent ?? null;
-    let parent = lines.above(this);
-    while (lines.elsewhere.has(parent)) parent = lines.above(parent);
-    return parent;
-  },
-});
-
-Y.XmlElement.prototype.getAttributes = function attributesOfContent(snapshot) {
-  const attributes = getAttributes.call(this, snapshot);
-  if (linesOf(this) !== undefined) delete attributes[goneAttribute];
-  return attributes;
-};
-
-Y.XmlFragment.prototype.insert = function insertAmongSeen(index, content) {
-  if (index === 0 || linesOf(this) === undefined) return insert.call(this, index, content);
-  const before = this.toArray()[index - 1] as Child | undefined;
-  if (before === undefined) throw new RangeError(`no place ${index}`);
-  // A line's words may be in another element than the one they are seen in.
-  insertAfter.call(before._item?.parent as Y.XmlFragment, before, content);
-};
-
-Y.XmlFragment.prototype.insertAfter = function insertAfterSeen(before, content) {
-  const isSeen = before instanceof Y.AbstractType && linesOf(this) !== undefined;
-  insertAfter.call(isSeen ? (before._item?.parent as Y.XmlFragment) : this, before, content);
-};
-
-Y.XmlFragment.prototype.delete = function deleteSeen(index, length = 1) {
-  if (linesOf(this) === undefined) return remove.call(this, index, length);
-  const going = this.toArray().slice(index, index + length) as Child[];
-  this.doc?.transact((transaction) => {
-    for (const { _item: item } of going) item?.delete(transaction);
-  });
-};
-
-Y.Item.prototype.delete = function deleteOrLayAside(transaction) {
-  const lines = linesByNote.get(transaction.doc);
-  if (lines === undefined || this.deleted) return deleteItem.call(this, transaction);
-  const type = typeIn(this);
-  const isHolder = type instanceof Y.XmlText || (isElement(type) && !leaves.has(type.nodeName));
-  const isOwn = transaction.local && transaction.origin !== omissionOrigin;
-  const isInNothing = (this.parent as Child)._item?.deleted;
-  if (isHolder && isOwn && !isInNothing) return lines.layAside(type as Child, transaction);
-  deleteItem.call(this, transaction);
-  // Yjs remembers which index some letters have, and corrects that only where it deletes by index itself.
-  if (transaction.local) (this.parent as Child)._searchMarker?.splice(0);
-  lines.changed(this);
-};
-
-Y.Item.prototype.integrate = function integrateAndTell(transaction, offset) {
-  if (linesByNote.has(transaction.doc)) putBehindSeen(this, transaction);
-  integrate.call(this, transaction, offset);
-  if (!this.deleted) linesByNote.get(transaction.doc)?.changed(this);
-};

@@ -4,6 +4,7 @@
  * catalog, so that a list of notes opens no note.
  */
 import * as Y from "yjs";
+import { isIdentityAttribute } from "./elements.ts";
 import { goneAttribute, keepWords, lineElement } from "./lines.ts";
 
 /** The newest form of `content` this version understands. */
@@ -46,6 +47,7 @@ function formOf(item: Y.Item): number {
   const isCopies = parent instanceof Y.Map && parent === parent.doc?.getMap(copiesRoot);
   if (isCopies) return 5;
   if (parent instanceof Y.XmlElement && item.parentSub !== null) {
+    if (isIdentityAttribute(item.parentSub)) return 6;
     if (attributesAddedIn6.has(`${parent.nodeName}.${item.parentSub}`)) return 6;
   }
   // Lines that outlive their blocks (lines.ts).

@@ -443,20 +443,20 @@ it("late words stay in their cell when a column comes behind it", async () => {
   const [ana, ben] = await beginWithLateWords("b2");
   ben.editor.editor.commands.addColumnAfter();
   await share();
-  expect(cellsOf(ana)[1]).toEqual(["b1late", ""]);
+  expect(cellsOf(ana)[1]).toEqual(["b1", "late", ""]);
   ben.editor.editor.commands.undo();
   await share();
-  expect(cellsOf(ana)[1]).toEqual(["b1late"]);
+  expect(cellsOf(ana)[1]).toEqual(["b1", "late"]);
 });
 
 it("late words stay in their cell when a column comes before it", async () => {
   const [ana, ben] = await beginWithLateWords("b1");
   ben.editor.editor.commands.addColumnBefore();
   await share();
-  expect(cellsOf(ana)[1]).toEqual(["", "b2late"]);
+  expect(cellsOf(ana)[1]).toEqual(["", "late", "b2"]);
   ben.editor.editor.commands.undo();
   await share();
-  expect(cellsOf(ana)[1]).toEqual(["b2late"]);
+  expect(cellsOf(ana)[1]).toEqual(["late", "b2"]);
 });
 
 it("late words are there once when their column is brought back", async () => {

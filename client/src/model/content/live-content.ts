@@ -3,7 +3,8 @@
  * editors have.
  */
 import * as Y from "yjs";
-import { arrangementOf } from "@skein/shared/note/lines.ts";
+import { isCell } from "@skein/shared/note/elements.ts";
+import { affectedBy, arrangementOf } from "@skein/shared/note/lines.ts";
 import {
   type Content,
   Element,
@@ -14,6 +15,7 @@ import {
   Text,
   textOf,
 } from "./content.ts";
+import { emptyCellContent } from "./tables.ts";
 import { type Part, writeContent } from "./write-content.ts";
 
 /** Deeper than that nobody nests, and recursion bears it. */
@@ -25,13 +27,9 @@ export class LiveContent {
   #pieces = new WeakMap<object, Piece | "nothing">();
   #content: Content | undefined;
   #arrangement: unknown;
-  readonly #forget = (events: readonly Y.YEvent<Y.AbstractType<unknown>>[]): void => {
+  readonly #forget = (_: unknown, transaction: Y.Transaction): void => {
     this.#content = undefined;
-    for (const { target } of events) {
-      for (let type: object | null = target; type instanceof Y.AbstractType; type = type.parent) {
-        this.#pieces.delete(type);
-      }
-    }
+    for (const type of affectedBy(transaction)) this.#pieces.delete(type);
   };
 
   constructor(fragment: Y.XmlFragment) {
@@ -64,7 +62,9 @@ export class LiveContent {
 
   #children(type: Y.XmlFragment, depth: number): Content {
     if (depth > depthMax) return [];
-    return normalized(this.#parts(type, depth).map(({ piece }) => piece));
+    const children = normalized(this.#parts(type, depth).map(({ piece }) => piece));
+    // As the editor shows it. Other editors would delete a cell without a block.
+    return children.length === 0 && isCell(type) ? emptyCellContent : children;
   }
 
   /** Without what no editor of rich text puts there. */

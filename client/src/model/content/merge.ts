@@ -9,6 +9,7 @@ import { type Content, Element, isLine, isSame, type Piece, Text } from "./conte
 import { type Hunk, hunksOf } from "./hunks.ts";
 import { mergeAttributes, mergeLine, together } from "./merge-line.ts";
 import { placesOf } from "./places.ts";
+import { mergeTable } from "./tables.ts";
 
 export function merge(base: Content, mine: Content, theirs: Content): Content {
   if ([base, mine, theirs].some(isLine)) return mergeLine(base, mine, theirs);
@@ -88,10 +89,12 @@ function mergePiece(base: Piece, mine: Piece, theirs: Piece): Piece {
   if (mine.key === theirs.key || mine.key === base.key) return theirs;
   if (theirs.key === base.key) return mine;
   if (base instanceof Text || mine instanceof Text || theirs instanceof Text) return mine;
+  const versions = [base.children, mine.children, theirs.children] as const;
+  const rows = base.name === "table" ? mergeTable(versions, mergePiece) : undefined;
   return new Element(
     mine.name === base.name ? theirs.name : mine.name,
     mergeAttributes(base.attributes, mine.attributes, theirs.attributes),
-    merge(base.children, mine.children, theirs.children),
+    rows ?? merge(...versions),
   );
 }
 

@@ -3,8 +3,12 @@
  * them meanwhile stays where it belongs, and nothing is there twice because two have replaced it.
  */
 import * as Y from "yjs";
+import { arrangementOf, tableLayoutOf } from "@skein/shared/note/lines.ts";
+import { reshapeTable, writeCellAttributes } from "@skein/shared/note/reshape-table.ts";
 import { type Content, Element, type Piece, Text, textOf } from "./content.ts";
+import { MovedTasks } from "./moved-tasks.ts";
 import { placesOf } from "./places.ts";
+import { shapeOf } from "./tables.ts";
 import { changesOf, writeText } from "./write-text.ts";
 
 /** A child of a Yjs type, and what it says. */
@@ -20,11 +24,34 @@ export function writeContent(
   content: Content,
   partsOf: (type: Y.XmlFragment) => readonly Part[],
 ): void {
+  // Only a note can move blocks.
+  if (arrangementOf(parent) === undefined) return writeChildren(parent, content, partsOf);
+  const tasks = new MovedTasks(parent, content, partsOf);
+  parent.doc?.transact((transaction) => {
+    writeChildren(parent, content, partsOf, tasks);
+    tasks.finish(transaction, (part, now) => change([part], part.piece, now, partsOf, tasks));
+  });
+}
+
+function writeChildren(
+  parent: Y.XmlFragment,
+  content: Content,
+  partsOf: (type: Y.XmlFragment) => readonly Part[],
+  tasks?: MovedTasks<Part>,
+): void {
   const groups = groupsOf(partsOf(parent));
   const before = groups.map(({ piece }) => piece);
-  const places = placesOf(before, content, isOneType);
+  const places = placesOf(
+    before,
+    content,
+    (a, b) => isOneType(a, b) && tasks?.mayPair(a, b) !== false,
+  );
   const insert = (index: number, from: number, to: number): void => {
-    if (from < to) parent.insert(index, content.slice(from, to).map(typeOf));
+    if (from < to)
+      parent.insert(
+        index,
+        content.slice(from, to).map((each) => typeOf(each, tasks)),
+      );
   };
   // From the end on: so the places before stay what they are.
   let next = content.length;
@@ -34,12 +61,13 @@ export function writeContent(
     if (now === undefined) {
       // A line's text stays, without its letters: somebody may be writing in it.
       if (piece instanceof Text) change(parts, piece, new Text([]), partsOf);
+      else if (tasks) for (const part of parts) tasks.deleteLater(part);
       else for (const { index } of parts) parent.delete(index, 1);
       continue;
     }
     insert((parts.at(-1)?.index ?? 0) + 1, place + 1, next);
     next = place;
-    if (now.key !== piece.key) change(parts, piece, now, partsOf);
+    if (now.key !== piece.key) change(parts, piece, now, partsOf, tasks);
   }
   insert(0, 0, next);
 }
@@ -49,6 +77,7 @@ function change(
   piece: Piece,
   now: Piece,
   partsOf: (type: Y.XmlFragment) => readonly Part[],
+  tasks?: MovedTasks<Part>,
 ): void {
   const types = parts.map(({ type }) => type);
   if (piece instanceof Text && now instanceof Text) {
@@ -64,7 +93,33 @@ function change(
     if (value === null) type.removeAttribute(name);
     else type.setAttribute(name, value as string);
   }
-  writeContent(type, now.children, partsOf);
+  if (now.name !== "table") writeChildren(type, now.children, partsOf, tasks);
+  else if (!writeTable(type, piece, now, partsOf)) writeChildren(type, now.children, partsOf);
+}
+
+/** False unless `table` is a well-formed table of a note. */
+function writeTable(
+  table: Y.XmlElement,
+  piece: Element,
+  now: Element,
+  partsOf: (type: Y.XmlFragment) => readonly Part[],
+): boolean {
+  const layout = tableLayoutOf(table);
+  const shape = layout && shapeOf(piece.children, now.children);
+  if (layout === undefined || shape === undefined) return false;
+  const pieces = new Map<unknown, Piece>(
+    layout.rows.flatMap((row) => partsOf(row)).map((part) => [part.type, part.piece]),
+  );
+  const { cells, drop, keep } = reshapeTable(layout, shape);
+  for (const { cell, type, before } of cells) {
+    const was = pieces.get(before) as Element | undefined;
+    if (was?.key === cell.key) continue;
+    writeCellAttributes(type, changesOf(was?.attributes ?? {}, cell.attributes));
+    writeChildren(type, cell.children, partsOf);
+  }
+  drop();
+  keep();
+  return true;
 }
 
 /** What can be changed into the other: a Yjs element keeps its name. */
@@ -89,16 +144,21 @@ function groupsOf(parts: readonly Part[]): readonly Group[] {
   return groups;
 }
 
-function typeOf(piece: Piece): Y.XmlElement | Y.XmlText {
+function typeOf(piece: Piece, tasks?: MovedTasks<Part>): Y.XmlElement | Y.XmlText {
   if (piece instanceof Text) {
     const text = new Y.XmlText();
     text.applyDelta(piece.runs.map((run) => ({ insert: run.text, attributes: { ...run.marks } })));
     return text;
   }
+  const placeholder = tasks?.placeholderFor(piece);
+  if (placeholder) return placeholder;
   const element = new Y.XmlElement(piece.name);
   for (const [name, value] of Object.entries(piece.attributes)) {
-    element.setAttribute(name, value as string);
+    if (value !== null) element.setAttribute(name, value as string);
   }
-  element.insert(0, piece.children.map(typeOf));
+  element.insert(
+    0,
+    piece.children.map((each) => typeOf(each, piece.name === "table" ? undefined : tasks)),
+  );
   return element;
 }

@@ -14,6 +14,7 @@ import { Malformed } from "../../bytes/malformed.ts";
 import type { Applied } from "./applied.ts";
 import { omissionOrigin } from "./omission.ts";
 import { keptBytes, readKept } from "./kept-bytes.ts";
+import { patchDocument, runsUnderKeys } from "./yjs-patches.ts";
 import {
   type Deletion,
   internUpdate,
@@ -33,40 +34,12 @@ export const remoteOrigin = "skein/remote";
  */
 export function newDocument(options: { readonly gc?: boolean } = {}): Y.Doc {
   const doc = new Y.Doc({ guid: "", gc: options.gc ?? true });
+  patchDocument(doc);
   doc.on("afterTransaction", (transaction) => {
     transaction._needFormattingCleanup = false;
   });
   return doc;
 }
-
-/**
- * Where Yjs cuts a string between the halves of a surrogate pair, it puts U+FFFD in place of both,
- * at once. It cuts before it knows whether anything will stand between them: formatting from the
- * middle of a character that changes nothing then spoils the character on this replica alone.
- * Left as they are, halves join again at the end of the transaction, or as soon as nothing that is
- * seen stands between them; alone, each shows as U+FFFD.
- */
-Y.ContentString.prototype.splice = function cut(offset) {
-  const right = new Y.ContentString(this.str.slice(offset));
-  this.str = this.str.slice(0, offset);
-  return right;
-};
-
-// oxlint-disable-next-line typescript/unbound-method -- called on the item below.
-const { integrate } = Y.Item.prototype;
-
-/** Items of several units that a transaction brought under keys: see `#keepLastUnderKeys`. */
-const runsUnderKeys = new WeakMap<
-  Y.Transaction,
-  { readonly client: number; readonly clock: number; readonly end: number }[]
->();
-
-Y.Item.prototype.integrate = function integrateAndNote(transaction, offset) {
-  integrate.call(this, transaction, offset);
-  if (this.parentSub === null || this.length === 1 || !this.parent) return;
-  const { client, clock } = this.id;
-  runsUnderKeys.get(transaction)?.push({ client, clock, end: clock + this.length });
-};
 
 /** An update as it stands in a log: interned, with the client id derived from its peer. */
 export interface AuthoredUpdate {

@@ -5,6 +5,7 @@
  */
 import * as Y from "yjs";
 import { depthMax } from "../../../model/content/plain-text.ts";
+import { isSlot, slotName, typeIn } from "@skein/shared/note/elements.ts";
 
 export { plainTextOf } from "../../../model/content/plain-text.ts";
 
@@ -25,6 +26,13 @@ function fits(type: Y.XmlElement, depth: number): boolean {
 
 /** Whether what one change added keeps the note bindable; cheaper than looking at all of it again. */
 export function staysBindable(events: readonly Y.YEvent<Y.AbstractType<unknown>>[]): boolean {
+  // A move can nest blocks deeper without adding any.
+  const move = events.find(
+    ({ target, changes }) =>
+      target instanceof Y.XmlFragment &&
+      (changes.keys.has(slotName) || [...changes.added].map(typeIn).some(isSlot)),
+  );
+  if (move && !isBindable(move.currentTarget as Y.XmlFragment)) return false;
   return events.every(({ target, changes }) => {
     if (target instanceof Y.XmlText) return true;
     const inFragment = !(target instanceof Y.XmlElement);

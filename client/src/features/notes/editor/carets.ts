@@ -95,6 +95,8 @@ function othersIn(state: EditorState, awareness: Awareness, before: ToldBefore):
     const at = told.findLast((each) => placeOf(each.head) !== null);
     const [anchor, head] = [placeOf(at?.anchor), placeOf(at?.head)];
     if (anchor === null || head === null) continue;
+    // A caret in a cell that is not stored yet arrives as the end of its row.
+    if (state.doc.resolve(head).parent.type.name === "tableRow") continue;
     const key = `${client} ${user.member} ${user.name}`;
     drawn.push(Decoration.widget(head, () => caret(user), { key, side: 10 }));
     const [from, to] = [Math.min(anchor, head), Math.max(anchor, head)];

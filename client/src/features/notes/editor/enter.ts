@@ -2,8 +2,18 @@
  * Enter over selected lines takes them away first. Tiptap decides whether and how a line can be split before it
  * deletes what is selected, and throws where the line that is left then stands somewhere else.
  */
-import { Extension } from "@tiptap/core";
+import { type Command, Extension } from "@tiptap/core";
 import { AllSelection, TextSelection } from "@tiptap/pm/state";
+
+/** At the start of a task, a split would leave its tick on the empty half. */
+const newTaskAbove: Command = ({ tr }) => {
+  const { $from, empty } = tr.selection;
+  if (!empty || $from.depth < 3 || $from.pos !== $from.start(-1) + 1) return false;
+  const { type } = $from.node(-1);
+  const task = type.name === "taskItem" && $from.nodeAfter && type.createAndFill();
+  if (task) tr.insert($from.before(-1), task).scrollIntoView();
+  return Boolean(task);
+};
 
 export const Enter = Extension.create({
   name: "enter",
@@ -16,7 +26,7 @@ export const Enter = Extension.create({
         const isLines = selection instanceof TextSelection || selection instanceof AllSelection;
         if (isLines && !selection.$from.sameParent(selection.$to))
           editor.commands.deleteSelection();
-        return false;
+        return editor.commands.command(newTaskAbove);
       },
     };
   },

@@ -13,7 +13,7 @@ import { StepMap } from "@tiptap/pm/transform";
 import type { EditorView } from "@tiptap/pm/view";
 import { getRelativeSelection, ySyncPluginKey, yUndoPluginKey } from "@tiptap/y-tiptap";
 import * as Y from "yjs";
-import { arrangementOf, holderShown, isTakenAway } from "@skein/shared/note/lines.ts";
+import { affectedBy, arrangementOf, isTakenAway } from "@skein/shared/note/lines.ts";
 import { type Bound, writeBlocks } from "./write-blocks.ts";
 
 type Draw = (events: Y.YEvent<Y.AbstractType<unknown>>[], transaction: Y.Transaction) => void;
@@ -128,7 +128,7 @@ class KnownNodes {
     if (!isLetters) this.#arrangement = null;
   }
 
-  forget({ changed }: Y.Transaction): void {
+  forget(transaction: Y.Transaction): void {
     const { type: content, mapping } = this.#binding;
     for (const type of this.#written) {
       const node = mapping.get(type) as Node | undefined;
@@ -139,19 +139,9 @@ class KnownNodes {
     const arrangement = arrangementOf(content);
     if (arrangement !== this.#arrangement) mapping.clear();
     this.#arrangement = arrangement;
-    for (const type of changed.keys()) {
-      mapping.delete(type);
-      let at = holderShown(type);
-      for (; at instanceof Y.AbstractType; at = at.parent) mapping.delete(at);
-    }
-    // Late words of a cell that was taken away may be seen in another one now.
-    const rows = [...changed.keys()].flatMap((type) => [type, type._item?.parent].filter(isRow));
-    for (const row of new Set(rows)) for (const cell of row.toArray()) mapping.delete(cell);
+    for (const type of affectedBy(transaction)) mapping.delete(type);
   }
 }
-
-const isRow = (type: unknown): type is Y.XmlElement =>
-  type instanceof Y.XmlElement && type.nodeName === "tableRow";
 
 /**
  * The binding looks for the caret in what others have just written, and throws where the note has become shorter

@@ -8,20 +8,22 @@ import type { Node } from "@tiptap/pm/model";
 import { Mapping, type StepMap } from "@tiptap/pm/transform";
 import { updateYFragment } from "@tiptap/y-tiptap";
 import * as Y from "yjs";
-import { bringBack, takeOverLine } from "@skein/shared/note/lines.ts";
+import { isTable } from "@skein/shared/note/elements.ts";
+import { bringBack, moveBlock, tableLayoutOf, takeOverLine } from "@skein/shared/note/lines.ts";
+import {
+  type Reshaped,
+  reshapeTable,
+  writeCellAttributes,
+} from "@skein/shared/note/reshape-table.ts";
+import type { TableLayout } from "@skein/shared/note/table-layout.ts";
+import { type NodeAt, shapeOf } from "./table-shape.ts";
+import { isItem, isTablePart, type Place, whereabouts } from "./whereabouts.ts";
 
 /** The binding, as far as it matters here. */
 export interface Bound {
   readonly type: Y.XmlFragment;
   /** What of the editor's document shows which part of the note. */
   readonly mapping: Map<unknown, unknown>;
-}
-
-/** A part of the note, and where it stood in the editor. */
-interface Place {
-  readonly type: Y.XmlElement;
-  readonly node: Node;
-  readonly at: number;
 }
 
 /**
@@ -38,14 +40,25 @@ export function writeBlocks(
   const { doc } = content;
   if (doc === null) throw new Error("a note without its document");
   const places: Place[] = [];
+  const tables = new Map<unknown, NodeAt & { readonly layout: TableLayout | undefined }>();
   collect(content, before, 0, changedIn(before, after));
-  const { linesAt, blocks, lineIn } = whereabouts(places, after, new Mapping([...maps]));
+  const steps = new Mapping([...maps]);
+  const { linesAt, blocks, lineIn } = whereabouts(places, after, steps);
+  const identified = new Set(blocks.values());
+  /** Elements that have their place in the new document. */
+  const placed = new Set<Y.XmlElement>();
+  const reshaped: Reshaped<NodeAt>[] = [];
   const texts: (readonly [type: Y.XmlElement, node: Node])[] = [];
   const left = new Map<Y.XmlFragment, readonly Y.XmlElement[]>();
   const written: Y.XmlElement[] = [];
   write(content, content.toArray() as Y.XmlElement[], after, 0);
   mapping.set(content, after);
   // Only now is it known which lines stand somewhere else.
+  for (const [parent, types] of left)
+    left.set(
+      parent,
+      types.filter((type) => !placed.has(type)),
+    );
   const going = [...left].flatMap(([parent, types]) => {
     const seen = new Set<unknown>(parent.toArray());
     return types.filter((type) => seen.has(type) || !isTextBlock(mapping.get(type)));
@@ -53,11 +66,13 @@ export function writeBlocks(
   doc.transact((transaction) => {
     for (const type of going) type._item?.delete(transaction);
   });
+  for (const { drop } of reshaped) drop();
   for (const type of [...left.values()].flat()) mapping.delete(type);
   for (const [type, node] of texts) {
     bringBack(type);
     updateYFragment(doc, type, node, binding as never);
   }
+  for (const { keep } of reshaped) keep();
   return written;
 
   /** All that may have changed. */
@@ -76,6 +91,8 @@ export function writeBlocks(
       if (nextAt > changed.to) return;
       if (at < changed.from) continue;
       places.push({ type: child, node: found, at: nextAt });
+      if (isTable(child))
+        tables.set(child, { node: found, at: nextAt, layout: tableLayoutOf(child) });
       if (!found.isTextblock) collect(child, found, nextAt + 1, changed);
     }
   }
@@ -87,27 +104,26 @@ export function writeBlocks(
     node: Node,
     start: number,
   ): void {
-    const anew = isRow(node) ? cellsToMakeAnew(children, node) : [];
-    for (const cell of anew) left.set(cell, cell.toArray() as Y.XmlElement[]);
-    const usable = (type: Y.XmlElement | undefined) =>
-      type !== undefined && anew.includes(type) ? undefined : type;
-    const { first, last } = sameAtEnds(children.map(usable), node, start, isSame);
+    const { first, last } = sameAtEnds(children, node, start, isSame);
     // What no editor shows stays.
     const old = children.slice(first, children.length - last).filter((type) => mapping.has(type));
     const now: (readonly [child: Node, at: number])[] = [];
     node.forEach((child, offset, index) => {
       if (index >= first && index < node.childCount - last) now.push([child, start + offset]);
     });
-    const wanted = reused(old, now).map((type, index) =>
-      fillsOrEmpties(type, now[index]?.[0]) ? undefined : usable(type),
-    );
+    const wanted = reused(old, now);
     const kept = inOrder(old, wanted);
     let previous = children[first - 1] ?? null;
     for (const [index, [child, at]] of now.entries()) {
       const known = wanted[index];
       const isKept = known !== undefined && kept.has(known);
-      const type: Y.XmlElement = isKept ? known : new Y.XmlElement(child.type.name);
-      if (!isKept) parent.insertAfter(previous, [type]);
+      // A paragraph is nothing but its line, and older versions can follow that.
+      const isMoved =
+        known !== undefined && !isKept && known.nodeName !== "paragraph" && !isTablePart(child);
+      const type: Y.XmlElement = isKept || isMoved ? known : new Y.XmlElement(child.type.name);
+      if (isMoved) moveBlock(type, parent, previous);
+      else if (!isKept) parent.insertAfter(previous, [type]);
+      placed.add(type);
       previous = type;
       if (mapping.get(type) === child) continue;
       mapping.set(type, child);
@@ -115,23 +131,40 @@ export function writeBlocks(
       if (child.isTextblock) {
         for (const line of linesAt(at)) if (line !== type) takeOverLine(type, line);
         texts.push([type, child]);
-      } else {
-        // A row that was taken away is there again with all cells that were seen in it.
-        if (isRow(child)) bringBack(type);
+      } else if (type === known) {
         writeAttributes(type, child);
-        write(type, isKept ? (type.toArray() as Y.XmlElement[]) : [], child, at + 1);
+        if (!writeTable(type, child, at))
+          write(type, type.toArray() as Y.XmlElement[], child, at + 1);
+      } else {
+        writeAttributes(type, child, {});
+        write(type, [], child, at + 1);
       }
     }
     const gone = old.filter((type) => !kept.has(type));
     if (gone.length > 0) left.set(parent, gone);
   }
 
-  /** Those that show late words of a cell that was taken away, where a new cell beside them would show these instead. */
-  function cellsToMakeAnew(cells: readonly Y.XmlElement[], row: Node): readonly Y.XmlElement[] {
-    if (row.children.every(({ type }, index) => type.name === cells[index]?.nodeName)) return [];
-    const showsOthers = (cell: Y.XmlElement) =>
-      cell.toArray().some(({ _item: item }) => item?.parent !== cell);
-    return cells.filter((cell) => lineIn.has(cell) && showsOthers(cell));
+  /** False if `table` is not a table with a layout. */
+  function writeTable(table: Y.XmlElement, node: Node, at: number): boolean {
+    const was = tables.get(table);
+    const shape = was && shapeOf(was, { node, at }, steps);
+    if (was?.layout === undefined || shape === undefined) return false;
+    const result = reshapeTable(was.layout, shape);
+    reshaped.push(result);
+    for (const [index, row] of result.rows.entries()) {
+      if (mapping.get(row) !== node.child(index)) written.push(row);
+      mapping.set(row, node.child(index));
+    }
+    for (const { cell, type, before: old } of result.cells) {
+      const isUnchanged = isSame(old, cell.node, cell.at);
+      const attributes = (mapping.get(old) as Node | undefined)?.attrs;
+      mapping.set(type, cell.node);
+      if (isUnchanged) continue;
+      written.push(type);
+      if (attributes !== cell.node.attrs) writeCellAttributes(type, cell.node.attrs);
+      write(type, type.toArray() as Y.XmlElement[], cell.node, cell.at + 1);
+    }
+    return true;
   }
 
   /** A block and its copy are one node: only the steps tell them apart. */
@@ -140,17 +173,22 @@ export function writeBlocks(
     return mapping.get(type) === child && line >= at && line < at + child.nodeSize;
   }
 
-  /** The element that each block was before, if it is one of these. */
+  /** The element that each block was before: one of `old`, or one that has moved here. */
   function reused(
     old: readonly Y.XmlElement[],
     now: readonly (readonly [child: Node, at: number])[],
   ): readonly (Y.XmlElement | undefined)[] {
-    const free = new Set(old);
+    const free = new Set(old.filter((type) => !identified.has(type)));
     const take = (type: Y.XmlElement | undefined, { type: { name } }: Node) =>
       type !== undefined && type.nodeName === name && free.delete(type) ? type : undefined;
     const wanted = now.map(([child, at]) => {
-      if (child.isTextblock) return take(linesAt(at)[0], child);
-      return take(child.isLeaf ? blocks.get(at) : aroundFirstLine(child, at), child);
+      const type = child.isTextblock ? linesAt(at)[0] : blocks.get(at);
+      const was = mapping.get(type) as Node | undefined;
+      if (was?.type === child.type) return type;
+      // Another item would bring its tick along.
+      return child.isTextblock || isItem(child)
+        ? undefined
+        : take(aroundFirstLine(child, at), child);
     });
     return wanted.map((type, index) => {
       const [child, at] = now[index] ?? [];
@@ -161,7 +199,7 @@ export function writeBlocks(
         return was.firstChild === firstChild || was.lastChild === lastChild;
       };
       const isList = !child.isTextblock && !child.isLeaf;
-      return take(blocks.get(at), child) ?? take(isList ? [...free].find(isIt) : undefined, child);
+      return take(isList ? [...free].find(isIt) : undefined, child);
     });
 
     /** A list is the one that its first line was in. */
@@ -176,17 +214,6 @@ export function writeBlocks(
       return type instanceof Y.XmlElement ? (type as Y.XmlElement) : undefined;
     }
   }
-}
-
-const isRow = ({ type }: Node): boolean => type.name === "tableRow";
-
-/**
- * Nobody sees a row that has lost all its cells, as to merged ones above it; one that never had any is seen. So such a
- * row is made anew, and also when it gets cells, which Undo may take again.
- */
-function fillsOrEmpties(type: Y.XmlElement | undefined, node: Node | undefined): boolean {
-  if (type === undefined || node === undefined || !isRow(node)) return false;
-  return (type.length === 0) !== (node.childCount === 0);
 }
 
 const isTextBlock = (node: unknown): boolean => (node as Node | undefined)?.isTextblock === true;
@@ -242,8 +269,11 @@ function sameAtEnds(
   return { first, last };
 }
 
-function writeAttributes(type: Y.XmlElement, { attrs }: Node): void {
-  const before = type.getAttributes() as Record<string, unknown>;
+function writeAttributes(
+  type: Y.XmlElement,
+  { attrs }: Node,
+  before: Record<string, unknown> = type.getAttributes(),
+): void {
   for (const name of new Set([...Object.keys(before), ...Object.keys(attrs)])) {
     const value: unknown = attrs[name] ?? undefined;
     if (value === before[name]) continue;
@@ -252,104 +282,14 @@ function writeAttributes(type: Y.XmlElement, { attrs }: Node): void {
   }
 }
 
-interface Whereabouts {
-  /** By the place of a block in the new document: whose lines stand there, one behind the other. */
-  readonly linesAt: (at: number) => readonly Y.XmlElement[];
-  /** Other blocks, by place. */
-  readonly blocks: ReadonlyMap<number, Y.XmlElement>;
-  /** By element: the place in the new document of one of the lines that it held. */
-  readonly lineIn: ReadonlyMap<unknown, number>;
-}
-
-function whereabouts(places: readonly Place[], after: Node, mapping: Mapping): Whereabouts {
-  const blocks = new Map<number, Y.XmlElement>();
-  const at = new Map<number, Place[]>();
-  const cut = new Set<Place>();
-  const lines = places.filter(({ node }) => node.isTextblock);
-  for (const place of places) {
-    const now = placeNow(place, after, mapping);
-    if (!place.node.isTextblock) {
-      if (now !== undefined) blocks.set(now, place.type);
-    } else if (now === undefined) cut.add(place);
-    else at.set(now, [...(at.get(now) ?? []), place]);
-  }
-  if (cut.size > 0) findCut();
-  const joined = new Map<number, readonly Y.XmlElement[]>();
-  const lineIn = new Map<unknown, number>();
-  for (const [place, all] of at) {
-    for (const { type } of all) {
-      let holder: unknown = type;
-      for (; holder instanceof Y.XmlElement; holder = holder.parent) lineIn.set(holder, place);
-    }
-    // What others write in an empty line meanwhile is no part of the one that it is joined to.
-    const written = all.filter(({ node }) => node.content.size > 0);
-    joined.set(
-      place,
-      (written.length > 0 ? written : all.slice(0, 1)).map(({ type }) => type),
-    );
-  }
-  return { linesAt: (place) => joined.get(place) ?? [], blocks, lineIn };
-
-  /** Some steps put anew what they only move: to another place, or behind the line before. */
-  function findCut(): void {
-    after.descendants((node, place) => {
-      if (!node.isTextblock) return;
-      const here = at.get(place);
-      if (here === undefined) {
-        const same =
-          [...cut].find((each) => each.node === node) ??
-          [...cut].find((each) => node.content.size > 0 && wordsIn(each.node) === wordsIn(node));
-        if (same !== undefined && cut.delete(same)) at.set(place, [same]);
-        return;
-      }
-      const words = wordsIn(node);
-      for (;;) {
-        const known = here.map((each) => wordsIn(each.node)).join("");
-        const [first, last] = [here[0], here.at(-1)];
-        if (known.length >= words.length || !first || !last) return;
-        const before = lines[lines.indexOf(first) - 1];
-        const behind = lines[lines.indexOf(last) + 1];
-        if (behind && cut.has(behind) && words.startsWith(known + wordsIn(behind.node))) {
-          here.push(behind);
-          cut.delete(behind);
-        } else if (before && cut.has(before) && words.endsWith(wordsIn(before.node) + known)) {
-          here.unshift(before);
-          cut.delete(before);
-        } else return;
-      }
-    });
-  }
-}
-
-const wordsIn = (node: Node): string => node.textBetween(0, node.content.size, undefined, "\uFFFC");
-
-/** Where the block that has its line now begins; undefined if it was taken away. */
-function placeNow({ node, at }: Place, after: Node, mapping: Mapping): number | undefined {
-  if (node.isTextblock) {
-    const start = mapping.mapResult(at + 1, 1);
-    const end = mapping.mapResult(at + 1 + node.content.size, -1);
-    const inside = !start.deletedAfter ? start.pos : !end.deletedBefore ? end.pos : undefined;
-    if (inside !== undefined) {
-      const $inside = after.resolve(inside);
-      if ($inside.parent.isTextblock) return $inside.before();
-    }
-  }
-  const itself = mapping.mapResult(at, 1);
-  // A picture that gets another width is put in its own place anew.
-  const place = itself.deletedAfter && node.isLeaf ? mapping.map(at, -1) : itself.pos;
-  if (itself.deletedAfter && !node.isLeaf) return undefined;
-  const now = after.nodeAt(place);
-  return now !== null && now.isTextblock === node.isTextblock ? place : undefined;
-}
-
 /** Of the elements wanted as many as possible that stand in the same order as before. */
 function inOrder(
   old: readonly Y.XmlElement[],
   wanted: readonly (Y.XmlElement | undefined)[],
 ): ReadonlySet<Y.XmlElement> {
   const indexes = new Map(old.map((type, index) => [type, index]));
-  const types = wanted.filter((type) => type !== undefined);
-  const order = types.map((type) => indexes.get(type) ?? 0);
+  const types = wanted.filter((type) => type !== undefined && indexes.has(type));
+  const order = types.map((type) => indexes.get(type as Y.XmlElement) ?? 0);
   // The longest ascending part: of each length the one that ends lowest.
   const ends: number[] = [];
   const before: (number | undefined)[] = [];
