@@ -6,7 +6,7 @@
  * shrunk; with 2 for a target there is none of.
  *
  * `pnpm fuzz editors [--inputs N] [--seed S]` tells N stories (500 if not said) of three people in one note, in
- * a browser (editors/story.ts).
+ * a browser (editors/story.ts). `pnpm fuzz intent` takes the same options and runs in Node (editors/intent.ts).
  *
  * A target that is silent for ten seconds hangs: its thread is ended and the input told.
  */
@@ -34,7 +34,7 @@ const { values, positionals } = parseArgs({
     json: { type: "boolean", default: false },
   },
 });
-const isOfEditors = positionals.includes("editors");
+const isOfEditors = positionals.includes("editors") || positionals.includes("intent");
 const inputs = wholeNumber("inputs", values.inputs ?? (isOfEditors ? "500" : "100000"));
 const seed = wholeNumber("seed", values.seed);
 const say = (words: string): void => void process.stderr.write(`${words}\n`);
@@ -54,7 +54,9 @@ async function main(): Promise<void> {
 
 /** An editor needs a page, and vitest has one. */
 function tellStories(): void {
-  const args = ["run", "--project=chromium", "--reporter=verbose", "test/fuzz/editors"];
+  const args = positionals.includes("intent")
+    ? ["run", "--project=conformance", "--reporter=dot", "test/fuzz/editors/intent"]
+    : ["run", "--project=chromium", "--reporter=verbose", "test/fuzz/editors"];
   const env = { ...process.env, SKEIN_STORY: String(seed), SKEIN_STORIES: String(inputs) };
   process.exitCode = spawnSync("vitest", args, { env, stdio: "inherit" }).status ?? 1;
 }
