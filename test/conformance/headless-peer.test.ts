@@ -349,3 +349,33 @@ test("a peer that npx has started ends in order when npx is told to", async () =
   await ended;
   expect(said).toMatch(/Stopped\n$/);
 });
+
+test("a peer follows an owner's move, and is moved by hand when its relay is gone", async () => {
+  const token = { SKEIN_SPACE_TOKEN: "open-sesame-and-let-me-in" };
+  const [first, second, third] = await Promise.all([startRelay(), startRelay(), startRelay(token)]);
+  const { space, link } = await found(first.origin);
+  const data = newFolder();
+  const peer = startPeer("--data", data, "--link", link, "--relay-only");
+  await expect.poll(() => peer.stdout, eventually).toContain("Joined");
+  await (await space.relay()).announce(second.origin);
+  await expect
+    .poll(() => peer.stdout, eventually)
+    .toContain(`Connected to localhost:${second.port}`);
+  await Promise.all([
+    peer.kill("SIGTERM"),
+    first.relay.kill("SIGKILL"),
+    second.relay.kill("SIGKILL"),
+  ]);
+
+  const mistaken = startPeer("--data", data, "--move-to", first.origin);
+  expect([await mistaken.exited, mistaken.stderr]).toEqual([
+    1,
+    expect.stringContaining("No relay"),
+  ]);
+  const moving = new PeerProcess(["--data", data, "--move-to", third.origin], token);
+  expect([await moving.exited, moving.stderr]).toEqual([0, ""]);
+  const moved = startPeer("--data", data);
+  await expect
+    .poll(() => moved.stdout, eventually)
+    .toContain(`Connected to localhost:${third.port}`);
+});

@@ -14,6 +14,7 @@ import { exportSpace } from "../runtime/export/export-space.ts";
 import { fileNames } from "../model/export/file-names.ts";
 import { readExports, writeExport } from "./export-folder.ts";
 import { importSpace } from "./import-space.ts";
+import { moveSpaces } from "./move-spaces.ts";
 import { join, UsedLinks } from "../node/joining.ts";
 import { help, machineName, type PeerOptions, type PeerTask, readOptions } from "./options.ts";
 import { FolderRefused, openFolder, type PeerFolder, readFolder } from "../node/peer-folder.ts";
@@ -75,6 +76,12 @@ function run(options: PeerOptions): Promise<void> {
       return exportAll(options, task.folder);
     case "import":
       return importAll(options, task);
+    case "move":
+      return withDevice(options, openFolder, undefined, async ({ app }) => {
+        const token = process.env["SKEIN_SPACE_TOKEN"] ?? "";
+        const refusal = await moveSpaces(spacesOf(app), task, token, say);
+        if (refusal !== undefined) throw new Refused(refusal);
+      });
   }
 }
 

@@ -15,6 +15,7 @@ export interface PeerOptions {
 
 export type PeerTask =
   | { readonly kind: "stay"; readonly link: string | undefined }
+  | { readonly kind: "move"; readonly to: RelayOrigin; readonly from: RelayOrigin | undefined }
   | { readonly kind: "export"; readonly folder: string }
   | {
       readonly kind: "import";
@@ -29,6 +30,7 @@ export const help = `A device without a screen: keeps a whole copy of your space
   skein peer                    goes on with the spaces it has joined
   skein peer --export FOLDER    writes them as Markdown and JSON, and ends; the peer may run meanwhile
   skein peer --import FOLDER    makes new spaces of an export, prints links to them, and ends
+  skein peer --move-to ADDRESS  switches its spaces to a relay's new address, and ends
 
   --data FOLDER     where it keeps everything, its keys among it (./peer)
   --name NAME       how others see it (the name of this machine)
@@ -36,9 +38,10 @@ export const help = `A device without a screen: keeps a whole copy of your space
                     it stays so for this folder, until a start with --no-relay-only
   --relay ADDRESS   with --import: the relay of the new spaces, if this peer knows none
   --authors         with --import: writes before each message who said it
+  --move-from ADDRESS  with --move-to: the old address, if this peer uses several relays
   --help            prints this
 
-A relay that takes new spaces only with a token is shown SKEIN_SPACE_TOKEN by --import.
+A relay that takes new spaces only with a token is shown SKEIN_SPACE_TOKEN by --import and --move-to.
 `;
 
 export { machineName } from "../sdk/names.ts";
@@ -57,6 +60,8 @@ export function readOptions(args: readonly string[]): PeerOptions | string {
         data: { type: "string", default: "peer" },
         name: { type: "string" },
         relay: { type: "string" },
+        "move-to": { type: "string" },
+        "move-from": { type: "string" },
         authors: { type: "boolean", default: false },
         "relay-only": { type: "boolean" },
         help: { type: "boolean", short: "h", default: false },
@@ -74,6 +79,11 @@ export function readOptions(args: readonly string[]): PeerOptions | string {
     return "--relay and --authors require --import.";
   }
   const common = { data: resolve(values.data), name, relayOnly: values["relay-only"] };
+  if (values["move-to"] !== undefined || values["move-from"] !== undefined) {
+    if (tasks.length > 0) return "--move-to cannot be combined with --link, --export or --import.";
+    const task = moveTask(values["move-to"], values["move-from"]);
+    return typeof task === "string" ? task : { ...common, task };
+  }
   if (target !== undefined) return { ...common, task: { kind: "export", folder: resolve(target) } };
   if (source === undefined) return { ...common, task: { kind: "stay", link } };
   const origin = relay === undefined ? undefined : relayOrigin(relay);
@@ -82,4 +92,11 @@ export function readOptions(args: readonly string[]): PeerOptions | string {
   }
   const folder = resolve(source);
   return { ...common, task: { kind: "import", folder, relay: origin, namesAuthors: authors } };
+}
+
+function moveTask(target: string | undefined, source: string | undefined): PeerTask | string {
+  const [to, from] = [relayOrigin(target ?? ""), relayOrigin(source ?? "")];
+  if (to !== undefined && (from !== undefined || source === undefined))
+    return { kind: "move", to, from };
+  return `${to === undefined ? "--move-to" : "--move-from"} needs an address such as https://skein.example`;
 }

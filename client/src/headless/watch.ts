@@ -116,6 +116,8 @@ function wordsOf(trouble: Trouble, app: LiveApp): string {
       return `The folder cannot be written: ${trouble.detail}`;
     case "not opened":
       return `A conversation in this folder cannot be opened: ${trouble.detail}`;
+    case "relay moved":
+      return `An owner has moved a space to ${trouble.relay}. This peer follows once it can connect there`;
     case "update needed":
       return "This folder was written by a newer version of Skein: update to use it";
     default: {

@@ -1,0 +1,37 @@
+/** `--move-to`: points a peer at a relay's new address when no owner's notice can reach it. */
+import { codes } from "@skein/shared/protocol/codes.ts";
+import type { LiveSpace } from "../runtime/compose/space.ts";
+import { certificatesToBring, showToken } from "../runtime/core/relay-admission.ts";
+import type { RelayOrigin } from "../transport/address.ts";
+import type { PeerTask } from "./options.ts";
+
+/** Returns why it stopped, or undefined. @param token the new relay's, or empty. */
+export async function moveSpaces(
+  spaces: readonly LiveSpace[],
+  { from, to }: Extract<PeerTask, { kind: "move" }>,
+  token: string,
+  say: (line: string) => void,
+): Promise<string | undefined> {
+  const relayOf = ({ core }: LiveSpace): RelayOrigin | undefined => core.record.get().relays[0];
+  const relays = [...new Set(spaces.map(relayOf))];
+  if (relays.length === 0) return "This peer is in no space.";
+  if (from === undefined ? relays.length > 1 : !relays.includes(from)) {
+    return `This peer uses ${relays.join(" and ")}. Name the relay that moved with --move-from.`;
+  }
+  for (const space of spaces.filter((each) => from === undefined || relayOf(each) === from)) {
+    const { device, record } = space.core;
+    const answer =
+      token === ""
+        ? undefined
+        : await showToken(device, to, token, certificatesToBring(device, record.get()));
+    if (answer?.kind === "refused") {
+      return answer.code === codes.unproven
+        ? `SKEIN_SPACE_TOKEN is not the token of ${to}.`
+        : `${to} did not take the space: ${answer.detail}.`;
+    }
+    const { kind } = await (await space.relay()).adopt(to);
+    if (kind !== "moved") return `No relay accepts connections at ${to}. Run: skein doctor ${to}`;
+    say(`“${space.name.get()}” now uses ${to}`);
+  }
+  return undefined;
+}
