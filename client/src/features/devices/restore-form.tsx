@@ -49,6 +49,10 @@ export function RestoreForm({ onClose }: { readonly onClose: () => void }) {
         problem={problem}
         hint="The passphrase you set for this backup."
       />
+      <p className="field-hint">
+        If the backup is from another address, its spaces will sync through {location.host}. Members
+        who stay at the old address may not see your changes.
+      </p>
       {doing !== undefined && (
         <output className="field-hint">
           Restoring <bdi>{doing}</bdi> …

@@ -42,7 +42,9 @@ export function RelayDialog({ space, movedTo, Backup, onClose }: RelayDialogProp
             </a>
             . Do not enter a name. Choose “I use Skein on another device” and restore the backup.
           </li>
-          <li>From then on, write only at the new address. Repeat this on your other devices.</li>
+          <li>
+            From then on, use this space only there. Use spaces that have not moved only here.
+          </li>
         </ol>
         <p className="panel-quiet">
           The site where you restore a backup can read all your spaces, not only this one. Continue
