@@ -1,0 +1,107 @@
+import { readFileSync } from "node:fs";
+import { expect } from "@playwright/test";
+import { headlessLaunchOptions } from "../../scripts/chromium.ts";
+import { arrive, keepsApp, pairUp } from "./harness/people.ts";
+import { test } from "./harness/test.ts";
+
+const launch = headlessLaunchOptions();
+const fakeDevices = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream"];
+test.use({ launchOptions: { ...launch, args: [...launch.args, ...fakeDevices] } });
+
+test("a voice message recorded offline on a phone plays and seeks on another device", async ({
+  browser,
+  relay,
+}) => {
+  const { ana, ben } = await pairUp(browser, relay, { ofBen: { ...keepsApp, hasTouch: true } });
+  const { page } = ben.tab;
+  for (const { tab } of [ana, ben]) await tab.openChannel();
+  await ben.tab.keptForOffline();
+  await page.setViewportSize({ width: 390, height: 700 });
+  await ben.context.setOffline(true);
+  await page.getByRole("button", { name: "Record voice" }).tap();
+  await expect(page.getByRole("timer")).toContainText(/0:0[3-9]|0:[1-5]/);
+  await page.getByRole("button", { name: "Stop and attach" }).tap();
+  await page.getByRole("button", { name: "Send", exact: true }).tap();
+  await page.getByRole("button", { name: /^Play Voice message/ }).tap();
+  await expect(page.locator("audio")).toBeVisible();
+  const play = ana.tab.page.getByRole("button", { name: /^Play Voice message/ });
+  await expect(play).toHaveCount(0);
+  await ben.context.setOffline(false);
+
+  await play.click();
+  const audio = ana.tab.page.locator("audio");
+  await expect
+    .poll(() => audio.evaluate((media: HTMLAudioElement) => media.currentTime))
+    .toBeGreaterThan(0);
+  const share = await audio.evaluate(async (media: HTMLAudioElement) => {
+    media.pause();
+    media.currentTime = media.duration / 2;
+    await new Promise((done) => media.addEventListener("seeked", done));
+    return media.currentTime / media.duration;
+  });
+  expect(share).toBeCloseTo(0.5);
+});
+
+test("video plays, an unknown codec can be saved, and a photo loses only its location", async ({
+  browser,
+  relay,
+}) => {
+  const { tab } = await arrive(browser, relay, "Ana");
+  const { page } = tab;
+  await tab.createSpace("Garden");
+  await tab.openChannel();
+  const send = async (name: string, buffer: Buffer) => {
+    await page.getByLabel("Files to send").setInputFiles({ name, mimeType: "", buffer });
+    await page.getByRole("button", { name: "Send", exact: true }).click();
+  };
+  const clip = await page.evaluate(async () => {
+    const stream = await navigator.mediaDevices.getUserMedia({
+      video: { width: 320, height: 180 },
+    });
+    const recorder = new MediaRecorder(stream);
+    const parts: Blob[] = [];
+    recorder.addEventListener(
+      "dataavailable",
+      ({ data }) => parts.push(data) > 5 && recorder.stop(),
+    );
+    recorder.start(100);
+    await new Promise((done) => recorder.addEventListener("stop", done));
+    for (const track of stream.getTracks()) track.stop();
+    return [...new Uint8Array(await new Blob(parts).arrayBuffer())];
+  });
+  // The name is wrong on purpose.
+  await send("clip.mp3", Buffer.from(clip));
+  await page.getByRole("button", { name: "Play clip.mp3" }).click();
+  await expect(page.locator("video")).toHaveJSProperty("videoWidth", 320);
+  await send("odd.mp4", Buffer.from("\0\0\0\u0010ftypisom\0\0\0\0"));
+  await page.getByRole("button", { name: "Play odd.mp4" }).click();
+  await expect(page.getByText("This browser cannot play this file")).toBeVisible();
+  await expect(page.getByRole("button", { name: "Save odd.mp4" })).toBeVisible();
+
+  const pixels = await page.screenshot({
+    type: "jpeg",
+    clip: { x: 0, y: 0, width: 200, height: 100 },
+  });
+  const rotated =
+    "ffd8ffe100584578696600004d4d002a00000008000201120003000000010006000088250004000000010000002600000000";
+  const photo = (gps: string) =>
+    Buffer.concat([Buffer.from(rotated + gps, "hex"), pixels.subarray(2)]);
+  const located = photo(`000100020005000000030000003800000000${"07".repeat(24)}`);
+  const saved = async (name: string) => {
+    await send(name, located);
+    await page.getByRole("button", { name: `Image ${name}` }).click();
+    const dialog = page.getByRole("dialog");
+    await expect(dialog.locator("img").last()).toHaveJSProperty("naturalHeight", 200);
+    const download = page.waitForEvent("download");
+    await dialog.getByRole("button", { name: /^Save/ }).click();
+    const bytes = readFileSync(await (await download).path());
+    await page.keyboard.press("Escape");
+    return bytes;
+  };
+  expect(await saved("first.jpg")).toEqual(photo("00".repeat(42)));
+  await tab.openSettings("Privacy");
+  await page.getByText("Remove location from photos").click();
+  await expect(page.getByRole("switch", { name: "Remove location from photos" })).not.toBeChecked();
+  await page.keyboard.press("Escape");
+  expect(await saved("second.jpg")).toEqual(located);
+});
