@@ -627,7 +627,7 @@ test("a conversation is led, and a note written, by keyboard alone", async ({ br
     await expect(colours).toBeFocused({ timeout: 300 });
   }).toPass();
   await keyboard.press("Enter");
-  await expect(page.getByRole("toolbar", { name: "Text" })).toBeVisible();
+  await expect(page.getByRole("toolbar", { name: "Text", exact: true })).toBeVisible();
   await expect(async () => {
     await keyboard.press("Tab");
     await expect(page.getByRole("button", { name: "No colour" })).toBeFocused({ timeout: 300 });

@@ -42,7 +42,7 @@ const connectedWith = (tab: DeviceTab, devices: number) =>
 /** What the picture says of this device. */
 const pictureSays = ({ page }: DeviceTab, words: string) =>
   expect(
-    page.getByRole("region", { name: "Connection map" }).getByRole("listitem").first(),
+    page.getByRole("region", { name: "Network map" }).getByRole("listitem").first(),
   ).toContainText(`You, this device: ${words}`);
 
 test("three people go on writing and chatting when the relay is killed", async ({ browser }) => {

@@ -32,8 +32,8 @@ export function ConnectionPicture() {
   );
   const others = devicesOnline - devices.filter(({ isThis }) => !isThis).length;
   return (
-    <section className="panel-section" aria-label="Connection map">
-      <h3 className="panel-heading">Connection map</h3>
+    <section className="panel-section" aria-label="Network map">
+      <h3 className="panel-heading">Network map</h3>
       <div className="net" style={{ width, height }}>
         <svg className="net-lines" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
           {lines.map((line) => (
