@@ -1,6 +1,6 @@
 /** The files of a message: pictures as small ones, everything else by its name. */
 import { useMemo, useState } from "react";
-import { Download, FileText, Play, Square, RotateCw, X } from "lucide-react";
+import { Download, FileText, Play, CircleStop, RotateCw, X } from "lucide-react";
 import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
 import type { Transfer } from "@skein/shared/device/file-transfers.ts";
 import { useSpace } from "../common/app-context.ts";
@@ -156,7 +156,7 @@ export function FileCard({ files, file, isStop }: FileProps) {
             excludeFromTabOrder={!isStop}
             onPress={() => setPlaying(!isPlaying)}
           >
-            {isPlaying ? <Square aria-hidden /> : <Play aria-hidden />}
+            {isPlaying ? <CircleStop aria-hidden /> : <Play aria-hidden />}
           </IconButton>
         ) : (
           <FileText aria-hidden />

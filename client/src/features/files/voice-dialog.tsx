@@ -39,22 +39,24 @@ export function VoiceDialog(props: VoiceDialogProps): ReactNode {
   };
   return (
     <Dialog title="Voice message" onClose={onClose}>
-      {problem === undefined ? (
-        <p role="timer">
-          {seconds === undefined
-            ? "Waiting for the microphone…"
-            : `Recording ${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")} (up to ${recordingMinutesMax} minutes)`}
-        </p>
-      ) : (
-        <p className="field-problem" role="alert">
-          {problem}
-        </p>
-      )}
-      <div className="dialog-actions">
-        <Button onPress={discard}>Discard</Button>
-        <Button look="primary" isDisabled={seconds === undefined} onPress={onClose}>
-          Stop and attach
-        </Button>
+      <div className="dialog-body">
+        {problem === undefined ? (
+          <p role="timer">
+            {seconds === undefined
+              ? "Waiting for the microphone…"
+              : `Recording ${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")} (up to ${recordingMinutesMax} minutes)`}
+          </p>
+        ) : (
+          <p className="field-problem" role="alert">
+            {problem}
+          </p>
+        )}
+        <div className="dialog-actions">
+          <Button onPress={discard}>Discard</Button>
+          <Button look="primary" isDisabled={seconds === undefined} onPress={onClose}>
+            Stop and attach
+          </Button>
+        </div>
       </div>
     </Dialog>
   );
