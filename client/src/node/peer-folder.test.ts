@@ -100,7 +100,9 @@ test("a folder of an older version is read once its peer has brought it up to da
   const path = newFolder();
   await openFolder(path).close();
   const older = new DatabaseSync(join(path, "peer.db"));
-  older.exec(`DROP TABLE amendments; PRAGMA user_version = ${rowsVersion - 1}`);
+  older.exec("PRAGMA user_version = 13");
+  await readFolder(path).close();
+  older.exec("DROP TABLE amendments; PRAGMA user_version = 12");
   older.close();
   expect(refusalOf(() => readFolder(path))).toMatch(/last written by an older Skein/);
   await openFolder(path).close();

@@ -32,7 +32,9 @@ const applicationId = 0x53_6b_65_70;
  * The form of the rows: that of the app's own database (storage/schema.ts), whose steps up to here have only
  * added stores, and emptied that of search, which a peer does not use. A later one that changes rows has to be done here, too.
  */
-export const rowsVersion = 13;
+export const rowsVersion = 14;
+/** Later versions have only emptied the search cache, so this one is read without an upgrade. */
+const readableVersionMin = 13;
 
 const databaseIn = (folder: string): string => join(folder, "peer.db");
 
@@ -76,7 +78,7 @@ export function readFolder(folder: string): PeerFolder {
     const database = new DatabaseSync(databaseIn(folder), { readOnly: true, timeout: 10_000 });
     assertKnown(database, folder);
     // Who only reads adds no tables, and brings in nothing that waited there for this version.
-    if (Number(pragma(database, "user_version")) < rowsVersion) {
+    if (Number(pragma(database, "user_version")) < readableVersionMin) {
       database.close();
       throw new FolderRefused(
         `${folder} was last written by an older Skein. Start the peer once to upgrade it.`,

@@ -257,7 +257,7 @@ export async function readDevice(kv: Kv, version: number): Promise<unknown> {
       kept: await keptVersions(kv, space, documents.note),
       text: await versionText(kv, space, documents.note, 1),
     },
-    words: version >= 12 && {
+    words: version >= 14 && {
       messages: await new KeptWords(kv, space).stretches(documents.channel, 9, 9),
       notes: await new KeptWords(kv, space).notes([documents.note]),
     },

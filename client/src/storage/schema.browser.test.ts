@@ -28,6 +28,7 @@ import version10 from "./fixtures/version-10.json";
 import version11 from "./fixtures/version-11.json";
 import version12 from "./fixtures/version-12.json";
 import version13 from "./fixtures/version-13.json";
+import version14 from "./fixtures/version-14.json";
 import { openIdbKv } from "./idb-kv.ts";
 import { type Migration, migrations } from "./schema.ts";
 
@@ -46,6 +47,7 @@ const fixtures: readonly unknown[] = [
   version11,
   version12,
   version13,
+  version14,
 ];
 
 const name = "schema-test";
@@ -122,7 +124,7 @@ describe("the schema", () => {
     }
   });
 
-  test.each([10, 11])("of version %i loses what search had kept", async (version) => {
+  test.each([10, 11, 12, 13])("of version %i loses what search had kept", async (version) => {
     await leave(version);
     expect(((await dump(await opened())) as Rows)["words"]).toEqual([]);
   });

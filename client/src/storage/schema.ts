@@ -114,6 +114,11 @@ export const migrations: readonly Migration[] = [
       database.createObjectStore("answers");
     },
   },
+  {
+    // Search folds digits and letter variants, so its cache is rebuilt.
+    version: 14,
+    migrate: forgetWords,
+  },
 ];
 
 /** Should it fail, the upgrade does. */
