@@ -4,7 +4,7 @@
  */
 import type { JSONContent } from "@tiptap/core";
 import { continuesName, delimitedAtEnd } from "../note/emphasis.ts";
-import { readMarkdown } from "./read-markdown.ts";
+import { readMarkdownLines } from "./read-markdown.ts";
 
 /** These pass through the parser as Unicode noncharacters, which it treats as letters. */
 const shielded = "\\*_& \t";
@@ -36,7 +36,7 @@ export function readPastedMarkdown(pasted: string): JSONContent | undefined {
   if (changesMarkers(prose)) return undefined;
   if (!onlyInMarkdown.test(text) && !isSimpleMarkdown(prose)) return undefined;
   const source = protect(prose).map((line, index) => line || lines[index]);
-  const json = JSON.stringify(readMarkdown(source.join("\n")).toJSON(), (_, value: unknown) =>
+  const json = JSON.stringify(readMarkdownLines(source.join("\n")).toJSON(), (_, value: unknown) =>
     typeof value === "string" ? unshield(value) : value,
   );
   return losesWords(prose, json) ? undefined : (JSON.parse(json) as JSONContent);
@@ -85,10 +85,13 @@ function isSimpleMarkdown(lines: readonly string[]): boolean {
 
 function protect(lines: readonly string[]): string[] {
   let isInList = false;
+  let isInCode = false;
   return lines.map((line, index) => {
     if (/^[\s*_-]*$/u.test(line)) return line;
     if (listItem.test(line)) isInList = true;
     else if (/^\S/u.test(line)) isInList = false;
+    isInCode = !isInList && /^(?: {4}|\t)/u.test(line) && (isInCode || !lines[index - 1]);
+    if (isInCode) return line;
     const prefix = /^[\s>]*(?:\* )?/u.exec(line)?.[0] ?? "";
     const continues = !isInList && Boolean(lines[index - 1]) && !blockStart.test(line);
     const kept =
@@ -98,7 +101,7 @@ function protect(lines: readonly string[]): string[] {
     // Markdown would pull an unindented line into the list, quote or table above it.
     if ((isInList || /^[>|]/u.test(line)) && /^\S/u.test(next) && !blockStart.test(next))
       return `${kept}\n`;
-    return /^[\s>]*(?:<|\[!)/u.test(line) ? kept : `${kept}  `;
+    return kept;
   });
 }
 

@@ -116,6 +116,14 @@ export function readMarkdown(text: string, surroundings?: Surroundings): Node {
   return parser.parse(text, environment);
 }
 
+/** Like `readMarkdown`, but a single newline stays a line break. */
+export function readMarkdownLines(text: string): Node {
+  return new MarkdownParser(schema, tokenizer, {
+    ...parser.tokens,
+    softbreak: { node: "hardBreak" },
+  }).parse(text, {});
+}
+
 function cellAttributes(token: Token): Partial<CellAttributes> {
   if (token.meta !== null && token.meta !== undefined) return token.meta as CellAttributes;
   const align = /text-align:\s*(left|center|right)/u.exec(String(token.attrGet("style")))?.[1];

@@ -200,6 +200,7 @@ describe("a plain paste", () => {
     ["* _a_ `b_*`\nThanks", 'bulletList(listItem(p(italic("a"), " ", code("b_*")))), p("Thanks")'],
     ["**a**\n   b &amp;", 'p(bold("a"), hardBreak, "   b &amp;")'],
     ["```\n- a\n+ b\n```", String.raw`codeBlock("- a\n+ b")`],
+    ["## a\n\n    b_c\n    d", String.raw`heading("a"), codeBlock("b_c\nd")`],
     ["> [!TIP]\n> a", 'callout(p("a"))'],
   ])("reads %j as Markdown without loss", async (text, tree) => {
     const note = open();
