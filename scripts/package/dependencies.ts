@@ -10,8 +10,14 @@ import { dist } from "./compile.ts";
 
 const { dependencies, optionalDependencies } = readManifest(root);
 const installedByNpm = { ...dependencies, ...optionalDependencies };
-const unneeded =
-  /^(tests?|docs|examples?|benchmarks?|perf|coverage|node_modules)$|(^|[\\/])\.|\.map$/;
+/** npm's install time grows with the number of files. Paths are relative to the package. */
+function isUnneeded(name: string, path: string): boolean {
+  return (
+    /^(tests?|docs|examples?|benchmarks?|perf|coverage|node_modules)$/.test(path) ||
+    /(^|[\\/])\.|\.(map|[cm]?ts)$/.test(path) ||
+    (name === "core-js" && /^(actual|features|full|proposals|stable|stage|web)$/.test(path))
+  );
+}
 
 /** @param packages each name with a folder to resolve it from. */
 export function copyDependencies(packages: ReadonlyMap<string, string>): void {
@@ -39,7 +45,7 @@ export function copyDependencies(packages: ReadonlyMap<string, string>): void {
     sourceOfCopy.set(copy, source);
     cpSync(source, copy, {
       recursive: true,
-      filter: (path) => !unneeded.test(relative(source, path)),
+      filter: (path) => !isUnneeded(name, relative(source, path)),
     });
     const needed = [
       ...Object.keys(manifest.dependencies ?? {}),
