@@ -5,7 +5,7 @@ import { findNode, isSupported, runProgram, stopWhen, stopWithNpm } from "./laun
 
 const launcher = process.env["_SKEIN_LAUNCHER"];
 delete process.env["_SKEIN_LAUNCHER"];
-if (launcher === undefined) stopWithNpm(/^"?skein\b[^&]*$/);
+if (launcher === undefined) stopWithNpm(/^["']?skein\b[^&]*$/);
 // A launcher that gets SIGKILL cannot forward it.
 else stopWhen(() => process.ppid !== Number(launcher));
 
