@@ -311,7 +311,8 @@ describe("stored formats", () => {
     const settings = await emptyPostgres();
     const client = new Client(server.url);
     await client.connect();
-    await client.query(dump).finally(() => client.end());
+    await client.query(dump);
+    await client.end();
     return settings;
   }
 
