@@ -8,9 +8,12 @@ import { nameOfObject } from "../chat/file.ts";
 import type { Blob, ObjectRef } from "../crypto/sealed-object.ts";
 import type { BlobId, SpaceTag } from "../id/id.ts";
 import type { BlobShelf } from "../sync/blob-line.ts";
-import { beginningWith, partOf } from "./key.ts";
+import { beginningWith } from "./key.ts";
 import type { Kv } from "./kv.ts";
 import { stores } from "./stores.ts";
+
+/** @public */
+export { outgoingFiles } from "./outgoing-files.ts";
 
 /** A row of `keptFiles`. */
 export interface KeptFile {
@@ -212,16 +215,6 @@ function* partsOf({ chunks }: Pick<ObjectRef, "chunks">): Generator<Pick<ObjectR
   for (let at = 0; at < chunks.length; at += partPieces) {
     yield { chunks: chunks.slice(at, at + partPieces) };
   }
-}
-
-/** The names of what only this device has in whole, read with little else before the first paint. */
-export async function outgoingFiles(kv: Kv, space: SpaceTag): Promise<readonly BlobId[]> {
-  return kv.read([stores.outgoing, stores.keptFiles], async (tx) => {
-    const rows = await tx.range(stores.outgoing, beginningWith(space));
-    const names = rows.map(({ key }) => partOf<BlobId>(key, 1));
-    const kept = await Promise.all(names.map((name) => tx.get(stores.keptFiles, [space, name])));
-    return names.filter((_, at) => (kept[at] as KeptFile | undefined)?.as !== "shared");
-  });
 }
 
 /** What other devices are given: pieces of files beside those of snapshots. */

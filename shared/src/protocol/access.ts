@@ -6,20 +6,34 @@
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
-import { decode, type Reader } from "../bytes/reader.ts";
+import type { Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import { bytesOfId, idBytes, type ReplicaId, spaceTag, type SpaceTag } from "../id/id.ts";
 import { zeroHash } from "../log/chain.ts";
 import { hashBytes, signatureBytes } from "../log/entry.ts";
 import { publicKeyBytes, replicaIdOf } from "../log/replica-key.ts";
-import { readSuiteId, type SuiteId, type VerifyingSuite } from "../log/suite.ts";
+import type { VerifyingSuite } from "../log/suite.ts";
 import { type Code, codes } from "./codes.ts";
 import { limits } from "./limits.ts";
 import type { Hello, Mode } from "./messages.ts";
+import {
+  accessCertificateVersion,
+  accessCertificateBytes,
+  accessSaltBytes,
+  type AccessStatement,
+  type AccessCertificate,
+  parseAccessCertificate,
+} from "./access-certificate.ts";
 
-const accessCertificateVersion = 1;
-export const accessCertificateBytes = 214;
-export const accessSaltBytes = 16;
+/** @public */
+export {
+  accessCertificateBytes,
+  accessSaltBytes,
+  type AccessStatement,
+  type AccessCertificate,
+  parseAccessCertificate,
+} from "./access-certificate.ts";
+
 /** What each side's `greet` contributes to a proof. */
 export const accessNonceBytes = 16;
 
@@ -42,24 +56,6 @@ export function readMode(reader: Reader): Mode {
   throw new Malformed(`mode ${number}`);
 }
 
-/** Everything a certificate says; the signature vouches for it. */
-export interface AccessStatement {
-  readonly suite: SuiteId;
-  /** 0, 1, 2, …; below 2^32. */
-  readonly n: number;
-  /** Hash of certificate n − 1, zeros for n = 0. */
-  readonly previous: Uint8Array;
-  /** 16 random bytes: two spaces with the same keys would still differ. */
-  readonly salt: Uint8Array;
-  readonly readKey: Uint8Array;
-  readonly writeKey: Uint8Array;
-  readonly adminKey: Uint8Array;
-}
-
-export interface AccessCertificate extends AccessStatement {
-  readonly signature: Uint8Array;
-}
-
 // Certificates
 
 /** The 150 bytes that are hashed and signed. */
@@ -70,26 +66,6 @@ export const encodeAccessCertificate = (certificate: AccessCertificate): Uint8Ar
   writeStatement(new Writer(accessCertificateBytes), certificate)
     .fixed(certificate.signature, signatureBytes)
     .finish();
-
-/** Its arrays are views of `bytes`. Nothing but the form is checked. */
-export function parseAccessCertificate(bytes: Uint8Array): AccessCertificate | Malformed {
-  return decode(bytes, (reader) => {
-    const version = reader.u8();
-    if (version !== accessCertificateVersion) {
-      throw new Malformed(`access certificate version ${version}`, "version");
-    }
-    return {
-      suite: readSuiteId(reader),
-      n: reader.u32(),
-      previous: reader.raw(hashBytes),
-      salt: reader.raw(accessSaltBytes),
-      readKey: reader.raw(publicKeyBytes),
-      writeKey: reader.raw(publicKeyBytes),
-      adminKey: reader.raw(publicKeyBytes),
-      signature: reader.raw(signatureBytes),
-    };
-  });
-}
 
 export const certificateHash = (
   suite: VerifyingSuite,

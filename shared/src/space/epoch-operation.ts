@@ -11,7 +11,7 @@ import type { SealedToKey } from "../crypto/sealing-to-key.ts";
 import { bytesOfId, deviceId, type DeviceId, idBytes } from "../id/id.ts";
 import { plainBytesMax } from "../log/plain.ts";
 import { publicKeyBytes } from "../log/replica-key.ts";
-import { accessCertificateBytes } from "../protocol/access.ts";
+import { accessCertificateBytes } from "../protocol/access-certificate.ts";
 import { limits } from "../protocol/limits.ts";
 
 export interface Grant extends SealedToKey {

@@ -7,7 +7,7 @@
 import { concatBytes, equalBytes } from "../bytes/bytes.ts";
 import { bytesOfId, type MemberId } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
-import { accessSaltBytes, type AccessStatement } from "../protocol/access.ts";
+import { accessSaltBytes, type AccessStatement } from "../protocol/access-certificate.ts";
 
 const label = "skein/founder/1";
 /** Tell such a salt from a random one, but for one in four billion. */

@@ -19,7 +19,7 @@ import { tagBytes } from "../crypto/seal.ts";
 import type { Suite } from "../crypto/suite.ts";
 import type { Random } from "../env.ts";
 import { publicKeyBytes } from "../log/replica-key.ts";
-import { accessCertificateBytes } from "../protocol/access.ts";
+import { accessCertificateBytes } from "../protocol/access-certificate.ts";
 import { limits } from "../protocol/limits.ts";
 import type { InviteToken } from "./invite-link.ts";
 

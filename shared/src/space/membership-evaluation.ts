@@ -3,7 +3,7 @@
  * word counts is settled in `membership-judgement.ts`.
  */
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
-import { type LwwState, mergeLww } from "../crdt/lattice/lww-register.ts";
+import { type LwwState, mergeLww } from "../crdt/lattice/last-write.ts";
 import { numberOfRole, type Role } from "../crypto/access-keys.ts";
 import type { Introduction } from "../crypto/identity.ts";
 import { idBytes, type MemberId, prefixOf, replicaId, type ReplicaId } from "../id/id.ts";

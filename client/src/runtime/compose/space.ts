@@ -34,7 +34,7 @@ import { favouriteKey, favouritesIn, favouriteValue } from "../notes/favourites.
 import { SpaceCatalog } from "../catalog/catalog.ts";
 import { LiveChannel } from "../chat/channel.ts";
 import { driveComparison } from "../peers/comparison-drive.ts";
-import { watchEveryMs } from "../peers/connection-watch.ts";
+import { watchEveryMs } from "../peers/watch-interval.ts";
 import { CommentedNotes } from "../notes/commented-notes.ts";
 import { compactWhileLeading } from "../notes/compaction.ts";
 import { furtherDevices, knowDevices } from "../members/further-devices.ts";

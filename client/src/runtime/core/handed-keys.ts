@@ -14,7 +14,7 @@ import {
 } from "@skein/shared/space/epoch-operation.ts";
 import type { ExaminedEntry } from "@skein/shared/space/membership-gate.ts";
 import { membershipKinds, understandMembership } from "@skein/shared/space/membership-operation.ts";
-import { parseAccessCertificate } from "@skein/shared/protocol/access.ts";
+import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
 
 /** Of each log, a few hundred bytes each: more than an owner changes keys while this tab leads. */
 const handedMax = 1_024;

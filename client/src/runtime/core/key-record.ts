@@ -13,10 +13,12 @@ import {
   parseAccessCertificate,
 } from "@skein/shared/protocol/access.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import type { Founding } from "@skein/shared/space/founder.ts";
 import { addressBytesMax, addressesMax } from "@skein/shared/space/invite-bundle.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import type { SpaceRecord } from "./space-records.ts";
+
+/** @public */
+export { foundingOf } from "./founding.ts";
 
 export interface AccessKeys {
   /** Oldest first. */
@@ -41,14 +43,6 @@ export function knownCertificate(
     throw new Error("a space without a certificate");
   }
   return { n: parsed.n, bytes, hash: certificateHash(suite, parsed) };
-}
-
-export function foundingOf({ certificates: [first] }: SpaceRecord): Founding {
-  const certificate = first && parseAccessCertificate(first);
-  if (certificate === undefined || isMalformed(certificate)) {
-    throw new Error("a space without its first access certificate");
-  }
-  return { adminKey: certificate.adminKey, salt: certificate.salt };
 }
 
 export const hashOf = (suite: VerifyingSuite, bytes: Uint8Array | undefined): string =>

@@ -5,7 +5,7 @@ import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { namesFounder } from "@skein/shared/space/founder.ts";
 import { removersForGood } from "@skein/shared/space/shutting-out.ts";
 import type { Behind, DeviceRow, LastSeen, MemberRow, RemovedMember } from "../api/members.ts";
-import { foundingOf } from "../core/key-record.ts";
+import { foundingOf } from "../core/founding.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import { isVerified, namesakesIn } from "./safety.ts";
 import { goneKey } from "../devices/signed-out.ts";

@@ -11,7 +11,9 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { DeviceConnections } from "../api/sync.ts";
 
-export const watchEveryMs = 3_000;
+/** @public */
+export { watchEveryMs } from "./watch-interval.ts";
+
 /** Of a tab that shows it no longer, and of what a device has said. */
 const forgottenAfterMs = 10_000;
 /** More lines than those of twelve devices nobody can read. */

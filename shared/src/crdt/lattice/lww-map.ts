@@ -11,16 +11,10 @@ import { ReadTable, WrittenTable } from "./replica-table.ts";
 import { assertKey, readByKey, stateCodec, type ValueCodec, writeByKey } from "./state-codec.ts";
 import { Malformed } from "../../bytes/malformed.ts";
 import type { Reader } from "../../bytes/reader.ts";
+import { type LwwMapState, setKeys } from "./last-write.ts";
 
-/** By key; a value of undefined is unset. Plain (structured clone). */
-export type LwwMapState<Value> = ReadonlyMap<string, Written<Value | undefined>>;
-
-/** The keys that are set. */
-export function setKeys<Value>(state: LwwMapState<Value>): Map<string, Value> {
-  const set = new Map<string, Value>();
-  for (const [key, { value }] of state) if (value !== undefined) set.set(key, value);
-  return set;
-}
+/** @public */
+export { type LwwMapState, setKeys } from "./last-write.ts";
 
 function mergeLwwMaps<Value>(a: LwwMapState<Value>, b: LwwMapState<Value>): LwwMapState<Value> {
   let merged: Map<string, Written<Value | undefined>> | undefined;

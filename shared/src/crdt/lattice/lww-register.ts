@@ -7,24 +7,14 @@
  * Merge takes the greater stamp. Stamps are totally ordered and an operation has one value, so it
  * is a maximum: commutative, associative, idempotent. A delta is the write itself.
  */
-import { compareStamps, type Stamp } from "../crdt.ts";
+import type { Stamp } from "../crdt.ts";
 import type { StateType } from "./lattice.ts";
 import { ReadTable, WrittenTable } from "./replica-table.ts";
 import { stateCodec, type ValueCodec } from "./state-codec.ts";
+import { type LwwState, mergeLww } from "./last-write.ts";
 
-/** A value and the operation that wrote it. */
-export type Written<Value> = Stamp & { readonly value: Value };
-/** Undefined: never written. */
-export type LwwState<Value> = Written<Value> | undefined;
-
-/** Which of two writes stands. */
-export const later = <Value>(a: Written<Value>, b: Written<Value>): Written<Value> =>
-  compareStamps(a, b) >= 0 ? a : b;
-
-export function mergeLww<Value>(a: LwwState<Value>, b: LwwState<Value>): LwwState<Value> {
-  if (a === undefined) return b;
-  return b === undefined ? a : later(a, b);
-}
+/** @public */
+export { type Written, type LwwState, later, mergeLww } from "./last-write.ts";
 
 /** In bytes: the table of its one writer, empty if there was none; the stamp; the value. */
 export const lwwRegister = <Value>(values: ValueCodec<Value>) =>

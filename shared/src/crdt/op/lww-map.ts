@@ -4,8 +4,7 @@
  * It changes in place, so that a write costs one register and not a copy of the map.
  */
 import type { Delivered, OpBased, StateBased } from "../crdt.ts";
-import { type LwwMapState, setKeys } from "../lattice/lww-map.ts";
-import { later, type Written } from "../lattice/lww-register.ts";
+import { type LwwMapState, setKeys, later, type Written } from "../lattice/last-write.ts";
 
 export interface SetOperation<Value> {
   readonly key: string;

@@ -1,0 +1,13 @@
+/** Separate from key-record.ts, which the first load does not need. */
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
+import type { Founding } from "@skein/shared/space/founder.ts";
+import type { SpaceRecord } from "./space-records.ts";
+
+export function foundingOf({ certificates: [first] }: SpaceRecord): Founding {
+  const certificate = first && parseAccessCertificate(first);
+  if (certificate === undefined || isMalformed(certificate)) {
+    throw new Error("a space without its first access certificate");
+  }
+  return { adminKey: certificate.adminKey, salt: certificate.salt };
+}
