@@ -21,6 +21,8 @@ import { largestChoices } from "./sizes.ts";
 import { pictureAt } from "./use-picture.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
 import { withoutLocation } from "../../model/files/photo-location.ts";
+import { Recording } from "./record-voice.ts";
+import { saveBlob } from "./save-file.ts";
 
 export interface ChosenFile {
   readonly id: number;
@@ -93,8 +95,11 @@ export class ChosenFiles {
     // Some are refused at once, others when they are read: the first reason of either kind is told.
     const whys: { atOnce?: string; later?: string } = {};
     const refused: string[] = [];
-    const refuse = (when: keyof typeof whys, { name }: File, why: string) => {
-      whys[when] ??= why;
+    const refuse = (when: keyof typeof whys, file: File, why: string) => {
+      const { name } = file;
+      const isOnlyCopy = file instanceof Recording;
+      if (isOnlyCopy) saveBlob(file, name);
+      whys[when] ??= isOnlyCopy ? `${why} The recording is in your downloads.` : why;
       refused.push(`“${plainName(name)}”`);
       const all = refused.length > 1 ? ` Not attached: ${namesInWords(refused)}.` : "";
       this.problem.set(Object.values(whys).join(" ") + all);

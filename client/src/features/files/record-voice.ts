@@ -2,6 +2,9 @@
 
 export const recordingMinutesMax = 30;
 
+/** A file that exists nowhere but in this page. */
+export class Recording extends File {}
+
 /** In order of preference: AAC plays on the most devices. */
 const formats: readonly string[] = [
   "audio/mp4;codecs=mp4a.40.2",
@@ -33,7 +36,7 @@ export async function recordVoice(
       if (seconds >= recordingMinutesMax * 60) recorder.stop();
     }, 1_000);
     await new Promise((done) => recorder.addEventListener("stop", done));
-    const file = new File(parts, `Voice message.${mimeType.includes("mp4") ? "m4a" : "weba"}`);
+    const file = new Recording(parts, `Voice message.${mimeType.includes("mp4") ? "m4a" : "weba"}`);
     return file.size > 0 ? file : undefined;
   } finally {
     clearInterval(timer);

@@ -6,7 +6,7 @@ import { CaseSensitive, ChevronDown, ChevronUp, X } from "lucide-react";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { useEditorState } from "../editor/use-editor-state.ts";
-import { findIn, type Found, foundMax } from "./finding.ts";
+import { replaceableIn, findIn, type Found, foundMax } from "./finding.ts";
 import { paint, rangeIn, unpaint } from "./painting.ts";
 import { ReplaceWords } from "./replacing.ts";
 
@@ -28,6 +28,10 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
   const [instead, setInstead] = useState("");
   const [matchesCase, setMatchesCase] = useState(false);
   const found = useMemo(() => findIn(doc, words, matchesCase), [doc, words, matchesCase]);
+  const replaceable = useMemo(
+    () => replaceableIn(doc, words, matchesCase),
+    [doc, words, matchesCase],
+  );
   const [place, setPlace] = useState(0);
   const at = found.length === 0 ? 0 : Math.min(place, found.length - 1);
   const now = found[at];
@@ -140,8 +144,8 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
           </Button>
           <Button
             size="small"
-            isDisabled={found.length === 0}
-            onPress={() => replace(findIn(doc, words, matchesCase, Infinity))}
+            isDisabled={replaceable.length === 0}
+            onPress={() => replace(replaceable)}
           >
             Replace all
           </Button>

@@ -1,7 +1,7 @@
 import { getSchema } from "@tiptap/core";
 import { expect, it } from "vitest";
 import { noteKit } from "../../../model/note/note-kit.ts";
-import { countWords, findIn, foundMax } from "./finding.ts";
+import { replaceableIn, countWords, findIn, foundMax } from "./finding.ts";
 
 const schema = getSchema(noteKit);
 const text = (words: string) => ({ type: "text", text: words });
@@ -28,4 +28,13 @@ it("finds words also behind what is no text, in whatever they stand", () => {
 it("counts words as people do", () => {
   expect(countWords("Twelve frames, two of them new: 3.5 kg.")).toBe(8);
   expect(countWords("")).toBe(0);
+});
+
+it("finds a word with other accents, but leaves it out of Replace all", () => {
+  const doc = note(paragraph(text("schon Schön scho\u0308n")));
+  expect(findIn(doc, "schön", false)).toHaveLength(3);
+  expect(replaceableIn(doc, "schön", false)).toMatchObject([
+    { from: 7, to: 12 },
+    { from: 13, to: 19 },
+  ]);
 });

@@ -5,6 +5,7 @@ import { findFolded } from "../../../model/text/find-folded.ts";
 export interface Found {
   readonly from: number;
   readonly to: number;
+  readonly text?: string;
 }
 
 /** More are not counted: nobody goes through them one by one. All of them can be replaced. */
@@ -29,11 +30,19 @@ export function findIn(
       : findFolded(text, words);
     for (const [from, to] of ranges) {
       if (found.length >= countMax) break;
-      found.push({ from: at + 1 + from, to: at + 1 + to });
+      found.push({ from: at + 1 + from, to: at + 1 + to, text: text.slice(from, to) });
     }
     return false;
   });
   return found;
+}
+
+/** Matches for Replace all. An accent can make another word, so those are only replaced one by one. */
+export function replaceableIn(doc: Node, words: string, matchesCase: boolean): Found[] {
+  const letters = (text: string): string => text.normalize().toLowerCase();
+  return findIn(doc, words, matchesCase, Infinity).filter(
+    ({ text = "" }) => letters(text) === letters(words),
+  );
 }
 
 /** How many words somebody would count, whatever the language. */

@@ -1,0 +1,16 @@
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { expect, it, vi } from "vitest";
+import type { SpaceFiles } from "../../runtime/api/files.ts";
+import { ChosenFiles } from "./chosen-files.ts";
+import { Recording } from "./record-voice.ts";
+
+it("a recording that cannot be attached is downloaded, unlike a file from the disk", () => {
+  const click = vi.spyOn(HTMLAnchorElement.prototype, "click").mockImplementation(() => {});
+  const chosen = new ChosenFiles({} as SpaceFiles, "general" as DocumentId);
+  chosen.add([new Recording(["sound"], "voice.weba"), new File(["text"], "a.txt")], 1);
+  expect(click.mock.contexts.map((link) => (link as HTMLAnchorElement).download)).toEqual([
+    "voice.weba",
+  ]);
+  expect(chosen.problem.get()).toContain("The recording is in your downloads.");
+  click.mockRestore();
+});
