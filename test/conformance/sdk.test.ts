@@ -1,9 +1,10 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { setTimeout as pause } from "node:timers/promises";
 import { openSkein, type Skein, type SkeinOptions } from "@skein/client/sdk/index.ts";
-import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { startRelay } from "../support/relay.ts";
 import { NodeDevice, spacesOf } from "@skein/client/sdk/device.ts";
 import { openFolder } from "@skein/client/node/peer-folder.ts";
@@ -195,4 +196,17 @@ it("closing at any moment after opening leaves no unhandled rejection", async ()
     await Promise.all([skein.close(), reads]);
   }
   expect(rejections).toEqual([]);
+});
+
+it("a write that the disk refuses rejects, and is stored once the disk recovers", async () => {
+  const { owner } = await founded();
+  await owner.waitFor(await owner.send("general", "before"), "sent");
+  const blocker = new DatabaseSync(join(folder, "Owner/peer.db"));
+  await vi.waitFor(() => blocker.exec("BEGIN IMMEDIATE"), patience);
+  await expect(owner.send("general", "queued")).rejects.toThrow("is retried");
+  await expect(owner.send("general", "refused")).rejects.toThrow("was not made");
+  blocker.close();
+  await expect
+    .poll(() => owner.messages("general"), patience)
+    .toMatchObject([{ text: "before" }, { text: "queued" }]);
 });

@@ -37,7 +37,11 @@ export async function openSkein(options: SkeinOptions): Promise<Skein> {
 
   const start = async (relay?: RelayOrigin): Promise<LiveApp> => {
     if (app !== undefined) return app;
-    if (relay !== undefined) return (app = await device.start(relay));
+    if (relay !== undefined) {
+      app = await device.start(relay);
+      life.unsaved = app.unsaved;
+      return app;
+    }
     throw new SkeinError("no-relay", "This folder has no relay yet. Pass `relay` to openSkein.");
   };
   const introduce = async (live: LiveApp): Promise<void> => {

@@ -1,7 +1,7 @@
 /** Ties calls and waits to an open device, so that closing settles all of them. */
 import { setMaxListeners } from "node:events";
 import { KvFailure } from "@skein/shared/device/kv.ts";
-import type { Observable } from "../platform/observable.ts";
+import { Cell, type Observable } from "../platform/observable.ts";
 import { SkeinError } from "./errors.ts";
 
 /** Closing gives up when no write has finished for this long: the disk has failed. */
@@ -10,6 +10,8 @@ const stalledAfterMs = 60_000;
 export class Lifetime {
   readonly #ending = new AbortController();
   readonly signal: AbortSignal = this.#ending.signal;
+  /** True while the disk refuses writes, which the runtime retries without end. */
+  unsaved: Observable<boolean> = new Cell(false);
   #writes: Promise<unknown> = Promise.resolve();
   /** Set once closing has begun. */
   #stalled: NodeJS.Timeout | undefined;
@@ -41,9 +43,23 @@ export class Lifetime {
   /** Like `run`, but in call order, and finished before the device closes. */
   write<Result>(task: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
     const earlier = this.#writes;
-    const written = this.run((signal) => earlier.then(() => task(signal)));
+    const written = this.run((signal) => earlier.then(() => this.#whileWritable(task, signal)));
     this.#writes = Promise.allSettled([earlier, written]).then(() => this.#stalled?.refresh());
     return written;
+  }
+
+  async #whileWritable<Result>(
+    task: (signal: AbortSignal) => Promise<Result>,
+    signal: AbortSignal,
+  ): Promise<Result> {
+    const failure = (outcome: string): SkeinError =>
+      new SkeinError("storage", `The device folder cannot be written. This change ${outcome}.`);
+    if (this.unsaved.get()) throw failure("was not made");
+    const failed = Promise.withResolvers<never>();
+    const stop = this.unsaved.subscribe(() =>
+      failed.reject(failure("is retried until the device closes")),
+    );
+    return Promise.race([task(signal), failed.promise]).finally(stop);
   }
 
   async close(): Promise<void> {

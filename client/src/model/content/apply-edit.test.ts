@@ -12,3 +12,11 @@ it("keeps attributes that the copy lacks on unchanged and edited blocks, and del
     keyOf([cell("b", { width: 2 }), cell("c!", { width: 3, align: "right" })]),
   );
 });
+
+it("leaves a block alone whose copy has another shape and lacks its neighbour", () => {
+  const table = new Element("table", { width: 9 }, [cell("one"), cell("two")]);
+  const copy = new Element("table", {}, [cell("one two")]);
+  expect(
+    keyOf(applyEdit([table, new Element("paragraph", {}, [])], [copy], [copy, cell("new")])),
+  ).toBe(keyOf([table, cell("new")]));
+});

@@ -1,6 +1,7 @@
 /** Applies an edit that was made to a lossy copy of a note, such as its Markdown, to the note. */
 import { type Content, Element, isLine, keyOf, type Piece } from "./content.ts";
 import { hunksOf } from "./hunks.ts";
+import { placesOf } from "./places.ts";
 
 /** Returns `edited` with what `copy` lacks of `original`, such as ids and column widths. */
 export function applyEdit(original: Content, copy: Content, edited: Content): Content {
@@ -38,8 +39,10 @@ function counterparts(base: Content, side: Content): (readonly [Piece, number])[
   let next = 0;
   for (const { from, to, at, until } of hunksOf(base.map(comparable), side.map(comparable))) {
     while (next < from) indexes.push(next++);
-    // Where pieces were also added or removed, it is unknown which became which.
-    while (indexes.length < until) indexes.push(to - from === until - at ? next++ : -1);
+    while (indexes.length < until) indexes.push(-1);
+    for (const [index, place] of placesOf(base.slice(from, to), side.slice(at, until)).entries()) {
+      if (place !== undefined) indexes[at + place] = from + index;
+    }
     next = to;
   }
   return side.map((piece, at) => [piece, indexes[at] ?? next++]);
