@@ -50,6 +50,11 @@ async function main(args: readonly string[]): Promise<number> {
   }
   const { config, warnings } = verdict;
   for (const warning of warnings) complain(warning);
+  if (import.meta.main && existsSync(".env")) {
+    complain(
+      "This entry point ignores .env, including any token in it. Use `skein serve` to read it.",
+    );
+  }
   const log = openLog(config.logLevel);
   const endAtOnce = (error: unknown): never => {
     log.fatal({ error }, "the relay is exiting");
