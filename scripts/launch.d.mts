@@ -1,2 +1,4 @@
+/** @public */
 export function isSupported(version: string): boolean;
+/** @public */
 export function findNode(): string;
