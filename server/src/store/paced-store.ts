@@ -60,6 +60,8 @@ export function pacedStore(
       return store.putRotation(space, rotation);
     },
     rotations: (space, previous) => store.rotations(space, previous),
+    ...(store.sponsorSpace && { sponsorSpace: store.sponsorSpace.bind(store) }),
+    ...(store.clearSponsor && { clearSponsor: store.clearSponsor.bind(store) }),
     usage: (space) => store.usage(space),
     keepBlobs: (space, ids, untilMs) => store.keepBlobs(space, ids, untilMs),
     async putBlob(space, id, bytes, untilMs) {
