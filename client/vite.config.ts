@@ -11,6 +11,7 @@ import { defineConfig, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
 import { classicFirstLoad } from "./classic-first-load.ts";
 import { trimTiptap } from "./trim-tiptap.ts";
+import { katexWithinPolicy, mermaidPage } from "./renderers.ts";
 
 const icon = (size: number, purpose: "any" | "maskable" = "any") => ({
   src: `/icon-${purpose === "maskable" ? "maskable-" : ""}${size}.png`,
@@ -136,6 +137,8 @@ export default defineConfig({
   plugins: [
     englishOnly(),
     emojiData(),
+    katexWithinPolicy(),
+    mermaidPage(),
     trimTiptap(),
     react(),
     classicFirstLoad(),
@@ -178,7 +181,7 @@ export default defineConfig({
       injectManifest: {
         rollupFormat: "iife",
         manifestTransforms: [(entries) => ({ manifest: entries.map(withIntegrity) })],
-        globPatterns: ["**/*.{html,js,css,svg,png,wasm}", "emoji/**/*.json"],
+        globPatterns: ["**/*.{html,js,css,svg,png,wasm,woff2}", "emoji/**/*.json"],
         // The wasm is over a megabyte; the service worker keeps it when the page is idle.
         maximumFileSizeToCacheInBytes: 8_000_000,
       },

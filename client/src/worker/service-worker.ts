@@ -19,7 +19,9 @@ interface Kept {
 declare const self: ServiceWorkerGlobalScope;
 
 const restCache = "skein-rest";
-const isRest = ({ url }: Kept) => /automerge|\.wasm$/.test(url);
+/** The formula and diagram renderers are cached when a note first needs them. */
+const isOnDemand = (url: string) => /katex|mermaid/i.test(url);
+const isRest = ({ url }: Kept) => isOnDemand(url) || /automerge|\.wasm$/.test(url);
 
 // The build writes objects only; bare addresses, which workbox takes too, never stand here.
 const files = self.__WB_MANIFEST as readonly Kept[];
@@ -33,7 +35,7 @@ routeShares();
 // Every address of the app is the same page; what the relay itself answers is left to the network.
 registerRoute(
   new NavigationRoute(createHandlerBoundToURL("index.html"), {
-    denylist: [/^\/(?:sync|yjs|invites|spaces|blobs|push|healthz|readyz|metrics)(?:\/|$)/],
+    denylist: [/^\/(?:assets|sync|yjs|invites|spaces|blobs|push|healthz|readyz|metrics)(?:\/|$)/],
   }),
 );
 
@@ -137,7 +139,7 @@ async function goTo(address: string): Promise<void> {
 
 async function keepRest(): Promise<void> {
   const cache = await caches.open(restCache);
-  for (const path of restPaths) {
+  for (const path of restPaths.filter((each) => !isOnDemand(each))) {
     if ((await cache.match(path)) === undefined) await cache.add(path).catch(() => {});
   }
 }

@@ -187,7 +187,7 @@ describe("the app", () => {
         "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; " +
           "img-src 'self' blob: data:; media-src blob:; font-src 'self'; " +
           `connect-src 'self' http://${own} https://relay.example ws://${own} wss://relay.example; ` +
-          "worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'; " +
+          "worker-src 'self'; frame-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'; " +
           "frame-ancestors 'none'; require-trusted-types-for 'script'; " +
           "trusted-types skein ProseMirrorClipboard",
       );

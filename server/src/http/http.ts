@@ -199,6 +199,7 @@ class Pages {
   #file(request: IncomingMessage, response: ServerResponse, path: string): void {
     if (!isRead(request)) return refuseMethod(response, "GET, HEAD");
     const { app } = this.#options;
+    if (diagramPage.test(path)) response.setHeader("Content-Security-Policy", diagramPolicy);
     if (app?.serve(request, response, path) === true) return;
     response.setHeader("Cache-Control", "no-cache");
     if (app === undefined && path === "/") return answerPage(response, 503, notBuilt);
@@ -329,6 +330,16 @@ function openerPolicy({ headers }: IncomingMessage): string {
   return Number(version) >= chromiumKnowing ? "noopener-allow-popups" : "same-origin";
 }
 
+/** The frame that draws diagrams has no origin and loads nothing. Its own page narrows scripts to one hash. */
+const diagramPage = /^\/assets\/mermaid-\w+\.html$/;
+const diagramPolicy = [
+  "sandbox allow-scripts",
+  "default-src 'none'",
+  "script-src 'unsafe-inline'",
+  "style-src 'unsafe-inline'",
+  "frame-ancestors 'self'",
+].join("; ");
+
 /** `relays` are origins; their WebSockets are named too, which `'self'` means in some browsers only. */
 function contentSecurityPolicy(relays: readonly string[]): string {
   const sockets = relays.map((origin) => origin.replace(/^http/, "ws"));
@@ -341,6 +352,7 @@ function contentSecurityPolicy(relays: readonly string[]): string {
     "font-src 'self'",
     ["connect-src 'self'", ...relays, ...sockets].join(" "),
     "worker-src 'self'",
+    "frame-src 'self'",
     "manifest-src 'self'",
     "base-uri 'none'",
     "form-action 'none'",

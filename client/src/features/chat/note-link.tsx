@@ -10,16 +10,25 @@ export interface NoteLinkProps {
   readonly note: DocumentId;
   /** What stands there where the note is not on this device. */
   readonly text: string;
+  /** Shown instead of the title and the anchor. */
+  readonly label?: string;
+  readonly anchor?: string;
+  readonly onFollow?: () => void;
 }
 
-export function NoteLink({ note, text }: NoteLinkProps) {
+export function NoteLink({ note, text, label, anchor, onFollow }: NoteLinkProps) {
   const space = spaceOfNotes(useApp(), useSpace());
   const row = useObservable(space.notes).find(({ id }) => id === note);
-  if (row === undefined) return <bdi>{text}</bdi>;
+  if (row === undefined) return <bdi>{label || text}</bdi>;
   return (
-    <a className="note-link" href={`#${pathOf({ kind: "note", space: space.tag, note })}`}>
+    <a
+      className="note-link"
+      onClick={onFollow}
+      href={`#${pathOf({ kind: "note", space: space.tag, note })}`}
+    >
       <FileText aria-hidden />
-      <bdi>{row.title.trim() || "Untitled"}</bdi>
+      <bdi>{label || row.title.trim() || "Untitled"}</bdi>
+      {!label && anchor && ` › ${anchor}`}
       {row.trashed && " (in the trash)"}
     </a>
   );

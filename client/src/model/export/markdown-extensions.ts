@@ -141,7 +141,7 @@ const reference: BlockRule = (state, start, end, silent) => {
 const table: BlockRule = (state, start, end, silent) => {
   const tokenCount = state.tokens.length;
   if (!builtInTable(state, start, end, silent)) return false;
-  if (silent) return true;
+  if (silent || surroundingsOf(state) === undefined) return true;
   const content = linesFrom(state, start);
   const [, width = 0, ...rows] = content.split("\n").map((line) =>
     line

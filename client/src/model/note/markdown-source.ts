@@ -22,7 +22,7 @@ const Footnote = Node.create({
   renderHTML: ({ HTMLAttributes }) => ["div", { ...HTMLAttributes, "data-footnote": "" }, 0],
 });
 
-/** Optional strings, described in docs/protocol.md. */
+/** Optional strings, described in docs/protocol/notes.md. */
 const attributesByNode = {
   footnote: ["label"],
   taskList: ["firstNumber"],

@@ -26,6 +26,7 @@ import { moveBlocks } from "./move-blocks.ts";
 import { SelectionTools } from "./selection-tools.tsx";
 import { giveTags, showTags } from "./tags-in-text.ts";
 import { addWritingKeys } from "./writing-keys.ts";
+import { useSource } from "../source/use-source.ts";
 import "./aids.css";
 
 const AuthorsBar = later(async () => (await import("./authors-bar.tsx")).AuthorsBar);
@@ -58,6 +59,7 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
   useCuts(editor, note, readOnly);
   useEffect(() => holdWhileComposing(editor.view.dom, note), [editor, note]);
   useColouredCode(editor);
+  useSource(editor, ofNotes, note.id);
   useEffect(() => markComments(editor, note), [editor, note]);
   const showsAuthors = useObservable(authorsShownIn) === note.id;
   const hasMouse = matchMedia("(pointer: fine)").matches;
@@ -92,6 +94,7 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
         editor={editor}
         names={names}
         notes={notes}
+        space={ofNotes}
         createNote={(title) => ofNotes.createNote(title)}
       />
       <BlockTools editor={editor} />

@@ -13,13 +13,19 @@ import {
   Minus,
   Paperclip,
   Pilcrow,
+  Sigma,
   SquareCode,
+  Superscript,
   Table,
+  TableProperties,
   TextQuote,
+  Workflow,
 } from "lucide-react";
 import { calloutKinds, calloutName } from "../../../model/note/callout.ts";
 import { chooseFiles } from "../editor/choose-files.ts";
 import { lineBehindTable } from "../../../model/note/table.ts";
+import { insertFormula } from "../source/source-rules.ts";
+import { addFootnote, editProperties } from "../source/source-commands.ts";
 
 export interface BlockKind {
   readonly name: string;
@@ -138,6 +144,26 @@ export const blockKinds: readonly BlockKind[] = [
     icon: <Minus aria-hidden />,
     typed: "---",
     put: (editor) => void editor.commands.setHorizontalRule(),
+  },
+  {
+    name: "Formula",
+    words: "math equation latex",
+    icon: <Sigma aria-hidden />,
+    typed: "$$",
+    put: (editor) => void editor.commands.command(({ tr }) => insertFormula(tr)),
+  },
+  {
+    name: "Diagram",
+    words: "mermaid flowchart",
+    icon: <Workflow aria-hidden />,
+    put: (editor) => void (plain(editor) && editor.commands.setCodeBlock({ language: "mermaid" })),
+  },
+  { name: "Footnote", words: "reference", icon: <Superscript aria-hidden />, put: addFootnote },
+  {
+    name: "Properties",
+    words: "front matter yaml aliases",
+    icon: <TableProperties aria-hidden />,
+    put: editProperties,
   },
 ];
 

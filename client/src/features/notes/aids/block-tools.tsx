@@ -63,6 +63,8 @@ function innermost({ state }: Editor): Around | null {
     const { type, attrs } = $from.node(depth);
     const at = $from.before(depth);
     if (type.name === "table") return { type: "table", at, what: "" };
+    // Properties and Markdown source have no language to choose.
+    if (String(attrs["language"]).startsWith("skein:")) return null;
     if (type.name === "codeBlock") {
       return { type: "codeBlock", at, what: String(attrs["language"] ?? "") };
     }

@@ -18,7 +18,7 @@ import { type Completing, completingIn, fitting } from "./completing.ts";
 import { emojiCalled } from "./emoji-names.ts";
 import { Floating } from "./floating.tsx";
 import { Place } from "../editor/place.ts";
-import { useSpace } from "../../common/app-context.ts";
+import type { Space } from "../../../runtime/api/space.ts";
 import { type Alias, useAliases } from "../source/aliases.ts";
 import { tableActions } from "./table-actions.tsx";
 import { matchingNames } from "../../../model/chat/mentions.ts";
@@ -36,6 +36,8 @@ export interface CompletionsProps {
   /** Of members. */
   readonly names: readonly string[];
   readonly notes: readonly NoteRow[];
+  /** Where aliases are looked up. */
+  readonly space?: Space;
   readonly createNote: (title: string) => Promise<DocumentId>;
 }
 
@@ -167,12 +169,12 @@ function useCompleting(editor: Editor): readonly [Completing | undefined, stop: 
 
 function useEntries(
   completing: Completing | undefined,
-  { names, notes, createNote }: Omit<CompletionsProps, "editor">,
+  { names, notes, space, createNote }: Omit<CompletionsProps, "editor">,
   isInTable: boolean,
 ): readonly Entry[] {
   const [emoji, setEmoji] = useState<readonly Entry[]>([]);
   const { of, typed = "" } = completing ?? {};
-  const aliases = useAliases(useSpace(), of === "note" ? typed.trim() : "");
+  const aliases = useAliases(space, of === "note" ? typed.trim() : "");
   useEffect(() => {
     if (of !== "emoji") return;
     let isOver = false;

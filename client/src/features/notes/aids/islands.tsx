@@ -8,6 +8,8 @@ import { Failure } from "../../../ui/failure.tsx";
 import { useObservable } from "../../../ui/observable.ts";
 import { Meanwhile } from "../../../ui/later.tsx";
 import { type Island, islandsOf } from "../../../model/note/islands.ts";
+import { stringOf } from "../../../model/note/source-syntax.ts";
+import { wantedAnchor } from "../source/anchors.ts";
 import { NoteFile } from "./note-file.tsx";
 import type { NoteFiles } from "../../../runtime/api/files.ts";
 import "../../chat/message-words.css";
@@ -31,8 +33,17 @@ function Drawn({ island, ...props }: IslandsProps & { readonly island: Island })
     for (const child of [...island.dom.childNodes]) if (child instanceof Text) child.remove();
   }, [island]);
   switch (type.name) {
-    case "noteLink":
-      return <NoteLink note={attrs["note"] as DocumentId} text={String(attrs["title"])} />;
+    case "noteLink": {
+      const target = { note: attrs["note"] as DocumentId, anchor: stringOf(attrs["anchor"]) };
+      return (
+        <NoteLink
+          {...target}
+          text={String(attrs["title"])}
+          label={stringOf(attrs["label"])}
+          onFollow={() => wantedAnchor.set(target)}
+        />
+      );
+    }
     case "file":
       return (
         <Failure what="This file">

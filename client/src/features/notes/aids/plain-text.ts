@@ -30,6 +30,8 @@ function textOf(node: Node): string {
     case "blockquote":
     case "callout":
       return blocksIn(content, "\n\n").replaceAll(/^/gmu, "> ");
+    case "footnote":
+      return marked(`[^${String(attrs["label"])}]: `, blocksIn(content, "\n\n"));
     case "table":
       return blocksIn(content, "\n");
     case "tableRow":
@@ -48,7 +50,7 @@ const marked = (mark: string, text: string): string =>
 function wordsIn(node: Node): string {
   if (node.type.name === "hardBreak") return "\n";
   if (node.isLeaf && !node.isText) {
-    return String(node.attrs["title"] ?? node.attrs["name"] ?? "");
+    return String(node.attrs["label"] ?? node.attrs["title"] ?? node.attrs["name"] ?? "");
   }
   return node.text ?? node.children.map(wordsIn).join("");
 }

@@ -5,7 +5,7 @@ export function textsIn(element: Node): Text[] {
   const texts: Text[] = [];
   for (const node of element.childNodes) {
     if (node instanceof Text) texts.push(node);
-    else if (node instanceof Element && !node.classList.contains("caret")) {
+    else if (node instanceof Element && !node.matches(".caret, .source-preview")) {
       texts.push(...textsIn(node));
     }
   }

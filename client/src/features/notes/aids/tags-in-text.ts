@@ -17,7 +17,7 @@ function wordsOf(line: Node): string {
   let words = "";
   line.forEach((part) => {
     const isPlain =
-      part.isText && !part.marks.some(({ type }) => /^(?:code|link)$/u.test(type.name));
+      part.isText && !part.marks.some(({ type }) => /^(?:code|link|source)$/u.test(type.name));
     words += isPlain ? (part.text ?? "") : "\uFFFC".repeat(part.nodeSize);
   });
   return words;
@@ -76,7 +76,7 @@ export function showTags(editor: Editor, follow: (tag: string) => void): () => v
         editor.state.doc.forEach((block, at) => {
           const shown = tagsOfBlock(block).length > 0 ? editor.view.nodeDOM(at) : null;
           for (const text of shown === null ? [] : textsIn(shown)) {
-            if (text.parentElement?.closest("code, a")) continue;
+            if (text.parentElement?.closest("code, a, [data-source]")) continue;
             for (const { from, to } of writtenTags(text.data)) {
               const range = rangeOf([text], from, to);
               if (range !== undefined) ranges.push(range);

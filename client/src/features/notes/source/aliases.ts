@@ -24,10 +24,10 @@ export async function findAliases(space: Space, typed: string): Promise<readonly
 }
 
 /** Keeps the last result until the next one arrives. */
-export function useAliases(space: Space, typed: string): readonly Alias[] {
+export function useAliases(space: Space | undefined, typed: string): readonly Alias[] {
   const [aliases, setAliases] = useState<readonly Alias[]>([]);
   useEffect(() => {
-    if (typed === "") return;
+    if (space === undefined || typed === "") return;
     let isOver = false;
     // Without the index, notes are still offered by title.
     findAliases(space, typed).then(

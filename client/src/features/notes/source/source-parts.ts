@@ -1,0 +1,145 @@
+/** Finds the parts of a note's source text that are drawn, styled or followed. */
+import type { Node } from "@tiptap/pm/model";
+import { isLinkAddress } from "../../../model/note/links.ts";
+import {
+  propertiesLanguage,
+  sourceAt,
+  sourceLanguage,
+  type SourceSpan,
+  stringOf,
+  targetsOf,
+  wikiLinks,
+} from "../../../model/note/source-syntax.ts";
+import { segmentsOf } from "../../../model/text/linkify.ts";
+
+export interface Part {
+  readonly kind:
+    | SourceSpan["kind"]
+    | "diagram"
+    | "properties"
+    | "key"
+    | "definition"
+    | "name"
+    | "address"
+    | "numbered tasks"
+    | "task status";
+  readonly from: number;
+  readonly to: number;
+  readonly body: string;
+  /** The range is that of a whole node. */
+  readonly isBlock?: boolean;
+  /** For a name. */
+  readonly anchor?: string;
+  readonly note?: string | undefined;
+}
+
+/** Nodes are immutable, so a keystroke rescans only its own block. */
+const partsByNode = new WeakMap<Node, readonly Part[]>();
+
+/** With positions counted from the start of the node's content. */
+export function partsIn(node: Node): readonly Part[] {
+  const parts = partsByNode.get(node) ?? scan(node);
+  partsByNode.set(node, parts);
+  return parts;
+}
+
+const attributeKinds = [
+  ["label", "definition"],
+  ["firstNumber", "numbered tasks"],
+  ["status", "task status"],
+] as const;
+
+function scan(node: Node): Part[] {
+  if (node.type.name === "codeBlock") return codeParts(node);
+  if (node.isTextblock) return inlineParts(node);
+  const parts = attributeKinds.flatMap(([name, kind]) => {
+    const value = stringOf(node.attrs[name]);
+    return value === "" ? [] : [whole(node, kind, value)];
+  });
+  node.forEach((child, at) => {
+    for (const part of partsIn(child))
+      parts.push({ ...part, from: at + 1 + part.from, to: at + 1 + part.to });
+  });
+  return parts;
+}
+
+const whole = ({ nodeSize }: Node, kind: Part["kind"], body: string): Part => ({
+  kind,
+  body,
+  from: -1,
+  to: nodeSize - 1,
+  isBlock: true,
+});
+
+function codeParts(node: Node): Part[] {
+  const { attrs, textContent: text } = node;
+  switch (attrs["language"]) {
+    case "mermaid":
+      return [whole(node, "diagram", text)];
+    case "math":
+      return [whole(node, "display math", text)];
+    case sourceLanguage: {
+      const span = sourceAt(text, 0);
+      return span?.kind === "display math" && span.text === text.trimEnd()
+        ? [whole(node, span.kind, span.body)]
+        : [];
+    }
+    case propertiesLanguage: {
+      const keys = Array.from(
+        text.matchAll(/^[^\s#-][^:\n]{0,80}:(?= |$)/gmu),
+        ({ 0: body, index }): Part => ({
+          kind: "key",
+          body,
+          from: index,
+          to: index + body.length,
+        }),
+      );
+      return [
+        whole(node, "properties", text),
+        ...keys,
+        ...linksIn(text, 0, targetsOf(attrs["targets"])),
+      ];
+    }
+    default:
+      return [];
+  }
+}
+
+function inlineParts({ children }: Node): Part[] {
+  const isSource = ({ marks }: Node) => marks.some(({ type }) => type.name === "source");
+  if (!children.some(isSource)) return [];
+  // A formula may go on after a line break.
+  const filler = ({ type, nodeSize }: Node) =>
+    type.name === "hardBreak" ? "\n" : "\uFFFC".repeat(nodeSize);
+  const masked = children.map((child) => (isSource(child) && child.text) || filler(child)).join("");
+  return [...masked.matchAll(/[^\uFFFC]+/gu)].flatMap(({ 0: run, index }) => {
+    const parts: Part[] = [];
+    for (let at = 0; at < run.length;) {
+      const span = sourceAt(run, at);
+      const from = index + at;
+      at += span?.text.length ?? 1;
+      if (span !== undefined)
+        parts.push({ kind: span.kind, body: span.body, from, to: index + at });
+    }
+    return parts.some(({ kind }) => kind.endsWith("math"))
+      ? parts
+      : [...parts, ...linksIn(run, index)];
+  });
+}
+
+function linksIn(text: string, start: number, targets?: ReadonlyMap<string, string>): Part[] {
+  const parts = Array.from(
+    text.matchAll(wikiLinks),
+    ({ 0: link, 1: name = "", 2: anchor = "", index }): Part => {
+      const [body, from] = [name.trim(), start + index];
+      return { kind: "name", body, anchor, note: targets?.get(body), from, to: from + link.length };
+    },
+  );
+  let from = start;
+  for (const { text: shown, href = "" } of segmentsOf(text)) {
+    if (isLinkAddress(href))
+      parts.push({ kind: "address", body: href, from, to: from + shown.length });
+    from += shown.length;
+  }
+  return parts;
+}
