@@ -10,6 +10,9 @@ import { crc32, deflateSync } from "node:zlib";
 import { type Browser, chromium } from "@playwright/test";
 import { counted } from "@skein/client/model/text/list-words.ts";
 import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
+import { findChats, importChats } from "@skein/client/features/import/import-chats.ts";
+import { chosenVault } from "@skein/client/model/import/vault-file.ts";
+import { AppWorld } from "../support/app-world.ts";
 import { arrive } from "../browser/harness/people.ts";
 import { RelayProcess } from "../browser/harness/relay-process.ts";
 import type { Bench, Figure } from "./figure.ts";
@@ -42,6 +45,54 @@ export const importBench: Bench = {
     ];
   },
 };
+
+export const chatImportBench: Bench = {
+  name: "chat-import",
+  about: "how the time of a chat import grows with its size",
+  async run(say, isShort) {
+    const count = isShort ? 500 : 10_000;
+    say(`importing ${count} and ${count * 10} WhatsApp messages`);
+    // Loads and compiles the code.
+    await chatImportS(500);
+    const [few, many] = [await chatImportS(count), await chatImportS(count * 10)];
+    return [
+      {
+        figure: `import of ${count * 10} messages in Node, beside ${count}`,
+        value: many,
+        unit: "s",
+        reference: few,
+        goal: null,
+      },
+      { figure: "  the ratio", value: many / few, unit: "times", reference: null, goal: "<= 11" },
+    ];
+  },
+};
+
+async function chatImportS(count: number): Promise<number> {
+  const world = new AppWorld();
+  world.relay();
+  const { app } = await world.browser("Ana").tab();
+  await app.introduce("Ana");
+  const space = app.space(await app.createSpace("Garden"));
+  if (space === undefined) throw new Error("no space");
+  const lines = Array.from(
+    { length: count },
+    (_, at) => `31/01/2024, 10:00 - Ben: Bed ${at} needs water\n`,
+  );
+  const vault = chosenVault([new File([lines.join("")], "_chat.txt")]);
+  const { signal } = new AbortController();
+  const begunMs = performance.now();
+  const { messages } = await importChats(app, space, await findChats(vault, signal), {
+    signal,
+    onProgress: () => {},
+    fileBytesMax: 0,
+    order: "day first",
+  });
+  const tookS = (performance.now() - begunMs) / 1_000;
+  await world.end();
+  if (messages !== count) throw new Error(`${messages} of ${count} messages were imported`);
+  return tookS;
+}
 
 export async function importFigures(
   say: (words: string) => void,

@@ -12,7 +12,7 @@ import { crdtBench } from "./crdt.ts";
 import { type Bench, lineOf, tableOf } from "./figure.ts";
 import { filesBench } from "./files.ts";
 import { gossipBench } from "./gossip.ts";
-import { importBench } from "./import.ts";
+import { chatImportBench, importBench } from "./import.ts";
 import { keysBench } from "./keys.ts";
 import { labBench } from "./lab.ts";
 import { meshBench } from "./mesh.ts";
@@ -32,6 +32,7 @@ const benches: readonly Bench[] = [
     snapshotBench,
     notesBench,
     importBench,
+    chatImportBench,
     typingBench,
     chatBench,
     searchBench,

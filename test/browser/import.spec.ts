@@ -171,3 +171,26 @@ test("formulas, footnotes and properties are typed, and offline edits to them me
     await expect(tab.editor.locator(".properties")).toHaveText(/^zip: 012(?=.*y)(?=.*z)(?!.*For)/u);
   }
 });
+
+test("a WhatsApp chat asks how its dates were typed and becomes a private channel", async ({
+  browser,
+  relay,
+}) => {
+  const { tab } = await arrive(browser, relay, "Ana");
+  const { page } = tab;
+  await tab.createSpace("Garden");
+  await find(page, "Import notes");
+  const choosing = page.waitForEvent("filechooser");
+  await page.getByRole("button", { name: "Choose a zip or files" }).click();
+  const buffer = Buffer.from("03/04/2024, 10:00 - Ben: Rain today");
+  await (
+    await choosing
+  ).setFiles({ name: "WhatsApp Chat with beds.txt", mimeType: "text/plain", buffer });
+  await expect(page.getByRole("dialog")).toContainText("1 private channel");
+  await page.getByRole("button", { name: "Month first" }).click();
+  await page.getByRole("button", { name: "Done" }).click();
+  await page.getByRole("link", { name: "beds" }).click();
+  await expect(page.getByRole("main")).toContainText(
+    /Mar.*Ben \(imported from WhatsApp\)\s*Rain today/su,
+  );
+});

@@ -9,15 +9,22 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { bytesInWords, counted } from "../../model/text/list-words.ts";
 import { tell } from "../../ui/notices.tsx";
 import { detectSource } from "../../model/import/detect-source.ts";
+import type { Vault } from "../../model/import/vault-file.ts";
+import { ChatChoice, Warnings } from "./chat-choice.tsx";
+import { type ChatReport, findChats, type FoundChats, importChats } from "./import-chats.ts";
 import { NoArchive, readChosen } from "./read-archive.ts";
 import { type Remark, remarkTitles } from "../../model/import/remarks.ts";
-import type { ImportProgress, ImportReport } from "../../runtime/api/transfer.ts";
+import type { ImportOptions, ImportProgress, ImportReport } from "../../runtime/api/transfer.ts";
 import "./import-dialog.css";
 
 type State =
   | { readonly kind: "asking"; readonly problem?: string }
   | { readonly kind: "reading"; readonly progress: ImportProgress | undefined }
+  | { readonly kind: "chats"; readonly found: FoundChats }
+  | { readonly kind: "chats done"; readonly report: ChatReport }
   | { readonly kind: "done"; readonly report: ImportReport };
+
+const notesStopped = "The notes imported so far are in the trash.";
 
 export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
   const app = useApp();
@@ -29,36 +36,41 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
   useEffect(() => () => quit.current?.abort(), []);
   const isReading = state.kind === "reading";
 
-  const run = async (chosen: readonly File[]) => {
+  const step = async (stopped: string, work: (options: ImportOptions) => Promise<State>) => {
     quit.current = new AbortController();
     const { signal } = quit.current;
-    setState({ kind: "reading", progress: undefined });
+    const onProgress = (progress?: ImportProgress) => setState({ kind: "reading", progress });
+    const fileBytesMax = largestOf(app.setting(largestSetting).get()) * 1e6;
+    onProgress();
     try {
+      setState(await work({ signal, onProgress, fileBytesMax }));
+    } catch (error) {
+      if (signal.aborted) tell(`The import was stopped. ${stopped}`);
+      setState({ kind: "asking", ...(!signal.aborted && { problem: problemWords(error) }) });
+    }
+  };
+  const importNotes = async (vault: Vault, options: ImportOptions): Promise<State> => {
+    const report = await space.importNotes(vault, options);
+    if (report.top !== undefined) setOpen(space.tag, report.top, true);
+    return { kind: "done", report };
+  };
+  const run = (chosen: readonly File[]) =>
+    step(notesStopped, async (options) => {
       const vault = await readChosen(chosen);
       const bytes = vault.files.reduce((sum, { size }) => sum + size, 0);
       const { usedBytes = 0, quotaBytes = Number.POSITIVE_INFINITY } = app.storage.get();
-      const source = detectSource(vault);
-      if (source.kind === "refused") return setState({ kind: "asking", problem: source.message });
       if (bytes > quotaBytes - usedBytes) {
         const free = bytesInWords(Math.max(0, quotaBytes - usedBytes));
         const problem = `It needs ${bytesInWords(bytes)}, and there is room for ${free} on this device.`;
-        return setState({ kind: "asking", problem });
+        return { kind: "asking", problem };
       }
-      const report = await space.importNotes(vault, {
-        signal,
-        onProgress: (progress) => setState({ kind: "reading", progress }),
-        fileBytesMax: largestOf(app.setting(largestSetting).get()) * 1e6,
-      });
-      if (report.top !== undefined) setOpen(space.tag, report.top, true);
-      setState({ kind: "done", report });
-    } catch (error) {
-      if (signal.aborted) {
-        tell("The import was stopped. What had come in is in the trash.");
-        return setState({ kind: "asking" });
-      }
-      setState({ kind: "asking", problem: problemWords(error) });
-    }
-  };
+      const found = await findChats(vault, options.signal);
+      if (found.chats.length > 0) return { kind: "chats", found };
+      const source = detectSource(vault);
+      return source.kind === "refused"
+        ? { kind: "asking", problem: source.message }
+        : importNotes(vault, options);
+    });
 
   return (
     <Dialog
@@ -73,7 +85,8 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
           <>
             <p>
               Import notes from Obsidian, Notion, Logseq or Evernote, or Markdown, TextBundle, HTML
-              and CSV files. Everybody in this space will see it.
+              and CSV files. Everybody in this space will see them. You can also choose a Slack or
+              WhatsApp export.
             </p>
             {state.problem !== undefined && (
               <p className="field-problem" role="alert">
@@ -92,6 +105,31 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
                 onPress={() => choose(false, run)}
               >
                 Choose a zip or files
+              </Button>
+            </div>
+          </>
+        )}
+        {state.kind === "chats" && (
+          <ChatChoice
+            found={state.found}
+            onNotes={() =>
+              void step(notesStopped, (options) => importNotes(state.found.vault, options))
+            }
+            onImport={(order) =>
+              void step("The messages imported so far stay.", async (options) => ({
+                kind: "chats done",
+                report: await importChats(app, space, state.found, { ...options, order }),
+              }))
+            }
+          />
+        )}
+        {state.kind === "chats done" && (
+          <>
+            <output>Imported {counted(state.report.messages, "message")}.</output>
+            <Warnings warnings={state.report.warnings} />
+            <div className="dialog-actions">
+              <Button look="primary" startsFocused onPress={onClose}>
+                Done
               </Button>
             </div>
           </>
@@ -183,6 +221,6 @@ function problemWords(error: unknown): string {
   if (error instanceof NoArchive) return error.message;
   const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
   return isFull
-    ? "There is no more room on this device. The notes imported so far are in the folder."
-    : "It could not be read to the end. The notes imported so far are in the folder.";
+    ? "There is no more room on this device. What was imported so far stays."
+    : "It could not be read to the end. What was imported so far stays.";
 }

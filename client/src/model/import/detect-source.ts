@@ -1,4 +1,4 @@
-/** Decides from file names which importer takes a selection, or why none does. */
+/** Decides from file names whether a selection without chats is imported as notes, or why not. */
 import type { Vault } from "./vault-file.ts";
 import { nameOf } from "./vault-map.ts";
 
@@ -12,6 +12,15 @@ const noteFile = /\.(?:md|markdown|mdown|txt|x?html?|enex|[ct]sv)$/iu;
 export function detectSource({ files, leftOut }: Vault): DetectedSource {
   const refused = (message: string): DetectedSource => ({ kind: "refused", message });
   const paths = files.map(({ path }) => path);
+  // As a note, a private chat would be visible to everyone.
+  if (
+    paths.some((path) => /^(?:_chat|[^/]*WhatsApp[^/]*)\.txt$/u.test(path)) &&
+    !paths.some((path) => path.endsWith(".md"))
+  ) {
+    return refused(
+      "This WhatsApp export has dates that Skein cannot read. Set the phone to English and export it again.",
+    );
+  }
   if (paths.some((path) => noteFile.test(path))) return { kind: "notes" };
   const [first] = leftOut;
   if (paths.length === 0) {

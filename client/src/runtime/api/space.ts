@@ -30,6 +30,7 @@ import type { SpaceFiles } from "./files.ts";
 import type {
   ImportOptions,
   ImportReport,
+  MessageImport,
   Exported,
   ExportOptions,
   ExportTarget,
@@ -163,6 +164,8 @@ export interface Space {
    * come in is in the trash, and with what the storage says, when it stands in its folder.
    */
   importNotes(vault: Vault, options: ImportOptions): Promise<ImportReport>;
+  /** Posts them as this member, marked as imported. Rejects with the signal's reason or a storage error. */
+  importMessages(job: MessageImport): Promise<void>;
   /** For owners: from then on that member can read nothing new. Resolves once it is committed here. */
   removeMember(member: MemberId): Promise<void>;
   /** For owners. */

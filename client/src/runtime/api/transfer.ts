@@ -1,4 +1,5 @@
 /** Backup, export and import, as views and the SDK see them. */
+import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";
 import type { Cost } from "../../model/backup/sealed-file.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { SpaceFiles } from "./files.ts";
@@ -70,4 +71,14 @@ export interface ImportReport {
   readonly remarks: readonly Remark[];
   /** The note that has all remarks. */
   readonly remarksNote: DocumentId | undefined;
+}
+
+export interface MessageImport {
+  readonly channel: DocumentId;
+  readonly source: "Slack" | "WhatsApp";
+  readonly messages: readonly SavedMessage[];
+  /** Undefined for a file that the message names as missing. */
+  readonly open: (file: SavedFile) => Promise<Blob | undefined>;
+  readonly signal: AbortSignal;
+  readonly onProgress: (done: number, total: number) => void;
 }

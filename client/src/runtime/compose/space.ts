@@ -68,6 +68,7 @@ import type { SpaceFiles } from "../api/files.ts";
 import type {
   ImportOptions,
   ImportReport,
+  MessageImport,
   Exported,
   ExportOptions,
   ExportTarget,
@@ -536,6 +537,11 @@ export class LiveSpace implements Space {
     const { core, catalog } = this;
     const place = { core, catalog, files: await this.files(), peers: this.#peers };
     return importVault(place, vault, options);
+  }
+
+  async importMessages(job: MessageImport): Promise<void> {
+    const { importMessages } = await import("../import/import-messages.ts");
+    return importMessages(this.core, await this.files(), job);
   }
 
   giveUpUnsent(): void {

@@ -27,6 +27,8 @@ export interface MessagesToSay {
   readonly namesAuthors: boolean;
   /** Puts a file on this device, to go out. Undefined if it is not in the export. */
   readonly keep: (file: SavedFile) => Promise<AttachedFile | undefined>;
+  /** Gets the number of messages written so far. It may throw to stop. */
+  readonly beforeEntry?: (done: number) => void;
 }
 
 /** Messages of one entry: well below what it may hold, whatever their letters. */
@@ -49,7 +51,8 @@ export async function sayMessages(
     return core.append(channel, () => [...operations, ...stays], { disappears: stays.length > 0 });
   };
   for (const batch of batches(toSay.messages)) {
-    const [[, first]] = batch;
+    const [[done, first]] = batch;
+    toSay.beforeEntry?.(done);
     const { at, disappearsAfterDays: days } = first;
     const expiry = days === undefined ? undefined : { writtenMs: timeOf(at), days };
     if (expiry && saidToExpireAtMs(expiry) <= core.device.env.clock.now()) continue;

@@ -9,6 +9,7 @@ import { sealPreview } from "@skein/shared/chat/push-preview.ts";
 import { covers, seqOf } from "@skein/shared/clock/version-vector.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { pushesPerRequestMax, type PushRequest } from "@skein/shared/protocol/push.ts";
+import { isImported } from "../../model/chat/imported.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
@@ -130,7 +131,7 @@ export class PushSender {
           id.replica === core.log && id.seq <= to && timeMs > env.clock.now() - ageMsMax,
       );
       const sent = (await amendedMessages(core, channel, due)).filter(
-        ({ isDeleted }) => !isDeleted,
+        ({ isDeleted, message }) => !isDeleted && !isImported(message.text),
       );
       planned.push(...planPushes(this.#space, channel, sent, recipients));
     }

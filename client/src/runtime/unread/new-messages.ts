@@ -8,6 +8,7 @@ import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import { isImported } from "../../model/chat/imported.ts";
 import { calls } from "../../model/chat/inlines.ts";
 import { mentionsIn } from "../../model/chat/markdown.ts";
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
@@ -31,7 +32,7 @@ export interface NewMessage {
 }
 
 export interface News {
-  /** Oldest first, without those that were deleted. */
+  /** Oldest first, without those that were deleted or imported. */
   readonly messages: readonly NewMessage[];
   /** How many more are on their way to this device, with the history of the channel. */
   readonly coming: number;
@@ -59,7 +60,7 @@ export async function newsIn(
   const mine = core.nameOf(core.me);
   const namesMe = (text: string) => mentionsIn(text, names).some((name) => calls(name, mine));
   const messages = amended
-    .filter(({ isDeleted }) => !isDeleted)
+    .filter((each) => !each.isDeleted && !isImported(textOf(each)))
     .map((each): NewMessage => {
       const stored = each.message as KeptMessage;
       const { id, lamport } = stored;
