@@ -56,10 +56,18 @@ function withoutFences(lines: readonly string[]): string[] {
 
 /** A list would drop the signs of a diff, and renumber years or selected steps. */
 function changesMarkers(lines: readonly string[]): boolean {
-  const items = lines.filter((line) => line.trim() !== "").map((line) => listItem.exec(line));
-  return items.some((item, index) => {
-    const before = items[index - 1];
-    if (!item || !before || item[1] !== before[1]) return false;
+  let open: RegExpExecArray[] = [];
+  return lines.some((line) => {
+    const indent = line.search(/\S/u);
+    if (indent < 0) return false;
+    const before = open.find((each) => each[1]?.length === indent);
+    open = open.filter((each) => (each[1]?.length ?? 0) < indent);
+    const item = listItem.exec(line);
+    if (item === null) return false;
+    open.push(item);
+    // As in "- > 5 kg", which would become a quote.
+    if (/^(?:>|[-+#] +[^\s-])/u.test(line.slice(item[0].length))) return true;
+    if (before === undefined) return false;
     if (item[2] && before[2]) return (item[2] === "+") !== (before[2] === "+");
     if (!item[3] || !before[3]) return false;
     return Number(item[3]) !== Number(before[3]) + 1 && item[3] + before[3] !== "11";

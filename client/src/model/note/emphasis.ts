@@ -10,7 +10,7 @@ export interface Delimited {
 
 /** Other words between double underscores are bold, unless the text after them shows that they are a name. */
 const commonDunder =
-  /^(?:FILE|LINE|init|main|name|file|all|doc|dict|class|str|repr|eq|len|call|iter|enter|exit|slots|future|version|proto|pycache|tests|mocks)$/u;
+  /^(?:FILE|LINE|init|main|name|file|all|doc|dict|class|str|repr|new|eq|ne|[lg][te]|len|call|a?(?:iter|next|enter|exit)|(?:get|set|del)(?:item|attr|attribute|state)?|[ri]?(?:add|sub|mul|truediv|mod|pow)|hash|bool|int|contains|module|path|author|slots|future|version|proto|pycache|tests|mocks)$/u;
 const unspacedScript = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]/u;
 
 /** The emphasis or code span that `text` ends with. */
