@@ -12,10 +12,11 @@ it("kinds stand where format 1 of the manifest has them: another place is anothe
 });
 
 it("brings amendments and files of messages to those, and leaves the next kinds to later versions", () => {
-  const kinds = Array.from({ length: 10 }, (_, at) => 0x31 + at);
+  const kinds = Array.from({ length: 11 }, (_, at) => 0x31 + at);
   expect(kinds.map((kind) => modelOf(kind))).toEqual([
     ...kinds.slice(0, 7).map(() => "amendment"),
     "file",
+    "amendment",
     "amendment",
     "parked",
   ]);
