@@ -7,7 +7,7 @@ import { moveBlocks } from "../../../client/src/features/notes/aids/move-blocks.
 import { type Content, plainText } from "../../../client/src/model/content/content.ts";
 import { LiveContent } from "../../../client/src/model/content/live-content.ts";
 import { merge } from "../../../client/src/model/content/merge.ts";
-import { line, Writer } from "./headless-writer.ts";
+import { line, table, Writer } from "./headless-writer.ts";
 import {
   type EditName,
   edits,
@@ -209,5 +209,22 @@ describe("content written without an editor", () => {
     const [ana] = pair();
     live(ana).put(merge(contentAfter(), contentAfter(one), contentAfter(other)), null);
     expect(tableIn(ana.shown)).toBe(result);
+  });
+
+  it.each(taskCases)("merges a tick with a published copy: %s against %s", (one, other, result) => {
+    const [ana] = pair();
+    live(ana).put(merge(contentAfter(), contentAfter(one), contentAfter(other)), null);
+    expect(tasksIn(ana.shown)).toBe(result);
+  });
+
+  it.each([
+    ["N|Qty / a|1", "N|Price / a|25", "N|Qty / a|17", "N|Price|Qty / a|25|17"],
+    ["N|Qty / fig|7", "N|Qty / kiwi|9", "N|Qty / fig|7 old", "N|Qty / kiwi|9 / fig|7 old"],
+  ])("keeps an edit out of a replacement: %s becomes %s", (base, mine, theirs, result) => {
+    const read = (text: string) =>
+      live(new Writer(1).start(table(...text.split(" / ").map((row) => row.split("|"))))).content;
+    const writer = new Writer(2);
+    live(writer).put(merge(read(base), read(mine), read(theirs)), null);
+    expect(tableIn(writer.shown)).toBe(result);
   });
 });

@@ -8,10 +8,15 @@ import { mergeBroken } from "./broken-lines.ts";
 import { type Content, Element, isLine, isSame, type Piece, Text } from "./content.ts";
 import { type Hunk, hunksOf } from "./hunks.ts";
 import { mergeAttributes, mergeLine, together } from "./merge-line.ts";
+import { withMergedTicks } from "./merge-ticks.ts";
 import { placesOf } from "./places.ts";
 import { mergeTable } from "./tables.ts";
 
 export function merge(base: Content, mine: Content, theirs: Content): Content {
+  return mergeBlocks(...withMergedTicks(base, mine, theirs));
+}
+
+function mergeBlocks(base: Content, mine: Content, theirs: Content): Content {
   if ([base, mine, theirs].some(isLine)) return mergeLine(base, mine, theirs);
   const [own, others] = [hunksOf(base, mine), hunksOf(base, theirs)];
   const [here, there] = [new Cut(mine, own), new Cut(theirs, others)];
@@ -94,7 +99,7 @@ function mergePiece(base: Piece, mine: Piece, theirs: Piece): Piece {
   return new Element(
     mine.name === base.name ? theirs.name : mine.name,
     mergeAttributes(base.attributes, mine.attributes, theirs.attributes),
-    rows ?? merge(...versions),
+    rows ?? mergeBlocks(...versions),
   );
 }
 

@@ -2,7 +2,7 @@
 import type { Origins, Shape } from "@skein/shared/note/reshape-table.ts";
 import { placeCells, type Placed } from "@skein/shared/note/table-areas.ts";
 import { type Content, Element, type Piece } from "./content.ts";
-import { placesOf } from "./places.ts";
+import { placesOf, wordsIn } from "./places.ts";
 
 export const emptyCellContent: Content = [new Element("paragraph", {}, [])];
 
@@ -35,7 +35,21 @@ function originsOf(before: Content, after: Content): Origins {
   const distinct = before.map((piece) =>
     piece.isBlank ? new Element("", {}, (piece as Element).children) : piece,
   );
-  return placesOf(after, distinct, () => true);
+  return placesOf(after, distinct, () => true).map((origin, index) =>
+    isReplaced(before[origin ?? -1], after[index]) ? undefined : origin,
+  );
+}
+
+/** Whether both have words in several cells, and none in common. */
+function isReplaced(before: Piece | undefined, after: Piece | undefined): boolean {
+  if (!(before instanceof Element && after instanceof Element) || before.key === after.key)
+    return false;
+  const isFilled = ({ children }: Element): boolean =>
+    children.filter((cell) => wordsIn(cell).size > 0).length > 1;
+  const words = wordsIn(before);
+  return (
+    ![...wordsIn(after)].some((word) => words.has(word)) && isFilled(before) && isFilled(after)
+  );
 }
 
 function columnsOf({ width, areas }: Placed<Element>): Content {
