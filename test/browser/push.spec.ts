@@ -77,7 +77,7 @@ async function setUp(
     ben,
     inWorker,
     deliver,
-    async payload(index: number) {
+    payload: async (index: number) => {
       await expect.poll(() => service.requests.length).toBe(index + 1);
       return service.open(index, key).toString();
     },

@@ -129,7 +129,7 @@ it("follows what the user sets on another device while the phone is closed", asy
   await app.setSetting(quietKey, allDay);
   await anaKnows({ quiet: allDay, mentionsOnly: [] });
   await say("@Ben quiet");
-  expect(pushed).toEqual(["Ana mentions you in #general|@Ben hello"]);
+  expect(pushed).toEqual(["Ana mentioned you in #general|@Ben hello"]);
   await app.setSetting(outKey(deviceOf(ben)), "1");
   await anaKnows();
 });
@@ -185,8 +185,23 @@ it("wakes a device that seems to be in use only if it does not confirm the messa
     eventually,
   );
   ben.browser.full = true;
+  refusals.push(503);
   await say("missed");
   await vi.waitFor(() => expect(pushed).toEqual(["Ana in #general|missed"]), eventually);
+});
+
+it("sends no text of a disappearing message", async () => {
+  await closePhone();
+  await ana.space.setStays(ana.channel.id, 1);
+  await say("secret");
+  expect(pushed).toEqual(["Ana in #general|"]);
+});
+
+it("subscribes again after reconnecting", async () => {
+  await ben.tab.app.setOffline(true);
+  await untilAlone(ben);
+  await ben.tab.app.setOffline(false);
+  await vi.waitFor(() => expect(endpoints).toEqual(["first", "first"]), eventually);
 });
 
 it("sends no text or names to a device with a passphrase", async () => {

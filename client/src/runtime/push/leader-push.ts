@@ -174,8 +174,12 @@ export class LeaderPush {
     const nowMs = device.env.clock.now();
     const due = spaces.get().flatMap(({ tag, core }) => {
       const secret = this.#own?.spaces[tag]?.secret;
-      if (secret === undefined || status.get().spaces.get(tag)?.network.kind !== "connected")
+      if (secret === undefined) return [];
+      if (status.get().spaces.get(tag)?.network.kind !== "connected") {
+        // The relay may come back without its subscriptions.
+        this.#renewedAtMs.delete(secret);
         return [];
+      }
       return nowMs - (this.#renewedAtMs.get(secret) ?? 0) < renewEveryMs ? [] : [{ core, secret }];
     });
     if (due.length === 0) return true;

@@ -37,7 +37,8 @@ export function planPushes(
   const author = core.nameOf(core.me);
   const parsed = sent.map((each) => ({
     ...each.message,
-    text: textOf(each),
+    // A closed app could not remove the notification when the message disappears.
+    text: each.expiry === undefined ? textOf(each) : "",
     mentions: mentionsIn(textOf(each), names),
   }));
   return recipients.flatMap((recipient) => {

@@ -21,6 +21,7 @@ import { RetryingTask } from "./retrying-task.ts";
 
 /** A device that is in use gets a push only if it does not confirm the message within this time. */
 const confirmWithinMs = 4_000;
+const pollMs = 100;
 /** Older messages, such as imported ones, wake nobody. */
 const ageMsMax = 7 * 86_400_000;
 const messagesPerChannelMax = 200;
@@ -35,6 +36,8 @@ export class PushSender {
   #isCursorStored = false;
   /** The last entry that may hold a message. Other entries cost no database access. */
   #postedTo = 0;
+  /** A retry does not wait for confirmations again. */
+  #awaitedTo = 0;
 
   constructor(space: OpenSpace, status: Observable<LeaderStatus>) {
     const { core } = space;
@@ -81,8 +84,9 @@ export class PushSender {
         this.#isInUse(push) ? "later" : "now",
       );
       if (!(await this.#send(seq, now))) return false;
-      if (later.length > 0)
-        setTimeout(() => void this.#send(seq, later).catch(() => {}), confirmWithinMs);
+      if (seq > this.#awaitedTo) await this.#awaitConfirmation(later);
+      this.#awaitedTo = seq;
+      if (!(await this.#send(seq, later))) return false;
       await this.#moveCursor(seq, true);
     }
     if (this.#cursor !== to) await this.#moveCursor(to, recipients.length > 0);
@@ -145,15 +149,27 @@ export class PushSender {
     );
   }
 
+  /** A device that has the message is running, and notifies by itself. */
+  #isConfirmed({ recipient: { replica }, seq }: PlannedPush): boolean {
+    const { board, log } = this.#space.core;
+    return replica !== undefined && covers(board.clock(replica), log, seq);
+  }
+
+  /** A hidden page does not wait: it may be suspended at any moment. */
+  async #awaitConfirmation(pushes: readonly PlannedPush[]): Promise<void> {
+    const { visible } = this.#space.core.device.platform.page;
+    for (let waitedMs = 0; waitedMs < confirmWithinMs; waitedMs += pollMs) {
+      if (!this.#isConnected || !visible.get() || pushes.every((push) => this.#isConfirmed(push)))
+        return;
+      await new Promise((done) => setTimeout(done, pollMs));
+    }
+  }
+
   /** False if it is to be tried again. */
   async #send(seq: number, planned: readonly PlannedPush[]): Promise<boolean> {
     const { core } = this.#space;
-    const { tag: space, log, board, device } = core;
-    // A device that has the message is running, and notifies by itself.
-    const due = planned.filter(
-      ({ recipient: { replica } }) =>
-        replica === undefined || !covers(board.clock(replica), log, seq),
-    );
+    const { tag: space, log, device } = core;
+    const due = planned.filter((push) => !this.#isConfirmed(push));
     for (let at = 0; at < due.length; at += pushesPerRequestMax) {
       if (!this.#isConnected) return false;
       const [hash] = await device.store.hashes(space, log, seq, seq);
