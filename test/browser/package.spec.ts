@@ -1,11 +1,12 @@
 /** The packed tarball, installed outside the checkout and run with the machine's own Node. */
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "@playwright/test";
 import { toolPath } from "../../scripts/workspace.ts";
 import { UserCommand } from "../support/command.ts";
 import { shareChatAndNote } from "./harness/journey.ts";
+import { pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
 test.describe.configure({ mode: "default" });
@@ -96,4 +97,36 @@ test("a program uses the SDK and its types, in a folder that any supported Node 
   }
   const options = ["--noEmit", "--strict", "--checkJs", "--module", "nodenext"];
   expect(await run(process.execPath, toolPath("tsc"), ...options, "bot.js").output()).toBe("");
+});
+
+test("the bot in docs/sdk.md replies to a browser, and its note update merges with an edit there", async ({
+  browser,
+  relay,
+}) => {
+  const page = readFileSync(join(import.meta.dirname, "../../docs/sdk.md"), "utf8");
+  const [, program = ""] = /```js\n(.*?)```/s.exec(page) ?? [];
+  expect(program.split("\n").length).toBeLessThan(30);
+  writeFileSync(join(folder, "bot.mjs"), program);
+  const { ana, ben, link } = await pairUp(browser, relay);
+  await ana.tab.newNote("Todo");
+  await ana.tab.type("This week");
+  await ben.tab.openNote("Todo");
+  await expect(ben.tab.editor).toContainText("This week");
+  const bot = run("node", "bot.mjs", link);
+  await bot.printed(/Listening in Garden/);
+
+  await ben.tab.syncPill.click();
+  const offline = ben.tab.page.getByText("Work offline", { exact: true });
+  await offline.click();
+  await expect(ben.tab.syncPill).toContainText(/offline/i);
+  await ben.tab.type(" and next");
+  await ana.tab.openChannel();
+  await ana.tab.say("!todo buy glue");
+  await expect(ana.tab.message("Added: buy glue")).toBeVisible();
+  await expect(ben.tab.editor).not.toContainText("glue");
+  await offline.click();
+  await ana.tab.openNote("Todo");
+  for (const { tab } of [ana, ben])
+    await expect.poll(() => tab.lines()).toEqual(["This week and next", "buy glue"]);
+  expect(await bot.stop("SIGINT")).toBe(0);
 });
