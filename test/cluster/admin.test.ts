@@ -20,6 +20,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { adminMain } from "@skein/server/admin/cli.ts";
 import { openStore, withStore } from "@skein/server/admin/context.ts";
 import { spaceTables, tables } from "@skein/server/admin/tables.ts";
+import { migrationHint } from "@skein/server/admin/transfers.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { admin, capture, type Settings, tempFolder } from "../support/admin.ts";
@@ -371,6 +372,16 @@ describe("migrate", () => {
     await expect(admin(settings, "migrate", "--replace")).rejects.toThrow("--yes");
     await admin(settings, "migrate", "--replace", "--yes");
     expect(await contentOf(settings)).toEqual(original);
+  });
+
+  test("is suggested until it has run, even if the database has other data", async () => {
+    const settings = { ...(await emptyPostgres()), ...(await filledSqlite()) };
+    const address = { dataFolder: settings.SKEIN_DATA, databaseUrl: server.url };
+    await (await openRelayStore(settings)).close();
+    await server.sql("INSERT INTO skein.blocked_spaces VALUES (gen_random_uuid(), 1)");
+    expect(await migrationHint(address)).toMatch("skein admin migrate --replace");
+    await admin(settings, "migrate", "--replace", "--yes");
+    expect(await migrationHint(address)).toBeUndefined();
   });
 
   test("killed halfway leaves the source intact and resumes", async () => {

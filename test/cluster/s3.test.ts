@@ -1,9 +1,10 @@
 /** Blobs in S3, against a real server on loopback. */
-import { globSync } from "node:fs";
+import { cpSync, globSync } from "node:fs";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { PostgresAdmin } from "@skein/server/admin/postgres-admin.ts";
 import { readConfig } from "@skein/server/base/config.ts";
 import { blobBytesContract } from "@skein/server/blobs/blob-bytes.contract.ts";
 import { S3Bucket } from "@skein/server/blobs/s3-bucket.ts";
@@ -76,6 +77,50 @@ test("files follow a relay into S3, to PostgreSQL, out of S3 and back in", async
   expect(await contentOf(again)).toEqual(original);
   await admin(again, "delete", team, "--yes");
   expect(await bucketOf(again).list(9)).toHaveLength(1);
+});
+
+async function filledS3Relay() {
+  const sqlite = { SKEIN_DATA: tempFolder(), ...newPrefix() };
+  await fillFolder(sqlite.SKEIN_DATA);
+  await runUpkeep(sqlite);
+  return { sqlite, original: await contentOf(sqlite) };
+}
+
+test("a migration takes the bucket from its source last, and resumes on either side of that", async () => {
+  await postgres.sql("DROP SCHEMA IF EXISTS skein CASCADE");
+  const { sqlite, original } = await filledS3Relay();
+  const migrated = { ...sqlite, SKEIN_DATABASE_URL: postgres.url };
+  onTestFinished(() => void vi.restoreAllMocks());
+  const interruptAt = async (step: "insert" | "finishImport") => {
+    vi.spyOn(PostgresAdmin.prototype, step).mockRejectedValueOnce(new Error("interrupted"));
+    await expect(admin(migrated, "migrate")).rejects.toThrow("interrupted");
+  };
+  await interruptAt("insert");
+  expect(await contentOf(sqlite)).toEqual(original);
+  await interruptAt("finishImport");
+  expect(await admin(migrated, "migrate", "--yes")).not.toMatchObject({ resumedRows: 0 });
+
+  await expect(runUpkeep(sqlite)).rejects.toThrow("another Skein database");
+  await expect(admin(sqlite, "delete", team, "--yes")).rejects.toThrow("does not hold");
+  await admin(migrated, "migrate", "--replace", "--yes");
+  expect(await contentOf(migrated)).toEqual(original);
+});
+
+test("each restore of a plain copy takes the bucket from the previous database", async () => {
+  const { sqlite, original } = await filledS3Relay();
+  const copy = tempFolder();
+  cpSync(sqlite.SKEIN_DATA, copy, { recursive: true });
+  let previous = sqlite;
+  for (const SKEIN_DATA of [tempFolder(), tempFolder()]) {
+    const restored = { ...sqlite, SKEIN_DATA };
+    await admin(restored, "restore", copy, "--yes");
+    expect(await contentOf(restored)).toEqual(original);
+    await expect(runUpkeep(previous)).rejects.toThrow("another Skein database");
+    previous = restored;
+  }
+  const unrelated = { SKEIN_DATA: tempFolder(), ...newPrefix() };
+  await runUpkeep(unrelated);
+  await expect(admin(unrelated, "restore", copy, "--yes")).rejects.toThrow("does not hold");
 });
 
 test("a relay refuses to start on S3 settings that would lose files", async () => {

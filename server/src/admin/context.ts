@@ -26,14 +26,33 @@ export interface Report {
   readonly json: unknown;
 }
 
-export async function openStore(address: StoreAddress, access: Access): Promise<AdminStore> {
+/**
+ * A bucket's first owner has a random id, and each later one that id with a random suffix. The
+ * shared part shows that a database once owned the bucket.
+ */
+export const firstOwner = (id: string | undefined): string | undefined => id?.split("/")[0];
+
+/** Opens the source of a restore or migration, which may have handed its bucket over already. */
+export async function openSource(dataFolder: string, bucket?: Bucket): Promise<AdminStore> {
+  const local = Promise.resolve(new SqliteAdmin(dataFolder, "read"));
+  const usesBucket = (await withStore(local, (store) => store.state("bucket"))) !== undefined;
+  return openStore({ dataFolder, bucket: usesBucket ? bucket : undefined }, "read", {
+    allowFormerOwner: true,
+  });
+}
+
+export async function openStore(
+  address: StoreAddress,
+  access: Access,
+  { allowFormerOwner = false } = {},
+): Promise<AdminStore> {
   const { dataFolder, databaseUrl, bucket } = address;
   const store =
     databaseUrl === undefined
       ? new SqliteAdmin(dataFolder, access, bucket)
       : await PostgresAdmin.open(databaseUrl, access, bucket);
   try {
-    if (access !== "exclusive") await checkUsable(store, access, bucket);
+    if (access !== "exclusive") await checkUsable(store, access, bucket, allowFormerOwner);
     return store;
   } catch (error) {
     await store.close();
@@ -41,7 +60,12 @@ export async function openStore(address: StoreAddress, access: Access): Promise<
   }
 }
 
-async function checkUsable(store: AdminStore, access: Access, bucket?: Bucket): Promise<void> {
+async function checkUsable(
+  store: AdminStore,
+  access: Access,
+  bucket: Bucket | undefined,
+  allowFormerOwner: boolean,
+): Promise<void> {
   // The released schema, which added `rotations`, can be read as it is: a backup precedes an upgrade.
   if (!store.hasTable(access === "read" ? "rotations" : "blocked_spaces")) {
     throw new AdminError(
@@ -60,7 +84,8 @@ async function checkUsable(store: AdminStore, access: Access, bucket?: Bucket): 
     return;
   }
   if (bucket === undefined) throw new AdminError(bucketNotSet);
-  if ((await bucket.owner()) !== (await store.state("id"))) {
+  const [owner, id] = [await bucket.owner(), await store.state("id")];
+  if (allowFormerOwner ? firstOwner(owner) !== firstOwner(id) : owner !== id) {
     throw new AdminError(`${bucket.location} does not hold the files of ${store.location}.`);
   }
 }

@@ -79,14 +79,14 @@ export interface CopyOptions {
   readonly source: AdminStore;
   readonly scanned: Scan;
   readonly target: AdminStore;
-  /** What the finished target records about itself. */
-  readonly state: StoreState;
+  /** Runs once the copy is verified. Returns what the finished target records about itself. */
+  readonly onVerified?: () => Promise<StoreState>;
   readonly progress: Progress;
 }
 
 /** Replaces the target's content, or resumes if it holds a part of this same source. */
 export async function copyStore(options: CopyOptions): Promise<CopyResult> {
-  const { source, scanned, target, state, progress } = options;
+  const { source, scanned, target, onVerified, progress } = options;
   const { fingerprint, rows } = scanned;
   if ((await target.state("import")) !== fingerprint) await target.beginImport(fingerprint);
   const resumedRows = await copyRows(options);
@@ -108,7 +108,7 @@ export async function copyStore(options: CopyOptions): Promise<CopyResult> {
         `that nothing else writes to ${target.location}, and try again.`,
     );
   }
-  await target.finishImport(lost, state);
+  await target.finishImport(lost, (await onVerified?.()) ?? {});
   return { rows, resumedRows, blobs: found, lostBlobs: lost.length };
 }
 

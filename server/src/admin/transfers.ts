@@ -17,6 +17,8 @@ import { lockFolder } from "../store/sqlite-file.ts";
 import { AdminError, type AdminStore, type StoreState } from "./admin-store.ts";
 import {
   type Context,
+  firstOwner,
+  openSource,
   openStore,
   plural,
   type Report,
@@ -54,7 +56,7 @@ export async function backup(context: Context, folder: string): Promise<Report> 
     return withStore(openStore({ dataFolder: folder }, "exclusive"), async (target) => {
       // The folder may have existed with wider permissions, and Yjs rooms are not encrypted.
       chmodSync(join(folder, "skein.db"), 0o600);
-      const copied = await copyStore({ source, scanned, target, state: {}, progress });
+      const copied = await copyStore({ source, scanned, target, progress });
       const { tables } = copied.lostBlobs === 0 ? scanned : await scan(target, "Reading", progress);
       const manifest: Manifest = { format: 1, createdAt, tables };
       writeFileSync(join(folder, manifestName), JSON.stringify(manifest, null, 2), { flush: true });
@@ -67,8 +69,8 @@ export async function backup(context: Context, folder: string): Promise<Report> 
 
 /** Also accepts a plain copy of a data folder, which has no manifest. */
 export function restore(context: Context, folder: string): Promise<Report> {
-  const { dataFolder, databaseUrl, progress } = context;
-  return withStore(openStore({ dataFolder: folder }, "read"), async (source) => {
+  const { dataFolder, databaseUrl, bucket, progress } = context;
+  return withStore(openSource(folder, bucket), async (source) => {
     const isSqlite = databaseUrl === undefined && existsSync(dataFolder);
     if (isSqlite && realpathSync(dataFolder) === realpathSync(folder)) {
       throw new AdminError(`${folder} is the relay's own data folder, not a backup.`);
@@ -77,8 +79,14 @@ export function restore(context: Context, folder: string): Promise<Report> {
     await checkBackup(context, source, scanned);
     return withStore(openStore(context, "exclusive"), async (target) => {
       if (await holdsData(target)) await confirmReplacing(context, source, target);
-      const state = await adoptBucket(context, target);
-      const result = await copyStore({ source, scanned, target, state, progress });
+      await confirmTakeover(context, target);
+      const result = await copyStore({
+        source,
+        scanned,
+        target,
+        onVerified: () => activateTarget(context),
+        progress,
+      });
       if (databaseUrl === undefined) giveToOwner(dataFolder);
       return report(`Restored ${folder} into ${target.location}`, result);
     });
@@ -93,20 +101,26 @@ export async function migrate(context: Context, replace: boolean): Promise<Repor
   // Whatever a relay wrote during the migration would be left behind.
   const lock = existsSync(dataFolder) ? lockFolder(dataFolder) : undefined;
   try {
-    return await withStore(openStore({ dataFolder, bucket }, "read"), (source) =>
+    return await withStore(openSource(dataFolder, bucket), (source) =>
       withStore(openStore(context, "exclusive"), async (target) => {
         if (await holdsData(target)) {
           if (!replace) {
             throw new AdminError(
-              `${target.location} already holds data, perhaps from a finished migration. To ` +
-                `discard it and migrate again, add --replace.`,
+              `${target.location} already holds data, from a relay or an earlier migration. To ` +
+                `discard it and migrate, add --replace.`,
             );
           }
           await confirmReplacing(context, source, target);
         }
-        const state = await adoptBucket(context, source);
+        await confirmTakeover(context, source);
         const scanned = await scan(source, "Reading", progress);
-        const result = await copyStore({ source, scanned, target, state, progress });
+        const result = await copyStore({
+          source,
+          scanned,
+          target,
+          onVerified: () => activateTarget(context),
+          progress,
+        });
         return report(`Migrated ${dataFolder} to ${target.location}`, result);
       }),
     );
@@ -115,15 +129,18 @@ export async function migrate(context: Context, replace: boolean): Promise<Repor
   }
 }
 
-/** A warning for a relay that starts on an empty PostgreSQL database beside a populated `skein.db`. */
-export async function migrationHint(address: StoreAddress): Promise<string | undefined> {
+/** A warning for a relay on PostgreSQL beside a populated `skein.db` that was never migrated. */
+export function migrationHint(address: StoreAddress): Promise<string | undefined> {
   const { dataFolder, bucket } = address;
-  if (await withStore(openStore(address, "read"), holdsData)) return undefined;
-  if (!(await withStore(openStore({ dataFolder, bucket }, "read"), holdsData))) return undefined;
-  return (
-    `The PostgreSQL database is empty, but ${join(dataFolder, "skein.db")} holds data that this ` +
-    `relay does not use. To bring it over, stop the relay and run: skein admin migrate`
-  );
+  return withStore(openStore(address, "read"), async (target) => {
+    if ((await target.state("imported")) !== undefined) return undefined;
+    if (!(await withStore(openSource(dataFolder, bucket), holdsData))) return undefined;
+    return (
+      `${join(dataFolder, "skein.db")} holds data that was not migrated to PostgreSQL. To bring ` +
+      `it over, stop the relay and run \`skein admin migrate --replace\`, which discards what ` +
+      `PostgreSQL holds by then. If you no longer need the file, move it away.`
+    );
+  });
 }
 
 /** Files that root has restored must belong to the relay's user, who owns the folder. */
@@ -189,10 +206,9 @@ async function confirmReplacing(
   );
 }
 
-/** The state that pairs the target with the configured bucket. */
-async function adoptBucket(context: Context, expectedOwner: AdminStore): Promise<StoreState> {
+async function confirmTakeover(context: Context, expectedOwner: AdminStore): Promise<void> {
   const { bucket } = context;
-  if (bucket === undefined) return {};
+  if (bucket === undefined) return;
   const owner = await bucket.owner();
   if (owner !== undefined && owner !== (await expectedOwner.state("id"))) {
     await context.confirm(
@@ -200,9 +216,19 @@ async function adoptBucket(context: Context, expectedOwner: AdminStore): Promise
         `delete those it does not know. No other relay may still use them.`,
     );
   }
-  const id = owner ?? randomUUID();
+}
+
+/**
+ * Gives the bucket to the target under a new id. If the previous database could still start, it
+ * would delete all newer files as orphans.
+ */
+async function activateTarget({ bucket }: Context): Promise<StoreState> {
+  const imported = new Date().toISOString();
+  if (bucket === undefined) return { imported };
+  const first = firstOwner(await bucket.owner());
+  const id = first === undefined ? randomUUID() : `${first}/${randomUUID()}`;
   await bucket.setOwner(id);
-  return { id, bucket: bucket.location };
+  return { imported, id, bucket: bucket.location };
 }
 
 function report(what: string, result: CopyResult): Report {

@@ -4,6 +4,8 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 export type StateName =
   /** Present while `skein admin` copies data in. The value identifies the source. */
   | "import"
+  /** When a migration or restore into this database finished. */
+  | "imported"
   /** Random. Ties the database to its S3 bucket. */
   | "id"
   /** Present once blobs are stored in S3. */

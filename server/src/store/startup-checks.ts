@@ -46,7 +46,8 @@ async function claimBucket(
   }
   if (owner !== undefined && owner !== id) {
     return (
-      `${bucket.location} holds the files of another Skein database. Choose another ` +
+      `${bucket.location} holds the files of another Skein database. After a migration or ` +
+      `restore, check SKEIN_DATABASE_URL and SKEIN_DATA. Otherwise choose another ` +
       `SKEIN_S3_PREFIX, or bring that database here with \`skein admin migrate\` or \`restore\`.`
     );
   }
