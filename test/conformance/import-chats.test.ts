@@ -2,6 +2,7 @@
 import { afterEach, assert, beforeEach, expect, it, vi } from "vitest";
 import { findChats, importChats } from "@skein/client/features/import/import-chats.ts";
 import type { SpaceFile } from "@skein/client/model/export/space-file.ts";
+import { detectSource } from "@skein/client/model/import/detect-source.ts";
 import { memoryFile } from "@skein/client/model/import/note-source.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
@@ -122,4 +123,26 @@ it("splits a long message, and stops when asked", async () => {
   await expect(
     importChats(tab.app, space, chats, { ...options, signal: quit.signal, onProgress }),
   ).rejects.toThrow("enough");
+});
+
+it.each([
+  [{ "a/_chat.txt": "[2024/12/31 下午11:59] A: hi", "b.md": "" }, "WhatsApp"],
+  [{ "a/users.json": "[]", "a/D1/2024-01-01.json": "[]", "b.md": "" }, "Slack"],
+])("never imports an unread chat as notes: %j", async (files, source) => {
+  const { vault, chats } = await found(files);
+  expect(chats).toEqual([]);
+  expect(JSON.stringify(detectSource(vault))).toContain(source);
+});
+
+it("keeps Slack's code, bold, blocks and attachment fields", async () => {
+  const message = {
+    ts: "1",
+    text: "*Run* ```a\n*b*```",
+    blocks: [{ type: "section", text: { text: "More" } }],
+    attachments: [{ fields: [{ title: "Rain", value: "4" }] }],
+  };
+  const [chat] = (
+    await found({ "users.json": "[]", "a/2024-01-01.json": JSON.stringify([message]) })
+  ).chats;
+  expect(chat?.messages("day first")[0]?.text).toBe("**Run** \n```\na\n*b*\n```\nMore\nRain\n4");
 });

@@ -9,16 +9,23 @@ export type DetectedSource =
 
 const noteFile = /\.(?:md|markdown|mdown|txt|x?html?|enex|[ct]sv)$/iu;
 
+export const isWhatsAppName = (path: string): boolean =>
+  /(?:^_chat|whatsapp).*\.txt$/iu.test(nameOf(path));
+
 export function detectSource({ files, leftOut }: Vault): DetectedSource {
   const refused = (message: string): DetectedSource => ({ kind: "refused", message });
   const paths = files.map(({ path }) => path);
   // As a note, a private chat would be visible to everyone.
-  if (
-    paths.some((path) => /^(?:_chat|[^/]*WhatsApp[^/]*)\.txt$/u.test(path)) &&
-    !paths.some((path) => path.endsWith(".md"))
-  ) {
+  const chat = paths.find((path) => isWhatsAppName(path));
+  if (chat !== undefined) {
     return refused(
-      "This WhatsApp export has dates that Skein cannot read. Set the phone to English and export it again.",
+      `${chat} is named like a WhatsApp export, but its dates cannot be read. Export it with the phone set to English, or rename it to import it as a note.`,
+    );
+  }
+  const slackFiles = [/(?:^|\/)(?:users|channels|dms)\.json$/u, /\/\d{4}-\d\d-\d\d\.json$/u];
+  if (slackFiles.every((form) => paths.some((path) => form.test(path)))) {
+    return refused(
+      "This contains a Slack export. Choose one export at a time, without other files.",
     );
   }
   if (paths.some((path) => noteFile.test(path))) return { kind: "notes" };

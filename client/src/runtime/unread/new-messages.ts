@@ -60,7 +60,7 @@ export async function newsIn(
   const mine = core.nameOf(core.me);
   const namesMe = (text: string) => mentionsIn(text, names).some((name) => calls(name, mine));
   const messages = amended
-    .filter((each) => !each.isDeleted && !isImported(textOf(each)))
+    .filter((each) => !each.isDeleted && !isImported(each.message.text))
     .map((each): NewMessage => {
       const stored = each.message as KeptMessage;
       const { id, lamport } = stored;

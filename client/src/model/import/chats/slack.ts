@@ -44,20 +44,25 @@ export async function slackChats(vault: Vault, context: ChatContext): Promise<Im
   );
 
   const messageOf = (message: Json, parent: number | undefined): SavedMessage => {
-    const attached = listOf(message["files"]).map((file) => ({
-      name: firstOf(file, "name", "title") || "A deleted file",
-      // The query holds an access token.
-      link: firstOf(file, "permalink", "url_private").replace(/\?.*/su, ""),
-      upload: uploads.get(firstOf(file, "id")),
-    }));
-    const lines = [
-      firstOf(message, "text") || textsIn(message["blocks"]).join(" "),
-      ...listOf(message["attachments"]).flatMap((each) => [
-        firstOf(each, "pretext"),
-        firstOf(each, "title"),
-        firstOf(each, "text", "fallback"),
-      ]),
-    ].map((text) => plainOf(text, nameFor));
+    const attached = listOf(message["files"] ?? (message["file"] && [message["file"]])).map(
+      (file) => ({
+        name: firstOf(file, "name", "title") || "A deleted file",
+        // The query holds an access token.
+        link: firstOf(file, "permalink", "url_private").replace(/\?.*/su, ""),
+        upload: uploads.get(firstOf(file, "id")),
+      }),
+    );
+    const own = firstOf(message, "text");
+    // A rich text block repeats the message's text.
+    const blocks = listOf(message["blocks"]).filter(
+      (block) => own === "" || firstOf(block, "type") !== "rich_text",
+    );
+    const extras = listOf(message["attachments"]).map(
+      (each) => textsIn(each).join("\n") || firstOf(each, "fallback"),
+    );
+    const lines = [own, ...textsIn(blocks).filter((text) => text !== own), ...extras].map((text) =>
+      plainOf(withMarkdown(text), nameFor),
+    );
     const absent = attached.flatMap(({ name, link, upload }) =>
       upload ? [] : [`${name} is not in the export. ${link}`.trim()],
     );
@@ -114,9 +119,23 @@ export async function slackChats(vault: Vault, context: ChatContext): Promise<Im
   return chats;
 }
 
+/** Slack's fences have no language, and one star means bold. */
+const withMarkdown = (text: string): string =>
+  text
+    .replaceAll(
+      /\n?```\n?(.+?)\n?```\n?|`[^`\n]+`|(?<!\S)(\*[^\s*](?:[^*\n]*[^\s*])?\*)(?![\w*])/gsu,
+      (whole, code?: string, bold?: string) => {
+        if (code !== undefined) return `\n\`\`\`\n${code}\n\`\`\`\n`;
+        return bold === undefined ? whole : `*${bold}*`;
+      },
+    )
+    .trim();
+
+const textKey = /^(?:text|pretext|title|title_link|value|footer|url|image_url)$/u;
+
 const textsIn = (value: unknown): string[] =>
   Object.entries(recordOf(value)).flatMap(([key, inner]) =>
-    key === "text" && typeof inner === "string" ? [inner] : textsIn(inner),
+    textKey.test(key) && typeof inner === "string" ? [inner] : textsIn(inner),
   );
 
 /** Resolves `<@U1>`, `<#C1|name>` and `<https://…|label>`. Slack escapes every other `<`, also in code. */

@@ -1,5 +1,6 @@
 /** WhatsApp's "Export chat", from Android and iOS. Its times have no zone and are read as local. */
 import type { SavedMessage } from "../../export/space-file.ts";
+import { isWhatsAppName } from "../detect-source.ts";
 import { isOfProgram, type Vault } from "../vault-file.ts";
 import { folderOf, nameOf } from "../vault-map.ts";
 import { type ChatContext, chatText, type DateOrder, type ImportedChat } from "./chat-export.ts";
@@ -22,10 +23,13 @@ export async function whatsAppChats(vault: Vault, context: ChatContext): Promise
   const texts = [...files.values()].filter(({ path }) => /\.(?:txt|md)$/iu.test(path));
   const chats: ImportedChat[] = [];
   for (const file of texts) {
-    const isNamed = /^_chat|whatsapp/iu.test(nameOf(file.path));
+    const isNamed = isWhatsAppName(file.path);
     if (!/\.txt$/iu.test(file.path) || !(isNamed || texts.length === 1)) continue;
     const entries = entriesOf(await chatText(file, context));
-    if (!entries.some(({ text }) => text.includes(": "))) continue;
+    if (!entries.some(({ text }) => text.includes(": "))) {
+      if (isNamed) context.warn(`${file.path} has no messages that Skein can read and is skipped.`);
+      continue;
+    }
     // Quoted messages may have the other order, so the one that fits more dates wins.
     const fitting = (order: DateOrder) =>
       entries.filter(({ stamp }) => dateOf(stamp, order)).length;
@@ -90,10 +94,11 @@ function dateOf(stamp: RegExpExecArray, order: DateOrder): Date | undefined {
   const [a = 0, b = 0, c = 0, hour = 0, minute = 0, second] = stamp.slice(1, 7).map(Number);
   const yearLast = order === "day first" ? ([c, b, a] as const) : ([c, a, b] as const);
   const [year, month, day] = a > 999 ? [a, b, c] : yearLast;
+  const buddhistEra = year > 2_400 ? 543 : 0;
   const half = stamp[7]?.toLowerCase();
   const hours = half === undefined ? hour : (hour % 12) + (half === "p" ? 12 : 0);
   const date = new Date(
-    year < 100 ? 2_000 + year : year,
+    year < 100 ? 2_000 + year : year - buddhistEra,
     month - 1,
     day,
     hours,
