@@ -395,7 +395,11 @@ describe("invites", () => {
     expect(await reasonFor(url.slice(0, -3))).toBe("damaged");
     expect(await reasonFor(`${url.slice(0, -4)}AAAA`)).toBe("damaged");
     const elsewhere = url.replace("relay.test", "nowhere.test");
-    expect(await reasonFor(elsewhere)).toBe("other host unreachable");
+    // A link from before a move works if this relay holds its invite.
+    expect(await reasonFor(elsewhere)).toBe("invite");
+    expect(await reasonFor(elsewhere.replace(/join\/[\w-]{4}/, "join/AAAA"))).toBe(
+      "other host unreachable",
+    );
     expect(await reasonFor(url.replace(/join\/[\w-]{4}/, "join/AAAA"))).toBe("unknown or revoked");
     relay.stop();
     expect(await reasonFor(url)).toBe("relay unreachable");

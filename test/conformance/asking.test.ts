@@ -65,7 +65,7 @@ it("somebody asks while nobody is there, and is let in while they are away", asy
     eventually,
   );
   const [last] = (await garden.memberHistory()).events;
-  expect(last && historyWords(last).join("")).toBe("Ana let Ben in as an editor");
+  expect(last && historyWords(last).join("")).toBe("Ana added Ben as an editor");
 });
 
 it("a request is declined, taken back, or over with its link, and every owner sees the same", async () => {

@@ -59,7 +59,7 @@ beforeAll(async () => {
   owner.client.send({ type: "truncate", space: owner.number, request: 1, order });
   equal((await owner.client.next("done"))?.code, 0);
   for (const { client } of [member, owner]) await client.close();
-  return () => relay.close();
+  return () => relay.close(["origin", "host"]);
 });
 
 const invite = (number: number, more: Partial<Extract<Frame, { type: "invite" }>> = {}): Frame => ({

@@ -34,7 +34,7 @@ it("everybody sees who did what to the notes, and can take it back", async () =>
       const name = space.members.get().find(({ id }) => id === each.by)?.name;
       return `${name} ${activityWords(each, space.tree.get())}`;
     });
-  const all = ["Ben moved “Beds” to “Garden”", "Ana made “Beds”", "Ana made “Garden”"];
+  const all = ["Ben moved “Beds” to “Garden”", "Ana created “Beds”", "Ana created “Garden”"];
   expect([await told(ana), await told(ben)]).toEqual([all, all]);
   // Who wrote it is known in another tab as well, which has written nothing.
   expect(await told(await another(ben))).toEqual(all);

@@ -82,9 +82,9 @@ it("counts as far as anybody who stays had it, on all devices, and no further", 
   const { events, people } = await cleo.space.memberHistory();
   expect(events.map((event) => historyWords(event).join(""))).toEqual([
     "Ana removed Ben",
-    "Cleo came in as an editor, by a link that Ana made",
-    "Ben came in as an editor, by a link that Ana made",
-    "Ana made the space",
+    "Cleo joined as an editor with a link that Ana created",
+    "Ben joined as an editor with a link that Ana created",
+    "Ana created the space",
   ]);
   expect(events.every(({ atMs }) => atMs !== undefined)).toBe(true);
   expect(events[1]?.link?.uses).toBe(2);

@@ -145,10 +145,14 @@ export class WatchedRelay {
     return outcome;
   }
 
-  async close(): Promise<void> {
+  /** @param causes of the only warnings that the relay must have logged, in order. */
+  async close(causes: readonly string[] = []): Promise<void> {
     await this.bystander.client.close();
     await this.#running.close();
-    deepEqual(this.#complaints, []);
+    deepEqual(
+      this.#complaints.map((line) => (JSON.parse(line) as { cause?: string }).cause ?? line),
+      causes,
+    );
   }
 }
 
