@@ -234,9 +234,6 @@ importers:
       '@types/markdown-it':
         specifier: 14.2.0
         version: 14.2.0
-      '@types/papaparse':
-        specifier: 5.5.3
-        version: 5.5.3
       '@types/react':
         specifier: 19.3.0
         version: 19.3.0
@@ -1997,9 +1994,6 @@ packages:
 
   '@types/node@26.6.6':
     resolution: {integrity: sha512-MzQj+8Kx3XI40OmUAE6Qoh58ZMNstNNMwn2nfd3qWsfe7nDNSqJNzes4njhz6AHwrSHOffSLwXU6yb474Q4aog==}
-
-  '@types/papaparse@5.5.3':
-    resolution: {integrity: sha512-sIPjMQNgLRk4ZaZHRDv89N9h3017DEVqSLqwjbkvh5Jdv+hgotdaT2U/wRSDbNCqWKOFm8pPWYPBJe3UaxV2mQ==}
 
   '@types/pg@8.23.1':
     resolution: {integrity: sha512-fKVHpikPdg4GKks3JuLEhvwSyvwzF23hnabPy6DD8ljVbC7+6J5dQzdv4arV6jqq57djnMgs1HKBxX4P8aBI3A==}
@@ -5668,10 +5662,6 @@ snapshots:
   '@types/node@26.6.6':
     dependencies:
       undici-types: 8.9.0
-
-  '@types/papaparse@5.5.3':
-    dependencies:
-      '@types/node': 26.6.6
 
   '@types/pg@8.23.1':
     dependencies:
