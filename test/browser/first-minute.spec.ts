@@ -50,7 +50,8 @@ test("links that are damaged, foreign, revoked, expired or used up explain thems
     ["a wrong letter", good.slice(0, -4) + "AAAA", /Part of this link is missing|damaged/],
     [
       "foreign",
-      good.replace(relay.origin, other.origin),
+      // An invite that this relay holds would be accepted, as after a move.
+      revoked.replace(relay.origin, other.origin),
       /leads to localhost:\d+, which this page/,
     ],
     ["revoked", revoked, /no longer valid/],
