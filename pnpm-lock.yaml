@@ -5,7 +5,7 @@ settings:
   excludeLinksFromLockfile: false
 
 patchedDependencies:
-  '@tiptap/y-tiptap@3.0.9': 7c92b1a27efe693764f792dda004366e41255b7d7267a529cd85b6a7822ba22e
+  '@tiptap/y-tiptap@3.0.9': a7d98b9fc34d6a49396cd6e5025e4e0adbc735b96bee935f905ed132d31b06d6
   virtua@0.54.2: 176fab07dd720ccaacd471f6570fcb2188efcb49110c50a184e9702919580630
 
 importers:
@@ -100,7 +100,7 @@ importers:
         version: 3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3))(@tiptap/pm@3.31.3)
       '@tiptap/extension-collaboration':
         specifier: 3.31.3
-        version: 3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3))(@tiptap/pm@3.31.3)(@tiptap/y-tiptap@3.0.9(patch_hash=7c92b1a27efe693764f792dda004366e41255b7d7267a529cd85b6a7822ba22e)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(yjs@13.6.33)
+        version: 3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3))(@tiptap/pm@3.31.3)(@tiptap/y-tiptap@3.0.9(patch_hash=a7d98b9fc34d6a49396cd6e5025e4e0adbc735b96bee935f905ed132d31b06d6)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(yjs@13.6.33)
       '@tiptap/extension-details':
         specifier: 3.31.3
         version: 3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3))(@tiptap/extension-text-style@3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3)))(@tiptap/pm@3.31.3)
@@ -142,7 +142,7 @@ importers:
         version: 3.31.3
       '@tiptap/y-tiptap':
         specifier: 3.0.9
-        version: 3.0.9(patch_hash=7c92b1a27efe693764f792dda004366e41255b7d7267a529cd85b6a7822ba22e)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
+        version: 3.0.9(patch_hash=a7d98b9fc34d6a49396cd6e5025e4e0adbc735b96bee935f905ed132d31b06d6)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
       '@zip.js/zip.js':
         specifier: 2.25.1
         version: 2.25.1
@@ -364,7 +364,7 @@ importers:
         version: 3.31.3(@tiptap/pm@3.31.3)
       '@tiptap/y-tiptap':
         specifier: 3.0.9
-        version: 3.0.9(patch_hash=7c92b1a27efe693764f792dda004366e41255b7d7267a529cd85b6a7822ba22e)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
+        version: 3.0.9(patch_hash=a7d98b9fc34d6a49396cd6e5025e4e0adbc735b96bee935f905ed132d31b06d6)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
       client-zip:
         specifier: 2.5.1
         version: 2.5.1
@@ -5474,11 +5474,11 @@ snapshots:
     dependencies:
       '@tiptap/core': 3.31.3(@tiptap/pm@3.31.3)
 
-  '@tiptap/extension-collaboration@3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3))(@tiptap/pm@3.31.3)(@tiptap/y-tiptap@3.0.9(patch_hash=7c92b1a27efe693764f792dda004366e41255b7d7267a529cd85b6a7822ba22e)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(yjs@13.6.33)':
+  '@tiptap/extension-collaboration@3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3))(@tiptap/pm@3.31.3)(@tiptap/y-tiptap@3.0.9(patch_hash=a7d98b9fc34d6a49396cd6e5025e4e0adbc735b96bee935f905ed132d31b06d6)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33))(yjs@13.6.33)':
     dependencies:
       '@tiptap/core': 3.31.3(@tiptap/pm@3.31.3)
       '@tiptap/pm': 3.31.3
-      '@tiptap/y-tiptap': 3.0.9(patch_hash=7c92b1a27efe693764f792dda004366e41255b7d7267a529cd85b6a7822ba22e)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
+      '@tiptap/y-tiptap': 3.0.9(patch_hash=a7d98b9fc34d6a49396cd6e5025e4e0adbc735b96bee935f905ed132d31b06d6)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)
       yjs: 13.6.33
 
   '@tiptap/extension-details@3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3))(@tiptap/extension-text-style@3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3)))(@tiptap/pm@3.31.3)':
@@ -5612,7 +5612,7 @@ snapshots:
       '@tiptap/extensions': 3.31.3(@tiptap/core@3.31.3(@tiptap/pm@3.31.3))(@tiptap/pm@3.31.3)
       '@tiptap/pm': 3.31.3
 
-  '@tiptap/y-tiptap@3.0.9(patch_hash=7c92b1a27efe693764f792dda004366e41255b7d7267a529cd85b6a7822ba22e)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)':
+  '@tiptap/y-tiptap@3.0.9(patch_hash=a7d98b9fc34d6a49396cd6e5025e4e0adbc735b96bee935f905ed132d31b06d6)(prosemirror-model@1.25.13)(prosemirror-state@1.4.4)(prosemirror-view@1.42.9)(y-protocols@1.0.7(yjs@13.6.33))(yjs@13.6.33)':
     dependencies:
       lib0: 0.2.120
       prosemirror-model: 1.25.13

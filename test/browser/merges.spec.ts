@@ -33,12 +33,15 @@ test("values stay in their columns, and a tick follows its task", async ({ brows
   await typeAfter(ben, "Tape", "\t");
   await typeAfter(ana, "Glue", "s");
   await expect(ben.editor).toContainText("Glues");
+  // His caret is in a cell that nobody has stored yet, and stays there when she does.
+  await typeAfter(ana, "Tape", "\tYard");
+  await expect(ben.editor).toContainText("Yard");
   await type(ben, "Mill");
   for (const { editor } of [ana, ben]) {
     await expect(editor.locator("th, td")).toContainText([
       ...[/^Item/, /^Shop/, /^$/, /^Price/],
       ...[/^Glues/, /^$/, /^$/, /^6\.50$/],
-      ...[/^Tape$/, /^Mill/, /^12$/, /^1\.99$/],
+      ...[/^Tape$/, /^Mill.*Yard/, /^12$/, /^1\.99$/],
     ]);
     await expect(editor.locator("li li").getByRole("checkbox")).toBeChecked();
   }
