@@ -24,7 +24,7 @@ import {
   withKeysToRead,
 } from "../core/key-record.ts";
 import { unheardWords } from "./pleas.ts";
-import { SignedEpochs } from "./signed-epochs.ts";
+import type { SignedEpochs } from "./signed-epochs.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 
