@@ -3,7 +3,7 @@
  * without a container engine: settings that exist, addresses that meet, files that are there.
  */
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -107,8 +107,10 @@ test("the image is made of what there is, with the versions that the project pin
 test.runIf(findProgram("systemd-analyze"))("systemd finds no fault with the unit", () => {
   const folder = mkdtempSync(join(tmpdir(), "skein-unit-"));
   const unit = join(folder, "skein@8787.service");
-  // It looks for the programs, too.
-  writeFileSync(unit, shipped("skein@.service").replaceAll("/opt/skein", root));
+  // It looks for the programs, too. The checkout's own path may contain spaces.
+  const installed = join(folder, "skein");
+  symlinkSync(root, installed);
+  writeFileSync(unit, shipped("skein@.service").replaceAll("/opt/skein", installed));
   try {
     const { status, stderr } = spawnSync("systemd-analyze", ["verify", unit], { encoding: "utf8" });
     expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
