@@ -47,7 +47,7 @@ function nodeProject(name: string, include: string[], testTimeoutMs = 30_000) {
     test: {
       name,
       include,
-      exclude: browserTests,
+      exclude: [...browserTests, ...(process.env["SKEIN_TEST_EXCLUDE"]?.match(/[^,]+/g) ?? [])],
       setupFiles,
       environment: "node" as const,
       // A worker goes on with the next file, and with what it has loaded: half the work of most files is to

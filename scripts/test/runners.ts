@@ -87,11 +87,11 @@ export function vitest(projects: readonly string[], workers?: number): Runner {
       "--reporter=default",
       "--reporter=json",
       `--outputFile.json=${file}`,
-      ...suite.excluded.map((path) => `--exclude=${path}`),
       ...suite.filters,
     ];
     const { code, late, output } = await run(suite, toolPath("vitest"), args, {
-      env,
+      // Its --exclude flag does not reach the projects in vitest.config.ts.
+      env: { ...env, SKEIN_TEST_EXCLUDE: suite.excluded.join(",") },
       quiet: isAside,
     });
     if (isAside) {
