@@ -3,6 +3,8 @@ import { expect, it, onTestFinished } from "vitest";
 import { page, userEvent } from "vitest/browser";
 import { BareButton } from "./bare-button.tsx";
 import { Menu } from "./menu.tsx";
+// Loaded up front, so that the wait for focus does not include fetching it.
+import "./popovers.tsx";
 
 it("a menu that is opened by a key has the focus at once, also right after it was closed", async () => {
   document.body.innerHTML = '<style>:root { --motion: 60s }</style><div id="here"></div>';
