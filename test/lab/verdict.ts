@@ -4,6 +4,7 @@
  */
 import { expect, type Page } from "@playwright/test";
 import type { DeviceTab } from "../browser/harness/device.ts";
+import { readWholeChannel, scrollToNewest } from "./channel-reader.ts";
 import type { Device, Seat } from "./company.ts";
 import { type Common, pause } from "./deeds.ts";
 
@@ -74,7 +75,10 @@ async function compareScreens(seats: readonly Seat[], { notes }: Common): Promis
     complaints.push(...(await disagreeing(seats, `“${note}”`, linesOf)));
   }
   await Promise.all(seats.map(({ tab }) => tab.openChannel()));
-  const newest = async (tab: DeviceTab) => (await tab.messages()).slice(-5);
+  const newest = async (tab: DeviceTab) => {
+    await scrollToNewest(tab.page);
+    return (await tab.messages()).slice(-5);
+  };
   return [...complaints, ...(await disagreeing(seats, "#general", newest))];
 }
 
@@ -113,27 +117,15 @@ const equal = (one: readonly string[], two: readonly string[]): boolean =>
 
 const quoted = (text: string | undefined): string => (text === undefined ? "nothing" : `“${text}”`);
 
-/** Goes up through the whole channel. */
+/** Every message that was sent must appear exactly once in every tab. */
 async function findLost(seats: readonly Seat[], { said }: Common): Promise<string[]> {
-  const page = seats[0]?.tab.page;
-  if (page === undefined) return [];
-  const shown = await page.getByRole("log").evaluate(async (log) => {
-    const found = new Map<string, string>();
-    const beginning = () => log.querySelector(".log-beginning") !== null && log.scrollTop <= 0;
-    log.scrollTop = log.scrollHeight;
-    for (let restMs = 60_000; restMs > 0; restMs -= 50) {
-      await new Promise((resolve) => setTimeout(resolve, 50));
-      for (const row of log.querySelectorAll<HTMLElement>("[data-message]")) {
-        const text = row.querySelector<HTMLElement>(".message-text")?.innerText;
-        if (text !== undefined) found.set(row.dataset["message"] ?? "", text);
-      }
-      if (beginning()) break;
-      log.scrollTop -= log.clientHeight / 2;
+  const complaints: string[] = [];
+  for (const { name, tab } of seats) {
+    const shown = await readWholeChannel(tab.page);
+    for (const text of said) {
+      const times = shown.filter((each) => each === text).length;
+      if (times !== 1) complaints.push(`“${text}” is there ${times} times in the tab of ${name}`);
     }
-    return [...found.values()];
-  });
-  return [...said].flatMap((text) => {
-    const times = shown.filter((each) => each === text).length;
-    return times === 1 ? [] : [`“${text}” is there ${times} times`];
-  });
+  }
+  return complaints;
 }
