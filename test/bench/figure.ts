@@ -6,7 +6,10 @@ export interface Figure {
   readonly unit: string;
   /** Measured beside it in the same run, or the floor of the design; null where there is none. */
   readonly reference: number | null;
-  /** What `value` should be: `<= 40` or `>= 3`, or `<= 1.5 ×` the reference; null where nothing was promised. */
+  /**
+   * What `value` should be, or null. A speed goal is a ratio to the reference: `<= 1.5 ×`. Only
+   * what does not depend on the machine, such as bytes or simulated time, has a bound: `<= 40`.
+   */
   readonly goal: string | null;
 }
 

@@ -94,21 +94,23 @@ async function chatImportS(count: number): Promise<number> {
   return tookS;
 }
 
+/** The reference is an import of a tenth as many files. */
 export async function importFigures(
   say: (words: string) => void,
   notes: number,
 ): Promise<readonly Figure[]> {
   const pictures = Math.ceil(notes / 4);
   const { tookS, usedS } = await timedImport(say, notes, pictures);
+  const tenth = await timedImport(say, notes / 10, pictures / 10);
   const count = (notes + pictures).toLocaleString("en-GB");
   return [
     {
       figure: `import of ${count} files with links and pictures, in Chromium`,
-      ...{ value: tookS, unit: "s", reference: null, goal: "<= 10" },
+      ...{ value: tookS, unit: "s", reference: tenth.tookS, goal: "<= 11 ×" },
     },
     {
       figure: "  the processor's time that the browser took for it",
-      ...{ value: usedS, unit: "s", reference: null, goal: null },
+      ...{ value: usedS, unit: "s", reference: tenth.usedS, goal: null },
     },
   ];
 }

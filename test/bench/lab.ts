@@ -1,11 +1,18 @@
 /** The lab in a browser with as much to do as it is made for: how often the screen is drawn, and how fast time passes. */
-import { type Browser, chromium } from "@playwright/test";
+import { type Browser, chromium, type Page } from "@playwright/test";
 import { pathOfScenario, standard } from "@skein/client/lab/scenario.ts";
 import { headlessLaunchOptions } from "../../scripts/chromium.ts";
 import { RelayProcess } from "../browser/harness/relay-process.ts";
 import type { Bench, Figure } from "./figure.ts";
 
 const measuredMs = 10_000;
+
+const frameIntervalMs = (page: Page): Promise<number> =>
+  page.evaluate(async (frames) => {
+    const startMs = await new Promise(requestAnimationFrame);
+    for (let frame = 1; frame < frames; frame++) await new Promise(requestAnimationFrame);
+    return ((await new Promise(requestAnimationFrame)) - startMs) / frames;
+  }, 60);
 
 export const labBench: Bench = {
   name: "lab",
@@ -20,6 +27,7 @@ export const labBench: Bench = {
         // It would fetch the whole app meanwhile, as it does once.
         serviceWorkers: "block",
       });
+      const blankFrameMs = await frameIntervalMs(page);
       const figures: Figure[] = [];
       for (const kind of ["note", "channel"] as const) {
         say(`sixteen devices in a ${kind}`);
@@ -55,19 +63,19 @@ export const labBench: Bench = {
         const plain = { reference: null, goal: null };
         figures.push(
           {
-            ...plain,
             figure: `frames drawn, ${kind}`,
             value: perSecond,
             unit: "/s",
-            goal: ">= 30",
+            reference: 1_000 / blankFrameMs,
+            goal: ">= 0.5 ×",
           },
           // What a machine with other things to do can tell.
           {
-            ...plain,
             figure: `processor for a frame, ${kind}`,
             value: frameMs,
             unit: "ms",
-            goal: "<= 33",
+            reference: blankFrameMs,
+            goal: "<= 2 ×",
           },
           { ...plain, figure: `simulated time to real time, ${kind}`, value: pace, unit: "×" },
         );

@@ -2,14 +2,17 @@
  * Notes and their tree beside what the design holds itself to: how fast they open, what a key costs on the wire,
  * what thousands of notes and a vault of another program take. Then what single edits cost (`note.ts`).
  */
+import * as Automerge from "@automerge/automerge";
 import * as Y from "yjs";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { type NoteOperation, NoteSession } from "@skein/shared/note/note-session.ts";
 import { Catalog, notesTogether } from "@skein/shared/space/catalog.ts";
+import { noteBucket } from "@skein/shared/space/catalog-genesis.ts";
 import { loadEngines } from "../simulation/sim-documents.ts";
 import { AppWorld } from "../support/app-world.ts";
 import type { Notes } from "./browser/notes/open-notes.ts";
+import type { StockNotes } from "./browser/notes/stock-notes.ts";
 import { Thread } from "./chat/watching.ts";
 import { type Bench, fastest, type Figure } from "./figure.ts";
 import { importFigures } from "./import.ts";
@@ -18,6 +21,7 @@ import { withPage } from "./page.ts";
 import { keyFigures } from "./sync.ts";
 
 declare const notes: Notes;
+declare const stockNotes: StockNotes;
 
 interface Peer {
   readonly client: number;
@@ -77,7 +81,7 @@ class Author {
 }
 
 /** Keys that people press somewhere in a note, some of them to make words bold. */
-function writtenBy(count: number, operations: number, isRich: boolean): Uint8Array {
+function writtenBy(count: number, operations: number, isRich: boolean) {
   const authors = Array.from({ length: count }, (_, number) => new Author(number));
   const [first] = authors;
   if (first === undefined) throw new Error("a note by nobody");
@@ -109,7 +113,7 @@ function writtenBy(count: number, operations: number, isRich: boolean): Uint8Arr
   }
   const bytes = first.session.snapshot();
   if (bytes === undefined) throw new Error("a note that is not saved");
-  return bytes;
+  return { bytes, stock: Y.encodeStateAsUpdateV2(first.session.doc) };
 }
 
 /** In Chromium, from what the device's database holds. */
@@ -118,36 +122,42 @@ async function openFigures(say: (words: string) => void, operations: number): Pr
   say(`writing a note of ${count} operations, twice`);
   const written = [writtenBy(1, operations, false), writtenBy(5, operations, true)];
   say("opening them in Chromium");
-  const { text, editable, heap } = await withPage("browser/notes", (inBrowser) =>
-    inBrowser(async (page) => {
-      await page.waitForFunction(() => "notes" in globalThis);
-      for (const [note, bytes] of written.entries()) {
-        const given = [note, Buffer.from(bytes).toString("base64")] as const;
-        await page.evaluate(([number, base64]) => notes.keep(number, base64), given);
-      }
-      const least = async (measure: () => Promise<number>) => {
-        const times: number[] = [];
-        for (let round = 0; round < 7; round++) times.push(await measure());
-        return Math.min(...times);
-      };
-      const times = {
-        text: await least(() => page.evaluate(() => notes.read(0))),
-        editable: await least(() => page.evaluate(() => notes.edit(1))),
-      };
-      const thread = await Thread.of(page);
-      const withNote = await thread.heap();
-      await page.evaluate(() => notes.close());
-      return { ...times, heap: withNote - (await thread.heap()) };
-    }),
+  const { text, stockText, editable, stockEditable, heap } = await withPage(
+    "browser/notes",
+    (inBrowser) =>
+      inBrowser(async (page) => {
+        await page.waitForFunction(() => "notes" in globalThis);
+        for (const [note, { bytes, stock }] of written.entries()) {
+          const given = [note, Buffer.from(bytes).toString("base64")] as const;
+          await page.evaluate(([number, base64]) => notes.keep(number, base64), given);
+          const update = [note, Buffer.from(stock).toString("base64")] as const;
+          await page.evaluate(([number, base64]) => stockNotes.store(number, base64), update);
+        }
+        const least = async (measure: () => Promise<number>) => {
+          const times: number[] = [];
+          for (let round = 0; round < 7; round++) times.push(await measure());
+          return Math.min(...times);
+        };
+        const times = {
+          text: await least(() => page.evaluate(() => notes.read(0))),
+          stockText: await least(() => page.evaluate(() => stockNotes.read(0))),
+          stockEditable: await least(() => page.evaluate(() => stockNotes.edit(1))),
+          editable: await least(() => page.evaluate(() => notes.edit(1))),
+        };
+        const thread = await Thread.of(page);
+        const withNote = await thread.heap();
+        await page.evaluate(() => notes.close());
+        return { ...times, heap: withNote - (await thread.heap()) };
+      }),
   );
   return [
     {
       figure: `a note of ${count} operations, IndexedDB → text`,
-      ...{ value: text, unit: "ms", reference: 45, goal: "<= 50" },
+      ...{ value: text, unit: "ms", reference: stockText, goal: "<= 1.1 ×" },
     },
     {
       figure: "the same, rich text by 5 authors, to an editor with a caret",
-      ...{ value: editable, unit: "ms", reference: 140, goal: "<= 250" },
+      ...{ value: editable, unit: "ms", reference: stockEditable, goal: "<= 1.8 ×" },
     },
     {
       figure: "  the heap that it takes",
@@ -170,15 +180,21 @@ async function mergeFigure(say: (words: string) => void, keys: number): Promise<
   }
   away.session.flush();
   const { written } = here;
-  const [value = 0] = await fastest(5, [
+  const [value = 0, reference = 0] = await fastest(5, [
     () => {
       const reader = new Author(2);
       reader.session.receive(written);
       reader.session.receive(away.written);
     },
+    () => {
+      const stock = new Y.Doc();
+      stock.transact(() => {
+        for (const { update } of [...written, ...away.written]) Y.applyUpdate(stock, update);
+      });
+    },
   ]);
   const figure = `a note edited ${keys.toLocaleString("en-GB")} times offline, merged`;
-  return { figure, value, unit: "ms", reference: 8, goal: "<= 16" };
+  return { figure, value, unit: "ms", reference, goal: "<= 2 ×" };
 }
 
 const general = "fe".repeat(8) as DocumentId;
@@ -204,23 +220,47 @@ async function catalogFigures(say: (words: string) => void, notes: number): Prom
   if (snapshot === undefined) throw new Error("a catalog that is not saved");
   let edits = 0;
   const editsEach = 50;
-  const [load = 0, edit = 0] = await fastest(5, [
+  const saved = automergeBytesOf(snapshot);
+  const stock = Automerge.getBackend(Automerge.load(saved));
+  const [load = 0, edit = 0, stockLoad = 0, stockEdit = 0] = await fastest(5, [
     () => new Catalog({ general, snapshot, view }).close(),
     () => {
       for (let at = 0; at < editsEach; at++) {
         catalog.renameNote(idOf((edits * 37) % notes), `New ${edits++}`, 2);
       }
     },
+    () => {
+      const empty = Automerge.getBackend(Automerge.init());
+      empty.loadIncremental(saved);
+      empty.free();
+    },
+    () => {
+      for (let at = 0; at < editsEach; at++) {
+        const id = idOf((edits * 37) % notes);
+        stock.put(stock.get(noteBucket(id), id) as string, "title", `New ${edits++}`);
+        stock.commit();
+        stock.getLastLocalChange();
+      }
+    },
   ]);
   const what = `a catalog of ${notes.toLocaleString("en-GB")} notes`;
   return [
-    { figure: `${what}, load`, value: load, unit: "ms", reference: 185, goal: "<= 250" },
+    { figure: `${what}, load`, value: load, unit: "ms", reference: stockLoad, goal: "<= 1.35 ×" },
     {
       figure: `${what}, one edit`,
-      ...{ value: edit / editsEach, unit: "ms", reference: 0.3, goal: "<= 1" },
+      ...{
+        value: edit / editsEach,
+        unit: "ms",
+        reference: stockEdit / editsEach,
+        goal: "<= 3.3 ×",
+      },
     },
   ];
 }
+
+/** A snapshot ends with the saved document, which starts with Automerge's magic bytes. */
+const automergeBytesOf = (snapshot: Uint8Array): Uint8Array =>
+  snapshot.subarray(Buffer.from(snapshot).indexOf("856f4a83", 0, "hex"));
 
 async function makingFigure(say: (words: string) => void, notes: number): Promise<Figure> {
   const world = new AppWorld();

@@ -257,7 +257,7 @@ async function chromiumCatchUp(say: (words: string) => void): Promise<Figure[]> 
       unit: "ms",
       // Chromium's ciphers and database, one after the other, and nothing of ours.
       reference: verify + open + store,
-      goal: "<= 1500",
+      goal: "<= 1.5 ×",
     },
     part("verify"),
     part("open"),
@@ -300,7 +300,7 @@ async function catchUp(suite: Suite, say: (words: string) => void): Promise<Figu
       value: best,
       unit: "ms",
       reference,
-      goal: "<= 150",
+      goal: "<= 2 ×",
     },
     {
       figure: "the same, as throughput",

@@ -13,6 +13,7 @@ import { type DocumentId, documentId, spaceTag } from "@skein/shared/id/id.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import "../../../../client/src/features/notes/editor/editor.css";
+import { stockNotes } from "./stock-notes.ts";
 
 export interface Notes {
   readonly keep: (note: number, base64: string) => Promise<void>;
@@ -102,4 +103,4 @@ const notes: Notes = {
   },
 };
 
-Object.assign(globalThis, { notes });
+Object.assign(globalThis, { notes, stockNotes });
