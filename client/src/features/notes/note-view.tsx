@@ -17,8 +17,7 @@ import {
   X,
 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { NoteRow, OpenNote, PublishedNote } from "../../runtime/api/notes.ts";
-import { takeFresh } from "./tree/new-note.ts";
+import type { NoteLevel, NoteRow, OpenNote, PublishedNote } from "../../runtime/api/notes.ts";
 import { troubleWords } from "../../runtime/api/trouble-words.ts";
 import { heldSteady } from "../common/held-steady.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
@@ -27,9 +26,7 @@ import { attention } from "../../ui/attention.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
-import { isComposing } from "../../ui/keys.ts";
 import { useMayWrite } from "../common/may-write.ts";
-import { useGrowing } from "../../ui/growing.ts";
 import { useMembers } from "../common/members.ts";
 import { usePhone } from "../../ui/media.ts";
 import { namesInWords } from "../../model/text/list-words.ts";
@@ -42,6 +39,7 @@ import { useOpen } from "../../ui/use-open.ts";
 import { levelRules, levelWords } from "./level-words.ts";
 import { publishingWords, trashedWords } from "./publish-words.ts";
 import { authorsShownIn, justRead, readOnlyHere } from "./reading.ts";
+import { Title, unsavedTitle } from "./note-title.tsx";
 import "./note-view.css";
 import "./print.css";
 
@@ -299,7 +297,9 @@ function OpenToOthers({
 
 function LevelLine({ note, mayWrite }: { readonly note: OpenNote; readonly mayWrite: boolean }) {
   const members = useMembers();
-  const level = useObservable(useMemo(() => heldSteady(note.level, levelRules), [note]));
+  const textLevel = useObservable(useMemo(() => heldSteady(note.level, levelRules), [note]));
+  const isTitleUnsaved = useObservable(unsavedTitle)?.note === note.id;
+  const level: NoteLevel = isTitleUnsaved ? { ...textLevel, level: "saving" } : textLevel;
   if (!mayWrite && level.level !== "does not count") {
     return <p className="note-level">You have read-only access to this note.</p>;
   }
@@ -430,93 +430,6 @@ function Away({ note }: Pick<OpenedProps, "note">) {
         </IconButton>
       </span>
     </div>
-  );
-}
-
-interface TitleProps {
-  /** Hands out the way to put the caret into it. */
-  readonly onReady: (focus: () => void) => void;
-  readonly note: DocumentId;
-  readonly title: string;
-  readonly readOnly: boolean;
-  readonly onEnter: () => void;
-  /** The title is typed in again, or left for something else. */
-  readonly onLeave: () => void;
-}
-
-/** A pause in typing after which the new title is saved; leaving the field saves at once. */
-const saveAfterMs = 700;
-
-function Title({ onReady, note, title, readOnly, onEnter, onLeave }: TitleProps) {
-  const space = useSpace();
-  const field = useRef<HTMLTextAreaElement>(null);
-  useEffect(() => onReady(() => field.current?.focus()), [onReady]);
-  /** What is being typed; undefined while the title is as everybody has it. */
-  const [typed, setTyped] = useState<string>();
-  const pending = useRef<string>(undefined);
-  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
-  const saved = useRef<string>(undefined);
-  const shown = typed ?? title;
-
-  const save = useCallback(() => {
-    clearTimeout(timer.current);
-    const name = pending.current;
-    pending.current = undefined;
-    if (name === undefined) return;
-    saved.current = name.trim();
-    attempt(
-      space.renameNote(note, saved.current),
-      "The title could not be saved. Please try again.",
-    );
-  }, [space, note]);
-  useEffect(() => save, [save]);
-  // A title that arrives replaces what was typed; for somebody who may still be typing, when they leave the field.
-  const hasArrived = useRef(false);
-  useEffect(() => {
-    hasArrived.current = title !== saved.current;
-    if (document.activeElement !== field.current) setTyped(undefined);
-  }, [title]);
-
-  useEffect(() => {
-    if (takeFresh(note)) field.current?.focus();
-  }, [note]);
-  useGrowing(field, shown);
-
-  return (
-    <textarea
-      ref={field}
-      className="note-title"
-      rows={1}
-      dir="auto"
-      aria-label="Title of the note"
-      placeholder="Untitled"
-      maxLength={200}
-      readOnly={readOnly}
-      value={shown}
-      onChange={(event) => {
-        const next = event.target.value.replace(/[\r\n]+/gu, " ");
-        setTyped(next);
-        onLeave();
-        pending.current = next;
-        hasArrived.current = false;
-        clearTimeout(timer.current);
-        timer.current = setTimeout(save, saveAfterMs);
-      }}
-      onBlur={() => {
-        if (hasArrived.current) setTyped(undefined);
-        save();
-        onLeave();
-      }}
-      onKeyDown={(event) => {
-        const { key, currentTarget } = event;
-        const isAtEnd = currentTarget.selectionStart === currentTarget.value.length;
-        if (key !== "Enter" && !(key === "ArrowDown" && isAtEnd)) return;
-        if (isComposing(event.nativeEvent)) return;
-        event.preventDefault();
-        save();
-        onEnter();
-      }}
-    />
   );
 }
 

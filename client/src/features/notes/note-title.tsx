@@ -1,0 +1,106 @@
+/** The field for a note's title, which is saved in the catalog and not with the note's text. */
+import { useCallback, useEffect, useRef, useState } from "react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { takeFresh } from "./tree/new-note.ts";
+import { useSpace } from "../common/app-context.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { isComposing } from "../../ui/keys.ts";
+import { useGrowing } from "../../ui/growing.ts";
+import { Cell, derived } from "../../platform/observable.ts";
+import { attention } from "../../ui/attention.ts";
+import { guardUnsaved } from "../common/unsaved.ts";
+
+interface TitleProps {
+  /** Hands out the way to put the caret into it. */
+  readonly onReady: (focus: () => void) => void;
+  readonly note: DocumentId;
+  readonly title: string;
+  readonly readOnly: boolean;
+  readonly onEnter: () => void;
+  /** The title is typed in again, or left for something else. */
+  readonly onLeave: () => void;
+}
+
+/** A pause in typing after which the new title is saved; leaving the field saves at once. */
+const saveAfterMs = 700;
+
+/** The newest title typed in this tab, until it is committed. */
+export const unsavedTitle = new Cell<{ readonly note: DocumentId } | undefined>(undefined);
+guardUnsaved(derived([unsavedTitle], Boolean), window);
+
+export function Title({ onReady, note, title, readOnly, onEnter, onLeave }: TitleProps) {
+  const space = useSpace();
+  const field = useRef<HTMLTextAreaElement>(null);
+  useEffect(() => onReady(() => field.current?.focus()), [onReady]);
+  /** What is being typed; undefined while the title is as everybody has it. */
+  const [typed, setTyped] = useState<string>();
+  const pending = useRef<string>(undefined);
+  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const saved = useRef<string>(undefined);
+  const shown = typed ?? title;
+
+  const save = useCallback(() => {
+    clearTimeout(timer.current);
+    const name = pending.current;
+    pending.current = undefined;
+    if (name === undefined) return;
+    saved.current = name.trim();
+    const edit = unsavedTitle.get();
+    const saving = space.renameNote(note, saved.current).finally(() => {
+      if (unsavedTitle.get() === edit) unsavedTitle.set(undefined);
+    });
+    attempt(saving, "The title could not be saved. Please try again.");
+  }, [space, note]);
+  useEffect(() => save, [save]);
+  // A phone may end a hidden page before the timer fires.
+  useEffect(() => attention.subscribe(save), [save]);
+  // A title that arrives replaces what was typed; for somebody who may still be typing, when they leave the field.
+  const hasArrived = useRef(false);
+  useEffect(() => {
+    hasArrived.current = title !== saved.current;
+    if (document.activeElement !== field.current) setTyped(undefined);
+  }, [title]);
+
+  useEffect(() => {
+    if (takeFresh(note)) field.current?.focus();
+  }, [note]);
+  useGrowing(field, shown);
+
+  return (
+    <textarea
+      ref={field}
+      className="note-title"
+      rows={1}
+      dir="auto"
+      aria-label="Title of the note"
+      placeholder="Untitled"
+      maxLength={200}
+      readOnly={readOnly}
+      value={shown}
+      onChange={(event) => {
+        const next = event.target.value.replace(/[\r\n]+/gu, " ");
+        setTyped(next);
+        onLeave();
+        pending.current = next;
+        unsavedTitle.set({ note });
+        hasArrived.current = false;
+        clearTimeout(timer.current);
+        timer.current = setTimeout(save, saveAfterMs);
+      }}
+      onBlur={() => {
+        if (hasArrived.current) setTyped(undefined);
+        save();
+        onLeave();
+      }}
+      onKeyDown={(event) => {
+        const { key, currentTarget } = event;
+        const isAtEnd = currentTarget.selectionStart === currentTarget.value.length;
+        if (key !== "Enter" && !(key === "ArrowDown" && isAtEnd)) return;
+        if (isComposing(event.nativeEvent)) return;
+        event.preventDefault();
+        save();
+        onEnter();
+      }}
+    />
+  );
+}

@@ -1,0 +1,35 @@
+import { expect } from "@playwright/test";
+import { arrive } from "./harness/people.ts";
+import { test } from "./harness/test.ts";
+
+test("a typed title counts as unsaved until it is committed", async ({ browser, relay }) => {
+  const { tab } = await arrive(browser, relay, "Ana");
+  const { page } = tab;
+  await page.getByLabel("Name of the space").fill("Garden");
+  await page.getByRole("button", { name: "Create space" }).click();
+  await tab.editor.click();
+  await page.keyboard.type("Seeds");
+  await expect(tab.noteLevel).toHaveText("Sent: safe to close");
+  const title = page.getByRole("textbox", { name: "Title of the note" });
+  // One task, so that the title cannot be saved between typing and looking.
+  const stateAfterTyping = (text: string) =>
+    title.evaluate(async (field: HTMLTextAreaElement, typed) => {
+      field.focus();
+      field.select();
+      if (typed !== "") document.execCommand("insertText", false, typed);
+      await Promise.resolve();
+      return {
+        level: document.querySelector(".note-level")?.textContent,
+        asksBeforeClosing: !dispatchEvent(new Event("beforeunload", { cancelable: true })),
+      };
+    }, text);
+
+  expect(await stateAfterTyping("Spring plan")).toEqual({
+    level: "Saving on this device",
+    asksBeforeClosing: true,
+  });
+  await expect(tab.noteLevel).not.toHaveText(/Saving/);
+  expect(await stateAfterTyping("")).toMatchObject({ asksBeforeClosing: false });
+  await page.reload();
+  await expect(title).toHaveValue("Spring plan");
+});
