@@ -6,7 +6,7 @@ import { PublishDialog } from "../features/notes/publish-dialog.tsx";
 import { RemoveMemberDialog } from "../features/presence/managing.tsx";
 import { HandDialog } from "../features/sync/hand-dialog.tsx";
 import { useWays, type Overlay } from "../features/common/app-context.ts";
-import { later, Meanwhile } from "../ui/later.tsx";
+import { later } from "../ui/later.tsx";
 import { DescribeChannelDialog, NewChannelDialog } from "../features/channels/channel-dialogs.tsx";
 import { DayDialog } from "../features/channels/day-dialog.tsx";
 import { ConverseDialog, LeaveDialog } from "../features/channels/conversation-dialogs.tsx";
@@ -74,17 +74,14 @@ export interface DialogsProps {
   readonly onClose: () => void;
 }
 
+/** Suspends while a dialog loads. */
 export function Dialogs({ overlay, onClose }: DialogsProps) {
   const { show } = useWays();
   switch (overlay.kind) {
     case "invite":
       return <InviteDialog onClose={onClose} />;
     case "member history":
-      return (
-        <Meanwhile>
-          <MemberHistoryDialog onClose={onClose} />
-        </Meanwhile>
-      );
+      return <MemberHistoryDialog onClose={onClose} />;
     case "settings":
       return (
         <SettingsDialog
@@ -94,41 +91,17 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
         />
       );
     case "storage":
-      return (
-        <Meanwhile>
-          <StorageDialog onClose={onClose} />
-        </Meanwhile>
-      );
+      return <StorageDialog onClose={onClose} />;
     case "export":
-      return (
-        <Meanwhile>
-          <ExportDialog onClose={onClose} />
-        </Meanwhile>
-      );
+      return <ExportDialog onClose={onClose} />;
     case "part":
-      return (
-        <Meanwhile>
-          <LeaveSpaceDialog onClose={onClose} />
-        </Meanwhile>
-      );
+      return <LeaveSpaceDialog onClose={onClose} />;
     case "import":
-      return (
-        <Meanwhile>
-          <ImportDialog onClose={onClose} />
-        </Meanwhile>
-      );
+      return <ImportDialog onClose={onClose} />;
     case "activity":
-      return (
-        <Meanwhile>
-          <ActivityDialog onClose={onClose} />
-        </Meanwhile>
-      );
+      return <ActivityDialog onClose={onClose} />;
     case "save note":
-      return (
-        <Meanwhile>
-          <SaveNoteDialog note={overlay.note} isShown={overlay.isShown} onClose={onClose} />
-        </Meanwhile>
-      );
+      return <SaveNoteDialog note={overlay.note} isShown={overlay.isShown} onClose={onClose} />;
     case "find":
       return <FindDialog typed={overlay.typed} onClose={onClose} />;
     case "shortcuts":
@@ -142,19 +115,11 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
     case "sign out":
       return <SignOutDialog device={overlay.device} name={overlay.name} onClose={onClose} />;
     case "new keys":
-      return (
-        <Meanwhile>
-          <NewKeysDialog onClose={onClose} />
-        </Meanwhile>
-      );
+      return <NewKeysDialog onClose={onClose} />;
     case "backup":
       return <BackupDialog onClose={onClose} />;
     case "passphrase":
-      return (
-        <Meanwhile>
-          <PassphraseDialog onClose={onClose} />
-        </Meanwhile>
-      );
+      return <PassphraseDialog onClose={onClose} />;
     case "install":
       return <InstallDialog onClose={onClose} />;
     case "recovery words":
@@ -183,29 +148,19 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
       return <TokenDialog {...overlay} onClose={onClose} />;
     case "relay":
       return (
-        <Meanwhile>
-          <RelayDialog
-            space={overlay.space}
-            movedTo={overlay.relay}
-            Backup={BackupDialog}
-            onClose={onClose}
-          />
-        </Meanwhile>
+        <RelayDialog
+          space={overlay.space}
+          movedTo={overlay.relay}
+          Backup={BackupDialog}
+          onClose={onClose}
+        />
       );
     case "by hand":
       return <HandDialog tag={overlay.space} given={overlay.code} onClose={onClose} />;
     case "compare":
-      return (
-        <Meanwhile>
-          <CompareDialog member={overlay.member} onClose={onClose} />
-        </Meanwhile>
-      );
+      return <CompareDialog member={overlay.member} onClose={onClose} />;
     case "compared":
-      return (
-        <Meanwhile>
-          <ComparedDialog link={overlay.link} onClose={onClose} />
-        </Meanwhile>
-      );
+      return <ComparedDialog link={overlay.link} onClose={onClose} />;
     case "publish":
       return <PublishDialog note={overlay.note} onClose={onClose} />;
   }

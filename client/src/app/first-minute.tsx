@@ -15,6 +15,8 @@ import { JoinForm } from "../features/invites/join-form.tsx";
 import { linksDevice } from "../model/places/place.ts";
 import { SpaceForm } from "../features/spaces/space-form.tsx";
 import { Troubles } from "../features/spaces/troubles-bar.tsx";
+import { Form } from "../ui/form.tsx";
+import { useAction } from "../ui/use-action.ts";
 import "./first-minute.css";
 
 const LinkDevice = later(
@@ -81,9 +83,8 @@ interface NameStepProps {
 function NameStep({ invited, onLink }: NameStepProps) {
   const app = useApp();
   const [name, setName] = useState("");
-  const [busy, setBusy] = useState(false);
-  const [failed, setFailed] = useState(false);
   const trimmed = name.trim();
+  const { busy, failed, run } = useAction(() => app.introduce(trimmed));
   return (
     <>
       <h1 className="first-title">{invited ? "You’re invited" : "Welcome to Skein"}</h1>
@@ -92,16 +93,10 @@ function NameStep({ invited, onLink }: NameStepProps) {
           ? "Enter your name so that others know who is joining."
           : "Notes and chat that live on your devices, work offline, and that no server can read."}
       </p>
-      <form
+      <Form
         className="first-form"
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (trimmed === "" || busy) return;
-          setBusy(true);
-          app.introduce(trimmed).catch(() => {
-            setBusy(false);
-            setFailed(true);
-          });
+        onSubmit={() => {
+          if (trimmed !== "") run();
         }}
       >
         <TextField
@@ -122,7 +117,7 @@ function NameStep({ invited, onLink }: NameStepProps) {
         <Button submits look="primary" wide isDisabled={trimmed === ""} isBusy={busy}>
           Continue
         </Button>
-      </form>
+      </Form>
       <p className="first-fine">No account, no e-mail address, no password.</p>
       <Button look="quiet" wide onPress={onLink}>
         I use Skein on another device

@@ -6,6 +6,7 @@ import { LabAvatar } from "./lab-picture.tsx";
 import type { LabRun } from "./lab-run.ts";
 import type { DeviceState, ReplicaState, ShownLine, ShownUnit } from "./lab-state.ts";
 import { useShown } from "./shown.ts";
+import { Form } from "../ui/form.tsx";
 
 export function LabTexts({ run }: { readonly run: LabRun }) {
   const devices = useShown(run, (state) => state.devices);
@@ -106,9 +107,8 @@ const WriteHere = memo(function WriteHere({
 }) {
   const [text, setText] = useState("");
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
+    <Form
+      onSubmit={() => {
         if (text.trim() === "") return;
         run.do({ kind: "write", of: party, text: text.trim() });
         setText("");
@@ -122,7 +122,7 @@ const WriteHere = memo(function WriteHere({
         placeholder={hintOf(run)}
         maxLength={100}
       />
-    </form>
+    </Form>
   );
 });
 

@@ -3,12 +3,13 @@ import { useState, type ReactNode } from "react";
 import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { foldedName } from "../../model/chat/channel-names.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
-import { Button } from "../../ui/button.tsx";
 import { Switch, TextField } from "../../ui/field.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { isAway } from "../common/away.ts";
 import { MemberPicker } from "./member-picker.tsx";
+import { Form } from "../../ui/form.tsx";
+import { SubmitAction } from "../../ui/dialog-actions.tsx";
 
 interface Closes {
   readonly onClose: () => void;
@@ -113,10 +114,9 @@ function ChannelForm({
   const trimmed = name.trim().replace(/^#+\s*/u, "");
   const channels = useObservable(useSpace().channels);
   return (
-    <form
+    <Form
       className="dialog-content"
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         if (trimmed === "" || busy) return;
         const isOther = isPublic && foldedName(trimmed) !== foldedName(before);
         const same = isOther
@@ -159,11 +159,9 @@ function ChannelForm({
         spellCheck
       />
       {children}
-      <div className="dialog-actions">
-        <Button submits look="primary" isDisabled={trimmed === ""} isBusy={busy}>
-          {submit}
-        </Button>
-      </div>
-    </form>
+      <SubmitAction isDisabled={trimmed === ""} isBusy={busy}>
+        {submit}
+      </SubmitAction>
+    </Form>
   );
 }

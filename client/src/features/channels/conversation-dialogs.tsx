@@ -8,6 +8,9 @@ import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { awaitedWords } from "./awaited-words.ts";
 import { focusChannels } from "./focus-channels.ts";
 import { MemberPicker } from "./member-picker.tsx";
+import { Form } from "../../ui/form.tsx";
+import { SubmitAction } from "../../ui/dialog-actions.tsx";
+import { useAction } from "../../ui/use-action.ts";
 
 interface Closes {
   readonly onClose: () => void;
@@ -21,8 +24,6 @@ export function ConverseDialog({
   const { app, go } = useWays();
   const space = useSpace();
   const [chosen, setChosen] = useState<ReadonlySet<MemberId>>(new Set());
-  const [busy, setBusy] = useState(false);
-  const [failed, setFailed] = useState(false);
   const known = useObservable(space.conversations).find((row) => row.space === conversation);
   const removed = useMaybeObservable(known && app.space(known.space)?.removedMembers);
   const hasRemoved = removed?.some(({ id }) => chosen.has(id)) === true;
@@ -41,21 +42,16 @@ export function ConverseDialog({
       onClose();
     }
   };
+  const { busy, failed, run } = useAction(submit);
   return (
     <Dialog
       title={known === undefined ? "New conversation" : `Add to ${known.name}`}
       onClose={onClose}
     >
-      <form
+      <Form
         className="dialog-content"
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (chosen.size === 0 || busy) return;
-          setBusy(true);
-          submit().catch(() => {
-            setBusy(false);
-            setFailed(true);
-          });
+        onSubmit={() => {
+          if (chosen.size !== 0) run();
         }}
       >
         <MemberPicker
@@ -78,12 +74,10 @@ export function ConverseDialog({
         {failed && (
           <p className="field-problem">That could not be saved on this device. Please try again.</p>
         )}
-        <div className="dialog-actions">
-          <Button submits look="primary" isDisabled={chosen.size === 0} isBusy={busy}>
-            {known === undefined ? "Start conversation" : "Add"}
-          </Button>
-        </div>
-      </form>
+        <SubmitAction isDisabled={chosen.size === 0} isBusy={busy}>
+          {known === undefined ? "Start conversation" : "Add"}
+        </SubmitAction>
+      </Form>
     </Dialog>
   );
 }
@@ -94,14 +88,18 @@ export function LeaveDialog({
 }: Closes & { readonly conversation: SpaceTag }) {
   const { app, go } = useWays();
   const space = useSpace();
-  const [busy, setBusy] = useState(false);
-  const [failed, setFailed] = useState(false);
   // As it is called now: it is gone from the list before the dialog is.
   const [row] = useState(() =>
     space.conversations.get().find((each) => each.space === conversation),
   );
   const name = row?.name ?? "this conversation";
   const awaited = awaitedWords(row ? [row] : [], useObservable(space.members));
+  const { busy, failed, run } = useAction(async () => {
+    await app.leave(conversation);
+    onClose();
+    go({ kind: "space", space: space.tag, list: "channels" });
+    focusChannels(conversation);
+  });
   return (
     <Dialog
       title={row?.kind === "direct" ? "Leave the conversation?" : `Leave ${name}?`}
@@ -126,24 +124,7 @@ export function LeaveDialog({
         )}
         <div className="dialog-actions">
           <Button onPress={onClose}>Cancel</Button>
-          <Button
-            look="danger"
-            isBusy={busy}
-            onPress={() => {
-              setBusy(true);
-              app.leave(conversation).then(
-                () => {
-                  onClose();
-                  go({ kind: "space", space: space.tag, list: "channels" });
-                  focusChannels(conversation);
-                },
-                () => {
-                  setBusy(false);
-                  setFailed(true);
-                },
-              );
-            }}
-          >
+          <Button look="danger" isBusy={busy} onPress={run}>
             Leave
           </Button>
         </div>

@@ -4,9 +4,10 @@ import { Input, Label, TextField } from "react-aria-components";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { soughtMessage } from "../common/sought-message.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
-import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { beginningOfDay, isoDay } from "../../ui/time-words.ts";
+import { Form } from "../../ui/form.tsx";
+import { SubmitAction } from "../../ui/dialog-actions.tsx";
 
 export interface DayDialogProps {
   readonly channel: DocumentId;
@@ -23,10 +24,9 @@ export function DayDialog({ channel, atMs, onClose }: DayDialogProps) {
   const beginsMs = beginningOfDay(day);
   return (
     <Dialog title="Jump to date" onClose={onClose}>
-      <form
+      <Form
         className="dialog-content"
-        onSubmit={(event) => {
-          event.preventDefault();
+        onSubmit={() => {
           if (beginsMs === undefined) return;
           onClose();
           go({ kind: "channel", space: space.tag, channel });
@@ -45,12 +45,8 @@ export function DayDialog({ channel, atMs, onClose }: DayDialogProps) {
           <Label className="field-label">Date</Label>
           <Input className="input" max={today} />
         </TextField>
-        <div className="dialog-actions">
-          <Button submits look="primary" isDisabled={beginsMs === undefined}>
-            Jump
-          </Button>
-        </div>
-      </form>
+        <SubmitAction isDisabled={beginsMs === undefined}>Jump</SubmitAction>
+      </Form>
     </Dialog>
   );
 }

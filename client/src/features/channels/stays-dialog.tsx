@@ -4,11 +4,12 @@ import { expiryDaysMax } from "@skein/shared/crdt/op/expiry.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { daysWords } from "../common/stays-words.ts";
 import { useSpace } from "../common/app-context.ts";
-import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Choice, TextField } from "../../ui/field.tsx";
 import { focusWhenFree } from "../../ui/focus-when-free.ts";
 import { isLedByPointer } from "../../ui/pointer.ts";
+import { Form, FormError } from "../../ui/form.tsx";
+import { SubmitAction } from "../../ui/dialog-actions.tsx";
 
 const offered = [0, 1, 7, 30, 90];
 const own = "own";
@@ -54,13 +55,7 @@ export function StaysDialog({ channel, onClose }: StaysDialogProps) {
   };
   return (
     <Dialog title="Disappearing messages" onClose={onClose}>
-      <form
-        className="dialog-content"
-        onSubmit={(event) => {
-          event.preventDefault();
-          save();
-        }}
-      >
+      <Form className="dialog-content" onSubmit={save}>
         <Choice
           label="Keep new messages"
           value={choice}
@@ -87,17 +82,9 @@ export function StaysDialog({ channel, onClose }: StaysDialogProps) {
           />
         )}
         <p className="field-hint">{choice === "0" ? forEverHint : daysHint}</p>
-        {choice !== own && problem !== undefined && (
-          <p className="field-problem" role="alert">
-            {problem}
-          </p>
-        )}
-        <div className="dialog-actions">
-          <Button submits look="primary" isBusy={busy}>
-            Save
-          </Button>
-        </div>
-      </form>
+        {choice !== own && problem !== undefined && <FormError>{problem}</FormError>}
+        <SubmitAction isBusy={busy}>Save</SubmitAction>
+      </Form>
     </Dialog>
   );
 }

@@ -1,12 +1,10 @@
 /** Who has read a message, who has got it, who is still without it; with checkpoints and devices. */
 import { useEffect, useMemo } from "react";
-import { X } from "lucide-react";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { Message, MessageInfo, OpenChannel } from "../../runtime/api/chat.ts";
 import { storageCaution } from "../../runtime/api/trouble-words.ts";
 import { useApp, useSpace, useWays } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
-import { IconButton } from "../../ui/button.tsx";
 import { counted, namesInWords } from "../../model/text/list-words.ts";
 import { useMembers } from "../common/members.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
@@ -17,6 +15,7 @@ import { withoutNoteLinks } from "../../runtime/api/note-links.ts";
 import { openChannels } from "../common/open-channels.ts";
 import { tickOf } from "../common/tick.ts";
 import { toldApart } from "../../runtime/api/members.ts";
+import { PanelHead } from "../common/panel-head.tsx";
 import "./message-info.css";
 
 export function MessageInfoPanel({ message }: { readonly message: string }) {
@@ -28,12 +27,7 @@ export function MessageInfoPanel({ message }: { readonly message: string }) {
   }, [channel, setSide]);
   return (
     <>
-      <div className="panel-head">
-        <h2 className="panel-title">Message info</h2>
-        <IconButton label="Close message info" onPress={() => setSide(undefined)}>
-          <X aria-hidden />
-        </IconButton>
-      </div>
+      <PanelHead title="Message info" />
       <div className="panel-body">{channel && <Details channel={channel} message={message} />}</div>
     </>
   );

@@ -1,6 +1,6 @@
 /** A message with all that answers it, beside the channel; each line leads to where it stands there. */
 import { memo, useCallback } from "react";
-import { CornerDownLeft, Reply, X } from "lucide-react";
+import { CornerDownLeft, Reply } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { MessageFiles } from "../files/message-files.tsx";
 import type { Message, OpenThread } from "../../runtime/api/chat.ts";
@@ -17,6 +17,7 @@ import { reactionsMax } from "./message-reactions.tsx";
 import { MentionContext, MessageWords, useMentionable } from "./message-words.tsx";
 import { soughtMessage } from "../common/sought-message.ts";
 import { answerWanted } from "../common/writing.ts";
+import { PanelHead } from "../common/panel-head.tsx";
 import "./thread-panel.css";
 
 export interface ThreadPanelProps {
@@ -27,7 +28,6 @@ export interface ThreadPanelProps {
 
 export function ThreadPanel({ channel, message }: ThreadPanelProps) {
   const space = useSpace();
-  const { setSide } = useWays();
   const open = useCallback(
     async () => (await space.openThread(channel, message)) ?? nowhere,
     [space, channel, message],
@@ -36,12 +36,7 @@ export function ThreadPanel({ channel, message }: ThreadPanelProps) {
   const mentionable = useMentionable();
   return (
     <MentionContext value={mentionable}>
-      <div className="panel-head">
-        <h2 className="panel-title">Thread</h2>
-        <IconButton label="Close thread" onPress={() => setSide(undefined)}>
-          <X aria-hidden />
-        </IconButton>
-      </div>
+      <PanelHead title="Thread" />
       <div className="panel-body">
         {thread.kind === "failed" && (
           <p className="panel-quiet">The thread could not be loaded. Close it and try again.</p>

@@ -1,6 +1,6 @@
 /** All comments on a note beside it: what they are about, who said what, and what is settled. */
 import { useCallback, useEffect, useRef, useState } from "react";
-import { Check, MoreHorizontal, Pencil, RotateCcw, Trash2, X } from "lucide-react";
+import { Check, MoreHorizontal, Pencil, RotateCcw, Trash2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
 import { MentionContext, MessageWords, useMentionable } from "../chat/message-words.tsx";
@@ -12,7 +12,7 @@ import { attention, attentionInSheet } from "../../ui/attention.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
-import { Button, IconButton } from "../../ui/button.tsx";
+import { Button } from "../../ui/button.tsx";
 import { counted } from "../../model/text/list-words.ts";
 import { useMayWrite } from "../common/may-write.ts";
 import { useNarrow } from "../../ui/media.ts";
@@ -30,24 +30,19 @@ import {
 } from "../common/between.ts";
 import { CommentField } from "./comment-field.tsx";
 import { type CommentThread, type NoteComments, draftName } from "../../runtime/api/comments.ts";
+import { PanelHead } from "../common/panel-head.tsx";
 import "./comments-panel.css";
 
 const close = (comments: NoteComments) => comments.close();
 
 export function CommentsPanel({ note }: { readonly note: DocumentId }) {
   const space = useSpace();
-  const { setSide } = useWays();
   const open = useCallback(() => space.openComments(note), [space, note]);
   const comments = useOpen(open, close);
   const mentionable = useMentionable();
   return (
     <MentionContext value={mentionable}>
-      <div className="panel-head">
-        <h2 className="panel-title">Comments</h2>
-        <IconButton label="Close comments" onPress={() => setSide(undefined)}>
-          <X aria-hidden />
-        </IconButton>
-      </div>
+      <PanelHead title="Comments" />
       <div className="panel-body">
         {comments.kind === "failed" && (
           <p className="panel-quiet">

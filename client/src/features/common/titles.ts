@@ -3,7 +3,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { useObservable } from "../../ui/observable.ts";
 
-export function useTitles(space: Space): (document: DocumentId) => string {
+export function useTitles(space: Space, other = "This space"): (document: DocumentId) => string {
   const channels = useObservable(space.channels);
   const notes = useObservable(space.notes);
   const conversations = useObservable(space.conversations);
@@ -15,6 +15,6 @@ export function useTitles(space: Space): (document: DocumentId) => string {
     const commented = space.noteCommentedIn(document);
     if (commented !== undefined) return `Comments on ${commented.title || "Untitled"}`;
     const note = notes.find(({ id }) => id === document);
-    return note === undefined ? "This space" : note.title || "Untitled";
+    return note === undefined ? other : note.title || "Untitled";
   };
 }

@@ -8,6 +8,8 @@ import { TextField } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { isoDay } from "../../ui/time-words.ts";
 import { damageWords } from "./backup-words.ts";
+import { Form, FormError } from "../../ui/form.tsx";
+import { DoneAction } from "../../ui/dialog-actions.tsx";
 
 /** Four short words have as many. */
 const lettersMin = 12;
@@ -43,22 +45,13 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
             Your backup is downloading. Store it away from this device and keep the passphrase
             separately. The file cannot be opened without it.
           </output>
-          {state.damage !== undefined && (
-            <p className="field-problem" role="alert">
-              {state.damage}
-            </p>
-          )}
-          <div className="dialog-actions">
-            <Button look="primary" startsFocused onPress={onClose}>
-              Done
-            </Button>
-          </div>
+          <FormError>{state.damage}</FormError>
+          <DoneAction onPress={onClose} />
         </div>
       ) : (
-        <form
+        <Form
           className="dialog-content"
-          onSubmit={(event) => {
-            event.preventDefault();
+          onSubmit={() => {
             if (isWriting || passphrase.trim().length < lettersMin) return;
             make().catch(() =>
               setState({
@@ -99,7 +92,7 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
               Create backup
             </Button>
           </div>
-        </form>
+        </Form>
       )}
     </Dialog>
   );

@@ -8,13 +8,14 @@ import type { App } from "../../runtime/api/app.ts";
 import { QrCode } from "../../ui/qr-code.tsx";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
-import { copyText } from "../../ui/clipboard.ts";
+import { copyShown } from "../../ui/clipboard.ts";
 import { TextField } from "../../ui/field.tsx";
-import { tell } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { RestoreForm } from "./restore-form.tsx";
 import { endedWords, refusedWords } from "./linking-words.ts";
 import type { Linking } from "../../runtime/api/devices.ts";
+import { Form, FormError } from "../../ui/form.tsx";
+import { DoneAction } from "../../ui/dialog-actions.tsx";
 import "../../ui/dialog.css";
 import "./link-device.css";
 
@@ -123,10 +124,9 @@ function Entry({ busy, problem, onBegin, onRestore, onClose }: EntryProps) {
   const [text, setText] = useState("");
   const [tried, setTried] = useState("");
   return (
-    <form
+    <Form
       className="linking"
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         if (text.trim() === "" || busy) return;
         setTried(text);
         onBegin(text);
@@ -164,7 +164,7 @@ function Entry({ busy, problem, onBegin, onRestore, onClose }: EntryProps) {
       <Button look="quiet" wide isDisabled={busy} onPress={onRestore}>
         Restore from a backup
       </Button>
-    </form>
+    </Form>
   );
 }
 
@@ -221,11 +221,7 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
               ? "This device is now linked."
               : "The other device is now linked. Your spaces are syncing to it."}
           </output>
-          <div className="dialog-actions">
-            <Button look="primary" startsFocused onPress={onClose}>
-              Done
-            </Button>
-          </div>
+          <DoneAction onPress={onClose} />
         </div>
       );
     case "no relay":
@@ -291,16 +287,7 @@ function Code({ link, words, isNew, onClose }: CodeProps) {
         isReadOnly
         hint="Use this only for your own devices. It works once, for ten minutes, while this dialog is open."
         after={
-          <Button
-            icon={<Copy aria-hidden />}
-            onPress={() => {
-              void copyText(link).then((copied) =>
-                tell(
-                  copied ? "Link copied." : "Copying failed. Select the text and copy it manually.",
-                ),
-              );
-            }}
-          >
+          <Button icon={<Copy aria-hidden />} onPress={() => copyShown(link, "Link copied.")}>
             Copy
           </Button>
         }
@@ -318,8 +305,4 @@ const Cancel = ({ onClose }: { readonly onClose: () => void }) => (
   </div>
 );
 
-const Problem = ({ words }: { readonly words: string }) => (
-  <p className="field-problem" role="alert">
-    {words}
-  </p>
-);
+const Problem = ({ words }: { readonly words: string }) => <FormError>{words}</FormError>;

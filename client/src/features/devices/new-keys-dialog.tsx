@@ -11,6 +11,7 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { tell } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { stepsWords, talksWords, type WayOut, wayOutWords } from "./new-keys-words.ts";
+import { FormError } from "../../ui/form.tsx";
 import "./new-keys-dialog.css";
 
 export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
@@ -57,11 +58,11 @@ export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
           recovery words and backups restore only the old identity.
         </p>
         {state !== "reading" && (
-          <p className="field-problem" role="alert">
+          <FormError>
             {state === "failed"
               ? "This device could not be erased. Please try again."
               : "This erases everything on this device, including these steps and unsent changes. Have you exported what you need?"}
-          </p>
+          </FormError>
         )}
         <div className="dialog-actions">
           <Button look="quiet" onPress={() => void copy()}>

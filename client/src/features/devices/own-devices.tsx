@@ -8,6 +8,7 @@ import { TextField } from "../../ui/field.tsx";
 import { useMaybeObservable, useNow } from "../../ui/observable.ts";
 import { agoWords } from "../../ui/time-words.ts";
 import { outKey, deviceNameKey, type OwnDevice } from "../../runtime/api/devices.ts";
+import { Form } from "../../ui/form.tsx";
 import "./own-devices.css";
 
 export function OwnDevices() {
@@ -56,9 +57,8 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
   if (draft !== undefined) {
     return (
       <li className="own-device">
-        <form
-          onSubmit={(event) => {
-            event.preventDefault();
+        <Form
+          onSubmit={() => {
             setDraft(undefined);
             const words = draft.trim();
             if (words === "" || words === name) return;
@@ -74,7 +74,7 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
             maxLength={60}
             after={<Button submits>Save</Button>}
           />
-        </form>
+        </Form>
       </li>
     );
   }

@@ -4,6 +4,7 @@ import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { recoverySeenKey } from "./installation.ts";
+import { FormError } from "../../ui/form.tsx";
 import "./recovery-words.css";
 
 type Shown =
@@ -33,10 +34,10 @@ export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
           your relay still has. Write them on paper. Anyone who has them can read and write as you.
         </p>
         {shown.kind === "words" && app.isRecoveryRefused() && (
-          <p className="field-problem" role="alert">
+          <FormError>
             The relay does not store your list of spaces yet, so these words would restore only your
             identity. Join a space on this relay, or make a backup.
-          </p>
+          </FormError>
         )}
         {shown.kind === "words" && (
           <ol className="recovery-words" aria-label="Recovery words">
@@ -47,10 +48,10 @@ export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
           </ol>
         )}
         {shown.kind === "none" && (
-          <p className="field-problem" role="alert">
+          <FormError>
             Your identity was created before Skein supported recovery words. Link a second device in
             case you lose this one.
-          </p>
+          </FormError>
         )}
         <div className="dialog-actions">
           {shown.kind === "asking" && (

@@ -4,6 +4,7 @@ import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { faultOf } from "./backup-words.ts";
+import { Form } from "../../ui/form.tsx";
 
 export function RestoreForm({ onClose }: { readonly onClose: () => void }) {
   const app = useApp();
@@ -13,10 +14,9 @@ export function RestoreForm({ onClose }: { readonly onClose: () => void }) {
   const [doing, setDoing] = useState<string>();
   const [problem, setProblem] = useState<string>();
   return (
-    <form
+    <Form
       className="linking"
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         if (file === undefined || doing !== undefined) return;
         setProblem(undefined);
         setDoing("the keys");
@@ -71,6 +71,6 @@ export function RestoreForm({ onClose }: { readonly onClose: () => void }) {
           Restore backup
         </Button>
       </div>
-    </form>
+    </Form>
   );
 }

@@ -4,6 +4,7 @@ import { type Overlay, useWays } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { outKey } from "../../runtime/api/devices.ts";
+import { FormError } from "../../ui/form.tsx";
 
 export interface SignOutDialogProps extends Omit<Extract<Overlay, { kind: "sign out" }>, "kind"> {
   readonly onClose: () => void;
@@ -33,9 +34,7 @@ export function SignOutDialog({ device, name, onClose }: SignOutDialogProps) {
           risk, also reset your identity.
         </p>
         {state === "failed" && (
-          <p className="field-problem" role="alert">
-            That could not be saved on this device. Please try again.
-          </p>
+          <FormError>That could not be saved on this device. Please try again.</FormError>
         )}
         <div className="dialog-actions">
           <Button look="quiet" onPress={() => show({ kind: "new keys" })}>

@@ -10,6 +10,7 @@ import { bringer } from "../../runtime/api/bring-file.ts";
 import { exportArchive } from "./export-archive.ts";
 import { fileNames } from "../../model/export/file-names.ts";
 import { type Exported, ExportRefused } from "../../runtime/api/transfer.ts";
+import { FormError } from "../../ui/form.tsx";
 
 type State =
   | { readonly kind: "asking"; readonly problem?: string }
@@ -69,9 +70,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
           </output>
         )}
         {state.kind === "asking" && state.problem !== undefined && (
-          <p className="field-problem" role="alert">
-            {state.problem}
-          </p>
+          <FormError>{state.problem}</FormError>
         )}
         <div className="dialog-actions">
           {state.kind === "done" ? (

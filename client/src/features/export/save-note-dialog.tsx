@@ -17,6 +17,7 @@ import {
   savedText,
   type SavedAs,
 } from "./save-note.ts";
+import { FormError } from "../../ui/form.tsx";
 import "./save-note-dialog.css";
 
 interface SaveNoteDialogProps {
@@ -100,11 +101,7 @@ export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) 
         <p className="field-hint">
           Saved copies are not encrypted. Markdown does not keep table column widths.
         </p>
-        {problem !== undefined && (
-          <p className="field-problem" role="alert">
-            {problem}
-          </p>
-        )}
+        <FormError>{problem}</FormError>
       </div>
     </Dialog>
   );

@@ -1,12 +1,11 @@
 /** All files of a channel, the newest first: pictures side by side, the others by name. */
 import { useCallback, useEffect, useState } from "react";
-import { X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { soughtMessage } from "../common/sought-message.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
-import { Button, IconButton } from "../../ui/button.tsx";
+import { Button } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useNarrow } from "../../ui/media.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
@@ -14,11 +13,11 @@ import { dayWords } from "../../ui/time-words.ts";
 import { FileCard, Picture } from "./message-files.tsx";
 import { useSpaceFiles } from "./use-space-files.ts";
 import type { SpaceFiles, FilePage, ListedFile } from "../../runtime/api/files.ts";
+import { PanelHead } from "../common/panel-head.tsx";
 import "./files-panel.css";
 
 export function FilesPanel({ channel }: { readonly channel: DocumentId }) {
   const space = useSpace();
-  const { setSide } = useWays();
   const files = useSpaceFiles(space);
   const mayWrite = useMayWrite();
   const lead = useLead();
@@ -28,14 +27,9 @@ export function FilesPanel({ channel }: { readonly channel: DocumentId }) {
   const others = listed?.filter(({ file }) => file.preview === undefined) ?? [];
   return (
     <>
-      <div className="panel-head">
-        <h2 className="panel-title">
-          Files in <bdi>{space.within === undefined ? `#${name}` : name}</bdi>
-        </h2>
-        <IconButton label="Close files" onPress={() => setSide(undefined)}>
-          <X aria-hidden />
-        </IconButton>
-      </div>
+      <PanelHead title="Files">
+        Files in <bdi>{space.within === undefined ? `#${name}` : name}</bdi>
+      </PanelHead>
       <div className="panel-body">
         {listed?.length === 0 && (
           <p className="panel-quiet">

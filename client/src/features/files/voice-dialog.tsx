@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useRef, useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { recordingMinutesMax, recordVoice } from "./record-voice.ts";
+import { FormError } from "../../ui/form.tsx";
 
 interface VoiceDialogProps {
   readonly onRecorded: (files: readonly File[]) => void;
@@ -47,9 +48,7 @@ export function VoiceDialog(props: VoiceDialogProps): ReactNode {
               : `Recording ${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")} (up to ${recordingMinutesMax} minutes)`}
           </p>
         ) : (
-          <p className="field-problem" role="alert">
-            {problem}
-          </p>
+          <FormError>{problem}</FormError>
         )}
         <div className="dialog-actions">
           <Button onPress={discard}>Discard</Button>

@@ -5,6 +5,7 @@
 import { tagOf } from "@skein/shared/space/catalog-view.ts";
 import { useId, useState, type ReactNode } from "react";
 import {
+  type LucideIcon,
   Download,
   FolderInput,
   FlaskConical,
@@ -246,15 +247,19 @@ function useEntries(): Entry[] {
   const mayWrite = useMayWrite();
   const role = useObservable(space.myRole);
   const offline = network.kind === "off";
-  const command = (label: string, icon: ReactNode, run: () => void, words = ""): Entry => ({
+  const command = (
+    label: string,
+    Icon: LucideIcon,
+    action: Overlay | (() => void),
+    words = "",
+  ): Entry => ({
     id: `command ${label}`,
     label,
     words,
     kind: "Command",
-    icon,
-    run,
+    icon: <Icon aria-hidden />,
+    run: typeof action === "function" ? action : () => show(action),
   });
-  const shows = (overlay: Overlay) => () => show(overlay);
   return [
     ...notes
       .filter(({ trashed }) => !trashed)
@@ -299,124 +304,87 @@ function useEntries(): Entry[] {
       })),
     command(
       "Unread and mentions",
-      <Inbox aria-hidden />,
+      Inbox,
       () => go({ kind: "space", space: space.tag, list: "unread" }),
       "inbox new while you were away",
     ),
     ...(mayWrite
       ? [
-          command("New note", <Plus aria-hidden />, make, "create write"),
-          command(
-            "New folder",
-            <Plus aria-hidden />,
-            shows({ kind: "new folder", parent: undefined }),
-            "create notes",
-          ),
-          command(
-            "New channel",
-            <Plus aria-hidden />,
-            shows({ kind: "new channel" }),
-            "create chat",
-          ),
+          command("New note", Plus, make, "create write"),
+          command("New folder", Plus, { kind: "new folder", parent: undefined }, "create notes"),
+          command("New channel", Plus, { kind: "new channel" }, "create chat"),
           command(
             "Import notes",
-            <FolderInput aria-hidden />,
-            shows({ kind: "import" }),
+            FolderInput,
+            { kind: "import" },
             "obsidian notion markdown zip folder vault bring upload",
           ),
-          command("Invite", <UserPlus aria-hidden />, shows({ kind: "invite" }), "link qr share"),
+          command("Invite", UserPlus, { kind: "invite" }, "link qr share"),
         ]
       : []),
     command(
       "Note activity",
-      <History aria-hidden />,
-      shows({ kind: "activity" }),
+      History,
+      { kind: "activity" },
       "what was changed history undo restore moved renamed",
     ),
     command(
       "New conversation",
-      <Plus aria-hidden />,
-      shows({ kind: "converse", conversation: undefined }),
+      Plus,
+      { kind: "converse", conversation: undefined },
       "direct private message talk",
     ),
-    command("New space", <Plus aria-hidden />, shows({ kind: "new space" }), "create group"),
-    command("Join with a link", <UserPlus aria-hidden />, shows({ kind: "join", link: undefined })),
+    command("New space", Plus, { kind: "new space" }, "create group"),
+    command("Join with a link", UserPlus, { kind: "join", link: undefined }),
     command(
       "Export this space",
-      <Download aria-hidden />,
-      shows({ kind: "export" }),
+      Download,
+      { kind: "export" },
       "save archive zip markdown backup download",
     ),
-    ...(locks
-      ? [command("Lock Skein", <Lock aria-hidden />, () => void app.lock.lockNow(), "passphrase")]
-      : []),
-    command(
-      "Leave or delete this space",
-      <LogOut aria-hidden />,
-      shows({ kind: "part" }),
-      "remove part quit storage",
-    ),
+    ...(locks ? [command("Lock Skein", Lock, () => void app.lock.lockNow(), "passphrase")] : []),
+    command("Leave or delete this space", LogOut, { kind: "part" }, "remove part quit storage"),
     command(
       "Convergence lab",
-      <FlaskConical aria-hidden />,
+      FlaskConical,
       () => location.assign("#/lab"),
       "simulate network crdt test partition",
     ),
-    command(
-      "Members",
-      <Users aria-hidden />,
-      () => setSide({ kind: "members" }),
-      "people presence",
-    ),
+    command("Members", Users, () => setSide({ kind: "members" }), "people presence"),
     ...(role === "owner"
       ? [
           command(
             "Member history",
-            <Users aria-hidden />,
-            shows({ kind: "member history" }),
+            Users,
+            { kind: "member history" },
             "members history audit removed joined invite devices",
           ),
         ]
       : []),
-    command(
-      "Sync",
-      <RefreshCw aria-hidden />,
-      () => setSide({ kind: "sync" }),
-      "devices outbox storage",
-    ),
-    command("Sync now", <RefreshCw aria-hidden />, () => {
+    command("Sync", RefreshCw, () => setSide({ kind: "sync" }), "devices outbox storage"),
+    command("Sync now", RefreshCw, () => {
       app.connectNow();
       space.syncNow();
     }),
     command(
       offline ? "Work online" : "Work offline",
-      <WifiOff aria-hidden />,
+      WifiOff,
       () => attempt(app.setOffline(!offline), "The setting could not be saved."),
       "network disconnect",
     ),
     command(
       "Settings",
-      <Settings aria-hidden />,
-      shows({ kind: "settings" }),
+      Settings,
+      { kind: "settings" },
       "name profile devices recovery notifications privacy appearance theme dark light",
     ),
     command(
       "Link a device",
-      <MonitorSmartphone aria-hidden />,
-      shows({ kind: "link device", link: undefined }),
+      MonitorSmartphone,
+      { kind: "link device", link: undefined },
       "telephone computer second another",
     ),
-    command(
-      "Back up this device",
-      <HardDriveDownload aria-hidden />,
-      shows({ kind: "backup" }),
-      "backup save restore",
-    ),
-    command(
-      "Keyboard shortcuts",
-      <Keyboard aria-hidden />,
-      shows({ kind: "shortcuts" }),
-      "keys help",
-    ),
+    command("Back up this device", HardDriveDownload, { kind: "backup" }, "backup save restore"),
+    command("Keyboard shortcuts", Keyboard, { kind: "shortcuts" }, "keys help"),
   ];
 }

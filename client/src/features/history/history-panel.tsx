@@ -1,11 +1,11 @@
 /** The history of a note beside it: who wrote when, what each version said, and the way back to it. */
 import { useCallback, useState } from "react";
-import { Bookmark, ChevronLeft, X } from "lucide-react";
+import { Bookmark, ChevronLeft } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
-import { Button, IconButton } from "../../ui/button.tsx";
+import { Button } from "../../ui/button.tsx";
 import { namesInWords } from "../../model/text/list-words.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { dayWords, sameDay } from "../../ui/time-words.ts";
@@ -13,6 +13,7 @@ import { useOpen } from "../../ui/use-open.ts";
 import { AwayView, VersionView } from "./version-view.tsx";
 import { peopleWords, spanWords } from "./version-words.ts";
 import type { NoteHistory, NoteVersion } from "../../runtime/api/history.ts";
+import { PanelHead } from "../common/panel-head.tsx";
 import "./history-panel.css";
 
 export interface HistoryPanelProps {
@@ -25,17 +26,11 @@ const close = (history: NoteHistory) => history.close();
 
 export function HistoryPanel({ note, startsAway }: HistoryPanelProps) {
   const space = useSpace();
-  const { setSide } = useWays();
   const open = useCallback(() => space.openHistory(note), [space, note]);
   const history = useOpen(open, close);
   return (
     <>
-      <div className="panel-head">
-        <h2 className="panel-title">History</h2>
-        <IconButton label="Close history" onPress={() => setSide(undefined)}>
-          <X aria-hidden />
-        </IconButton>
-      </div>
+      <PanelHead title="History" />
       <div className="panel-body">
         {history.kind === "failed" && (
           <p className="panel-quiet">The thread could not be loaded. Close it and try again.</p>

@@ -17,6 +17,7 @@ import type {
   NoteVersion,
   VersionContent,
 } from "../../runtime/api/history.ts";
+import { Form } from "../../ui/form.tsx";
 
 /** What a version is shown beside; `people`: nothing, with the colours of who wrote it. */
 type Look = "before" | "now" | "people" | "plain";
@@ -228,9 +229,8 @@ function Acts({ history, version, isNow, moment, onGone }: ActsProps) {
   };
   if (name !== undefined) {
     return (
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
+      <Form
+        onSubmit={() => {
           if (name.trim() !== "") attempt(save(), "The name could not be saved. Please try again.");
         }}
       >
@@ -252,7 +252,7 @@ function Acts({ history, version, isNow, moment, onGone }: ActsProps) {
             </>
           }
         />
-      </form>
+      </Form>
     );
   }
   return (

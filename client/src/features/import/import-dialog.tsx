@@ -15,6 +15,8 @@ import { type ChatReport, findChats, type FoundChats, importChats } from "./impo
 import { NoArchive, readChosen } from "./read-archive.ts";
 import { type Remark, remarkTitles } from "../../model/import/remarks.ts";
 import type { ImportOptions, ImportProgress, ImportReport } from "../../runtime/api/transfer.ts";
+import { FormError } from "../../ui/form.tsx";
+import { DoneAction } from "../../ui/dialog-actions.tsx";
 import "./import-dialog.css";
 
 type State =
@@ -88,11 +90,7 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
               and CSV files. Everybody in this space will see them. You can also choose a Slack or
               WhatsApp export.
             </p>
-            {state.problem !== undefined && (
-              <p className="field-problem" role="alert">
-                {state.problem}
-              </p>
-            )}
+            <FormError>{state.problem}</FormError>
             <div className="dialog-actions">
               {"webkitdirectory" in HTMLInputElement.prototype && (
                 <Button icon={<Folder aria-hidden />} onPress={() => choose(true, run)}>
@@ -127,11 +125,7 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
           <>
             <output>Imported {counted(state.report.messages, "message")}.</output>
             <Warnings warnings={state.report.warnings} />
-            <div className="dialog-actions">
-              <Button look="primary" startsFocused onPress={onClose}>
-                Done
-              </Button>
-            </div>
+            <DoneAction onPress={onClose} />
           </>
         )}
         {isReading && (

@@ -9,7 +9,7 @@ import type { InviteLink, InviteRow } from "../../runtime/api/invites.ts";
 import type { Role } from "../../runtime/api/members.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
-import { copyText } from "../../ui/clipboard.ts";
+import { copyShown } from "../../ui/clipboard.ts";
 import { Choice, TextField } from "../../ui/field.tsx";
 import { counted } from "../../model/text/list-words.ts";
 import { tell } from "../../ui/notices.tsx";
@@ -19,6 +19,7 @@ import { expiryWords } from "../../ui/time-words.ts";
 import { inviteState, inviteUses } from "./invite-words.ts";
 import { QrCode } from "../../ui/qr-code.tsx";
 import { roleWords } from "../common/role-words.ts";
+import { FormError } from "../../ui/form.tsx";
 import "./invite-dialog.css";
 
 const hourMs = 3_600_000;
@@ -97,11 +98,7 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
                 <Choice label="Can be used" value={count} options={uses} onChange={setCount} />
               )}
             </div>
-            {problem !== undefined && (
-              <p className="field-problem" role="alert">
-                {problem}
-              </p>
-            )}
+            <FormError>{problem}</FormError>
             <div className="dialog-actions">
               <Button look="primary" onPress={create} isBusy={busy} startsFocused>
                 {busy ? "Creating …" : "Create link"}
@@ -155,13 +152,7 @@ function LinkCard({ link, name, asks, onAnother }: LinkCardProps) {
             look="primary"
             startsFocused
             icon={<Copy aria-hidden />}
-            onPress={() => {
-              void copyText(link.url).then((copied) =>
-                tell(
-                  copied ? "Link copied." : "Copying failed. Select the text and copy it manually.",
-                ),
-              );
-            }}
+            onPress={() => copyShown(link.url, "Link copied.")}
           >
             Copy link
           </Button>

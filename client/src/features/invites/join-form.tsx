@@ -16,6 +16,7 @@ import { expiryWords } from "../../ui/time-words.ts";
 import { Asked } from "./asked.tsx";
 import { refusalWords } from "../../runtime/api/refusal-words.ts";
 import { roleWords } from "../common/role-words.ts";
+import { Form } from "../../ui/form.tsx";
 import "./join-form.css";
 
 type Step =
@@ -108,10 +109,9 @@ export function JoinForm({
   const refusal = step.kind === "link" ? step.refusal : undefined;
   const advice = refusal === undefined ? undefined : refusalWords(refusal);
   return (
-    <form
+    <Form
       className="join-form"
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         if (link.trim() !== "") read(link);
       }}
     >
@@ -148,7 +148,7 @@ export function JoinForm({
               : "Try again"}
         </Button>
       </div>
-    </form>
+    </Form>
   );
 }
 

@@ -4,6 +4,7 @@ import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { Mark } from "../../ui/mark.tsx";
 import type { LockedDoor } from "../../runtime/api/devices.ts";
+import { Form } from "../../ui/form.tsx";
 import "./lock-screen.css";
 
 export function LockScreen({
@@ -27,9 +28,8 @@ export function LockScreen({
       {state === "forgotten" ? (
         <Forgotten door={door} onBack={() => setState("closed")} />
       ) : (
-        <form
-          onSubmit={(event) => {
-            event.preventDefault();
+        <Form
+          onSubmit={() => {
             if (passphrase === "" || state === "trying") return;
             setState("trying");
             door.open(passphrase).then(
@@ -62,7 +62,7 @@ export function LockScreen({
           <Button look="quiet" wide onPress={() => setState("forgotten")}>
             Forgot passphrase?
           </Button>
-        </form>
+        </Form>
       )}
     </main>
   );

@@ -6,6 +6,7 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { tell } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
+import { Form, FormError } from "../../ui/form.tsx";
 
 const lettersMin = 8;
 
@@ -40,10 +41,9 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
 
   return (
     <Dialog title={hadOne ? "Device passphrase" : "Set a passphrase"} onClose={onClose}>
-      <form
+      <Form
         className="dialog-content"
-        onSubmit={(event) => {
-          event.preventDefault();
+        onSubmit={() => {
           if (passphrase.length >= lettersMin) change("set");
         }}
       >
@@ -88,9 +88,9 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
           </p>
         )}
         {problem === "failed" && (
-          <p className="field-problem" role="alert">
+          <FormError>
             The change could not be saved. Check that this device has enough storage.
-          </p>
+          </FormError>
         )}
         <div className="dialog-actions">
           {!hadOne && (
@@ -117,7 +117,7 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
             {busy === "set" ? "Encrypting …" : hadOne ? "Change passphrase" : "Set passphrase"}
           </Button>
         </div>
-      </form>
+      </Form>
     </Dialog>
   );
 }

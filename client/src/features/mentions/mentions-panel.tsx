@@ -1,34 +1,29 @@
 /** Other notes that speak of this one: with a link, or only by its name, which can become one. */
 import { useCallback, useState } from "react";
-import { FileText, Link2, X } from "lucide-react";
+import { FileText, Link2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteMention, NoteRow, NoteMentions } from "../../runtime/api/notes.ts";
 import { naming } from "../../model/text/words.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
-import { Button, IconButton } from "../../ui/button.tsx";
+import { Button } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { tell } from "../../ui/notices.tsx";
 import { useLate, useObservable } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
+import { PanelHead } from "../common/panel-head.tsx";
 import "./mentions-panel.css";
 
 const close = (mentions: NoteMentions) => mentions.close();
 
 export function MentionsPanel({ note }: { readonly note: DocumentId }) {
   const space = useSpace();
-  const { setSide } = useWays();
   const open = useCallback(() => space.openMentions(note), [space, note]);
   const mentions = useOpen(open, close);
   return (
     <>
-      <div className="panel-head">
-        <h2 className="panel-title">Links to this note</h2>
-        <IconButton label="Close links to this note" onPress={() => setSide(undefined)}>
-          <X aria-hidden />
-        </IconButton>
-      </div>
+      <PanelHead title="Links to this note" />
       <div className="panel-body">
         {mentions.kind === "failed" && <Failed />}
         {mentions.kind === "open" && <Found note={note} mentions={mentions.value} />}

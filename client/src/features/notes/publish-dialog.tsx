@@ -9,15 +9,16 @@ import type { PublishedNote, RoomAddress, RoomOffer } from "../../runtime/api/no
 import { useSpace } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
-import { copyText } from "../../ui/clipboard.ts";
+import { copyShown } from "../../ui/clipboard.ts";
 import { TextField } from "../../ui/field.tsx";
 import { useMayWrite } from "../common/may-write.ts";
-import { tell } from "../../ui/notices.tsx";
 import { useLate, useObservable } from "../../ui/observable.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Shape } from "../../ui/shape.tsx";
 import { useOpen } from "../../ui/use-open.ts";
 import { howToWords, publishingWords } from "./publish-words.ts";
+import { Form, FormError } from "../../ui/form.tsx";
+import { DoneAction, SubmitAction } from "../../ui/dialog-actions.tsx";
 import "./publish-dialog.css";
 
 export interface PublishDialogProps {
@@ -118,10 +119,9 @@ function Consent({
   const [busy, setBusy] = useState(false);
   const isReady = !needsToken || token.trim() !== "";
   return (
-    <form
+    <Form
       className="dialog-content"
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         if (!isReady || busy) return;
         setBusy(true);
         const publish = publishing.publish(note, needsToken ? token.trim() : undefined);
@@ -158,19 +158,15 @@ function Consent({
           hint="Ask the relay’s operator. The token opens every Yjs room on the relay, and everyone in this space will see it."
         />
       )}
-      <div className="dialog-actions">
-        <Button
-          submits
-          look="primary"
-          icon={<Globe aria-hidden />}
-          isDisabled={!isReady}
-          isBusy={busy}
-          startsFocused={!needsToken}
-        >
-          Publish without encryption
-        </Button>
-      </div>
-    </form>
+      <SubmitAction
+        icon={<Globe aria-hidden />}
+        isDisabled={!isReady}
+        isBusy={busy}
+        startsFocused={!needsToken}
+      >
+        Publish without encryption
+      </SubmitAction>
+    </Form>
   );
 }
 
@@ -194,12 +190,7 @@ function Published({ note, published, onStop }: PublishedProps) {
   );
   const { address } = published;
   const howTo = howToWords(address);
-  const copy = (text: string, what: string) =>
-    void copyText(text).then((copied) =>
-      tell(
-        copied ? `${what} was copied.` : "Copying failed. Select the text and copy it manually.",
-      ),
-    );
+  const copy = (text: string, what: string) => copyShown(text, `${what} was copied.`);
   return (
     <div className="dialog-content">
       <output className="publish-state">
@@ -340,11 +331,7 @@ function Left({ address, onClose }: LeftProps) {
           The copy on the relay is empty. Relay backups and previous readers may still have its
           content.
         </output>
-        <div className="dialog-actions">
-          <Button look="primary" startsFocused onPress={onClose}>
-            Done
-          </Button>
-        </div>
+        <DoneAction onPress={onClose} />
       </div>
     );
   }
@@ -355,9 +342,7 @@ function Left({ address, onClose }: LeftProps) {
         longer changes this note.
       </p>
       {state === "failed" && (
-        <p className="field-problem" role="alert">
-          The relay could not be reached, and the copy is still there.
-        </p>
+        <FormError>The relay could not be reached, and the copy is still there.</FormError>
       )}
       <div className="dialog-actions">
         <Button look="quiet" onPress={onClose}>

@@ -11,6 +11,7 @@ import { Dialog } from "../../ui/dialog.tsx";
 import type { MenuEntry } from "../../ui/menu.tsx";
 import { tell } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
+import { useAction } from "../../ui/use-action.ts";
 
 const roles: readonly Role[] = ["owner", "editor", "reader"];
 
@@ -91,11 +92,14 @@ export function RemoveMemberDialog({
   const space = useSpace();
   const conversation = useObservable(space.conversation);
   const spaceName = useObservable(space.name);
-  const [busy, setBusy] = useState(false);
-  const [failed, setFailed] = useState(false);
   // As they are called now: they are gone from the list before the dialog is.
   const [name] = useState(() => space.members.get().find(({ id }) => id === member)?.name ?? "");
   const where = conversation === undefined ? spaceName : conversation.name;
+  const { busy, failed, run } = useAction(async () => {
+    await space.removeMember(member);
+    onClose();
+    tell(`${name} was removed.`);
+  });
   return (
     <Dialog title={`Remove ${name} from ${where}?`} onClose={onClose}>
       <div className="dialog-content">
@@ -113,23 +117,7 @@ export function RemoveMemberDialog({
         {failed && <p className="field-problem">{notSaved}</p>}
         <div className="dialog-actions">
           <Button onPress={onClose}>Cancel</Button>
-          <Button
-            look="danger"
-            isBusy={busy}
-            onPress={() => {
-              setBusy(true);
-              space.removeMember(member).then(
-                () => {
-                  onClose();
-                  tell(`${name} was removed.`);
-                },
-                () => {
-                  setBusy(false);
-                  setFailed(true);
-                },
-              );
-            }}
-          >
+          <Button look="danger" isBusy={busy} onPress={run}>
             Remove
           </Button>
         </div>

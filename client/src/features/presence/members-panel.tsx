@@ -1,5 +1,5 @@
 /** Who is in the space, who is there now, and on which devices. */
-import { MessageSquare, ShieldCheck, X } from "lucide-react";
+import { MessageSquare, ShieldCheck } from "lucide-react";
 import type { ConversationRow } from "../../runtime/api/chat.ts";
 import type { MemberRow } from "../../runtime/api/members.ts";
 import { InviteButton } from "../invites/invite-button.tsx";
@@ -16,6 +16,7 @@ import { RemovedMembers } from "./managing.tsx";
 import { MemberMenu } from "./member-menu.tsx";
 import { inOrder } from "./members-list.tsx";
 import { pathWords, presenceWords } from "./presence-words.ts";
+import { PanelHead } from "../common/panel-head.tsx";
 import "./members-panel.css";
 
 const Askers = later(async () => (await import("./askers.tsx")).Askers);
@@ -39,12 +40,7 @@ export function MembersPanel() {
   };
   return (
     <>
-      <div className="panel-head">
-        <h2 className="panel-title">Members</h2>
-        <IconButton label="Close members" onPress={() => setSide(undefined)}>
-          <X aria-hidden />
-        </IconButton>
-      </div>
+      <PanelHead title="Members" />
       <div className="panel-body">
         {conversation === undefined ? <InviteButton /> : <OnlyThese row={conversation} />}
         {askers.length > 0 && (

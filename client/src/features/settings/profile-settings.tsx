@@ -6,6 +6,7 @@ import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { tell } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
+import { Form } from "../../ui/form.tsx";
 
 export function ProfileSettings() {
   const app = useApp();
@@ -15,9 +16,8 @@ export function ProfileSettings() {
   const changed = trimmed !== "" && trimmed !== me?.name;
   return (
     <>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
+      <Form
+        onSubmit={() => {
           if (!changed) return;
           app.rename(trimmed).then(
             () => tell("Name updated."),
@@ -38,7 +38,7 @@ export function ProfileSettings() {
             </Button>
           }
         />
-      </form>
+      </Form>
       {me !== undefined && (
         <p className="settings-me">
           <Avatar id={me.member} name={trimmed || me.name} size={36} />

@@ -8,6 +8,7 @@ import { tell } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { awaitedWords } from "../channels/awaited-words.ts";
 import { unsendable } from "./unsendable.ts";
+import { FormError } from "../../ui/form.tsx";
 import "./leave-space.css";
 
 export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) {
@@ -118,11 +119,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
             </Button>
           </section>
         )}
-        {failed && (
-          <p className="field-problem" role="alert">
-            That could not be saved on this device. Please try again.
-          </p>
-        )}
+        {failed && <FormError>That could not be saved on this device. Please try again.</FormError>}
         <div className="dialog-actions">
           <Button look="quiet" onPress={() => show({ kind: "export" })}>
             Export it first

@@ -4,6 +4,7 @@ import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { foundSpace, type Founded } from "./found-space.ts";
+import { Form } from "../../ui/form.tsx";
 
 export function SpaceForm({ onFounded }: { readonly onFounded: (founded: Founded) => void }) {
   const app = useApp();
@@ -12,10 +13,9 @@ export function SpaceForm({ onFounded }: { readonly onFounded: (founded: Founded
   const [problem, setProblem] = useState<string>();
   const trimmed = name.trim();
   return (
-    <form
+    <Form
       className="first-form"
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         if (trimmed === "" || busy) return;
         setBusy(true);
         foundSpace(app, trimmed).then(onFounded, () => {
@@ -36,6 +36,6 @@ export function SpaceForm({ onFounded }: { readonly onFounded: (founded: Founded
       <Button submits look="primary" wide isDisabled={trimmed === ""} isBusy={busy}>
         Create space
       </Button>
-    </form>
+    </Form>
   );
 }

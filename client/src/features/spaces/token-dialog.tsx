@@ -4,9 +4,10 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { TokenAnswer } from "../../runtime/api/app.ts";
 import { announce } from "../../ui/announce.tsx";
 import { useApp } from "../common/app-context.ts";
-import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
+import { Form } from "../../ui/form.tsx";
+import { SubmitAction } from "../../ui/dialog-actions.tsx";
 
 export interface TokenDialogProps {
   readonly space: SpaceTag;
@@ -22,10 +23,9 @@ export function TokenDialog({ space, relay, onClose }: TokenDialogProps) {
   const trimmed = token.trim();
   return (
     <Dialog title="Relay token" onClose={onClose}>
-      <form
+      <Form
         className="dialog-content"
-        onSubmit={(event) => {
-          event.preventDefault();
+        onSubmit={() => {
           if (trimmed === "" || busy) return;
           setBusy(true);
           app
@@ -52,12 +52,10 @@ export function TokenDialog({ space, relay, onClose }: TokenDialogProps) {
           problem={problem}
           startsFocused
         />
-        <div className="dialog-actions">
-          <Button submits look="primary" isDisabled={trimmed === ""} isBusy={busy}>
-            Use token
-          </Button>
-        </div>
-      </form>
+        <SubmitAction isDisabled={trimmed === ""} isBusy={busy}>
+          Use token
+        </SubmitAction>
+      </Form>
     </Dialog>
   );
 }

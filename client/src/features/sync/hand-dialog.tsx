@@ -10,12 +10,13 @@ import type { HandAnswer } from "../../runtime/api/sync.ts";
 import { QrCode } from "../../ui/qr-code.tsx";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
-import { copyText } from "../../ui/clipboard.ts";
+import { copyShown } from "../../ui/clipboard.ts";
 import { TextField } from "../../ui/field.tsx";
 import { tell } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { handRefusalWords } from "./hand-words.ts";
+import { Form } from "../../ui/form.tsx";
 import "./hand-dialog.css";
 
 /** For a member, for somebody new, or in return. */
@@ -84,9 +85,8 @@ function Steps({ space, given, onClose }: StepsProps) {
         <p className="panel-quiet">{wordsOf(step)}</p>
         {"code" in step && <CodeCard code={step.code} />}
         {(step.kind === "begin" || step.kind === "offered" || step.kind === "invited") && (
-          <form
-            onSubmit={(event) => {
-              event.preventDefault();
+          <Form
+            onSubmit={() => {
               if (text.trim() !== "" && !busy) ask(space.takeHandCode(text), "answered");
             }}
           >
@@ -106,7 +106,7 @@ function Steps({ space, given, onClose }: StepsProps) {
                 </Button>
               }
             />
-          </form>
+          </Form>
         )}
         {step.kind === "begin" && (
           <div className="dialog-actions">
@@ -140,16 +140,7 @@ function CodeCard({ code }: { readonly code: string }) {
         onChange={() => {}}
         isReadOnly
         after={
-          <Button
-            icon={<Copy aria-hidden />}
-            onPress={() => {
-              void copyText(code).then((copied) =>
-                tell(
-                  copied ? "Code copied." : "Copying failed. Select the text and copy it manually.",
-                ),
-              );
-            }}
-          >
+          <Button icon={<Copy aria-hidden />} onPress={() => copyShown(code, "Code copied.")}>
             Copy
           </Button>
         }

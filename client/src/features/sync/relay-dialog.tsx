@@ -8,6 +8,7 @@ import { Switch, TextField } from "../../ui/field.tsx";
 import { tell } from "../../ui/notices.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useApp } from "../common/app-context.ts";
+import { Form } from "../../ui/form.tsx";
 import "./relay-dialog.css";
 
 export interface RelayDialogProps {
@@ -96,10 +97,9 @@ function AddressDialog({ space: tag, onUnreachable, onClose }: AddressDialogProp
   };
   return (
     <Dialog title="Change relay" onClose={onClose}>
-      <form
+      <Form
         className="dialog-content relay-move"
-        onSubmit={(event) => {
-          event.preventDefault();
+        onSubmit={() => {
           if (relay === undefined || isBusy) return;
           setBusy(true);
           change(relay)
@@ -145,7 +145,7 @@ function AddressDialog({ space: tag, onUnreachable, onClose }: AddressDialogProp
             Use this address
           </Button>
         </div>
-      </form>
+      </Form>
     </Dialog>
   );
 }

@@ -3,6 +3,7 @@ import { useEffect, useState } from "react";
 import type { ConnectionProblem } from "@skein/shared/protocol/relay-reports.ts";
 import type { Network } from "../../runtime/api/sync.ts";
 import { useSpace } from "../common/app-context.ts";
+import { FormError } from "../../ui/form.tsx";
 
 export function RelayProblem({ network }: { readonly network: Network }) {
   const space = useSpace();
@@ -16,11 +17,7 @@ export function RelayProblem({ network }: { readonly network: Network }) {
       .then(setProblem, () => {});
   }, [space, retryAtMs]);
   if (problem === undefined) return null;
-  return (
-    <p className="field-problem" role="alert">
-      {explanation(problem)}
-    </p>
-  );
+  return <FormError>{explanation(problem)}</FormError>;
 }
 
 function explanation(problem: ConnectionProblem): string {

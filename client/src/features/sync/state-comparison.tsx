@@ -11,6 +11,7 @@ import { useObservable } from "../../ui/observable.ts";
 import { Shape, type ShapeName } from "../../ui/shape.tsx";
 import { comparisonReport, verdictWords } from "./comparison-words.ts";
 import { nameOfDevice } from "./connection-graph.ts";
+import { useTitles } from "../common/titles.ts";
 
 const shapes: Readonly<Record<ComparedDevice["verdict"], ShapeName>> = {
   asked: "saving",
@@ -24,7 +25,7 @@ export function StateComparison() {
   const space = useSpace();
   const comparison = useObservable(space.comparison);
   const members = useObservable(space.members);
-  const titleOf = useTitles();
+  const titleOf = useTitles(useSpace(), "space metadata");
   const stop = useRef<() => void>(undefined);
   useEffect(() => () => stop.current?.(), []);
   const isRunning = comparison?.isOver === false;
@@ -101,19 +102,4 @@ function deviceWords(
 async function copyReport(comparison: Comparison): Promise<void> {
   const isCopied = await copyText(comparisonReport(comparison));
   tell(isCopied ? "Report copied." : "The browser blocked clipboard access.");
-}
-
-function useTitles(): (document: DocumentId) => string {
-  const space = useSpace();
-  const channels = useObservable(space.channels);
-  const notes = useObservable(space.notes);
-  return (document) => {
-    const channel = channels.find(({ id }) => id === document);
-    if (channel !== undefined) return `#${channel.name}`;
-    const commented = space.noteCommentedIn(document);
-    if (commented !== undefined) return `Comments on ${commented.title || "Untitled"}`;
-    const note = notes.find(({ id }) => id === document);
-    // The list of notes, and the members.
-    return note === undefined ? "space metadata" : note.title || "Untitled";
-  };
 }

@@ -1,12 +1,11 @@
 /** The panel behind the sync status: connection, outbox, devices, storage and diagnostics. */
 import { useEffect, useState } from "react";
-import { X } from "lucide-react";
 import { install } from "../common/install.ts";
 import { behindWords, inSentence, pathWords, presenceWords } from "../presence/presence-words.ts";
 import { storageCaution } from "../../runtime/api/trouble-words.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
-import { Button, IconButton } from "../../ui/button.tsx";
+import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
 import { bytesInWords, counted } from "../../model/text/list-words.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
@@ -16,20 +15,15 @@ import { Connection } from "./connection.tsx";
 import { nameOfDevice } from "./connection-graph.ts";
 import { ConnectionPicture } from "./connection-picture.tsx";
 import { Outbox } from "./outbox.tsx";
+import { PanelHead } from "../common/panel-head.tsx";
 import "./sync-panel.css";
 
 const StateComparison = later(async () => (await import("./state-comparison.tsx")).StateComparison);
 
 export function SyncPanel() {
-  const { setSide } = useWays();
   return (
     <>
-      <div className="panel-head">
-        <h2 className="panel-title">Sync</h2>
-        <IconButton label="Close sync" onPress={() => setSide(undefined)}>
-          <X aria-hidden />
-        </IconButton>
-      </div>
+      <PanelHead title="Sync" />
       <div className="panel-body">
         <Connection />
         <Outbox />

@@ -9,6 +9,7 @@ import { useEditorState } from "../editor/use-editor-state.ts";
 import { replaceableIn, findIn, type Found, foundMax } from "./finding.ts";
 import { paint, rangeIn, unpaint } from "./painting.ts";
 import { ReplaceWords } from "./replacing.ts";
+import { Form } from "../../../ui/form.tsx";
 
 export interface FindBarProps {
   readonly editor: Editor;
@@ -87,12 +88,7 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
   const count = found.length >= foundMax ? `${foundMax}+` : String(found.length);
   return (
     <search className="find-bar" aria-label="In this note" ref={bar}>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          go(1);
-        }}
-      >
+      <Form onSubmit={() => go(1)}>
         <TextField
           label="Find"
           hidesLabel
@@ -124,11 +120,10 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
         <IconButton label="Close" keys="Esc" onPress={close}>
           <X aria-hidden />
         </IconButton>
-      </form>
+      </Form>
       {!readOnly && (
-        <form
-          onSubmit={(event) => {
-            event.preventDefault();
+        <Form
+          onSubmit={() => {
             if (now !== undefined) replace([now]);
           }}
         >
@@ -149,7 +144,7 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
           >
             Replace all
           </Button>
-        </form>
+        </Form>
       )}
     </search>
   );

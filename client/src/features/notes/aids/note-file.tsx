@@ -10,7 +10,6 @@ import { usePicture } from "../../files/use-picture.ts";
 import { useSpaceFiles } from "../../files/use-space-files.ts";
 import { useSpace } from "../../common/app-context.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
-import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Failure } from "../../../ui/failure.tsx";
 import { TextField } from "../../../ui/field.tsx";
@@ -20,6 +19,8 @@ import { useObservable } from "../../../ui/observable.ts";
 import type { Island } from "../../../model/note/islands.ts";
 import type { FileAttributes } from "../../../model/note/note-file.ts";
 import type { NoteFiles, SpaceFiles } from "../../../runtime/api/files.ts";
+import { Form } from "../../../ui/form.tsx";
+import { SubmitAction } from "../../../ui/dialog-actions.tsx";
 
 const PictureDialog = later(
   async () => (await import("../../files/picture-dialog.tsx")).PictureDialog,
@@ -281,10 +282,9 @@ function Describe({ name, attributes, isPicture, onDone, onClose }: DescribeProp
   const [alt, setAlt] = useState(attributes.alt);
   return (
     <Dialog title={name} onClose={onClose}>
-      <form
+      <Form
         className="dialog-content"
-        onSubmit={(event) => {
-          event.preventDefault();
+        onSubmit={() => {
           onDone({ caption: caption.trim(), alt: alt.trim() });
           onClose();
         }}
@@ -307,12 +307,8 @@ function Describe({ name, attributes, isPicture, onDone, onClose }: DescribeProp
             spellCheck
           />
         )}
-        <div className="dialog-actions">
-          <Button submits look="primary">
-            Save
-          </Button>
-        </div>
-      </form>
+        <SubmitAction>Save</SubmitAction>
+      </Form>
     </Dialog>
   );
 }

@@ -5,6 +5,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { isLinkAddress } from "../../../model/note/links.ts";
+import { Form } from "../../../ui/form.tsx";
 
 export function LinkDialog({
   editor,
@@ -38,13 +39,7 @@ export function LinkDialog({
   };
   return (
     <Dialog title="Link" onClose={onClose}>
-      <form
-        className="dialog-content"
-        onSubmit={(event) => {
-          event.preventDefault();
-          apply();
-        }}
-      >
+      <Form className="dialog-content" onSubmit={apply}>
         <TextField
           label="Address"
           value={address}
@@ -72,7 +67,7 @@ export function LinkDialog({
             Save link
           </Button>
         </div>
-      </form>
+      </Form>
     </Dialog>
   );
 }

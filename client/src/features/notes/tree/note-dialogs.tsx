@@ -15,6 +15,8 @@ import { placeOfNote } from "./note-places.ts";
 import { later, Meanwhile } from "../../../ui/later.tsx";
 import { setOpen } from "./open-folders.ts";
 import { findIn } from "../../../model/search/palette-search.ts";
+import { Form } from "../../../ui/form.tsx";
+import { SubmitAction } from "../../../ui/dialog-actions.tsx";
 import "./note-dialogs.css";
 
 const Picker = later(async () => (await import("../../chat/emoji-picker.tsx")).Picker);
@@ -43,20 +45,17 @@ export function NewFolderDialog({
   };
   return (
     <Dialog title="New folder" onClose={onClose}>
-      <form
+      <Form
         className="dialog-content"
-        onSubmit={(event) => {
-          event.preventDefault();
+        onSubmit={() => {
           if (name.trim() !== "" && !busy) void create();
         }}
       >
         <TextField label="Name" value={name} onChange={setName} maxLength={200} startsFocused />
-        <div className="dialog-actions">
-          <Button look="primary" submits isDisabled={name.trim() === ""} isBusy={busy}>
-            Create folder
-          </Button>
-        </div>
-      </form>
+        <SubmitAction isDisabled={name.trim() === ""} isBusy={busy}>
+          Create folder
+        </SubmitAction>
+      </Form>
     </Dialog>
   );
 }
