@@ -25,12 +25,7 @@ export class UsedLinks {
   readonly #records: Records<typeof key, PeerRecord>;
 
   constructor(kv: Kv) {
-    this.#records = new Records(kv, "meta", {
-      form: 1,
-      upgrade: () => {
-        throw new Error("the record of a peer of a form before the first");
-      },
-    });
+    this.#records = new Records(kv, "meta");
   }
 
   async has(link: string): Promise<boolean> {

@@ -17,6 +17,7 @@ import {
   readItems,
   writeEntries,
 } from "@skein/shared/protocol/items.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 interface Place {
   readonly id: number;
@@ -111,9 +112,7 @@ export function packOpen(
   const places = new Map<SealingKey, number>();
   const keyOf = Int16Array.from(keys, (key) => {
     if (key === undefined) return -1;
-    const place = places.get(key) ?? places.size;
-    places.set(key, place);
-    return place;
+    return getOrInsert(places, key, () => places.size);
   });
   const bytes = writer.finish();
   return { kind: "open", id, space, replica, first, bytes, keys: [...places.keys()], keyOf };

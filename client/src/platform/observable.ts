@@ -203,6 +203,25 @@ export class Soon {
     this.#schedule = schedule;
   }
 
+  static after(delayMs: number, task: () => void): Soon {
+    return new Soon(task, (run) => setTimeout(run, delayMs));
+  }
+
+  /** Like `after`, but runs never overlap: a request during one leads to another after it. */
+  static serial(delayMs: number, task: () => Promise<void>): Soon {
+    let [isRunning, isDue] = [false, false];
+    const soon = Soon.after(delayMs, () => {
+      isDue = isRunning;
+      if (isRunning) return;
+      isRunning = true;
+      void task().finally(() => {
+        isRunning = false;
+        if (isDue) soon.ask();
+      });
+    });
+    return soon;
+  }
+
   ask(): void {
     if (this.#scheduled) return;
     this.#scheduled = true;

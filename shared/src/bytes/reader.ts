@@ -28,6 +28,12 @@ export class Reader {
     return this.#byte(this.#take(1));
   }
 
+  flag(): boolean {
+    const flag = this.u8();
+    if (flag > 1) throw new Malformed(`a flag of ${flag}`);
+    return flag === 1;
+  }
+
   /** The next byte, which stays; 0 at the end. */
   peek(): number {
     return this.#bytes[this.#at] ?? 0;

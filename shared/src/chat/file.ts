@@ -17,6 +17,7 @@ import {
 } from "../crypto/sealed-object.ts";
 import { sha256 } from "../crypto/sha256.ts";
 import { type BlobId, blobId, bytesOfId } from "../id/id.ts";
+import { getOrInsert } from "../bytes/maps.ts";
 
 export const fileKind = 0x38;
 export const fileBytesMax = 250_000_000;
@@ -71,9 +72,7 @@ export function nameOfObject({ chunks }: Pick<ObjectRef, "chunks">): BlobId {
   const [first] = chunks;
   if (first === undefined) throw new Error("an object without pieces");
   if (chunks.length === 1) return first;
-  const name = names.get(chunks) ?? blobId(sha256(concatBytes(...chunks.map(bytesOfId))));
-  names.set(chunks, name);
-  return name;
+  return getOrInsert(names, chunks, () => blobId(sha256(concatBytes(...chunks.map(bytesOfId)))));
 }
 
 /** All that is to be had of a file, the smallest first. */
@@ -104,11 +103,11 @@ export function fileOf({ payload }: RawOperation): FileOperation | undefined {
 function readFile(reader: Reader): FileOperation {
   const back = reader.u8();
   if (back === 0) throw new Malformed("a file that is its own message");
-  const standsIn = readFlag(reader);
+  const standsIn = reader.flag();
   const name = reader.text(fileNameBytesMax);
   if (name === "") throw new Malformed("a file without a name");
   const object = readObjectRef(reader, fileBytesMax);
-  const preview = readFlag(reader) ? readPreview(reader) : undefined;
+  const preview = reader.flag() ? readPreview(reader) : undefined;
   return { back, standsIn, name, object, preview };
 }
 
@@ -116,12 +115,6 @@ function readPreview(reader: Reader): Preview {
   const [width, height] = [reader.u16(), reader.u16()];
   if (width === 0 || height === 0) throw new Malformed("a picture without an area");
   return { width, height, object: readObjectRef(reader, pieceBytes) };
-}
-
-function readFlag(reader: Reader): boolean {
-  const flag = reader.u8();
-  if (flag > 1) throw new Malformed(`a flag of ${flag}`);
-  return flag === 1;
 }
 
 /** The text of a message whose author says nothing beside its files. */

@@ -267,7 +267,7 @@ function readReplicaCertificate(reader: Reader): ReplicaCertificate {
   };
 }
 
-const readKeys = (reader: Reader): IdentityKeys => ({
+export const readKeys = (reader: Reader): IdentityKeys => ({
   signing: reader.raw(publicKeyBytes),
   agreement: reader.raw(publicKeyBytes),
 });

@@ -11,6 +11,7 @@ import type { VerifyingSuite } from "../log/suite.ts";
 import { decodeNoteUpdate } from "../note/note-operation.ts";
 import type { TailUpdate } from "./tail-rows.ts";
 import { changeKind, updateKind } from "./operation-kinds.ts";
+import { getOrInsert } from "../bytes/maps.ts";
 
 /** Of one note: an editing session writes many updates under few ids. */
 const clientsMax = 1_024;
@@ -38,12 +39,9 @@ export class NoteAuthors {
 
   client(replica: ReplicaId, nonce: Uint8Array, counter: number): number {
     const name = `${replica}/${toHex(nonce)}/${counter}`;
-    let client = this.#clients.get(name);
-    if (client === undefined) {
-      client = yjsClientId(peerSeed(this.#suite, replica, this.#document, nonce, counter));
-      this.#clients.set(name, client);
-    }
-    return client;
+    return getOrInsert(this.#clients, name, () =>
+      yjsClientId(peerSeed(this.#suite, replica, this.#document, nonce, counter)),
+    );
   }
 }
 

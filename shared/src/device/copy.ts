@@ -60,7 +60,7 @@ function copyOfPlain(value: object, copyPart: (part: unknown) => unknown): objec
   return copy;
 }
 
-function isPlain(value: object): boolean {
+export function isPlain(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === Object.prototype || prototype === null;
 }

@@ -15,6 +15,7 @@ import type { Env } from "../env.ts";
 import { type ReceiptPart, receiptRowsMax } from "../gossip/receipt-part.ts";
 import type { DocumentId, MemberId, ReplicaId } from "../id/id.ts";
 import type { OwnVector, RegisterDesk } from "./register-desk.ts";
+import { getOrInsert } from "../bytes/maps.ts";
 
 /** Between two whispers to one device. */
 const everyMs = 1_000;
@@ -167,9 +168,7 @@ function newsOf({ document, vector, given }: OwnVector, memberOf: People["member
   for (const row of all) {
     const member = memberOf(row[0]);
     if (member === undefined) continue;
-    const rows = byMember.get(member);
-    if (rows === undefined) byMember.set(member, [row]);
-    else rows.push(row);
+    getOrInsert(byMember, member, () => []).push(row);
   }
   return { document, all, byMember };
 }

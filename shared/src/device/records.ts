@@ -13,6 +13,13 @@ export interface RecordForm<Value> {
   readonly upgrade: (value: unknown, form: number) => Value;
 }
 
+const firstForm: RecordForm<never> = {
+  form: 1,
+  upgrade: () => {
+    throw new Error("a record of a form before the first");
+  },
+};
+
 /** A newer version of the app has written it: this one must be reloaded. */
 export class NewerRecord extends Error {
   override readonly name = "NewerRecord";
@@ -29,7 +36,7 @@ export class Records<RecordKey extends Key, Value> {
   readonly #store: "meta" | "spaces";
   readonly #form: RecordForm<Value>;
 
-  constructor(kv: Kv, store: "meta" | "spaces", form: RecordForm<Value>) {
+  constructor(kv: Kv, store: "meta" | "spaces", form: RecordForm<Value> = firstForm) {
     this.#kv = kv;
     this.#store = store;
     this.#form = form;

@@ -6,6 +6,7 @@
 import type { ReplicaId } from "../id/id.ts";
 import { bodyBytes, type Entry } from "../log/entry.ts";
 import type { HashedRun } from "./opening.ts";
+import { getOrInsert } from "../bytes/maps.ts";
 
 /** What an entry without its body takes, roughly: objects and a hash. */
 const entryBytes = 256;
@@ -29,9 +30,7 @@ export class Unopened {
     const bytes = bytesOf(run.entries);
     if (this.#bytes + bytes > this.#bytesMax) return;
     this.#bytes += bytes;
-    const queue = this.#runs.get(run.replica);
-    if (queue === undefined) this.#runs.set(run.replica, [run]);
-    else queue.push(run);
+    getOrInsert(this.#runs, run.replica, () => []).push(run);
   }
 
   /** The run that begins at `seq`, if it is at hand. What lies before is forgotten. */

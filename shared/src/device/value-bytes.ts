@@ -6,6 +6,7 @@
 import { Malformed } from "../bytes/malformed.ts";
 import type { Reader } from "../bytes/reader.ts";
 import type { Writer } from "../bytes/writer.ts";
+import { isPlain } from "./copy.ts";
 
 const tags = {
   undefined: 0,
@@ -134,9 +135,4 @@ export function readValue(
 function pairs(items: readonly unknown[]): [unknown, unknown][] {
   if (items.length % 2 !== 0) throw new Malformed("a key without a value");
   return Array.from({ length: items.length / 2 }, (_, at) => [items[2 * at], items[2 * at + 1]]);
-}
-
-function isPlain(value: object): boolean {
-  const prototype: unknown = Object.getPrototypeOf(value);
-  return prototype === Object.prototype || prototype === null;
 }

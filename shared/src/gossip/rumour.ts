@@ -89,8 +89,8 @@ export function readRumour(reader: Reader): Rumour {
   const version = readCount(reader);
   const status = statusByNumber.get(reader.u8());
   if (status === undefined) throw new Malformed("a presence of no known status");
-  const where = readFlag(reader) ? documentId(reader.raw(idBytes.document)) : undefined;
-  const typing = readFlag(reader);
+  const where = reader.flag() ? documentId(reader.raw(idBytes.document)) : undefined;
+  const typing = reader.flag();
   const signature = reader.raw(signatureBytes).slice();
   return { replica, incarnation, version, status, where, typing, signature };
 }
@@ -134,10 +134,4 @@ function readCount(reader: Reader): number {
   const count = reader.varint();
   if (count > rumourCountMax) throw new Malformed(`a rumour counted ${count}`);
   return count;
-}
-
-function readFlag(reader: Reader): boolean {
-  const flag = reader.u8();
-  if (flag > 1) throw new Malformed(`a flag of ${flag}`);
-  return flag === 1;
 }

@@ -16,6 +16,7 @@ import type {
   SigningPair,
   Suite,
 } from "../crypto/suite.ts";
+import { getOrInsert } from "../bytes/maps.ts";
 
 /** Thrown by `seal`: an invariant of the simulation is broken. */
 export class NonceReused extends Error {
@@ -29,12 +30,7 @@ export class NonceLedger {
   /** The record of one key, the same for everybody who derived it. */
   of(key: Uint8Array): Map<NonceName, number> {
     const name = asText(key);
-    let nonces = this.#nonces.get(name);
-    if (nonces === undefined) {
-      nonces = new Map();
-      this.#nonces.set(name, nonces);
-    }
-    return nonces;
+    return getOrInsert(this.#nonces, name, () => new Map());
   }
 }
 

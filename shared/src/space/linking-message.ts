@@ -3,9 +3,9 @@
  * `linking.ts` says in which order.
  */
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
-import { decode, type Reader } from "../bytes/reader.ts";
+import { decode } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
-import { deviceCertificateBytes, type IdentityKeys } from "../crypto/identity.ts";
+import { readKeys, deviceCertificateBytes, type IdentityKeys } from "../crypto/identity.ts";
 import { memberSeedBytes } from "../crypto/member-seed.ts";
 import { publicKeyBytes } from "../log/replica-key.ts";
 import { limits } from "../protocol/limits.ts";
@@ -95,11 +95,6 @@ export const decodeLinkingMessage = (bytes: Uint8Array): LinkingMessage | Malfor
 
 const writeKeys = (writer: Writer, { signing, agreement }: IdentityKeys): Writer =>
   writer.fixed(signing, publicKeyBytes).fixed(agreement, publicKeyBytes);
-
-const readKeys = (reader: Reader): IdentityKeys => ({
-  signing: reader.raw(publicKeyBytes),
-  agreement: reader.raw(publicKeyBytes),
-});
 
 // What is handed over
 

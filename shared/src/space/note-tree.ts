@@ -6,6 +6,7 @@
  */
 import type { DocumentId } from "../id/id.ts";
 import type { CatalogNote } from "./catalog-view.ts";
+import { getOrInsert } from "../bytes/maps.ts";
 
 export type NoteFlag = "archived" | "trashed";
 
@@ -25,9 +26,7 @@ export class NoteTree {
     this.#tops = new Set(this.#circles().map((circle) => this.topOf(circle)));
     for (const note of notes) {
       const parent = this.parentOf(note.id);
-      const siblings = this.#children.get(parent);
-      if (siblings === undefined) this.#children.set(parent, [note]);
-      else siblings.push(note);
+      getOrInsert(this.#children, parent, () => []).push(note);
     }
     for (const flag of ["archived", "trashed"] as const) {
       const flagged = this.#flagged[flag];

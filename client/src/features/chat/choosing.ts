@@ -6,14 +6,13 @@ import type { Space } from "../../runtime/api/space.ts";
 import { Cell, derived } from "../../platform/observable.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { guardUnsaved } from "../common/unsaved.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 /** They outlive a composer: somebody looks something up in another channel, or edits a message. */
 const byChannel = new Map<DocumentId, Cell<ChosenFiles | undefined>>();
 
 export function chosenIn(channel: DocumentId): Cell<ChosenFiles | undefined> {
-  const chosen = byChannel.get(channel) ?? new Cell<ChosenFiles | undefined>(undefined);
-  byChannel.set(channel, chosen);
-  return chosen;
+  return getOrInsert(byChannel, channel, () => new Cell<ChosenFiles | undefined>(undefined));
 }
 
 export async function choose(

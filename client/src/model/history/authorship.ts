@@ -6,6 +6,7 @@
  */
 import * as Y from "yjs";
 import type { MovedLetters } from "@skein/shared/device/version-rows.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 /** Letters side by side, and the client id under which they were written. */
 export type Written = readonly [count: number, client: number];
@@ -68,9 +69,7 @@ export class Authorship {
   }
 
   #learn(moved: MovedLetters): void {
-    const known = this.#moved.get(moved.client);
-    if (known === undefined) this.#moved.set(moved.client, [moved]);
-    else known.push(moved);
+    getOrInsert(this.#moved, moved.client, () => []).push(moved);
   }
 
   /** Who wrote the letters that stand under ids from `clock` on. */
@@ -132,9 +131,7 @@ export class Authorship {
 const texts = new WeakMap<readonly Letters[], string>();
 
 function textOf(line: readonly Letters[]): string {
-  const whole = texts.get(line) ?? line.map(({ text }) => text).join("");
-  texts.set(line, whole);
-  return whole;
+  return getOrInsert(texts, line, () => line.map(({ text }) => text).join(""));
 }
 
 function* lettersIn(type: Y.XmlFragment, depth = 0): Generator<Letters> {

@@ -2,6 +2,7 @@
 import { splitName } from "../export/file-names.ts";
 import { decodeAddress } from "../export/wiki-links.ts";
 import { parseUrl } from "../../platform/parse-url.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 export interface Item {
   readonly path: string;
@@ -91,9 +92,7 @@ const addressLettersMax = 2_000;
 
 function index<Known>(map: Map<string, Known[]>, names: readonly string[], item: Known): void {
   for (const key of new Set(names.map((name) => folded(name.trim())))) {
-    const same = map.get(key);
-    if (same === undefined) map.set(key, [item]);
-    else same.push(item);
+    getOrInsert(map, key, () => []).push(item);
   }
 }
 

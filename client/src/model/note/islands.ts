@@ -5,6 +5,7 @@
 import type { Editor, NodeViewRenderer } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
 import { Cell } from "../../platform/observable.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 export interface Island {
   readonly key: string;
@@ -19,9 +20,7 @@ const byEditor = new WeakMap<Editor, Cell<readonly Island[]>>();
 
 /** In no order. */
 export function islandsOf(editor: Editor): Cell<readonly Island[]> {
-  const islands = byEditor.get(editor) ?? new Cell<readonly Island[]>([]);
-  byEditor.set(editor, islands);
-  return islands;
+  return getOrInsert(byEditor, editor, () => new Cell<readonly Island[]>([]));
 }
 
 /** @param words what stands there before it is drawn. */

@@ -7,6 +7,7 @@ import type { NotifyLevel } from "../../model/settings/notify-settings.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { Trouble } from "./app.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
+import type { TextRefusal } from "@skein/shared/chat/message-text.ts";
 
 export interface NewConversation {
   readonly kind: "private" | "direct";
@@ -167,12 +168,7 @@ export interface Draft {
 
 export type PostResult =
   | { readonly kind: "posted"; readonly message: string }
-  | {
-      readonly kind: "refused";
-      readonly reason: "empty" | "too long" | "not text";
-      readonly bytes: number;
-      readonly bytesMax: number;
-    }
+  | TextRefusal
   | { readonly kind: "failed"; readonly trouble: Trouble };
 
 export interface Message {

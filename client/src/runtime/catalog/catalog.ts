@@ -48,10 +48,8 @@ export class SpaceCatalog {
   readonly #core: SpaceCore;
   readonly #view: Cell<CatalogView>;
   readonly #undo: (() => void)[];
-  readonly #refresh: Soon;
+  readonly #refresh = Soon.serial(refreshEveryMs, () => this.#run());
   #engine: Promise<CatalogEngine> | undefined;
-  #refreshing = false;
-  #refreshAgain = false;
   /** They wait for a refresh that has not begun. */
   #waiting: (() => void)[] = [];
   #keep: KeepCatalog | undefined;
@@ -63,10 +61,6 @@ export class SpaceCatalog {
   constructor(core: SpaceCore) {
     this.#core = core;
     this.#view = new Cell(emptyCatalogView(core.documents.general));
-    this.#refresh = new Soon(
-      () => this.#run(),
-      (run) => setTimeout(run, refreshEveryMs),
-    );
     this.changed = this.#view;
     const listed = derived([this.#view], ({ notes }) => notes);
     this.tree = derived([listed], (notes) => new NoteTree(notes));
@@ -289,23 +283,13 @@ export class SpaceCatalog {
     return this.#engine;
   }
 
-  #run(): void {
+  async #run(): Promise<void> {
     if (this.#closed) return;
-    if (this.#refreshing) {
-      this.#refreshAgain = true;
-      return;
-    }
-    this.#refreshing = true;
-    this.#refreshAgain = false;
     const waiting = this.#waiting.splice(0);
-    this.#refreshNow()
+    await this.#refreshNow()
       .then(() => this.#core.device.troubles.storage(this.#subject, undefined))
-      .catch((error: unknown) => this.#failed(error))
-      .finally(() => {
-        this.#refreshing = false;
-        for (const resolve of waiting) resolve();
-        if (this.#refreshAgain) this.#refresh.ask();
-      });
+      .catch((error: unknown) => this.#failed(error));
+    for (const resolve of waiting) resolve();
   }
 
   async #refreshNow(): Promise<void> {

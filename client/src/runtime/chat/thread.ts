@@ -73,7 +73,7 @@ export class LiveThread implements OpenThread {
       const { troubles } = core.device;
       this.#readAgain().catch((error: unknown) => troubles.storage(`channel ${channel}`, error));
     };
-    this.#readSoon = new Soon(readAgain, (run) => setTimeout(run, partsEveryMs));
+    this.#readSoon = Soon.after(partsEveryMs, readAgain);
     const undo = [
       () => (isOpen = false),
       core.onApplied.on((entries) => {

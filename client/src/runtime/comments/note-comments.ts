@@ -22,6 +22,7 @@ import {
   type DraftName,
   draftName,
 } from "../api/comments.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 /** @public */
 export type { CommentThread } from "../api/comments.ts";
@@ -129,9 +130,7 @@ function threadsOf(
     const above = message.answers?.message;
     const beginning = above === undefined ? name : (beginnings.get(above) ?? above);
     beginnings.set(name, beginning);
-    const thread = threads.get(beginning);
-    if (thread === undefined) threads.set(beginning, [message]);
-    else thread.push(message);
+    getOrInsert(threads, beginning, () => []).push(message);
   }
   return [...threads]
     .filter(([, thread]) => thread.some(({ isDeleted }) => !isDeleted))

@@ -20,12 +20,7 @@ export class DeviceSettingsRecord {
   readonly #records: Records<typeof key, DeviceSettings>;
 
   constructor(kv: Kv) {
-    this.#records = new Records(kv, "meta", {
-      form: 1,
-      upgrade: () => {
-        throw new Error("device settings of a form before the first");
-      },
-    });
+    this.#records = new Records(kv, "meta");
   }
 
   async read(): Promise<DeviceSettings> {

@@ -3,13 +3,13 @@
  * personal space, so that it holds on all their devices; and so do, while they keep it to themselves, the
  * marks of how far they have read. leader-marks.ts is what honours it.
  */
-import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
-import { mergeVectors } from "@skein/shared/clock/version-vector.ts";
+import { type VersionVector, mergeVectors } from "@skein/shared/clock/version-vector.ts";
 import { alwaysShared, type Sharing } from "@skein/shared/device/register-values.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { PersonalSettings } from "./settings.ts";
 import type { SpaceCore } from "./space-core.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 const kept = "off";
 /** What can never be applied keeps nobody away from the others. */
@@ -46,12 +46,9 @@ export class ReadPrivacy {
 
   /** Undefined while it is not known: then nobody is told anything. */
   sharing(space: SpaceTag): Observable<Sharing | undefined> {
-    let sharing = this.#sharing.get(space);
-    if (sharing === undefined) {
-      sharing = derived([this.version], () => this.#read(space), sameValue);
-      this.#sharing.set(space, sharing);
-    }
-    return sharing;
+    return getOrInsert(this.#sharing, space, () =>
+      derived([this.version], () => this.#read(space), sameValue),
+    );
   }
 
   async known(space: SpaceTag): Promise<Sharing> {

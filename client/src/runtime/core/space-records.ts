@@ -89,13 +89,7 @@ export interface OwnLink {
   readonly isWithdrawn?: boolean;
 }
 
-export const spaceRecords = (kv: Kv): Records<SpaceTag, SpaceRecord> =>
-  new Records(kv, "spaces", {
-    form: 1,
-    upgrade: () => {
-      throw new Error("the record of a space of a form before the first");
-    },
-  });
+export const spaceRecords = (kv: Kv): Records<SpaceTag, SpaceRecord> => new Records(kv, "spaces");
 
 export class SpaceRecords {
   readonly #records: Records<SpaceTag, SpaceRecord>;

@@ -30,10 +30,7 @@ export class SpaceRegisters {
   /** Numbers of the registers by which those are known who may only read. */
   readonly #met = new Map<ReplicaId, number>();
   /** All who are here tell of a message within a second or two: views are drawn anew for many at once. */
-  readonly #receiptsHeard = new Soon(
-    () => this.changed(),
-    (run) => setTimeout(run, drawnAfterMs),
-  );
+  readonly #receiptsHeard = Soon.after(drawnAfterMs, () => this.changed());
   #knowing: Promise<void> = Promise.resolve();
 
   constructor(core: SpaceCore, members: MembershipGate) {

@@ -3,12 +3,13 @@
  * who is here. It is derived, never kept, and small: it is sent whole whenever it changed.
  */
 import type { Transfer } from "@skein/shared/device/file-transfers.ts";
-import type { MemberId, ReplicaId, SpaceTag, BlobId, DocumentId } from "@skein/shared/id/id.ts";
+import type { MemberId, ReplicaId, SpaceTag, BlobId } from "@skein/shared/id/id.ts";
 import type { RefusalFault } from "@skein/shared/log/refusal.ts";
 import type { DroppedPeer } from "../../transport/peer-mesh.ts";
 import type { Comparison, DeviceConnections, Network } from "../api/sync.ts";
 import type { Role } from "@skein/shared/crypto/access-keys.ts";
 import type { InviteId } from "@skein/shared/space/membership-operation.ts";
+import type { DevicePresence } from "@skein/shared/presence/presence.ts";
 
 export interface LeaderStatus {
   readonly network: Network;
@@ -100,16 +101,7 @@ export interface SentMarks {
   readonly storedTo: number;
 }
 
-export interface PresenceFact {
-  readonly replica: ReplicaId;
-  readonly presence: "online" | "away" | "offline";
-  readonly where: DocumentId | undefined;
-  readonly typing: boolean;
-  /** Through whom it was heard of last; undefined if from itself. */
-  readonly via: ReplicaId | undefined;
-  /** When it was last heard of, in ms of this device's clock. */
-  readonly heardAtMs: number;
-}
+export type PresenceFact = DevicePresence;
 
 export interface AskerFact {
   readonly asker: ReplicaId;

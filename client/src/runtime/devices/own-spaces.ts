@@ -56,12 +56,10 @@ export class OwnSpaces {
   readonly #cores: Observable<readonly SpaceCore[]>;
   readonly #host: OwnSpacesHost;
   readonly #records: SpaceRecords;
-  readonly #look: Soon;
+  readonly #look = Soon.serial(lookEveryMs, () => this.#run());
   readonly #followed = new Map<SpaceCore, () => void>();
   readonly #undo: (() => void)[] = [];
   #unfollowSettings: () => void = () => {};
-  #looking = false;
-  #lookAgain = false;
   #closed = false;
 
   constructor(device: Device, cores: Observable<readonly SpaceCore[]>, host: OwnSpacesHost) {
@@ -69,10 +67,6 @@ export class OwnSpaces {
     this.#cores = cores;
     this.#host = host;
     this.#records = new SpaceRecords(device.kv);
-    this.#look = new Soon(
-      () => void this.#run(),
-      (run) => setTimeout(run, lookEveryMs),
-    );
     this.#undo.push(
       cores.subscribe(() => this.#follow()),
       host.personal.subscribe(() => this.#follow()),
@@ -97,10 +91,8 @@ export class OwnSpaces {
   }
 
   async #run(): Promise<void> {
-    this.#lookAgain = this.#looking;
     const personal = this.#host.personal.get();
-    if (this.#looking || this.#closed || personal === undefined) return;
-    this.#looking = true;
+    if (this.#closed || personal === undefined) return;
     const { troubles } = this.#device;
     try {
       await personal.ready;
@@ -108,10 +100,7 @@ export class OwnSpaces {
       troubles.storage("own spaces", undefined);
     } catch (error) {
       troubles.storage("own spaces", error);
-    } finally {
-      this.#looking = false;
     }
-    if (this.#lookAgain) this.#look.ask();
   }
 
   async #compare(personal: PersonalSettings): Promise<void> {

@@ -37,6 +37,7 @@ import type {
   FilePage,
   ListedFile,
 } from "../api/files.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 /** @public */
 export type { Readable } from "../api/files.ts";
@@ -83,7 +84,7 @@ export class SpaceFiles implements SpaceFilesApi {
     core.onApplied.on((entries) => {
       if (entries.some(changesFiles)) changed();
     });
-    const afterParts = new Soon(changed, (run) => setTimeout(run, partsEveryMs));
+    const afterParts = Soon.after(partsEveryMs, changed);
     core.onFilled.on(() => afterParts.ask());
     core.onMissed.on(changed);
     core.onHollow.on(({ objects }) => {
@@ -339,9 +340,7 @@ export class SpaceFiles implements SpaceFilesApi {
   }
 
   #cellOf(name: BlobId): Cell<boolean | undefined> {
-    const known = this.#isHere.get(name) ?? new Cell<boolean | undefined>(undefined);
-    this.#isHere.set(name, known);
-    return known;
+    return getOrInsert(this.#isHere, name, () => new Cell<boolean | undefined>(undefined));
   }
 
   #look(name: BlobId, isHere: Cell<boolean | undefined>): void {

@@ -12,6 +12,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { Authorship, type Written } from "../../model/history/authorship.ts";
 import { movedLetters, writersOf } from "../notes/past.ts";
 import type { WrittenBy, LiveAuthors as LiveAuthorsApi, Author } from "../api/history.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 /** @public */
 export type { WrittenBy } from "../api/history.ts";
@@ -92,9 +93,7 @@ export class LiveAuthors implements LiveAuthorsApi {
     const replica = this.#writers.get(client);
     const id = replica && this.#core.memberOf(replica);
     if (id === undefined) return undefined;
-    const author = authors.get(id) ?? { id, name: this.#core.nameOf(id) };
-    authors.set(id, author);
-    return author;
+    return getOrInsert(authors, id, () => ({ id, name: this.#core.nameOf(id) }));
   }
 
   #strangersAmong(letters: readonly Written[]): readonly number[] {

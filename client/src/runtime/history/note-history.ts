@@ -56,10 +56,7 @@ export class NoteHistory implements NoteHistoryApi {
   readonly named = new Cell<readonly NoteVersion[]>([]);
   readonly #options: NoteHistoryOptions;
   readonly #undo: (() => void)[];
-  readonly #read = new Soon(
-    () => this.#readAgain(),
-    (run) => setTimeout(run, readAfterMs),
-  );
+  readonly #read = Soon.after(readAfterMs, () => this.#readAgain());
   #past: readonly PastVersion[] = [];
   #named: ReadonlyMap<string, FoundVersion<KeptOperation>> = new Map();
   #isReading = false;

@@ -21,6 +21,7 @@ import type { Vault, VaultFile } from "../../model/import/vault-file.ts";
 import { folderOf, type Item, nameOf, withoutNotionId } from "../../model/import/vault-map.ts";
 import type { SpaceFiles } from "../api/files.ts";
 import type { ImportOptions, ImportReport } from "../api/transfer.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 /** @public */
 export type { ImportOptions, ImportProgress, ImportReport } from "../api/transfer.ts";
@@ -239,9 +240,7 @@ class VaultImport {
   }
 
   #keep(file: VaultFile): Promise<AttachedFile | undefined> {
-    const known = this.#kept.get(file.path) ?? this.#keepAnew(file);
-    this.#kept.set(file.path, known);
-    return known;
+    return getOrInsert(this.#kept, file.path, () => this.#keepAnew(file));
   }
 
   async #keepAnew(file: VaultFile): Promise<AttachedFile | undefined> {

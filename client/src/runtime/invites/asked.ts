@@ -71,20 +71,14 @@ const readLinkEveryMs = 3_600_000;
 export class Asking {
   readonly #options: AskingOptions;
   readonly #waiting = new Map<string, Waiting>();
-  readonly #look: Soon;
+  readonly #look = Soon.serial(lookEveryMs, () => this.#run());
   readonly #undo: (() => void)[];
   readonly #readAtMs = new Map<string, number>();
   #unfollow: () => void = () => {};
-  #looking = false;
-  #again = false;
   #closed = false;
 
   constructor(options: AskingOptions) {
     this.#options = options;
-    this.#look = new Soon(
-      () => void this.#run(),
-      (run) => setTimeout(run, lookEveryMs),
-    );
     const again = setInterval(() => {
       if (this.#waiting.size > 0) this.#look.ask();
     }, readLinkEveryMs);
@@ -107,10 +101,8 @@ export class Asking {
   }
 
   async #run(): Promise<void> {
-    this.#again = this.#looking;
     const personal = this.#options.personal.get();
-    if (this.#looking || this.#closed || personal === undefined) return;
-    this.#looking = true;
+    if (this.#closed || personal === undefined) return;
     const { troubles } = this.#options.device;
     try {
       await personal.ready;
@@ -118,10 +110,7 @@ export class Asking {
       troubles.storage("asked", undefined);
     } catch (error) {
       troubles.storage("asked", error);
-    } finally {
-      this.#looking = false;
     }
-    if (this.#again) this.#look.ask();
   }
 
   async #compare(personal: PersonalSettings): Promise<void> {

@@ -62,18 +62,12 @@ export class FrontDesk {
   readonly #options: FrontDeskOptions;
   readonly #desks = new Map<InviteId, OpenDesk>();
   readonly #followed = new Map<SpaceCore, () => void>();
-  readonly #look: Soon;
+  readonly #look = Soon.serial(lookEveryMs, () => this.#run());
   readonly #undo: () => void;
-  #looking = false;
-  #again = false;
   #closed = false;
 
   constructor(options: FrontDeskOptions) {
     this.#options = options;
-    this.#look = new Soon(
-      () => void this.#run(),
-      (run) => setTimeout(run, lookEveryMs),
-    );
     this.#undo = options.cores.subscribe(() => this.#follow());
     this.#follow();
   }
@@ -142,9 +136,7 @@ export class FrontDesk {
   }
 
   async #run(): Promise<void> {
-    this.#again = this.#looking;
-    if (this.#looking || this.#closed) return;
-    this.#looking = true;
+    if (this.#closed) return;
     const { troubles } = this.#options.device;
     try {
       await this.#open();
@@ -153,10 +145,7 @@ export class FrontDesk {
       troubles.storage("front desk", undefined);
     } catch (error) {
       troubles.storage("front desk", error);
-    } finally {
-      this.#looking = false;
     }
-    if (this.#again) this.#look.ask();
   }
 
   /** Opens the anterooms of links that stand, and lets go of all others. */

@@ -107,12 +107,7 @@ export class DeviceLock {
     this.#options = options;
     this.#rows = kv;
     this.#touchedAtMs = platform.env.clock.now();
-    this.#records = new Records(kv, "meta", {
-      form: 1,
-      upgrade: () => {
-        throw new Error("a lock of a form before the first");
-      },
-    });
+    this.#records = new Records(kv, "meta");
     this.kv = {
       read: (scope, body) => this.#rows.read(scope, body),
       write: (scope, durability, body) => this.#rows.write(scope, durability, body),

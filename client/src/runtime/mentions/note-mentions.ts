@@ -39,10 +39,7 @@ export class NoteMentions implements NoteMentionsApi {
   readonly mentions = new Cell<Mentions>({ kind: "looking" });
   readonly #options: NoteMentionsOptions;
   readonly #undo: readonly (() => void)[];
-  readonly #ask = new Soon(
-    () => void this.#askNow(),
-    (run) => setTimeout(run, askAgainAfterMs),
-  );
+  readonly #ask = Soon.after(askAgainAfterMs, () => void this.#askNow());
   /** Which was asked about last. */
   #title: string;
   #asked = 0;

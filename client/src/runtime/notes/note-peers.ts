@@ -6,6 +6,7 @@
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 export interface NotePeer {
   readonly client: number;
@@ -61,11 +62,10 @@ export class NotePeers {
   }
 
   #book(document: DocumentId): Book {
-    let book = this.#books.get(document);
-    if (book === undefined) {
-      book = { next: 0, resumable: undefined, writtenTo: 0 };
-      this.#books.set(document, book);
-    }
-    return book;
+    return getOrInsert(this.#books, document, () => ({
+      next: 0,
+      resumable: undefined,
+      writtenTo: 0,
+    }));
   }
 }

@@ -24,7 +24,7 @@ export function noteTimes(core: SpaceCore): Observable<ReadonlyMap<DocumentId, n
       (error: unknown) => device.troubles.storage(`note times ${tag}`, error),
     );
   };
-  const soon = new Soon(readNow, (run) => setTimeout(run, readEveryMs));
+  const soon = Soon.after(readEveryMs, readNow);
   return {
     get: () => times.get(),
     subscribe(listener) {

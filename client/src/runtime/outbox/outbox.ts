@@ -57,10 +57,7 @@ export class Outbox {
   constructor(core: SpaceCore, waiting: Cell<Waiting>) {
     this.#core = core;
     this.#waiting = waiting;
-    this.#look = new Soon(
-      () => this.#read(),
-      (run) => setTimeout(run, lookAfterMs),
-    );
+    this.#look = Soon.after(lookAfterMs, () => this.#read());
     const ask = () => {
       this.#drop();
       this.#look.ask();

@@ -10,6 +10,7 @@ import { derived, type Observable, sameValue } from "../../platform/observable.t
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { isCutOff } from "./cut-off.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 export interface ChannelReceiptsOptions {
   readonly core: SpaceCore;
@@ -48,21 +49,15 @@ export class ChannelReceipts {
   }
 
   receipt(message: string): Observable<Receipt> {
-    let receipt = this.#receipts.get(message);
-    if (receipt === undefined) {
-      receipt = derived(this.#sourcesOf(message), () => this.#receipt(message), sameValue);
-      this.#receipts.set(message, receipt);
-    }
-    return receipt;
+    return getOrInsert(this.#receipts, message, () =>
+      derived(this.#sourcesOf(message), () => this.#receipt(message), sameValue),
+    );
   }
 
   info(message: string): Observable<MessageInfo> {
-    let info = this.#infos.get(message);
-    if (info === undefined) {
-      info = derived(this.#sourcesOf(message), () => this.#info(message), sameValue);
-      this.#infos.set(message, info);
-    }
-    return info;
+    return getOrInsert(this.#infos, message, () =>
+      derived(this.#sourcesOf(message), () => this.#info(message), sameValue),
+    );
   }
 
   /** Not other messages: with each that comes all receipts on the screen would be worked out anew. */

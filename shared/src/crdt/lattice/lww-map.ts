@@ -9,8 +9,6 @@ import type { StateType } from "./lattice.ts";
 import { later, type Written } from "./lww-register.ts";
 import { ReadTable, WrittenTable } from "./replica-table.ts";
 import { assertKey, readByKey, stateCodec, type ValueCodec, writeByKey } from "./state-codec.ts";
-import { Malformed } from "../../bytes/malformed.ts";
-import type { Reader } from "../../bytes/reader.ts";
 import { type LwwMapState, setKeys } from "./last-write.ts";
 
 /** @public */
@@ -46,7 +44,7 @@ export const lwwMap = <Value>(values: ValueCodec<Value>) =>
         const table = ReadTable.read(reader);
         const state = readByKey(reader, () => ({
           ...table.stamp(),
-          value: readFlag(reader) ? values.read(reader) : undefined,
+          value: reader.flag() ? values.read(reader) : undefined,
         }));
         table.assertAllUsed();
         return state;
@@ -62,9 +60,3 @@ export const lwwMap = <Value>(values: ValueCodec<Value>) =>
       return new Map([[key, { ...stamp, value }]]);
     },
   }) satisfies StateType<LwwMapState<Value>, ReadonlyMap<string, Value>> & Record<string, unknown>;
-
-function readFlag(reader: Reader): boolean {
-  const flag = reader.u8();
-  if (flag > 1) throw new Malformed(`a flag of ${flag}`);
-  return flag === 1;
-}

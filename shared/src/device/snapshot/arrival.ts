@@ -32,6 +32,7 @@ import { type MemberOf, type Offer, offerKey, offersOf } from "./notice.ts";
 import type { SnapshotPolicy } from "./policy.ts";
 import type { SnapshotSource } from "./source.ts";
 import { isBranchOf, unplaced } from "./unplaced.ts";
+import { getOrInsert } from "../../bytes/maps.ts";
 
 export interface ArrivalHost {
   readonly applied: VersionVector;
@@ -426,12 +427,12 @@ export class Arrival {
 
   #listsOf(session: Session): Lists {
     this.#forgetClosed();
-    let lists = this.#lists.get(session);
-    if (lists === undefined) {
-      lists = { logs: new Map(), logsComplete: false, notices: new Map(), noticesComplete: false };
-      this.#lists.set(session, lists);
-    }
-    return lists;
+    return getOrInsert(this.#lists, session, () => ({
+      logs: new Map(),
+      logsComplete: false,
+      notices: new Map(),
+      noticesComplete: false,
+    }));
   }
 
   #toFetch({ logs }: Lists): number {

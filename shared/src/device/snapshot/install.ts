@@ -20,7 +20,7 @@ import type { Writing } from "../kv.ts";
 import { beginLog } from "../log-beginning.ts";
 import { type ChannelCounts, channelCounts, placeMessages } from "../message-rows.ts";
 import { keepOperation } from "../operation-rows.ts";
-import { replayParked } from "../projection.ts";
+import { projectedStores, replayParked } from "../projection.ts";
 import { splitLog } from "../log-split.ts";
 import { hashAt, headOf, type HeadRow, headRow } from "../segment-rows.ts";
 import type { AppliedState, TakenApart } from "../store.ts";
@@ -190,18 +190,8 @@ function messagesAt(
 /** The stores that `install` and `fill` change, those of `replayParked` among them. */
 export const installedStores = [
   stores.sessions,
-  stores.clocks,
-  stores.channels,
-  stores.messages,
-  ...amendmentStores,
-  stores.files,
-  stores.words,
-  stores.expiries,
-  stores.documents,
-  stores.tails,
+  ...projectedStores,
   stores.snapshots,
-  stores.operations,
-  stores.parked,
   stores.pending,
   stores.checkpoints,
 ] as const;

@@ -64,12 +64,12 @@ export const decodeNotice = (bytes: Uint8Array): SnapshotNotice | Malformed =>
   decode(bytes, (reader) => {
     const read = reader.u8();
     if (read !== format) throw new Malformed(`notice of format ${read}`, "version");
-    const published = readFlag(reader) ? readPublished(reader) : undefined;
+    const published = reader.flag() ? readPublished(reader) : undefined;
     const verdicts = reader.list(verdictsMax, (from) => ({
       digest: from.raw(hashBytes).slice(),
-      agrees: readFlag(from),
+      agrees: from.flag(),
     }));
-    const wants = readFlag(reader);
+    const wants = reader.flag();
     if (reader.rest().some((byte) => byte !== 0)) throw new Malformed("something after the end");
     return { published, verdicts, wants };
   });
@@ -79,12 +79,6 @@ const readPublished = (reader: Reader): Published => ({
   root: readObjectRef(reader),
   entries: reader.varint(),
 });
-
-function readFlag(reader: Reader): boolean {
-  const flag = reader.u8();
-  if (flag > 1) throw new Malformed(`${flag} where 0 or 1 must stand`);
-  return flag === 1;
-}
 
 /** A notice with one verdict more; the oldest makes way. */
 export function withVerdict(notice: SnapshotNotice, verdict: Verdict): SnapshotNotice {

@@ -16,7 +16,7 @@
  */
 import { equalBytes, toHex } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
-import { dominates, seqOf, type VersionVector } from "../../clock/version-vector.ts";
+import { entriesWithin, dominates, seqOf, type VersionVector } from "../../clock/version-vector.ts";
 import { objectKeyBytes, sealObject } from "../../crypto/sealed-object.ts";
 import type { Suite } from "../../crypto/suite.ts";
 import type { Env } from "../../env.ts";
@@ -272,7 +272,7 @@ export class Upkeep {
         isOurs || (offer.refusedBy.length === 0 && !this.#useless.has(offerKey(offer)));
       return isUsable ? offer.entries : 0;
     });
-    return countOf(host.applied) - Math.max(0, ...covered);
+    return entriesWithin(host.applied) - Math.max(0, ...covered);
   }
 
   /** Somebody can take in none of those there are, and ours would have more than it has. */
@@ -283,7 +283,7 @@ export class Upkeep {
     const isAsked = [...board.notices].some(
       ([replica, { wants }]) => wants && host.memberOf(replica) !== undefined,
     );
-    return isAsked && countOf(host.applied) > (desk.notice.published?.entries ?? 0);
+    return isAsked && entriesWithin(host.applied) > (desk.notice.published?.entries ?? 0);
   }
 
   #toWitness(): Offer | undefined {
@@ -383,7 +383,7 @@ export class Upkeep {
     const made = await this.#replay(base, host.applied);
     if (made === undefined || this.#closed) return false;
     const vector = vectorOf(made);
-    const left = countOf(host.applied) - countOf(vector);
+    const left = entriesWithin(host.applied) - entriesWithin(vector);
     // What cannot be replayed now would be due again at once.
     if (left >= policy.publishEntries) return false;
     const manifest = encodeManifest(made);
@@ -457,7 +457,7 @@ export class Upkeep {
     if (this.#closed) return;
     const newest = await this.#base();
     const isNewest =
-      newest === undefined || countOf(vectorOf(newest)) < countOf(vectorOf(manifest));
+      newest === undefined || entriesWithin(vectorOf(newest)) < entriesWithin(vectorOf(manifest));
     if (isNewest) await this.#options.shelf.keep(encodeManifest(manifest));
     await this.#sweep(manifest);
   }
@@ -595,7 +595,7 @@ export class Upkeep {
     const isWhole = (await ports.log.heads()).every(
       ({ replica, from, branch }) => seqOf(target, replica) === 0 || from <= ownFirst(branch),
     );
-    if (!isWhole || countOf(target) > policy.replayEntriesMax) return undefined;
+    if (!isWhole || entriesWithin(target) > policy.replayEntriesMax) return undefined;
     return this.#replay(undefined, target);
   }
 
@@ -697,12 +697,6 @@ const lookEveryMsMin = 1_000;
 const patience = 10;
 
 const jobs: readonly Job[] = ["check", "renew", "witness", "publish", "order"];
-
-const countOf = (vector: VersionVector): number => {
-  let count = 0;
-  for (const seq of vector.values()) count += seq;
-  return count;
-};
 
 /** @param b of the same vector. */
 const isOfSameLogs = (a: Manifest, b: Manifest): boolean =>
