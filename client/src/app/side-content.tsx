@@ -32,35 +32,23 @@ export function SideSheet({ side }: { readonly side: Side }) {
 }
 
 export function SideContent({ side }: { readonly side: Side }) {
+  return <Meanwhile>{panelOf(side)}</Meanwhile>;
+}
+
+function panelOf(side: Side): React.ReactNode {
   switch (side.kind) {
     case "members":
       return <MembersPanel />;
     case "sync":
       return <SyncPanel />;
     case "files":
-      return (
-        <Meanwhile>
-          <FilesPanel channel={side.channel} />
-        </Meanwhile>
-      );
+      return <FilesPanel channel={side.channel} />;
     case "history":
-      return (
-        <Meanwhile>
-          <HistoryPanel key={side.note} note={side.note} startsAway={side.isAway} />
-        </Meanwhile>
-      );
+      return <HistoryPanel key={side.note} note={side.note} startsAway={side.isAway} />;
     case "comments":
-      return (
-        <Meanwhile>
-          <CommentsPanel key={side.note} note={side.note} />
-        </Meanwhile>
-      );
+      return <CommentsPanel key={side.note} note={side.note} />;
     case "mentions":
-      return (
-        <Meanwhile>
-          <MentionsPanel key={side.note} note={side.note} />
-        </Meanwhile>
-      );
+      return <MentionsPanel key={side.note} note={side.note} />;
     case "thread":
       return <ThreadPanel key={side.message} channel={side.channel} message={side.message} />;
     case "message":

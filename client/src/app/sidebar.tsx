@@ -65,7 +65,7 @@ function MeButton() {
   return (
     <BareButton className="me" onPress={() => show({ kind: "settings" })}>
       <Avatar id={me.member} name={me.name} size={24} />
-      <bdi className="me-name">{me.name}</bdi>
+      <bdi className="row-label">{me.name}</bdi>
       <Settings aria-hidden />
       <span className="visually-hidden">, settings</span>
     </BareButton>

@@ -32,7 +32,7 @@ const Card = memo(function Card({ run, device, at }: CardProps) {
     <li className="lab-card">
       <header className="lab-card-head">
         <LabAvatar device={device} size={24} />
-        <bdi className="lab-card-name">{device.name}</bdi>
+        <bdi className="truncated lab-card-name">{device.name}</bdi>
         <StateHash hash={replica.hash} />
       </header>
       <div className="lab-text">
@@ -42,7 +42,7 @@ const Card = memo(function Card({ run, device, at }: CardProps) {
           ))}
         </div>
       </div>
-      <p className="lab-card-words">{stateWords(device, replica)}</p>
+      <p className="text-caption">{stateWords(device, replica)}</p>
       <WriteHere run={run} device={device} />
     </li>
   );

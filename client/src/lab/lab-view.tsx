@@ -146,7 +146,7 @@ function World({ run, scenario, preset, onBegin, onRestart }: RunningProps & { r
           The lab runs the real app and relay code with simulated time, network and encryption. It
           does not affect your spaces.
         </p>
-        <div className="lab-buttons">
+        <div className="button-row">
           <CopyScenario run={run} />
           <SaveTrace run={run} />
         </div>

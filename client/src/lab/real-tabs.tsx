@@ -24,7 +24,7 @@ export function RealTabs() {
   const state = useObservable(crew.state);
   const { tabs, opened, deeds, isWorking } = state;
   return (
-    <section className="lab-real" aria-label="Real tabs">
+    <section className="stack" aria-label="Real tabs">
       <p className="lab-hint">
         Opens the real app in {crewTabs} tabs, using a separate test device and space. The tabs
         write for 30 seconds while some reload, the device goes offline and the leader tab closes.
@@ -46,11 +46,11 @@ export function RealTabs() {
           {tabs.map((tab) => (
             <li key={tab.tab} className="lab-card">
               <header className="lab-card-head">
-                <span className="lab-card-name">Tab {tab.tab}</span>
+                <span className="truncated lab-card-name">Tab {tab.tab}</span>
                 <StateHash hash={tab.hash.slice(0, 6)} />
               </header>
-              <p className="lab-card-words">{tab.text || "Nothing is written yet."}</p>
-              <p className="lab-card-words">{tabWords(tab)}</p>
+              <p className="text-caption">{tab.text || "Nothing is written yet."}</p>
+              <p className="text-caption">{tabWords(tab)}</p>
             </li>
           ))}
         </ul>
@@ -62,7 +62,7 @@ export function RealTabs() {
           ))}
         </ol>
       )}
-      <div className="lab-buttons">
+      <div className="button-row">
         <Button size="small" isDisabled={isWorking} onPress={() => crew.begin()}>
           Open {crewTabs} tabs
         </Button>

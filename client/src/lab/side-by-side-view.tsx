@@ -20,7 +20,7 @@ export function SideBySideView() {
     setBusy(false);
   };
   return (
-    <section className="lab-real" aria-label="Side by side">
+    <section className="stack" aria-label="Side by side">
       <p className="lab-hint">
         Operations are small but must arrive exactly once. States tolerate loss and duplicates but
         grow. Deltas are states that contain only what changed. All three must give the same result.
@@ -55,7 +55,7 @@ export function SideBySideView() {
           </table>
         </div>
       )}
-      <div className="lab-buttons">
+      <div className="button-row">
         <Button size="small" isBusy={isBusy} onPress={() => void measure()}>
           Run benchmark
         </Button>

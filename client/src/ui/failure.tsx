@@ -45,7 +45,7 @@ export class Failure extends Component<FailureProps, FailureState> {
             : "Something went wrong."}{" "}
           What you wrote is kept on this device.
         </p>
-        <div className="failure-actions">
+        <div className="button-row">
           <Button look="primary" onPress={this.#tryAgain}>
             Try again
           </Button>

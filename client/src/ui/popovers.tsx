@@ -55,7 +55,7 @@ export function MenuPopover({
               {...(entry.isCurrent && { "aria-current": "true" as const })}
             >
               {entry.icon}
-              <span className="menu-label">{entry.label}</span>
+              <span className="row-label">{entry.label}</span>
               {entry.aside}
             </MenuItem>
           )),

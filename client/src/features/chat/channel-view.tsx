@@ -116,13 +116,13 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
             <bdi>{name ?? "Channel"}</bdi>
           </h1>
           {row?.topic !== undefined && !mayWrite && (
-            <span className="bar-topic">
+            <span className="truncated bar-topic">
               <bdi>{row.topic}</bdi>
             </span>
           )}
           {row?.topic !== undefined && mayWrite && (
             <BareButton
-              className="bar-topic"
+              className="truncated bar-topic"
               aria-label={`Topic: ${row.topic}`}
               onPress={() => show({ kind: "channel", channel: id, space: space.tag })}
             >

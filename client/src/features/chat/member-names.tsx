@@ -42,7 +42,7 @@ export function MemberNames({ id, label, names, chosen, onChoose }: MemberNamesP
         <div
           key={name}
           id={nameId(id, index)}
-          className="composer-name"
+          className="truncated composer-name"
           role="option"
           tabIndex={-1}
           aria-selected={index === chosen}

@@ -86,12 +86,12 @@ function Members({ info }: { readonly info: MessageInfo }) {
               <Shape of={shape} />
               {title} ({members.length})
             </h3>
-            <ul className="sync-list">
+            <ul className="stack">
               {members.map((member) => (
                 <li key={member.member} className="sync-line">
                   <Avatar id={member.member} name={member.name} size={24} />
                   <span className="sync-words">
-                    <bdi className="sync-label">{names.get(member.member) ?? member.name}</bdi>
+                    <bdi className="truncated">{names.get(member.member) ?? member.name}</bdi>
                     <span className="sync-aside">
                       {memberWords(member, names.has(member.member), nowMs)}
                     </span>
@@ -142,7 +142,7 @@ function Changes({ message }: { readonly message: Message }) {
       {message.reactions.length > 0 && (
         <section className="panel-section" aria-label="Reactions">
           <h3 className="panel-heading info-heading">Reactions</h3>
-          <ul className="sync-list">
+          <ul className="stack">
             {message.reactions.slice(0, reactionsMax).map(({ emoji, names }) => (
               <li key={emoji} className="sync-line">
                 <span>{emoji}</span>

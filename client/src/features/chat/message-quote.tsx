@@ -32,8 +32,8 @@ export function MessageQuote({
       isDisabled={quote.state === "not here"}
     >
       <span className="visually-hidden">Reply to </span>
-      {quote.authorName !== "" && <bdi className="quote-author">{quote.authorName}</bdi>}
-      <bdi className="quote-words">{quotedWords(quote, channel)}</bdi>
+      {quote.authorName !== "" && <bdi className="truncated quote-author">{quote.authorName}</bdi>}
+      <bdi className="truncated quote-words">{quotedWords(quote, channel)}</bdi>
     </BareButton>
   );
 }

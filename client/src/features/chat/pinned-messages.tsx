@@ -31,8 +31,8 @@ export function PinnedMessages({ channel, seek }: PinnedMessagesProps) {
                   seek(message.key);
                 }}
               >
-                <span className="pinned-head">
-                  <bdi className="pinned-author">{message.authorName}</bdi>{" "}
+                <span className="text-caption">
+                  <bdi className="row-author">{message.authorName}</bdi>{" "}
                   {momentWords(message.atMs, nowMs)}
                 </span>
                 <bdi className="pinned-words">{excerpt(wordsOrFiles(message))}</bdi>

@@ -135,9 +135,9 @@ const ThreadMessage = memo(function ThreadMessage({
   return (
     <li className="thread-message" ref={isChosen ? bringIntoView : undefined}>
       <Avatar id={author} name={authorName} size={24} />
-      <div className="thread-body">
+      <div className="row-body">
         <p className="thread-head">
-          <bdi className="thread-author">{authorName}</bdi>{" "}
+          <bdi className="row-author">{authorName}</bdi>{" "}
           <span className="thread-moment">{momentWords(atMs, nowMs)}</span>
         </p>
         {isDeleted ? (

@@ -21,11 +21,11 @@ function wordsOf(message: Message): string {
 export function WritingAbout({ channel, isEdit, message, onLeave }: WritingAboutProps) {
   return (
     <div className="composer-about">
-      <span className="composer-about-what">
+      <span className="truncated composer-about-what">
         {isEdit ? "Editing" : "Replying to "}
         {!isEdit && message && <bdi>{message.authorName}</bdi>}
       </span>
-      <bdi className="composer-about-words">
+      <bdi className="row-label">
         {message === undefined ? <NotHere channel={channel} /> : wordsOf(message)}
       </bdi>
       <IconButton label={isEdit ? "Cancel edit" : "Cancel reply"} keys="Esc" onPress={onLeave}>

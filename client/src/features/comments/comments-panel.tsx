@@ -146,7 +146,7 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
         </p>
       )}
       {inOrder.length > 0 && (
-        <ol className="threads" aria-label="Open comments">
+        <ol className="stack-loose" aria-label="Open comments">
           {inOrder.map(show)}
         </ol>
       )}
@@ -166,7 +166,7 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
             </Button>
           </div>
           {shownResolved.length > 0 && (
-            <ol className="threads" aria-label="Resolved comments">
+            <ol className="stack-loose" aria-label="Resolved comments">
               {shownResolved.map(show)}
             </ol>
           )}
@@ -186,7 +186,7 @@ function NewComments({ comments }: { readonly comments: NoteComments }) {
   const isBegun = begun.some((place) => draftName.words(place) === nameOfSelected);
   const places = selected === undefined || isBegun ? begun : [selected, ...begun];
   return (
-    <section className="threads" aria-label="New comment">
+    <section className="stack-loose" aria-label="New comment">
       {places.map((place) => {
         const name = draftName.words(place);
         return (
@@ -288,7 +288,7 @@ function Thread({ comments, thread, isSought, isGone, watch, onResolve }: Thread
             {quote}
           </BareButton>
         ))}
-      {isGone && <p className="comment-aside">This text is no longer in the note.</p>}
+      {isGone && <p className="text-caption">This text is no longer in the note.</p>}
       <ol className="comment-messages">
         {messages.map((message) => (
           <Comment key={message.key} {...{ comments, thread, message, watch }} />
@@ -350,9 +350,9 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
   return (
     <li ref={box} className="comment">
       <Avatar id={author} name={authorName} size={24} />
-      <div className="comment-body">
-        <p className="comment-head">
-          <bdi className="comment-author">{authorName}</bdi> {momentWords(atMs, nowMs)}
+      <div className="row-body">
+        <p className="comment-head text-caption">
+          <bdi className="row-author">{authorName}</bdi> {momentWords(atMs, nowMs)}
           {earlier.length > 0 && ", edited"}
         </p>
         {isDeleted && <p className="message-gone">Comment deleted</p>}

@@ -80,7 +80,7 @@ export function LinkDevice({ link, onClose }: LinkDeviceProps) {
   }
   if (link !== undefined) {
     return (
-      <div className="linking">
+      <div className="linking stack-loose">
         <p className="panel-quiet">
           {isNew
             ? "This link came from your other device. Everything you have there will sync to this one."
@@ -125,7 +125,7 @@ function Entry({ busy, problem, onBegin, onRestore, onClose }: EntryProps) {
   const [tried, setTried] = useState("");
   return (
     <Form
-      className="linking"
+      className="linking stack-loose"
       onSubmit={() => {
         if (text.trim() === "" || busy) return;
         setTried(text);
@@ -180,7 +180,7 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
   switch (state.kind) {
     case "waiting":
       return linking.shown === undefined ? (
-        <div className="linking">
+        <div className="linking stack-loose">
           <output>Looking for the other device …</output>
           <p className="panel-quiet">Keep Skein open there, with the code on its screen.</p>
           <Cancel onClose={onClose} />
@@ -190,7 +190,7 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
       );
     case "comparing":
       return (
-        <div className="linking">
+        <div className="linking stack-loose">
           <p>
             {state.agreed
               ? "Now confirm on the other device."
@@ -215,7 +215,7 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
       );
     case "linked":
       return (
-        <div className="linking">
+        <div className="linking stack-loose">
           <output>
             {isNew
               ? "This device is now linked."
@@ -226,7 +226,7 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
       );
     case "no relay":
       return (
-        <div className="linking">
+        <div className="linking stack-loose">
           <Problem
             words={
               state.needsToken
@@ -239,7 +239,7 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
       );
     case "ended":
       return (
-        <div className="linking">
+        <div className="linking stack-loose">
           <Problem words={endedWords[state.why]} />
           <div className="dialog-actions">
             <Button look="quiet" onPress={onClose}>
@@ -263,7 +263,7 @@ interface CodeProps {
 
 function Code({ link, words, isNew, onClose }: CodeProps) {
   return (
-    <div className="linking">
+    <div className="linking stack-loose">
       <p className="panel-quiet">
         {isNew ? (
           "Scan this with the device where you already use Skein, or open the link there."

@@ -37,7 +37,7 @@ export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
           identity with new keys. They keep whatever they have already seen.
         </p>
         <h3 className="new-keys-step">1. In each space, as soon as you can</h3>
-        <ul className="new-keys-spaces">
+        <ul className="new-keys-spaces stack">
           {spaces.map((space) => (
             <Way key={space.tag} space={space} />
           ))}

@@ -31,7 +31,7 @@ export function OwnDevices() {
           <Row key={device.device} device={device} />
         ))}
       </ul>
-      <div className="own-devices-ways">
+      <div className="button-row">
         <Button onPress={() => show({ kind: "link device", link: undefined })}>
           Link a device
         </Button>
@@ -42,7 +42,7 @@ export function OwnDevices() {
         Anyone who has unlocked one of your devices or has your recovery words can act as you, even
         after you sign that device out. If that happens, reset your identity.
       </p>
-      <div className="own-devices-ways">
+      <div className="button-row">
         <Button onPress={() => show({ kind: "new keys" })}>Reset identity …</Button>
       </div>
     </section>
@@ -82,7 +82,7 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
     <li className="own-device">
       <span className="own-device-words">
         <bdi>{name}</bdi>
-        <span className="own-device-aside">{asideWords(own, nowMs)}</span>
+        <span className="text-aside">{asideWords(own, nowMs)}</span>
       </span>
       <Button size="small" look="quiet" label={`Rename ${name}`} onPress={() => setDraft(name)}>
         Rename

@@ -15,7 +15,7 @@ export function RestoreForm({ onClose }: { readonly onClose: () => void }) {
   const [problem, setProblem] = useState<string>();
   return (
     <Form
-      className="linking"
+      className="linking stack-loose"
       onSubmit={() => {
         if (file === undefined || doing !== undefined) return;
         setProblem(undefined);

@@ -42,8 +42,8 @@ export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
                 <img src={file.picture} alt="" />
               )}
               <p className="chosen-about">
-                <bdi className="chosen-name">{plainName(file.name)}</bdi>
-                <span className="chosen-state">{stateWords(file)}</span>
+                <bdi className="truncated">{plainName(file.name)}</bdi>
+                <span className="text-caption">{stateWords(file)}</span>
               </p>
               <IconButton
                 label={`Do not send ${plainName(file.name)}`}

@@ -35,7 +35,7 @@ export function MediaPlayer({ files, file }: MediaPlayerProps): ReactNode {
   if (media === undefined) return null;
   if (media === "unsupported") {
     return (
-      <output className="file-state file-player">
+      <output className="text-caption file-player">
         This browser cannot play this file. Save it to open it in another app.
       </output>
     );
@@ -52,7 +52,7 @@ export function MediaPlayer({ files, file }: MediaPlayerProps): ReactNode {
         onError: () => setMedia("unsupported"),
       })}
       {media.tag === "audio" && hasVideoName(name) && (
-        <output className="file-state file-player">
+        <output className="text-caption file-player">
           Playing sound only. If this is a video, save it to watch it.
         </output>
       )}

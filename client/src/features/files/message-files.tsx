@@ -95,7 +95,7 @@ export function Picture(props: PictureProps) {
         onPress={() => setOpen(true)}
       >
         {picture !== undefined && <img src={picture} alt="" />}
-        {why && <span className="file-state file-picture-why">{why}</span>}
+        {why && <span className="text-caption file-picture-why">{why}</span>}
       </BareButton>
       {sending && !isTile && <PictureState transfer={sending} {...{ name, isStop }} />}
       {isOpen && (
@@ -120,7 +120,7 @@ interface StateProps {
 
 export function PictureState(props: StateProps) {
   return (
-    <p className="file-state file-picture-state">
+    <p className="text-caption file-picture-state">
       {transferWords(props.transfer)}
       <TryNow {...props} />
     </p>
@@ -163,7 +163,7 @@ export function FileCard({ files, file, isStop }: FileProps) {
         )}
         <p className="file-about">
           <bdi className="file-name">{name}</bdi>
-          <span className="file-state">
+          <span className="text-caption">
             {moving === undefined ? bytesInWords(file.object.size) : transferWords(moving)}
           </span>
         </p>

@@ -83,8 +83,8 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
         <ul className="kept" aria-label="Files on this device">
           {here?.slice(0, listedMax).map((listed) => (
             <li key={nameOfObject(listed.file.object)}>
-              <bdi className="kept-name">{plainName(listed.file.name)}</bdi>
-              <span className="kept-about">
+              <bdi className="row-label">{plainName(listed.file.name)}</bdi>
+              <span className="row-detail">
                 {bytesInWords(listed.file.object.size)}, <bdi>{listed.place}</bdi>
               </span>
               <IconButton

@@ -179,7 +179,7 @@ function useTextRows(answer: Answer | undefined): Row[] {
       words: (
         <span className="find-text">
           <Excerpt text={excerpt} typed={words} />
-          <span className="find-where">
+          <span className="text-caption truncated">
             <bdi>{where}</bdi> · {who !== "" && <bdi>{who}</bdi>} {agoWords(atMs, nowMs)}
           </span>
         </span>

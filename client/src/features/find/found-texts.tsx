@@ -55,7 +55,7 @@ const namesIn = (space: Space): Names => ({
 /** A line of a text, its matches marked. */
 export function Excerpt({ text, typed }: { readonly text: string; readonly typed: string }) {
   return (
-    <bdi className="find-excerpt">
+    <bdi className="find-excerpt truncated">
       {marked(text, typed).map((piece, at) =>
         // Pieces have no name but their place.
         piece.isMatch ? <mark key={at}>{piece.text}</mark> : <span key={at}>{piece.text}</span>,

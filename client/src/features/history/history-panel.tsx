@@ -148,7 +148,7 @@ const dayOf = ([first]: readonly NoteVersion[], nowMs: number): string =>
 function List({ versions, left, onShow }: ListProps) {
   const nowMs = useNow(60_000);
   return (
-    <ul className="versions">
+    <ul className="row-list">
       {versions.map((version) => {
         const { key, people, name, isNew } = version;
         return (
@@ -168,11 +168,11 @@ function List({ versions, left, onShow }: ListProps) {
               ) : (
                 <Bookmark className="version-sign" aria-hidden />
               )}
-              <span className="version-words">
-                <bdi className="version-title">
+              <span className="row-text">
+                <bdi className="row-title">
                   {name ?? namesInWords(people.map((each) => each.name || "Somebody"))}
                 </bdi>
-                <span className="version-aside">
+                <span className="text-aside">
                   {spanWords(version, nowMs)}
                   {name !== undefined && `, named by ${peopleWords(people)}`}
                 </span>

@@ -52,12 +52,12 @@ export function VersionView({ history, version, onGone }: VersionProps) {
   const look = chosen !== undefined && looks.includes(chosen) ? chosen : (looks[0] ?? "plain");
   const moment = momentWords(version.toMs, nowMs);
   return (
-    <article className="version" aria-labelledby="version-title">
+    <article className="stack-loose" aria-labelledby="version-title">
       <header className="version-head">
-        <h3 id="version-title" className="version-title">
+        <h3 id="version-title" className="row-title">
           <bdi>{version.name ?? (at === 0 ? "Now" : moment)}</bdi>
         </h3>
-        <p className="version-aside">
+        <p className="text-aside">
           {version.name === undefined ? "By" : `${moment}, named by`}{" "}
           <bdi>{peopleWords(version.people)}</bdi>
           {/* What this person's own devices have kept nobody has to believe. */}
@@ -92,12 +92,12 @@ export function AwayView({ history }: Pick<VersionProps, "history">) {
   const people = new Map(news.flatMap((each) => each.people).map((each) => [each.id, each]));
   const seen = versions.find(({ isNew }) => !isNew);
   return (
-    <article className="version" aria-labelledby="version-title">
+    <article className="stack-loose" aria-labelledby="version-title">
       <header className="version-head">
-        <h3 id="version-title" className="version-title">
+        <h3 id="version-title" className="row-title">
           While you were away
         </h3>
-        <p className="version-aside">
+        <p className="text-aside">
           <bdi>{peopleWords([...people.values()])}</bdi> changed this note.
         </p>
       </header>
@@ -256,7 +256,7 @@ function Acts({ history, version, isNow, moment, onGone }: ActsProps) {
     );
   }
   return (
-    <div className="version-acts">
+    <div className="button-row">
       {!isNow && (
         <Button
           icon={<RotateCcw aria-hidden />}

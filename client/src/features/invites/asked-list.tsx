@@ -10,7 +10,7 @@ export function AskedList() {
   const app = useApp();
   const asked = useObservable(app.asked);
   return (
-    <ul className="asked" aria-label="Spaces you asked to join">
+    <ul className="stack" aria-label="Spaces you asked to join">
       {asked.map((row) => (
         <li key={row.id} className="asked-row">
           <div>

@@ -147,7 +147,7 @@ function LinkCard({ link, name, asks, onAnother }: LinkCardProps) {
               : "Anyone with this link can join. Treat it like a password."
           }
         />
-        <div className="invite-actions">
+        <div className="button-row">
           <Button
             look="primary"
             startsFocused
@@ -226,7 +226,7 @@ function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
     : expiryWords(invite.expiresMs, nowMs);
   return (
     <li className="invite-line">
-      <span className="invite-line-words">
+      <span className="row-text">
         <span>
           {roleWords(invite.role)}, {invite.asks ? "needs approval" : inviteUses(invite)}
         </span>

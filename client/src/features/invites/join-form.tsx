@@ -110,7 +110,7 @@ export function JoinForm({
   const advice = refusal === undefined ? undefined : refusalWords(refusal);
   return (
     <Form
-      className="join-form"
+      className="stack-loose"
       onSubmit={() => {
         if (link.trim() !== "") read(link);
       }}
@@ -168,7 +168,7 @@ function Preview({ preview, busy, onBack, onJoin }: PreviewProps) {
   const isMine = preview.mine !== undefined;
   const isReader = preview.role === "reader";
   return (
-    <div className="join-form">
+    <div className="stack-loose">
       <div className="join-preview">
         <Avatar id={hueSeed(preview.space)} name={preview.space} size={56} />
         <div>

@@ -39,7 +39,7 @@ export function LockSettings() {
           ? "Data on this device is encrypted. Unlocking one tab unlocks them all."
           : "Without a passphrase, anyone using this browser can read your data."}
       </p>
-      <div className="own-devices-ways">
+      <div className="button-row">
         {hasPassphrase && <Button onPress={() => void lock.lockNow()}>Lock now</Button>}
         <Button onPress={() => show({ kind: "passphrase" })}>
           {hasPassphrase ? "Change or remove" : "Set a passphrase"}

@@ -126,7 +126,7 @@ function List({ mentions, title, label, made, onLink }: ListProps) {
   const { tag } = useSpace();
   const { go } = useWays();
   return (
-    <ul className="mentions" aria-label={label}>
+    <ul className="row-list" aria-label={label}>
       {mentions.map((mention) => (
         <li key={mention.note} className="mention-row">
           <BareButton
@@ -136,8 +136,8 @@ function List({ mentions, title, label, made, onLink }: ListProps) {
             onPress={() => go({ kind: "note", space: tag, note: mention.note })}
           >
             <FileText aria-hidden />
-            <span className="mention-words">
-              <bdi className="mention-title">{nameOf(mention.row)}</bdi>
+            <span className="row-text">
+              <bdi className="row-title">{nameOf(mention.row)}</bdi>
               <Excerpt text={mention.excerpt} title={title} />
             </span>
           </BareButton>

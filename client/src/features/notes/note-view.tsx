@@ -309,7 +309,7 @@ function LevelLine({ note, mayWrite }: { readonly note: OpenNote; readonly mayWr
       {shown !== undefined && (
         <>
           <Shape of={shown.glyph} />
-          <span className="note-level-words">{shown.words}</span>
+          <span className="truncated">{shown.words}</span>
         </>
       )}
     </output>

@@ -82,7 +82,7 @@ function Offer({ note }: { readonly note: DocumentId }) {
       return (
         <div className="dialog-content">
           <p>This note cannot be published because Yjs rooms are disabled on this relay.</p>
-          <p className="publish-aside">
+          <p className="text-aside">
             The relay’s operator can enable them with <code>SKEIN_YJS=token</code> (token required)
             or <code>SKEIN_YJS=open</code> (open to everyone).
           </p>
@@ -145,7 +145,7 @@ function Consent({
           edit this note.
         </p>
       </div>
-      <p className="publish-aside">
+      <p className="text-aside">
         The title, attached files, other notes and channels stay encrypted.
       </p>
       {needsToken && (
@@ -226,7 +226,7 @@ function Published({ note, published, onStop }: PublishedProps) {
         {address.token !== undefined && <Part name="Token" value={address.token} />}
         <Part name="Field" value="default" />
       </dl>
-      <p className="publish-aside">
+      <p className="text-aside">
         <b>Not encrypted.</b> Anyone with this address can read and edit this note.
       </p>
       <details className="publish-how">

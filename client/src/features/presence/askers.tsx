@@ -14,7 +14,7 @@ export function Askers() {
   return (
     <section className="panel-section" aria-label="Join requests">
       <h3 className="panel-heading">Join requests</h3>
-      <ul className="members">
+      <ul className="members stack">
         {askers.map((asker) => (
           <Asker key={asker.id} asker={asker} nowMs={nowMs} />
         ))}
@@ -41,13 +41,13 @@ function Asker({ asker, nowMs }: { readonly asker: AskerRow; readonly nowMs: num
   return (
     <li className="member">
       <Avatar id={member} name={name} size={32} />
-      <div className="member-words">
-        <bdi className="member-name">{name}</bdi>
-        <span className="member-aside">
+      <div className="row-text">
+        <bdi className="truncated member-name">{name}</bdi>
+        <span className="truncated member-aside">
           {role === "reader" ? "as reader" : `as an ${role}`}, {agoWords(atMs, nowMs)}
         </span>
         {wasHere !== undefined && (
-          <span className="member-aside">
+          <span className="truncated member-aside">
             {wasHere === "removed" ? "Was removed from this space" : "Was in this space before"}
           </span>
         )}

@@ -59,12 +59,12 @@ export function RemovedMembers() {
   return (
     <section className="panel-section" aria-label="Removed">
       <h3 className="panel-heading">Removed</h3>
-      <ul className="members">
+      <ul className="members stack">
         {removed.map(({ id, name, by }) => (
           <li key={id} className="member">
-            <div className="member-words">
-              <bdi className="member-name">{name}</bdi>
-              <span className="member-aside">
+            <div className="row-text">
+              <bdi className="truncated member-name">{name}</bdi>
+              <span className="truncated member-aside">
                 by <bdi>{by}</bdi>
               </span>
             </div>

@@ -84,7 +84,9 @@ function EventLine({ what: event, nowMs }: Told<MemberEvent>) {
         {link?.madeMs !== undefined && ` ${onDay(link.madeMs, nowMs)}`}
         {link !== undefined && link.uses > 1 && ` (used ${link.uses} times)`}
       </span>
-      <span className="history-aside">{atMs === undefined ? "" : momentWords(atMs, nowMs)}</span>
+      <span className="history-aside text-aside">
+        {atMs === undefined ? "" : momentWords(atMs, nowMs)}
+      </span>
     </li>
   );
 }
@@ -96,9 +98,14 @@ function Person({ what: { id, name, role, isHere, devices }, nowMs }: Told<Membe
       <div className="history-words">
         <span>
           <bdi>{name}</bdi>
-          <span className="history-aside"> {isHere ? roleWords(role) : "no longer a member"}</span>
+          <span className="history-aside text-aside">
+            {" "}
+            {isHere ? roleWords(role) : "no longer a member"}
+          </span>
         </span>
-        {devices.length === 0 && <span className="history-aside">Has not joined yet</span>}
+        {devices.length === 0 && (
+          <span className="history-aside text-aside">Has not joined yet</span>
+        )}
         {devices.map((device) => (
           <Device key={device.replica} what={device} nowMs={nowMs} />
         ))}
@@ -119,9 +126,12 @@ function Device({ what: device, nowMs }: Told<TracedDevice>) {
       {ignored > 0 && `; ${ignored} later ignored`}
     </>
   );
-  if (changes === 0) return <span className="history-aside">{words}</span>;
+  if (changes === 0) return <span className="history-aside text-aside">{words}</span>;
   return (
-    <details className="history-aside" onToggle={({ currentTarget: { open } }) => setIsOpen(open)}>
+    <details
+      className="history-aside text-aside"
+      onToggle={({ currentTarget: { open } }) => setIsOpen(open)}
+    >
       <summary>{words}</summary>
       {isOpen && <Places what={device} nowMs={nowMs} />}
     </details>

@@ -47,15 +47,15 @@ export function MembersPanel() {
             <Askers />
           </Meanwhile>
         )}
-        <ul className="members">
+        <ul className="stack">
           {members.map((member) => {
             const where = whereWords(member);
             return (
               <li key={member.id} className="member">
                 <Avatar id={member.id} name={member.name} size={32} presence={member.presence} />
-                <div className="member-words">
+                <div className="row-text">
                   <span className="member-line">
-                    <bdi className="member-name">{member.name}</bdi>
+                    <bdi className="truncated member-name">{member.name}</bdi>
                     {member.isVerified && (
                       <ShieldCheck
                         className="member-verified"
@@ -66,7 +66,7 @@ export function MembersPanel() {
                       <span className="member-role">{roleWords(member.role)}</span>
                     )}
                   </span>
-                  <span className="member-aside">
+                  <span className="truncated member-aside">
                     {presenceWords(member, nowMs)}
                     {where !== undefined && (
                       <>

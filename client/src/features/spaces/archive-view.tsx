@@ -114,7 +114,7 @@ function ArchivedRow(row: ArchivedRowProps) {
     <li className="trash-row">
       <a className="row-link" href={`#${pathOf(place)}`}>
         <bdi className={`row-label${wanted > 0 ? " row-unread" : ""}`}>{name}</bdi>
-        {isLeft && <span className="trash-about">you left</span>}
+        {isLeft && <span className="row-detail">you left</span>}
         <Unread count={unread} isQuiet={wanted === 0} />
       </a>
       {(mayWrite || isLeft || conversation !== undefined) && (

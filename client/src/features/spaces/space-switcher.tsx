@@ -110,7 +110,7 @@ export function SpaceSwitcher() {
     <Menu label="Spaces" groups={[entries, more]}>
       <BareButton className="switcher">
         <SpaceSign tag={space.tag} name={name} />
-        <bdi className="switcher-name">{name}</bdi>
+        <bdi className="row-label">{name}</bdi>
         {unreadElsewhere && (
           <>
             <span className="switcher-dot" aria-hidden="true" />

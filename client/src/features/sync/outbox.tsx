@@ -67,10 +67,10 @@ export function Outbox() {
           {caution !== undefined && <p className="panel-quiet">{caution}</p>}
           {groupsOf(shown).map(({ document, items }) => (
             <section key={document} className="outbox-group" aria-label={titleOf(document)}>
-              <h4 className="outbox-title">
+              <h4 className="truncated outbox-title">
                 <bdi>{titleOf(document)}</bdi>
               </h4>
-              <ul className="sync-list">
+              <ul className="stack">
                 {items.map((item) => (
                   <Item
                     key={item.key}
@@ -161,7 +161,7 @@ function Item({ item, space, onGoing }: ItemProps) {
     <li className="sync-line">
       <Shape of={item.kind === "unreadable" ? "alert" : "clock"} />
       <span className="sync-words">
-        <bdi className="sync-label">{label}</bdi>
+        <bdi className="truncated">{label}</bdi>
         <span className="sync-aside">{asideOf(item, nowMs)}</span>
       </span>
       {item.canTakeBack && (

@@ -49,12 +49,12 @@ export function StateComparison() {
       {comparison !== undefined && (
         <>
           <output className="sync-line">{verdictWords(comparison)}</output>
-          <ul className="sync-list">
+          <ul className="stack">
             {comparison.devices.map((device) => (
               <li key={device.replica} className="sync-line">
                 <Shape of={shapes[device.verdict]} />
                 <span className="sync-words">
-                  <bdi className="sync-label">{names.get(device.replica) ?? "Unknown device"}</bdi>
+                  <bdi className="truncated">{names.get(device.replica) ?? "Unknown device"}</bdi>
                   <span className="sync-aside">{deviceWords(device, titleOf)}</span>
                 </span>
               </li>

@@ -44,13 +44,13 @@ export function Devices() {
   return (
     <section className="panel-section" aria-label="Devices">
       <h3 className="panel-heading">Devices</h3>
-      <ul className="sync-list">
+      <ul className="stack">
         {members.flatMap((member) =>
           member.devices.map((device, index) => (
             <li key={device.replica} className="sync-line">
               <Avatar id={member.id} name={member.name} size={24} presence={device.presence} />
               <span className="sync-words">
-                <bdi className="sync-label">{nameOfDevice(member, index)}</bdi>
+                <bdi className="truncated">{nameOfDevice(member, index)}</bdi>
                 <span className="sync-aside">
                   {behindWords(device)}
                   {device.isThis && tabs > 1 && `, ${tabs} tabs`}

@@ -58,7 +58,7 @@ export function WhileAway() {
                 of={of}
                 message={message}
               >
-                <span className="away-head">
+                <span className="text-aside">
                   <bdi className="away-name">{memberName(author)}</bdi>{" "}
                   <bdi>{whereWords(channelName(of), conversationOf(of))}</bdi>,{" "}
                   {agoWords(atMs, nowMs)}
@@ -68,7 +68,7 @@ export function WhileAway() {
             ))}
           </ul>
           {mentions.length > mentionsMax && (
-            <p className="away-more">
+            <p className="text-aside">
               {counted(mentions.length - mentionsMax, "more")} in the channels below.
             </p>
           )}
@@ -93,7 +93,7 @@ export function WhileAway() {
               message={each.first}
             >
               <bdi className="away-name">{channelName(each).replace(/^#/u, "")}</bdi>
-              <span className="away-head">
+              <span className="text-aside">
                 {amount(each)} {each.authors.length > 0 && "by "}
                 <bdi>{namesInWords(each.authors.map(({ member }) => memberName(member)))}</bdi>
               </span>

@@ -119,7 +119,7 @@ export function Completions({ editor, ...known }: CompletionsProps) {
             onClick={() => put(entry)}
           >
             {entry.icon}
-            <span className="completion-name">{entry.name}</span>
+            <span className="row-label">{entry.name}</span>
             {entry.aside !== undefined && <kbd className="completion-aside">{entry.aside}</kbd>}
           </div>
         ))}

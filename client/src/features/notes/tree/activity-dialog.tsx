@@ -54,10 +54,10 @@ export function ActivityDialog({ onClose }: { readonly onClose: () => void }) {
             <ol className="activity">
               {activity.map((each) => (
                 <li key={each.hash}>
-                  <span className="activity-words">
+                  <span className="activity-words row-body">
                     <bdi>{nameOf(each.by)}</bdi> <bdi>{activityWords(each, tree)}</bdi>
                   </span>
-                  <span className="activity-time">{momentWords(each.timeMs, nowMs)}</span>
+                  <span className="row-detail">{momentWords(each.timeMs, nowMs)}</span>
                   {mayWrite && (
                     <Button size="small" look="quiet" onPress={() => undo(each)}>
                       Undo
