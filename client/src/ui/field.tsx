@@ -14,7 +14,7 @@ import "./field.css";
 export interface TextFieldProps {
   readonly label: string;
   readonly value: string;
-  readonly onChange: (value: string) => void;
+  readonly onChange?: (value: string) => void;
   readonly hint?: ReactNode;
   /** What is wrong, as a sentence; the field keeps what was typed. */
   readonly problem?: string | undefined;
@@ -34,7 +34,7 @@ export interface TextFieldProps {
 export function TextField({
   label,
   value,
-  onChange,
+  onChange = () => {},
   hint,
   problem,
   placeholder,

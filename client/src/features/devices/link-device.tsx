@@ -283,7 +283,6 @@ function Code({ link, words, isNew, onClose }: CodeProps) {
       <TextField
         label="Link"
         value={link}
-        onChange={() => {}}
         isReadOnly
         hint="Use this only for your own devices. It works once, for ten minutes, while this dialog is open."
         after={

@@ -17,6 +17,7 @@ import { type Remark, remarkTitles } from "../../model/import/remarks.ts";
 import type { ImportOptions, ImportProgress, ImportReport } from "../../runtime/api/transfer.ts";
 import { FormError } from "../../ui/form.tsx";
 import { DoneAction } from "../../ui/dialog-actions.tsx";
+import { pickFiles } from "../../ui/pick-files.ts";
 import "./import-dialog.css";
 
 type State =
@@ -93,14 +94,14 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
             <FormError>{state.problem}</FormError>
             <div className="dialog-actions">
               {"webkitdirectory" in HTMLInputElement.prototype && (
-                <Button icon={<Folder aria-hidden />} onPress={() => choose(true, run)}>
+                <Button icon={<Folder aria-hidden />} onPress={() => pickFiles(true, run)}>
                   Choose a folder
                 </Button>
               )}
               <Button
                 look="primary"
                 icon={<FileArchive aria-hidden />}
-                onPress={() => choose(false, run)}
+                onPress={() => pickFiles(false, run)}
               >
                 Choose a zip or files
               </Button>
@@ -197,18 +198,6 @@ function Result({ report: { notes, files, remarks } }: { readonly report: Import
       )}
     </>
   );
-}
-
-function choose(isFolder: boolean, run: (files: readonly File[]) => Promise<void>): void {
-  const field = document.createElement("input");
-  field.type = "file";
-  field.multiple = true;
-  field.webkitdirectory = isFolder;
-  field.addEventListener("change", () => {
-    const files = [...(field.files ?? [])];
-    if (files.length > 0) void run(files);
-  });
-  field.click();
 }
 
 function problemWords(error: unknown): string {

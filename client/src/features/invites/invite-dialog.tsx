@@ -139,7 +139,6 @@ function LinkCard({ link, name, asks, onAnother }: LinkCardProps) {
         <TextField
           label="Invite link"
           value={link.url}
-          onChange={() => {}}
           isReadOnly
           hint={
             asks

@@ -5,23 +5,18 @@ import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { foundSpace, type Founded } from "./found-space.ts";
 import { Form } from "../../ui/form.tsx";
+import { useAction } from "../../ui/use-action.ts";
 
 export function SpaceForm({ onFounded }: { readonly onFounded: (founded: Founded) => void }) {
   const app = useApp();
   const [name, setName] = useState("");
-  const [busy, setBusy] = useState(false);
-  const [problem, setProblem] = useState<string>();
   const trimmed = name.trim();
+  const { busy, failed, run } = useAction(() => foundSpace(app, trimmed).then(onFounded));
   return (
     <Form
       className="first-form"
       onSubmit={() => {
-        if (trimmed === "" || busy) return;
-        setBusy(true);
-        foundSpace(app, trimmed).then(onFounded, () => {
-          setBusy(false);
-          setProblem("The browser could not save the space. Please try again.");
-        });
+        if (trimmed !== "") run();
       }}
     >
       <TextField
@@ -31,7 +26,7 @@ export function SpaceForm({ onFounded }: { readonly onFounded: (founded: Founded
         placeholder="Garden, Family, Team …"
         maxLength={60}
         startsFocused
-        problem={problem}
+        problem={failed ? "The browser could not save the space. Please try again." : undefined}
       />
       <Button submits look="primary" wide isDisabled={trimmed === ""} isBusy={busy}>
         Create space

@@ -137,7 +137,6 @@ function CodeCard({ code }: { readonly code: string }) {
       <TextField
         label="This device’s code"
         value={code}
-        onChange={() => {}}
         isReadOnly
         after={
           <Button icon={<Copy aria-hidden />} onPress={() => copyShown(code, "Code copied.")}>

@@ -56,10 +56,9 @@ export class NoteHistory implements NoteHistoryApi {
   readonly named = new Cell<readonly NoteVersion[]>([]);
   readonly #options: NoteHistoryOptions;
   readonly #undo: (() => void)[];
-  readonly #read = Soon.after(readAfterMs, () => this.#readAgain());
+  readonly #read = Soon.serial(readAfterMs, () => this.#readAgain());
   #past: readonly PastVersion[] = [];
   #named: ReadonlyMap<string, FoundVersion<KeptOperation>> = new Map();
-  #isReading = false;
   #isClosed = false;
 
   static async open(options: NoteHistoryOptions): Promise<NoteHistory> {
@@ -179,19 +178,13 @@ export class NoteHistory implements NoteHistoryApi {
     return kept && content && { ...kept, content };
   }
 
-  #readAgain(): void {
+  async #readAgain(): Promise<void> {
     if (this.#isClosed) return;
-    if (this.#isReading) return this.#read.ask();
-    this.#isReading = true;
     const { troubles } = this.#options.core.device;
-    this.#readNow()
-      .then(
-        () => troubles.storage("history", undefined),
-        (error: unknown) => troubles.storage("history", error),
-      )
-      .finally(() => {
-        this.#isReading = false;
-      });
+    await this.#readNow().then(
+      () => troubles.storage("history", undefined),
+      (error: unknown) => troubles.storage("history", error),
+    );
   }
 
   async #readNow(): Promise<void> {
