@@ -23,6 +23,7 @@ const Askers = later(async () => (await import("./askers.tsx")).Askers);
 
 export function MembersPanel() {
   const space = useSpace();
+  const { show } = useWays();
   const role = useObservable(space.myRole);
   const members = inOrder(useObservable(space.members));
   const notes = useObservable(space.notes);
