@@ -3,6 +3,8 @@
  * notices of snapshots by replica, opened once as they come in, and parts of them that came ahead as whispers. Values only grow (vectors merge, newer profiles replace), so what receipts read
  * here never goes back, whatever a restored device or relay publishes.
  */
+import { toHex } from "../bytes/bytes.ts";
+import type { Memo } from "../bytes/memo.ts";
 import { isMalformed } from "../bytes/malformed.ts";
 import { mergeVectors, type VersionVector } from "../clock/version-vector.ts";
 import type { Keyring } from "../crypto/keyring.ts";
@@ -117,7 +119,7 @@ export class RegisterBoard {
   }
 
   /** Takes in a verified register. False if it says nothing new, or nothing we can read (yet). */
-  async take(register: StoredRegister): Promise<boolean> {
+  async take(register: StoredRegister, memo?: Memo): Promise<boolean> {
     const topic = this.#topics.get(register.name);
     if (topic === undefined) {
       const waiting = this.#unnamed.get(register.name) ?? new Map<ReplicaId, StoredRegister>();
@@ -126,9 +128,14 @@ export class RegisterBoard {
       this.#unnamed.set(register.name, waiting);
       return false;
     }
-    const plain = await openRegister(this.#keyring, register.bytes);
-    if (!(plain instanceof Uint8Array)) return false;
-    return this.#read(register, topic, plain);
+    const { replica, name, number, bodyHash, bytes } = register;
+    const open = async (): Promise<Uint8Array | undefined> => {
+      const opened = await openRegister(this.#keyring, bytes);
+      return opened instanceof Uint8Array ? opened : undefined;
+    };
+    const plain = await (memo?.get([replica, name, number, toHex(bodyHash)].join(), open) ??
+      open());
+    return plain !== undefined && this.#read(register, topic, plain);
   }
 
   /**

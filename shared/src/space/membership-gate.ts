@@ -3,6 +3,8 @@
  * in as they are opened, before causal delivery, because delivery asks it whose entries to deliver.
  * Checking signatures is the only thing that waits; everything else happens at once.
  */
+import { toHex } from "../bytes/bytes.ts";
+import type { Memo } from "../bytes/memo.ts";
 import type { Stamp } from "../crdt/crdt.ts";
 import { type DocumentId, prefixOf, type ReplicaId } from "../id/id.ts";
 import { knownDocument } from "../log/known-document.ts";
@@ -148,25 +150,32 @@ export class MembershipGate {
   /**
    * Takes in what the device has kept of the membership document, as after a start.
    * @param as `claimed` by a snapshot that may yet be refused: it takes the place of nothing.
+   * @param memo earlier verdicts. Only for stored operations, whose entry hash can be trusted.
    */
   async restore(
     kept: readonly KeptMembershipOperation[],
     as: "kept" | "claimed" = "kept",
+    memo?: Memo,
   ): Promise<void> {
     const byEntry = Map.groupBy(kept, ({ id }) => `${id.replica}:${id.seq}`);
-    const checking = [...byEntry.values()].flatMap((operations) => {
+    const checking = [...byEntry].flatMap(([place, operations]) => {
       const [first] = operations;
       if (first === undefined) return [];
-      return this.#verify({
-        replica: first.id.replica,
-        seq: first.id.seq,
-        hash: first.hash,
-        lamport: first.lamport,
-        deps: first.deps.map(({ replica, seq }) => ({ replica: prefixOf(replica), seq })),
-        operations: operations
-          .map(({ id, kind, payload }) => ({ index: id.index, kind, payload }))
-          .sort((a, b) => a.index - b.index),
-      });
+      const verify = (): Promise<MembershipVerdict> =>
+        this.#verify({
+          replica: first.id.replica,
+          seq: first.id.seq,
+          hash: first.hash,
+          lamport: first.lamport,
+          deps: first.deps.map(({ replica, seq }) => ({ replica: prefixOf(replica), seq })),
+          operations: operations
+            .map(({ id, kind, payload }) => ({ index: id.index, kind, payload }))
+            .sort((a, b) => a.index - b.index),
+        });
+      const signer = this.#record.signerOf(first.id.replica);
+      return (
+        memo?.get([place, signer, operations.length, toHex(first.hash)].join(), verify) ?? verify()
+      );
     });
     // All at once: a page that opens waits for it, and each signature is a way to another thread and back.
     for (const verdict of await Promise.all(checking)) this.#apply(verdict, as);

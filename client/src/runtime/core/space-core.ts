@@ -58,6 +58,7 @@ import type { Device } from "./device.ts";
 import { HandedKeys } from "./handed-keys.ts";
 import type { OwnIdentity } from "./identity.ts";
 import { foundingOf } from "./founding.ts";
+import { readOpeningCache, writeOpeningCache } from "./opening-cache.ts";
 import { logLock } from "./log-lock.ts";
 import { Cell, Events, until } from "../../platform/observable.ts";
 import { type ReceiptRow, readReceiptRow } from "./receipt-rows.ts";
@@ -181,9 +182,19 @@ export class SpaceCore {
     record: SpaceRecord,
     identity: () => OwnIdentity,
   ): Promise<SpaceCore> {
+    return (await SpaceCore.prepare(device, tag, record, identity))();
+  }
+
+  /** Restores the key, so that the space can be opened later without waiting. */
+  static async prepare(
+    device: Device,
+    tag: SpaceTag,
+    record: SpaceRecord,
+    identity: () => OwnIdentity,
+  ): Promise<() => SpaceCore> {
     const secret = await device.suite.restoreSigningKey(record.replica.secret);
     const { publicKey } = record.replica;
-    return new SpaceCore(device, tag, record, identity, { publicKey, secret });
+    return () => new SpaceCore(device, tag, record, identity, { publicKey, secret });
   }
 
   private constructor(
@@ -680,13 +691,14 @@ export class SpaceCore {
 
   async #load(): Promise<void> {
     const { store, models, kv } = this.device;
-    const [heads, log, applied, kept, registers, receipts] = await Promise.all([
+    const [heads, log, applied, kept, registers, receipts, memo] = await Promise.all([
       store.heads(this.tag),
       store.ownLog(this.tag, this.replica),
       store.applied(this.tag),
       models.operations(this.tag, this.documents.membership),
       store.registers(this.tag),
       readReceiptRow(kv, this.tag),
+      readOpeningCache(kv, this.tag),
       this.readOutgoing(),
     ]);
     for (const { replica, branch } of heads) {
@@ -700,10 +712,12 @@ export class SpaceCore {
       this.vector.set(applied.vector);
       this.#arrivals.kept(applied.vector, []);
     }
-    await this.#members.restore(kept);
+    await this.#members.restore(kept, "kept", memo);
     this.membership.set(this.#members.membership);
     if (receipts !== undefined) this.#recall(receipts);
-    await this.#registers.load(registers);
+    await this.#registers.load(registers, memo);
+    // Without it the next start is only slower.
+    this.device.shown.then(() => writeOpeningCache(kv, this.tag, memo)).catch(() => {});
     // Who was named has been written for since then: nothing depends on when they say that they are here.
     if (head === undefined && this.mayWrite && this.record.get().admission.kind !== "joiner") {
       await this.#introduce();

@@ -1,4 +1,5 @@
 /** Reads the registers of a space's devices: profiles, clocks, read marks and introductions. */
+import type { Memo } from "@skein/shared/bytes/memo.ts";
 import { namesOf, type RegisterTopic } from "@skein/shared/device/register-board.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
@@ -102,12 +103,15 @@ export class SpaceRegisters {
    * Others' clocks and read marks come after the first paint: in a space of hundreds they take longer than all else,
    * and what they say of own messages the ledger has kept.
    */
-  async load(registers: readonly StoredRegister[]): Promise<void> {
+  async load(registers: readonly StoredRegister[], memo?: Memo): Promise<void> {
     const topics = deviceTopics.filter(({ kind }) => kind !== "clock");
     const names = new Set((await namesOf(this.#core.keyring, topics)).map(([name]) => name));
     const receipts = registers.filter(({ name }) => !names.has(name));
-    for (const register of registers)
-      if (names.has(register.name)) await this.#core.board.take(register);
+    const { board } = this.#core;
+    await board.know(topics);
+    await Promise.all(
+      registers.flatMap((each) => (names.has(each.name) ? board.take(each, memo) : [])),
+    );
     await this.know(deviceTopics);
     await this.#meetReaders();
     const own = this.#core.ownReplicas();

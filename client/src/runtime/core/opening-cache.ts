@@ -1,0 +1,30 @@
+/**
+ * Results of the cryptography that opening a large space repeats: verified membership entries and decrypted profiles.
+ * Each is looked up by the hash of the stored input it came from, so an outdated cache causes only misses.
+ * Members' rights are not cached: they are evaluated from the stored entries at every start.
+ */
+import { Memo } from "@skein/shared/bytes/memo.ts";
+import type { Kv } from "@skein/shared/device/kv.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+
+/** Raise the number when `verifyMembershipEntry` would give another verdict for the same entry. */
+const keyOf = (space: SpaceTag): readonly string[] => [space, "opened 1"];
+/** Fewer are computed faster than the row is written. */
+const missesMin = 8;
+
+/** Empty if the row cannot be read. */
+export async function readOpeningCache(kv: Kv, space: SpaceTag): Promise<Memo> {
+  const row = await kv
+    .read([stores.receipts], (tx) => tx.get(stores.receipts, keyOf(space)))
+    .catch(() => undefined);
+  return new Memo(row as ReadonlyMap<string, unknown> | undefined);
+}
+
+export async function writeOpeningCache(kv: Kv, space: SpaceTag, memo: Memo): Promise<void> {
+  if (memo.misses < missesMin) return;
+  await kv.write([stores.applied, stores.receipts], "relaxed", async (tx) => {
+    // The space may have been deleted meanwhile.
+    if (await tx.get(stores.applied, space)) tx.put(stores.receipts, keyOf(space), memo.used);
+  });
+}
