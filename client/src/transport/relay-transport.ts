@@ -221,6 +221,12 @@ export class RelayTransport implements Sleeper {
     return space && linkOf(this.#relayOf(space))?.session(tag);
   }
 
+  /** The link on which the space has a session. */
+  admittedAt(tag: SpaceTag): RelayLink | undefined {
+    const space = this.#spaces.get(tag);
+    return space && this.session(tag) && linkOf(this.#relayOf(space));
+  }
+
   /** Puts an invite at the space's relay, or takes it away. */
   request(tag: SpaceTag, request: RelayRequest): Promise<Answer> {
     const space = this.#spaces.get(tag);
@@ -328,9 +334,11 @@ export class RelayTransport implements Sleeper {
       onFrame: (frame) => {
         const wakeAtMs = relay.pulse.wakeAtMs();
         if (link !== undefined && linkOf(relay) === link) this.#heard(relay, frame);
+        const quietFrames = link?.watches.quietFrames;
         link?.connection.receive(frame);
+        const isQuiet = isBeat(frame) || link?.watches.quietFrames !== quietFrames;
         // Most beats change nothing; the first one is when others begin to be missed.
-        if (!isBeat(frame) || relay.pulse.wakeAtMs() < wakeAtMs) host.onChanged();
+        if (!isQuiet || relay.pulse.wakeAtMs() < wakeAtMs) host.onChanged();
       },
       onClosed: (code, reason) => {
         if (link === undefined) return onFailed(code);

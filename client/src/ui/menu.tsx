@@ -69,7 +69,7 @@ export interface Opened {
   readonly onClose: () => void;
 }
 
-function Opener({
+export function Opener({
   children,
   popup,
   onOpenChange,
@@ -77,7 +77,7 @@ function Opener({
 }: {
   readonly children: ReactNode;
   readonly popup: "menu" | "dialog";
-  readonly onOpenChange: ((isOpen: boolean) => void) | undefined;
+  readonly onOpenChange?: ((isOpen: boolean) => void) | undefined;
   readonly opened: (state: Opened) => ReactNode;
 }) {
   const trigger = useRef<HTMLButtonElement>(null);

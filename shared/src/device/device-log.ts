@@ -211,9 +211,11 @@ export async function putRegister(
 ): Promise<boolean> {
   const key = [space, replica, name];
   const held = (await tx.get(stores.registers, key)) as RegisterRow | undefined;
-  const isNewer = newerRegister(row, held);
-  if (isNewer) tx.put(stores.registers, key, row);
-  return isNewer;
+  if (!newerRegister(row, held)) return false;
+  tx.put(stores.registers, key, row);
+  // The space's summary was made from the earlier registers.
+  tx.delete(stores.registers, space);
+  return true;
 }
 
 /** Undefined while nothing is held of the log. */

@@ -37,6 +37,7 @@ import type { Effects } from "../sync/effects.ts";
 import type { Exchange } from "../sync/exchange.ts";
 import { Retry, type RetryState } from "../sync/retry.ts";
 import { Session } from "../sync/session.ts";
+import { SpaceWatches } from "./space-watches.ts";
 
 /** What opens a space at a relay. */
 export interface SpaceAccess {
@@ -113,6 +114,7 @@ interface Request {
 
 export class RelayLink implements ConnectionHost {
   readonly connection: Connection;
+  readonly watches: SpaceWatches;
   readonly #options: LinkOptions;
   readonly #spaces = new Map<SpaceTag, LinkedSpace>();
   readonly #byNumber = new Map<number, LinkedSpace>();
@@ -133,6 +135,11 @@ export class RelayLink implements ConnectionHost {
       party: "device",
       initiator: true,
       durable,
+    });
+    this.watches = new SpaceWatches({
+      ...options,
+      connection: this.connection,
+      nextNumber: this.#nextSpace,
     });
   }
 
@@ -201,7 +208,7 @@ export class RelayLink implements ConnectionHost {
   }
 
   wakeAtMs(): number {
-    let wake = this.connection.wakeAtMs();
+    let wake = Math.min(this.connection.wakeAtMs(), this.watches.wakeAtMs());
     for (const { deadlineMs } of this.#requests.values()) wake = Math.min(wake, deadlineMs);
     for (const { askedAtMs } of this.#byNumber.values()) {
       if (askedAtMs !== undefined) wake = Math.min(wake, askedAtMs + welcomeWithinMs);
@@ -223,6 +230,7 @@ export class RelayLink implements ConnectionHost {
       done({ kind: "refused", code: codes.deadline, detail: "the relay did not answer in time" });
     }
     this.connection.tick();
+    this.watches.tick();
     this.#noticeLeft();
     for (const { askedAtMs } of this.#byNumber.values()) {
       if (askedAtMs === undefined || now < askedAtMs + welcomeWithinMs) continue;
@@ -243,6 +251,9 @@ export class RelayLink implements ConnectionHost {
   }
 
   onWelcome(connection: Connection, mySpace: number, welcome: Welcome): void {
+    const watch = this.watches.onWelcome(mySpace, welcome);
+    if (watch === "removed") this.#askDue();
+    if (watch !== undefined) return;
     const space = this.#byNumber.get(mySpace);
     if (space?.askedAtMs === undefined) {
       return connection.end(codes.outOfTurn, "welcome to a space nobody asked for");
@@ -278,6 +289,7 @@ export class RelayLink implements ConnectionHost {
   }
 
   onLeave(_connection: Connection, mySpace: number, leave: Leave): void {
+    if (this.watches.onLeave(mySpace, leave)) return this.#askDue();
     const space = this.#byNumber.get(mySpace);
     if (space === undefined) return;
     const wasIn = space.askedAtMs === undefined;
@@ -345,7 +357,7 @@ export class RelayLink implements ConnectionHost {
       const [anyAsked, sameAsked] = this.#unanswered(space.access.tag);
       if (anyAsked && !this.#proven) return;
       // The answer to an earlier hello for the space would be taken for the answer to this one.
-      if (!sameAsked) this.#ask(space);
+      if (!sameAsked && !this.watches.isAsking(space.access.tag)) this.#ask(space);
     }
   }
 

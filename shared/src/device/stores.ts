@@ -27,7 +27,10 @@ export const stores = {
   sessions: "sessions",
   /** [space, replica] → what the next own entry must be built on (device-log.ts). */
   writers: "writers",
-  /** [space, replica, register name] → the newest register (device-log.ts). */
+  /**
+   * [space, replica, register name] → the newest register (device-log.ts). space → the summary of an idle conversation
+   * (idle-rows.ts), derived and optional.
+   */
   registers: "registers",
   /** [space, blob id] → a sealed piece of a manifest's object. */
   blobs: "blobs",
@@ -86,7 +89,10 @@ export const stores = {
   words: "words",
   /** space → the catalog as views paint it. Derived. */
   catalogs: "catalogs",
-  /** space → how far own entries were known to have come elsewhere. Derived. */
+  /**
+   * space → how far own entries were known to have come elsewhere. [space, "opened 1"] → results of verification
+   * (opening-cache.ts). Derived.
+   */
   receipts: "receipts",
   /** [space, channel] → text of the composer. */
   drafts: "drafts",

@@ -1,10 +1,13 @@
 /** A channel or a conversation in the lists. */
 import { BellOff, Hash, Lock, Pin, Users } from "lucide-react";
+import { memo, type ReactNode } from "react";
 import type { ChannelRow, ConversationRow } from "../../runtime/api/chat.ts";
-import { SpaceContext, useApp, useSpace } from "../common/app-context.ts";
+import { useApp, useSpace, useWays } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
-import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
-import { ChannelMenu, useChannelGestures } from "./channel-menu.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { levelKey, levelOf } from "../../model/settings/notify-settings.ts";
+import { channelGestures, type ChannelTarget } from "./channel-gestures.ts";
+import { ChannelOptions } from "./channel-menu.tsx";
 import { pathOf, type Place } from "../../model/places/place.ts";
 import { Unread } from "../unread/unread.tsx";
 
@@ -15,7 +18,7 @@ export function ConversationIcon({ row }: { readonly row: ConversationRow }) {
   return <Avatar id={first.id} name={first.name} size={20} />;
 }
 
-/** It has a space of its own, in which its menu works as in any other. */
+/** Drawn from its row alone, so that an idle conversation stays unopened. */
 export function ConversationItem({
   row,
   place,
@@ -23,13 +26,10 @@ export function ConversationItem({
   readonly row: ConversationRow;
   readonly place: Place;
 }) {
-  const space = useApp().space(row.space);
-  const [channel] = useMaybeObservable(space?.channels) ?? [];
-  if (space === undefined || channel === undefined) return null;
+  const { space: tag, channel: id } = row;
+  const notify = levelOf(useObservable(useApp().setting(levelKey(tag, id))));
   return (
-    <SpaceContext value={space}>
-      <ChannelItem channel={channel} place={place} />
-    </SpaceContext>
+    <Row {...{ tag, id, notify }} shown={row} conversation={row} isCurrent={isAt(place, id)} />
   );
 }
 
@@ -42,18 +42,43 @@ export function ChannelItem({
 }) {
   const space = useSpace();
   const conversation = useObservable(space.conversation);
-  const { id, name, unread, wanted, pinned, notify } = channel;
-  const isCurrent = place.kind === "channel" && place.channel === id;
-  const { describe, archive } = useChannelGestures(channel, isCurrent);
+  const { id, notify } = channel;
+  return (
+    <Row
+      {...{ id, notify, conversation }}
+      tag={space.tag}
+      shown={channel}
+      isCurrent={isAt(place, id)}
+    />
+  );
+}
+
+const isAt = (place: Place, id: ChannelRow["id"]): boolean =>
+  place.kind === "channel" && place.channel === id;
+
+interface RowProps extends ChannelTarget, Pick<ChannelRow, "notify"> {
+  readonly shown: Pick<ChannelRow, "name" | "unread" | "wanted" | "pinned">;
+  readonly conversation: ConversationRow | undefined;
+}
+
+const Row = memo(function Row({ shown, conversation, notify, ...target }: RowProps): ReactNode {
+  const ways = useWays();
+  const { tag, id, isCurrent } = target;
+  const { name, unread, wanted, pinned } = shown;
+  const act = (gesture: "describe" | "archive"): void => {
+    const space = ways.app.space(tag);
+    const channel = space?.channels.get().find((each) => each.id === id);
+    if (space && channel) channelGestures(ways, space, channel, isCurrent)[gesture]?.();
+  };
   return (
     <li className="row">
       <a
         className="row-link"
-        href={`#${pathOf({ kind: "channel", space: space.tag, channel: id })}`}
+        href={`#${pathOf({ kind: "channel", space: tag, channel: id })}`}
         {...(isCurrent && { "aria-current": "page" as const })}
         onKeyDown={({ key, repeat }) => {
-          if (key === "F2") describe();
-          else if (key === "Delete" && !repeat) archive?.();
+          if (key === "F2") act("describe");
+          else if (key === "Delete" && !repeat) act("archive");
         }}
       >
         {conversation === undefined ? (
@@ -69,7 +94,7 @@ export function ChannelItem({
         {notify === "none" && <span className="visually-hidden">, muted</span>}
         <Unread count={unread} isQuiet={wanted === 0} />
       </a>
-      <ChannelMenu channel={channel} isCurrent={isCurrent} inRow />
+      <ChannelOptions {...target} called={conversation === undefined ? `#${name}` : name} inRow />
     </li>
   );
-}
+});

@@ -119,7 +119,8 @@ function rowsOf(kv: Kv, tag: SpaceTag): Promise<readonly Blob[]> {
       writer = new Writer(pieceBytes);
     };
     for (const store of scope) {
-      const single = await tx.get(store, tag);
+      // An idle conversation's summary is valid on this device only.
+      const single = store === stores.registers ? undefined : await tx.get(store, tag);
       if (single !== undefined) writeValue(writer, [store, tag, single]);
       let from: Key | undefined = beginningWith(tag).from;
       while (from !== undefined) {

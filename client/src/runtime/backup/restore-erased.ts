@@ -3,6 +3,7 @@
  * gets a new replica: nobody here knows how far the old log reached, so continuing it could reuse a position.
  */
 import { stores } from "@skein/shared/device/stores.ts";
+import type { IdleConversation } from "../conversations/idle-conversations.ts";
 import type { Device } from "../core/device.ts";
 import { type DeviceSettings, DeviceSettingsRecord } from "../core/device-settings.ts";
 import { identityRecords, type OwnIdentity, storeKeys } from "../core/identity.ts";
@@ -17,13 +18,15 @@ export async function restoreErased(
   me: OwnIdentity,
   cores: readonly SpaceCore[],
   settings: Partial<DeviceSettings>,
+  idle: Iterable<Pick<IdleConversation, "tag" | "record">> = [],
 ): Promise<void> {
+  const open = cores.map(({ tag, record }) => ({ tag, record: record.get() }));
   const spaces = await Promise.all(
-    cores.map(async ({ tag, record }) => {
+    [...open, ...idle].map(async ({ tag, record }) => {
       const restored: SpaceRecord = {
-        ...record.get(),
+        ...record,
         replica: await newReplica(suite, me, tag),
-        admission: { kind: record.get().kind === "personal" ? "founder" : "named" },
+        admission: { kind: record.kind === "personal" ? "founder" : "named" },
       };
       return [tag, restored] as const;
     }),

@@ -28,6 +28,9 @@ export function forgetRemoval(core: SpaceCore, removal: LeftRemoval): void {
   forgetBeside(core, nameOf(removal));
 }
 
+export const hasLeftRemovals = (owner: Pick<SpaceCore, "device" | "tag">): boolean =>
+  namesBeside(owner, mark).length > 0;
+
 /** Hides what is left, now and whenever another tab leaves some, while `remove` is at it. Returns its own undo. */
 export function watchLeftRemovals(
   core: SpaceCore,

@@ -55,7 +55,7 @@ import type { LockedDoor, OwnDevice, Linking, LinkingRefusal, Arrival } from "..
 
 /** What the page was opened for. */
 export interface FirstSight {
-  /** As its address has it. Other conversations are opened afterwards: each takes some 10 ms. */
+  /** As its address has it. Other conversations are listed afterwards, and idle ones open only when needed. */
   readonly space: SpaceTag | undefined;
   /** Resolves once the person sees it. */
   readonly shown: Promise<void>;
@@ -165,7 +165,8 @@ export class LiveApp implements App {
     this.#link = new LeaderLink(device, { kind: "connecting", relay: relayName(device.relay) });
     this.#held = new HeldSpaces({
       ...{ device, me: () => this.#me, status: this.#link.status },
-      newSpace: (core) => new LiveSpace(core, this.#link, this.#attention, this, settings),
+      newSpace: (core, listed) =>
+        new LiveSpace(core, this.#link, this.#attention, this, settings, listed),
       onOpened: () => this.#attention.say(),
     });
     const settings = nested(this.#held.personal, (personal) => personal?.all);
@@ -223,6 +224,7 @@ export class LiveApp implements App {
     else this.#storage.rememberKept();
     // A space is read long before the last one is, and the leader goes on meanwhile.
     this.#listenOfSpaces();
+    this.#held.allowsIdle = first !== undefined;
     await this.#held.begin(records, (tag) => first === undefined || tag === first.space);
     stopNoting();
     this.#listen();
@@ -299,7 +301,7 @@ export class LiveApp implements App {
     const { makeBackup } = await import("../backup/backup.ts");
     const backup = await makeBackup(this.#device, this.#me, options, {
       mend: (space, replica, seq) => this.#link.wish({ kind: "mend", space, replica, seq }),
-      isAlone: (space) => this.#held.core(space)?.isAlone() ?? true,
+      isAlone: (space) => (this.space(space)?.core ?? this.#held.core(space))?.isAlone() ?? true,
     });
     this.#device.tabs.post({ kind: "backed up" });
     this.#backedUp();
@@ -361,7 +363,9 @@ export class LiveApp implements App {
     if (parent === undefined || parent.within !== undefined) throw new Error(`no space ${within}`);
     const known =
       kind === "direct"
-        ? await this.#held.whole.then(() => parent.inner.directWith(others))
+        ? await this.#held.whole
+            .then(() => this.#held.idle?.wakeDirect(others))
+            .then(() => parent.inner.directWith(others))
         : undefined;
     if (known !== undefined) {
       const core = this.#held.core(known);
@@ -529,7 +533,15 @@ export class LiveApp implements App {
   async restoreErased(): Promise<void> {
     const { restoreErased } = await import("../backup/restore-erased.ts");
     const settings = { offline: this.#offline.get(), relayOnly: this.relayOnly.get() };
-    await restoreErased(this.#device, this.lock, this.#me, this.#held.cores.get(), settings);
+    const { cores, idle } = this.#held;
+    await restoreErased(
+      this.#device,
+      this.lock,
+      this.#me,
+      cores.get(),
+      settings,
+      idle?.all.values(),
+    );
   }
 
   databaseLost(reopened: Promise<void>): void {

@@ -14,6 +14,8 @@ import { SpaceCore } from "../core/space-core.ts";
 import { recordAfter, newReplica, type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
 import type { LiveSpace } from "./space.ts";
 import type { LeaderStatus } from "../core/status.ts";
+import type { ListedConversation } from "../conversations/conversations.ts";
+import type { IdleConversations } from "../conversations/idle-conversations.ts";
 
 type Kept = Awaited<ReturnType<SpaceRecords["all"]>>;
 type Entrance = Omit<SpaceRecord, "replica">;
@@ -24,7 +26,7 @@ export interface HeldSpacesOptions {
   /** Throws before the first name. */
   readonly me: () => OwnIdentity;
   readonly status: Observable<LeaderStatus>;
-  readonly newSpace: (core: SpaceCore) => LiveSpace;
+  readonly newSpace: (core: SpaceCore, listed?: ListedConversation) => LiveSpace;
   /** One more is among `all`. */
   readonly onOpened: () => void;
 }
@@ -39,12 +41,18 @@ export class HeldSpaces {
   /** Undefined before the first name. */
   readonly personal = new Cell<PersonalSettings | undefined>(undefined);
   readonly isWhole = new Cell(false);
+  /** Whether conversations may stay unopened. Programs without a screen open all of them. */
+  allowsIdle = false;
+  /** Those that are not among `all` and `cores` yet. */
+  idle: IdleConversations | undefined;
+  readonly #waking = new Map<SpaceTag, LiveSpace>();
   readonly #options: HeldSpacesOptions;
   readonly #device: Device;
   readonly #records: SpaceRecords;
   readonly #opening = new Map<SpaceTag, Promise<SpaceCore>>();
   readonly #undo: (() => void)[] = [];
   #whole = Promise.resolve();
+  #findingIdle: Promise<void> | undefined;
   #leading: Leading;
   #closed = false;
 
@@ -54,13 +62,15 @@ export class HeldSpaces {
     this.#records = new SpaceRecords(options.device.kv);
   }
 
-  /** Resolves once the conversations are open that the first paint did without. */
+  /** Resolves once the conversations are open or listed that the first paint did without. */
   get whole(): Promise<void> {
     return this.#whole;
   }
 
+  /** Opens an idle conversation. */
   space(tag: SpaceTag): LiveSpace | undefined {
-    return this.all.get().find((space) => space.tag === tag);
+    this.idle?.wake(tag);
+    return this.#waking.get(tag) ?? this.all.get().find((space) => space.tag === tag);
   }
 
   core(tag: SpaceTag): SpaceCore | undefined {
@@ -85,9 +95,12 @@ export class HeldSpaces {
 
   /** Opens and shuts as the records say, which somebody else has written. */
   async follow(records: Kept): Promise<void> {
+    await this.#findingIdle;
     for (const { key, value } of records) {
+      if (this.idle?.remains(key, value) === true) continue;
       if (isLetGo(value)) {
         this.#device.troubles.opening(key, undefined);
+        await this.#opening.get(key)?.catch(() => {});
         const left = this.space(key)?.core;
         if (left !== undefined) await this.#shut(left);
         continue;
@@ -117,6 +130,7 @@ export class HeldSpaces {
   /** With the conversations that belong to it. One that could not be opened goes as soon as it can be. */
   async part(tag: SpaceTag, event: Exclude<Parting, "over">): Promise<void> {
     await this.#whole;
+    this.idle?.wakeWithin(tag);
     const records = await this.#records.all();
     const itself = records.find(({ key, value }) => key === tag && value.kind !== "personal");
     if (itself === undefined) throw new Error(`no space ${tag}`);
@@ -146,6 +160,7 @@ export class HeldSpaces {
 
   close(): void {
     this.stop();
+    this.idle?.close();
     for (const undo of this.#undo) undo();
     for (const space of this.all.get()) space.close();
     for (const core of this.cores.get()) core.close();
@@ -204,12 +219,36 @@ export class HeldSpaces {
     try {
       const records = this.#closed ? [] : await this.#records.all();
       const kept = records.filter(({ value }) => !isLetGo(value));
-      await Promise.all(kept.map(({ key, value }) => this.#openKept(key, value)));
+      // Without summaries every conversation is opened.
+      await (this.#findingIdle = this.#findIdle(kept).catch(() => {}));
+      const active = kept.filter(({ key }) => !this.#closed && this.idle?.all.has(key) !== true);
+      await Promise.all(active.map(({ key, value }) => this.#openKept(key, value)));
       await this.#untilListed();
     } catch (error) {
       this.#device.troubles.storage("records", error);
     }
     this.isWhole.set(true);
+  }
+
+  async #findIdle(records: Kept): Promise<void> {
+    const { IdleConversations: Idle } = await import("./leader.ts");
+    const settings = this.personal.get();
+    if (settings === undefined || this.#closed || !this.allowsIdle) return;
+    this.idle = new Idle({
+      ...this.#options,
+      settings,
+      spaces: this.all,
+      isOpen: (tag) => this.#opening.has(tag),
+      open: (core, listed) => {
+        this.#waking.set(core.tag, this.#options.newSpace(core, listed));
+        // A view may ask for it while it renders, when no observable may change.
+        this.#opening.set(
+          core.tag,
+          Promise.resolve().then(() => this.#opened(core)),
+        );
+      },
+    });
+    await this.idle.begin(records);
   }
 
   /** A conversation that cannot be opened is told of, and keeps nobody from the others. */
@@ -286,28 +325,29 @@ export class HeldSpaces {
   }
 
   #openSpace(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore> {
+    this.idle?.wake(tag);
     let opening = this.#opening.get(tag);
     if (opening === undefined) {
       if (record.within !== undefined) this.#device.privacy.belongs(tag, record.within);
-      opening = SpaceCore.open(this.#device, tag, record, this.#options.me).then((core) => {
-        this.#opened(core, record.kind);
-        return core;
-      });
+      opening = SpaceCore.open(this.#device, tag, record, this.#options.me).then((core) =>
+        this.#opened(core),
+      );
       this.#opening.set(tag, opening);
       opening.catch(() => this.#opening.delete(tag));
     }
     return opening;
   }
 
-  #opened(core: SpaceCore, kind: SpaceKind): void {
+  #opened(core: SpaceCore): SpaceCore {
     this.cores.set([...this.cores.get(), core]);
-    if (kind === "personal") {
+    if (core.record.get().kind === "personal") {
       const settings = new PersonalSettings(core);
       this.personal.set(settings);
       this.#device.privacy.begin(core, settings);
-      return;
+      return core;
     }
-    const space = this.#options.newSpace(core);
+    const space = this.#waking.get(core.tag) ?? this.#options.newSpace(core);
+    this.#waking.delete(core.tag);
     if (space.within !== undefined) core.outer = () => this.#parentOf(core)?.core;
     const bySince = (a: LiveSpace, b: LiveSpace) =>
       a.core.record.get().sinceMs - b.core.record.get().sinceMs;
@@ -322,6 +362,7 @@ export class HeldSpaces {
     this.#undo.push(space.summary.subscribe(summarise), core.record.subscribe(summarise));
     this.#summarise();
     this.#options.onOpened();
+    return core;
   }
 
   #noteAway(records: Kept): void {

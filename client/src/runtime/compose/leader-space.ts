@@ -53,7 +53,7 @@ import { LeaderMarks } from "../receipts/leader-marks.ts";
 import { LeaderReceipts } from "../receipts/leader-receipts.ts";
 import { LeaderSight } from "../members/leader-sight.ts";
 import { LeaderSnapshots, noticeNameOf } from "../spaces/leader-snapshots.ts";
-import { until } from "../../platform/observable.ts";
+import { Events, until } from "../../platform/observable.ts";
 import { changeKind, updateKind } from "../core/operation-kinds.ts";
 import { deviceTopics, type SpaceCore } from "../core/space-core.ts";
 import { indexEarlierAnswers } from "../chat/earlier-answers.ts";
@@ -135,6 +135,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   readonly handing: Handing;
   readonly connections: ConnectionWatch;
   readonly carried: CarriedSignals;
+  readonly onStoredRegister = new Events<void>();
   readonly #states: StateComparison;
   readonly keys: LeaderKeys;
   readonly #expiry: LeaderExpiry;
@@ -443,6 +444,24 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     );
   }
 
+  /** Whether everything held is applied, and no register, key change or repair is waiting. */
+  get isIdle(): boolean {
+    const { missing, unknownDevices } = this.#progress.backlog();
+    const { forks, holes } = this.#damage.facts;
+    return (
+      this.replica.isAtRest &&
+      this.#telling + missing + unknownDevices + holes.length === 0 &&
+      forks.every(({ healed }) => healed) &&
+      this.#snapshots.facts.phase === "settled" &&
+      Math.min(this.#desk.wakeAtMs(), this.keys.wakeAtMs()) === Infinity
+    );
+  }
+
+  /** When the leases of files and snapshots are next renewed at the relay. */
+  leasesDueMs(): Promise<number> {
+    return this.#files.renewalDueMs();
+  }
+
   status(network: Network, peers: PeerFacts): SpaceStatus {
     const sessions = [...this.replica.exchange.sessions];
     const { missing, unknownDevices } = this.#progress.backlog();
@@ -604,6 +623,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   onRegister(register: StoredRegister): void {
     const { core } = this;
     core.device.tabs.post({ kind: "register", space: core.tag, register });
+    this.onStoredRegister.emit();
     this.#effects.start(core.registered(register), () => {
       if (register.name === this.#noticeName) this.#snapshots.keeper.onNotice();
     });

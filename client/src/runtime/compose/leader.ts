@@ -35,6 +35,10 @@ import { StunServers } from "../peers/stun-servers.ts";
 import type { Answer, Attention, Question, Wish } from "../core/tabs.ts";
 import type { SpaceAwareness } from "../core/leader-link.ts";
 import { LeaderRelays } from "../relays/leader-relays.ts";
+import type { IdleConversation, IdleConversations } from "../conversations/idle-conversations.ts";
+import { IdleWatches } from "../conversations/idle-watches.ts";
+import { maintainSummary } from "./idle-summary.ts";
+import type { LiveSpace } from "./space.ts";
 
 /** @public */
 export type { SpaceAwareness } from "../core/leader-link.ts";
@@ -44,6 +48,8 @@ const tellEveryMs = 50;
 
 // Loaded together with the leader, so that it sees the first message that is sent.
 export { LeaderPush } from "../push/leader-push.ts";
+// Every tab loads this file after the first paint.
+export { IdleConversations } from "../conversations/idle-conversations.ts";
 
 export interface LeaderOptions {
   readonly device: Device;
@@ -58,6 +64,10 @@ export interface LeaderOptions {
   readonly onHandedOver: HandingOverHost["enter"];
   /** Of this person's other devices. */
   readonly ownSpaces: OwnSpacesHost;
+  /** Conversations that are not among `cores` yet. */
+  readonly idle?: IdleConversations | undefined;
+  /** If given, summaries of its conversations are stored for the next page. */
+  readonly summarized?: Observable<readonly LiveSpace[]> | undefined;
 }
 
 interface SaidAttention {
@@ -78,10 +88,11 @@ export class Leader {
   readonly #stun: StunServers;
   readonly #tokens: SpaceTokens;
   readonly #relays: LeaderRelays;
+  readonly #watches: IdleWatches | undefined;
   readonly #effects: Effects;
   readonly #spaces = new Map<SpaceTag, LeaderSpace>();
   readonly #beginning = new Set<SpaceTag>();
-  /** Takes each of them out of the alarm. */
+  /** Stops the timers of each. */
   readonly #asleep = new Map<SpaceTag, () => void>();
   /** What tabs said of their person, also about spaces that were not open yet. By tab and space. */
   readonly #attention = new Map<string, SaidAttention>();
@@ -97,7 +108,7 @@ export class Leader {
   #closed = false;
 
   constructor(options: LeaderOptions) {
-    const { device, cores, offline, relayOnly, durable } = options;
+    const { device, cores, offline, relayOnly, durable, idle } = options;
     this.#options = options;
     this.onlookers = new Onlookers(device.env.clock, device.platform.page, device.tabs);
     this.#offline = offline;
@@ -115,7 +126,10 @@ export class Leader {
       fetch: (address, init) => device.platform.fetch(address, init),
       durable,
       on: !offline,
-      sharedAt: (relay) => sharedAt(cores.get(), relay),
+      sharedAt: (relay) => [
+        ...sharedAt(cores.get(), relay),
+        ...this.#idle.flatMap(({ tag, record }) => (record.relays.includes(relay) ? tag : [])),
+      ],
       host: {
         onChanged: () => this.#changed(),
         onPresent: (session, present) => this.#spaces.get(session.tag)?.metAtRelay(present),
@@ -123,6 +137,7 @@ export class Leader {
       },
       onBug: device.onBug,
     });
+    this.#watches = idle && new IdleWatches(idle, this.#transport);
     this.#stun = new StunServers(device);
     const { newPeerSocket } = device.platform;
     this.#peers = new PeerTransport({
@@ -146,6 +161,10 @@ export class Leader {
     });
     this.#handing = new HandingOver({
       ...{ device, cores, enter: options.onHandedOver },
+      ofIdle: (tag) =>
+        this.#idle.flatMap(({ parent, summary }) =>
+          parent.tag === tag ? (summary.handover ?? []) : [],
+        ),
       give: (tag, handovers) => {
         const space = this.#spaces.get(tag);
         space?.handOver(handovers);
@@ -244,7 +263,9 @@ export class Leader {
 
   async ask(question: Question): Promise<Answer> {
     // Searching takes the disk alone, and is asked for before a space is led.
-    const coreOf = (space: SpaceTag) => this.#options.cores.get().find(({ tag }) => tag === space);
+    const coreOf = (space: SpaceTag) =>
+      this.#options.cores.get().find(({ tag }) => tag === space) ??
+      this.#options.idle?.all.get(space)?.core();
     if (question.kind === "search") {
       const core = coreOf(question.space);
       return { kind: "found", found: core && (await this.#searches.find(core, question.query)) };
@@ -305,6 +326,7 @@ export class Leader {
 
   /** False if the space's relay could not be told: it is tried again. */
   async end(space: SpaceTag): Promise<boolean> {
+    await this.#arrived(space);
     const core = this.#spaces.get(space)?.core;
     if (core === undefined || this.#transport.session(space) === undefined) return false;
     const { letGoAtRelay } = await import("../spaces/ending-at-relay.ts");
@@ -352,6 +374,7 @@ export class Leader {
     this.#searches.close();
     this.#tokens.close();
     this.#relays.close();
+    this.#watches?.close();
     this.#handing.close();
     this.#ownSpaces.close();
     this.#frontDesk.close();
@@ -374,7 +397,7 @@ export class Leader {
   /** Lets go of spaces that this device is in no longer. */
   #shut(): void {
     const tags = new Set(this.#options.cores.get().map(({ tag }) => tag));
-    this.#searches.keepOnly(tags);
+    this.#searches.keepOnly(new Set([...tags, ...this.#idle.map(({ tag }) => tag)]));
     for (const [tag, space] of this.#spaces) {
       if (tags.has(tag)) continue;
       this.#spaces.delete(tag);
@@ -433,7 +456,8 @@ export class Leader {
           for (const said of this.#attention.values()) {
             if (said.space === tag) space.presence.attend(said.tab, said.attention);
           }
-          this.#asleep.set(tag, this.#alarm.add(space));
+          const stops = [this.#alarm.add(space), this.#maintainSummary(space)];
+          this.#asleep.set(tag, () => stops.forEach((stop) => stop?.()));
           this.#handing.look();
           // The last leader may have died between applying and telling.
           const { applied } = space.replica;
@@ -464,11 +488,27 @@ export class Leader {
     }
   }
 
+  get #idle(): readonly IdleConversation[] {
+    return [...(this.#options.idle?.all.values() ?? [])];
+  }
+
+  #maintainSummary(led: LeaderSpace): (() => void) | undefined {
+    const { summarized, ownSpaces, epoch } = this.#options;
+    const space = summarized?.get().find(({ core }) => core === led.core);
+    const parent = summarized?.get().find(({ tag }) => tag === space?.within);
+    const settings = ownSpaces.personal.get();
+    if (space === undefined || parent === undefined || settings === undefined) return undefined;
+    return maintainSummary({ space, parent, led, settings, epoch, handing: this.#handing });
+  }
+
   #carried(outer: SpaceTag, from: ReplicaId, bytes: Uint8Array): void {
     const code = decodeHandCode(bytes);
     if (typeof code === "string") return;
     const whisper = parseWhisper(code.whisper);
-    const conversation = isMalformed(whisper) ? undefined : this.#spaces.get(whisper.space);
+    if (isMalformed(whisper)) return;
+    // The caller repeats its signal.
+    this.#options.idle?.wake(whisper.space);
+    const conversation = this.#spaces.get(whisper.space);
     if (conversation?.core.record.get().within === outer) conversation.carried.hear(from, code);
   }
 
@@ -511,6 +551,7 @@ export class Leader {
     this.#relays.look();
     const status = this.#status();
     this.#stun.look(status.network);
+    this.#watches?.look(status);
     if (sameValue(status, this.status.get())) return;
     this.status.set(status);
     this.#tellTabs();

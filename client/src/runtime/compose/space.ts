@@ -52,7 +52,11 @@ import {
   placeKey,
   placeValue,
 } from "../conversations/conversation-place.ts";
-import { Conversations, conversationOf } from "../conversations/conversations.ts";
+import {
+  Conversations,
+  conversationOf,
+  type ListedConversation,
+} from "../conversations/conversations.ts";
 import type { Waiting } from "../outbox/outbox.ts";
 import { PublishedNotes } from "../notes/published-notes.ts";
 import { ReadMarks } from "../unread/read-marks.ts";
@@ -128,13 +132,17 @@ export class LiveSpace implements Space {
   #files: Promise<SpaceFiles> | undefined;
   #closed = false;
 
-  /** @param settingsByKey the same settings, all at once. */
+  /**
+   * @param settingsByKey the same settings, all at once.
+   * @param listed of a conversation that was idle: shown until the database has been read.
+   */
   constructor(
     core: SpaceCore,
     link: LeaderLink,
     attention: AttentionDesk,
     settings: Settings,
     settingsByKey: Observable<ReadonlyMap<string, string> | undefined>,
+    listed?: ListedConversation,
   ) {
     const { tag, device } = core;
     this.core = core;
@@ -195,7 +203,7 @@ export class LiveSpace implements Space {
     const general = derived([channelRows], (channels) =>
       channels.find((channel) => channel.general),
     );
-    this.conversationAlone = conversationOf(
+    const loadedRow = conversationOf(
       core,
       derived([general], (its) => ({ topic: its?.topic, stays: its?.stays }), sameValue),
       derived(
@@ -209,6 +217,13 @@ export class LiveSpace implements Space {
       this.#marks.hasMessages,
       settingsByKey,
     );
+    const listedRow = new Cell(listed?.row);
+    if (listed !== undefined) {
+      this.#marks.news.set(new Map(listed.news.map((news) => [news.channel, news])));
+      const loading = [core.ready, this.catalog.painted, this.#marks.lookForMessages()];
+      void Promise.allSettled(loading).then(() => listedRow.set(undefined));
+    }
+    this.conversationAlone = derived([listedRow, loadedRow], (early, row) => early ?? row);
     this.conversation = derived([this.conversationAlone, this.numberedName], (row, name) =>
       row === undefined || name === undefined ? row : { ...row, name },
     );
@@ -217,8 +232,15 @@ export class LiveSpace implements Space {
       (channels, news, set, conversation) =>
         channels.map((channel) => {
           // A conversation is called as its people see it, and stands where they have put it.
-          const { name, pinned, archived } = conversation ?? channel;
-          return { ...channel, name, pinned, archived, ...callsOf(news, set, tag, channel.id) };
+          const { name, topic, pinned, archived } = conversation ?? channel;
+          return {
+            ...channel,
+            name,
+            topic,
+            pinned,
+            archived,
+            ...callsOf(news, set, tag, channel.id),
+          };
         }),
       sameValue,
     );
@@ -292,6 +314,10 @@ export class LiveSpace implements Space {
       this.name.subscribe(() => this.#rememberName()),
       this.inner.followNames(core),
     );
+  }
+
+  get isCounted(): boolean {
+    return this.#marks.isCounted;
   }
 
   /** This tab leads, or (undefined) leads no longer: who leads keeps the read models up. */
@@ -398,6 +424,7 @@ export class LiveSpace implements Space {
   }
 
   async admit(members: readonly MemberId[]): Promise<void> {
+    await this.core.ready;
     for (const member of members) {
       // Their devices are in it already, and need the keys that were made without them.
       const wasRemoved = this.core.membership.get().members.get(member)?.removedBy !== undefined;

@@ -130,6 +130,8 @@ export class TabRole {
       device: this.#device,
       epoch,
       cores: this.#spaces.cores,
+      idle: this.#spaces.idle,
+      summarized: this.#spaces.allowsIdle ? this.#spaces.all : undefined,
       offline: offline.get(),
       relayOnly: relayOnly.get(),
       durable,

@@ -14,42 +14,73 @@ import type { SpaceCore } from "../core/space-core.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import { toldApart } from "../api/members.ts";
 
+/** What lists show of a conversation that is not open. */
+export interface ListedConversation {
+  readonly row: ConversationRow;
+  readonly news: readonly ChannelNews[];
+  readonly sinceMs: number;
+}
+
 export class Conversations {
   readonly rows: Observable<readonly ConversationRow[]>;
   readonly unread: Observable<number>;
-  readonly #all = new Cell<readonly OpenSpace[]>([]);
+  /** One cell, so that a conversation that opens is never listed twice or not at all. */
+  readonly #lists = new Cell<
+    readonly [open: readonly OpenSpace[], idle: readonly ListedConversation[]]
+  >([[], []]);
+  readonly #all = derived([this.#lists], ([open]) => open);
+  readonly #idle = derived([this.#lists], ([, idle]) => idle);
   readonly all: Observable<readonly OpenSpace[]> = this.#all;
   /** What those are called that share their name with an earlier one. */
   readonly #numbered = derived(
-    [each(this.#all, ({ conversationAlone }) => conversationAlone), this.#all],
-    (rows, spaces) =>
-      numberedAmong(
-        rows.flatMap((row, at) => {
+    [each(this.#all, ({ conversationAlone }) => conversationAlone), this.#lists],
+    (rows, [spaces, idle]) =>
+      numberedAmong([
+        ...idle.map(({ row, sinceMs }) => ({ ...row, sinceMs })),
+        ...rows.flatMap((row, at) => {
           const sinceMs = spaces[at]?.core.record.get().sinceMs ?? 0;
           return row === undefined ? [] : [{ ...row, sinceMs }];
         }),
-      ),
+      ]),
     sameValue,
   );
   #stopNumbering: (() => void) | undefined;
 
   constructor() {
     this.rows = derived(
-      [each(this.#all, ({ conversation }) => conversation)],
-      (rows) => rows.filter((row) => row !== undefined).toSorted(compareRows),
+      [each(this.#all, ({ conversation }) => conversation), this.#idle, this.#numbered],
+      (rows, idle, numbered) =>
+        [
+          ...rows,
+          ...idle.map(({ row }) => {
+            const name = numbered.get(row.space);
+            return name === undefined ? row : { ...row, name };
+          }),
+        ]
+          .filter((row) => row !== undefined)
+          .toSorted(compareRows),
       sameValue,
     );
     this.unread = derived(
-      [this.rows, each(this.#all, ({ summary }) => summary)],
-      (rows, summaries) =>
+      [this.rows, each(this.#all, ({ summary }) => summary), this.#idle],
+      (rows, summaries, idle) =>
         summaries
           .filter(({ tag }) => rows.some(({ space }) => space === tag))
-          .reduce((sum, { unread }) => sum + unread, 0),
+          .reduce(
+            (sum, { unread }) => sum + unread,
+            idle.reduce((sum, { row }) => sum + row.wanted, 0),
+          ),
     );
   }
 
+  /** Each is listed until it is added. */
+  listIdle(idle: readonly ListedConversation[]): void {
+    this.#lists.set([this.#all.get(), idle]);
+  }
+
   add(space: OpenSpace): void {
-    this.#all.set([...this.#all.get(), space]);
+    const [open, idle] = this.#lists.get();
+    this.#lists.set([[...open, space], idle.filter(({ row }) => row.space !== space.tag)]);
     space.core.namesChanged();
     this.#stopNumbering ??= this.#numbered.subscribe(() => this.#number());
     this.#number();
@@ -78,7 +109,7 @@ export class Conversations {
   }
 
   remove(space: OpenSpace): void {
-    this.#all.set(this.#all.get().filter((other) => other !== space));
+    this.#lists.set([this.#all.get().filter((other) => other !== space), this.#idle.get()]);
   }
 
   close(): void {
@@ -125,9 +156,10 @@ export class Conversations {
 
   news(own: Observable<readonly ChannelNews[]>): Observable<readonly ChannelNews[]> {
     return derived(
-      [own, this.rows, each(this.#all, ({ news, tag }) => tagged(news, tag))],
-      (news, rows, inner) => [
+      [own, this.rows, each(this.#all, ({ news, tag }) => tagged(news, tag)), this.#idle],
+      (news, rows, inner, idle) => [
         ...news,
+        ...idle.flatMap((its) => its.news.map((one) => ({ ...one, conversation: its.row.space }))),
         ...inner
           .flat()
           .filter(({ conversation }) => rows.some(({ space }) => space === conversation)),

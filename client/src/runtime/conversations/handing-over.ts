@@ -27,6 +27,8 @@ export interface HandingOverHost {
   readonly cores: Observable<readonly SpaceCore[]>;
   /** Publishes all that this device hands over in that space; false if it is not led yet. */
   give(space: SpaceTag, handovers: readonly Handover[]): boolean;
+  /** What the idle conversations of that space hand over. */
+  ofIdle?(space: SpaceTag): readonly Handover[];
   /** Somebody wants this device in a conversation. It may be in already, or have left. */
   enter(tag: SpaceTag, record: Omit<SpaceRecord, "replica">): Promise<void>;
 }
@@ -172,22 +174,23 @@ export class HandingOver {
   }
 
   async #give(core: SpaceCore, all: readonly SpaceCore[]): Promise<void> {
-    const handovers: Handover[] = [];
+    const handovers = [...(this.#host.ofIdle?.(core.tag) ?? [])];
     for (const conversation of all) {
       const { within, left } = conversation.record.get();
       if (within !== core.tag || left !== undefined) continue;
-      const handover = await this.#handoverOf(core, conversation);
+      const handover = await this.handoverOf(core, conversation);
       if (handover !== undefined) handovers.push(handover);
     }
     const before = this.#given.get(core.tag);
     const isSame =
       before?.length === handovers.length && handovers.every((each, at) => each === before[at]);
-    if (isSame || this.#closed) return;
+    // A conversation that has opened meanwhile is in neither list. Opening asks for another look.
+    if (isSame || this.#closed || all !== this.#host.cores.get()) return;
     // The newest first: should there be no room for all, people wait for it now.
     if (this.#host.give(core.tag, handovers.toReversed())) this.#given.set(core.tag, handovers);
   }
 
-  async #handoverOf(core: SpaceCore, conversation: SpaceCore): Promise<Handover | undefined> {
+  async handoverOf(core: SpaceCore, conversation: SpaceCore): Promise<Handover | undefined> {
     const { suite, env } = this.#host.device;
     const outside = devicesOutside(core, conversation);
     const record = conversation.record.get();

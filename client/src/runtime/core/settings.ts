@@ -65,6 +65,12 @@ export class PersonalSettings {
     return written && { value: new TextDecoder().decode(written.value), lamport: written.lamport };
   }
 
+  /** Changes with every write that takes effect. */
+  versionOf(key: string): string {
+    const written = this.#settings.get(key);
+    return `${written?.lamport}:${written?.id.replica}:${written?.id.index}`;
+  }
+
   /** Includes keys that have been unset. */
   keysWritten(): readonly string[] {
     return [...this.#settings.state.keys()];

@@ -143,6 +143,12 @@ export class LeaderFiles implements Sleeper {
     onChanged();
   }
 
+  async renewalDueMs(): Promise<number> {
+    const { core } = this.#options;
+    const lastMs = (await this.#renewals.get(renewalOf(core))) ?? 0;
+    return Math.min(lastMs, core.device.env.clock.now()) + renewEveryMs;
+  }
+
   #renewWithin(ms: number): void {
     this.#renewAtMs = Math.min(this.#renewAtMs, this.#options.core.device.env.clock.now() + ms);
   }

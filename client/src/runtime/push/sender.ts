@@ -26,6 +26,22 @@ const pollMs = 100;
 const ageMsMax = 7 * 86_400_000;
 const messagesPerChannelMax = 200;
 
+const cursorKeyOf = ({ tag, replica }: OpenSpace["core"]): readonly string[] => [
+  tag,
+  "pushed",
+  replica,
+];
+
+const storedCursor = (core: OpenSpace["core"]): Promise<number | undefined> =>
+  core.device.kv.read(
+    [stores.receipts],
+    async (tx) => (await tx.get(stores.receipts, cursorKeyOf(core))) as number | undefined,
+  );
+
+/** Whether a sender that starts now would look for messages to announce. */
+export const hasUnsentPushes = async (core: OpenSpace["core"]): Promise<boolean> =>
+  ((await storedCursor(core)) ?? Infinity) < core.head.get();
+
 export class PushSender {
   readonly #space: OpenSpace;
   readonly #status: () => SpaceStatus | undefined;
@@ -68,7 +84,7 @@ export class PushSender {
   }
 
   get #cursorKey(): readonly string[] {
-    return [this.#space.tag, "pushed", this.#space.core.replica];
+    return cursorKeyOf(this.#space.core);
   }
 
   async #run(): Promise<boolean> {
@@ -98,11 +114,9 @@ export class PushSender {
     await core.ready;
     const { sentTo } = core.sent.get();
     this.#postedTo = core.head.get();
-    const stored = await core.device.kv.read([stores.receipts], (tx) =>
-      tx.get(stores.receipts, this.#cursorKey),
-    );
+    const stored = await storedCursor(core);
     this.#isCursorStored = stored !== undefined;
-    return (stored as number | undefined) ?? sentTo;
+    return stored ?? sentTo;
   }
 
   /** The cursor is stored only while somebody in the space wants pushes. */

@@ -88,6 +88,11 @@ export class ReadMarks {
     return mergeVectors(this.#seen.get(document) ?? none, this.#kept(document));
   }
 
+  /** Whether `news` is up to date, and follows from stored marks alone. */
+  get isCounted(): boolean {
+    return !this.#counting && !this.#isStale && this.#stale.size + this.unkept.length === 0;
+  }
+
   /** Where tabs of this device have shown more than any leader has kept. */
   get unkept(): readonly DocumentId[] {
     const ahead = [...this.#seen].filter(

@@ -1,0 +1,91 @@
+/** What can be done with a channel, by its menu or by keys. */
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { levelKey, levelValue, type NotifyLevel } from "../../model/settings/notify-settings.ts";
+import type { ChannelRow } from "../../runtime/api/chat.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { tell } from "../../ui/notices.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { useSpace, useWays, type Ways } from "../common/app-context.ts";
+import { bringBack } from "../common/bring-back.ts";
+import { focusChannels } from "./focus-channels.ts";
+
+/** By id, because asking for the space opens an idle conversation. */
+export interface ChannelTarget {
+  readonly tag: SpaceTag;
+  readonly id: DocumentId;
+  readonly isCurrent: boolean;
+}
+
+/** A conversation is pinned and archived in this person's list alone. */
+export const mayMoveIn = ({ myRole, within }: Space): boolean =>
+  myRole.get() !== "reader" || within !== undefined;
+
+export interface ChannelGestures {
+  readonly describe: () => void;
+  readonly pin: () => void;
+  /** Undefined for the first channel, which stays, and for one that is archived. */
+  readonly archive: (() => void) | undefined;
+  readonly bringBack: () => void;
+  /** For this person alone. Undefined for the first channel, and for conversations, which are left for good. */
+  readonly leave: (() => void) | undefined;
+}
+
+export function useChannelGestures(channel: ChannelRow, isCurrent: boolean): ChannelGestures {
+  const space = useSpace();
+  // The gestures depend on the role.
+  useObservable(space.myRole);
+  return channelGestures(useWays(), space, channel, isCurrent);
+}
+
+export function channelGestures(
+  { app, go, show }: Ways,
+  space: Space,
+  { id, name, pinned, archived, general, notify }: ChannelRow,
+  isCurrent: boolean,
+): ChannelGestures {
+  const { tag, within } = space;
+  const toList = () => {
+    if (isCurrent) go({ kind: "space", space: within ?? tag, list: "channels" });
+    focusChannels(id);
+  };
+  const setLevel = (level: NotifyLevel) =>
+    attempt(app.setSetting(levelKey(tag, id), levelValue(level)), "That could not be saved.");
+  const put = (away: boolean) =>
+    attempt(space.archiveChannel(id, away), "The channel could not be moved. Try again.");
+  const mayWrite = space.myRole.get() !== "reader";
+  const mayMove = mayMoveIn(space);
+  const stays = general && within === undefined;
+  return {
+    describe: () => {
+      if (mayWrite) show({ kind: "channel", space: tag, channel: id });
+    },
+    pin: () => attempt(space.pinChannel(id, !pinned), "The channel could not be moved. Try again."),
+    bringBack: () =>
+      attempt(bringBack(app, space, id), "The channel could not be restored. Try again."),
+    archive:
+      stays || archived || !mayMove
+        ? undefined
+        : () => {
+            put(true);
+            toList();
+            tell(
+              within === undefined
+                ? `#${name} was archived for everyone.`
+                : `${name} was archived for you only.`,
+              { label: "Undo", run: () => put(false) },
+            );
+          },
+    leave:
+      general || archived || within !== undefined || notify === "left"
+        ? undefined
+        : () => {
+            setLevel("left");
+            toList();
+            tell(`You left #${name}. You can rejoin it from Archived.`, {
+              label: "Undo",
+              run: () => setLevel(notify),
+            });
+          },
+  };
+}

@@ -1,0 +1,122 @@
+/** The open menu of a channel or conversation. */
+import {
+  CalendarDays,
+  CheckCheck,
+  Archive,
+  ArchiveRestore,
+  LogOut,
+  MessageSquareDot,
+  Paperclip,
+  Pencil,
+  Pin,
+  PinOff,
+  Timer,
+  UserPlus,
+} from "lucide-react";
+import type { ReactNode } from "react";
+import type { ChannelRow } from "../../runtime/api/chat.ts";
+import type { MenuEntry, Opened } from "../../ui/menu.tsx";
+import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
+import { MenuPopover } from "../../ui/popovers.tsx";
+import { SpaceContext, useApp, useSpace, useWays } from "../common/app-context.ts";
+import { useMayWrite } from "../common/may-write.ts";
+import { markAllRead, markNewestUnread } from "../common/writing.ts";
+import { type ChannelTarget, mayMoveIn, useChannelGestures } from "./channel-gestures.ts";
+import { useNotifyEntries } from "./channel-notify.tsx";
+
+interface PopoverProps extends Opened {
+  readonly label: string;
+  readonly isCurrent: boolean;
+}
+
+export function ChannelPopover({ tag, id, ...popover }: ChannelTarget & PopoverProps): ReactNode {
+  const space = useApp().space(tag);
+  const channel = useMaybeObservable(space?.channels)?.find((each) => each.id === id);
+  return (
+    <SpaceContext value={space}>
+      {channel && <Entries channel={channel} {...popover} />}
+    </SpaceContext>
+  );
+}
+
+function Entries({
+  channel,
+  isCurrent,
+  ...popover
+}: PopoverProps & { readonly channel: ChannelRow }): ReactNode {
+  const space = useSpace();
+  const { go, show, setSide } = useWays();
+  const conversation = useObservable(space.conversation);
+  const { id, unread, pinned, archived } = channel;
+  const { describe, pin, archive, bringBack, leave } = useChannelGestures(channel, isCurrent);
+  const notify = useNotifyEntries(channel);
+  const entry = (label: string, icon: MenuEntry["icon"], onAction: () => void): MenuEntry => ({
+    ...{ id: label, label, icon, onAction },
+  });
+  const isDirect = conversation?.kind === "direct";
+  const mayWrite = useMayWrite();
+  const mayMove = mayMoveIn(space);
+  return (
+    <MenuPopover
+      {...popover}
+      placement="bottom end"
+      groups={[
+        [
+          entry("Jump to date", <CalendarDays aria-hidden />, () =>
+            show({ kind: "day", space: space.tag, channel: id }),
+          ),
+          entry("Files", <Paperclip aria-hidden />, () => {
+            if (!isCurrent) go({ kind: "channel", space: space.tag, channel: id });
+            setSide({ kind: "files", channel: id });
+          }),
+          unread > 0
+            ? entry("Mark as read", <CheckCheck aria-hidden />, () => markAllRead(space, id))
+            : entry("Mark unread", <MessageSquareDot aria-hidden />, () =>
+                markNewestUnread(space, id),
+              ),
+        ],
+        mayWrite
+          ? [
+              entry(isDirect ? "Topic" : "Name and topic", <Pencil aria-hidden />, describe),
+              entry("Disappearing messages", <Timer aria-hidden />, () =>
+                show({ kind: "stays", space: space.tag, channel: id }),
+              ),
+              ...(conversation?.kind === "private"
+                ? [
+                    entry("Add members", <UserPlus aria-hidden />, () =>
+                      show({ kind: "converse", conversation: space.tag }),
+                    ),
+                  ]
+                : []),
+            ]
+          : [],
+        mayMove && !archived
+          ? [
+              pinned
+                ? entry("Unpin", <PinOff aria-hidden />, pin)
+                : entry("Pin to the top", <Pin aria-hidden />, pin),
+            ]
+          : [],
+        // People may go on writing in one that is archived.
+        notify,
+        [
+          ...(archived && mayMove
+            ? [entry("Restore", <ArchiveRestore aria-hidden />, bringBack)]
+            : []),
+          ...(archive ? [entry("Archive", <Archive aria-hidden />, archive)] : []),
+          ...(leave ? [entry("Leave", <LogOut aria-hidden />, leave)] : []),
+          ...(conversation === undefined
+            ? []
+            : [
+                {
+                  ...entry("Leave", <LogOut aria-hidden />, () =>
+                    show({ kind: "leave", conversation: space.tag }),
+                  ),
+                  isDangerous: true,
+                },
+              ]),
+        ],
+      ]}
+    />
+  );
+}

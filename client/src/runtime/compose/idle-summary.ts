@@ -1,0 +1,150 @@
+/** Stores the summary of an open conversation whenever it has no work left, so that the next page need not open it. */
+import { dominates } from "@skein/shared/clock/version-vector.ts";
+import { leftEntries, nextExpiryMs } from "@skein/shared/device/expiry-rows.ts";
+import { readDoubt } from "@skein/shared/device/hollowing.ts";
+import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
+import { sameValue } from "../../platform/observable.ts";
+import { GoneOutside } from "../conversations/gone-outside.ts";
+import type { HandingOver } from "../conversations/handing-over.ts";
+import { IdleContext, isSettled } from "../conversations/idle-context.ts";
+import { type IdleSummary, putSummary, readBacklog } from "../conversations/idle-rows.ts";
+import type { PersonalSettings } from "../core/settings.ts";
+import { hasUnsentPushes } from "../push/sender.ts";
+import { readTold } from "../unread/told-rows.ts";
+import type { LeaderSpace } from "./leader-space.ts";
+import type { LiveSpace } from "./space.ts";
+
+interface SummaryOptions {
+  readonly space: LiveSpace;
+  readonly parent: LiveSpace;
+  readonly led: LeaderSpace;
+  readonly settings: PersonalSettings;
+  readonly handing: HandingOver;
+  readonly epoch: number;
+}
+
+/** After the last change. The wait doubles for as long as work is left. */
+const quietMs = { first: 500, max: 60_000 };
+
+/** Returns its own undo. */
+export function maintainSummary(options: SummaryOptions): () => void {
+  const { space, parent, settings, epoch } = options;
+  const { core, tag } = space;
+  const outside = IdleContext.within(parent, settings);
+  const contextNow = (): string =>
+    outside.of(tag, core.record.get(), [...core.membership.get().members.keys()]);
+  let context = contextNow();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let mayBeStored = true;
+
+  const store = async (isCurrent: () => boolean): Promise<boolean> => {
+    context = contextNow();
+    const summary = await summarize(options, context);
+    if (!isCurrent() || (summary === undefined && !mayBeStored)) return false;
+    const isStored = await putSummary(core.device.kv, epoch, tag, summary);
+    mayBeStored = summary !== undefined;
+    return isStored && mayBeStored;
+  };
+  const schedule = (afterMs: number): void => {
+    clearTimeout(timer);
+    const own = setTimeout(() => {
+      // Without a summary the conversation is simply opened, so a failure needs no report.
+      void store(() => timer === own)
+        .catch(() => false)
+        .then((isDone) => {
+          if (!isDone && timer === own) schedule(Math.min(2 * afterMs, quietMs.max));
+        });
+    }, afterMs);
+    timer = own;
+  };
+  const changed = (): void => schedule(quietMs.first);
+  const undo = [
+    ...[core.vector, core.head, core.sent, core.outgoing, core.record, core.registersVersion].map(
+      (source) => source.subscribe(changed),
+    ),
+    space.conversationAlone.subscribe(changed),
+    space.news.subscribe(changed),
+    core.onHollow.on(changed),
+    options.led.onStoredRegister.on(changed),
+    outside.changed.subscribe(() => {
+      if (contextNow() !== context) changed();
+    }),
+  ];
+  changed();
+  return () => {
+    clearTimeout(timer);
+    timer = undefined;
+    for (const each of undo) each();
+  };
+}
+
+async function summarize(
+  options: SummaryOptions,
+  context: string,
+): Promise<IdleSummary | undefined> {
+  const { space, parent, led, handing } = options;
+  const { core } = space;
+  if (!isIdle(options)) return undefined;
+  await space.catalog.untilCurrent();
+  const handover = await handing.handoverOf(parent.core, core);
+  const wakeAtMs = await nextWorkMs(options);
+  const row = space.conversationAlone.get();
+  if (row === undefined || wakeAtMs <= core.device.env.clock.now() || !isIdle(options))
+    return undefined;
+  const { holdings } = led.replica.exchange;
+  return {
+    row,
+    news: space.news.get(),
+    sinceMs: core.record.get().sinceMs,
+    replica: core.replica,
+    digests: { logs: holdings.logDigest(), registers: holdings.registerDigest() },
+    members: [...core.membership.get().members.keys()],
+    context,
+    handover,
+    wakeAtMs,
+  };
+}
+
+function isIdle({ space, parent, led }: SummaryOptions): boolean {
+  const { core, tag } = space;
+  const { env, privacy } = core.device;
+  const sharing = privacy.sharing(tag).get();
+  const gone = new GoneOutside(core, parent.core);
+  return (
+    led.isIdle &&
+    space.isCounted &&
+    isSettled(core.record.get()) &&
+    sameValue(core.record.get().relays, parent.core.record.get().relays) &&
+    parent.ending.get() === undefined &&
+    core.pending === 0 &&
+    core.sent.get().storedTo >= core.head.get() &&
+    core.board.profile(core.replica)?.name === core.identity().name &&
+    core.board.sharesReads([core.replica]) === sharing?.shares &&
+    // A mention quotes text, which no summary may hold. Private read marks change in another space.
+    space.news
+      .get()
+      .every((news) => news.mentions.length === 0 && !news.isMore && sharing.since === 0) &&
+    gone.due(env.clock.now()).length === 0 &&
+    gone.wakeAtMs() === Infinity &&
+    unsaidSight(core.membership.get(), core.vector.get()).length === 0
+  );
+}
+
+/** By the database; 0 if there is work now. */
+async function nextWorkMs({ space: { core, tag }, led, epoch }: SummaryOptions): Promise<number> {
+  const { kv } = core.device;
+  const [{ hasWork, hasLeases }, told, doubt, hasPushes, expiryMs, [left]] = await Promise.all([
+    readBacklog(kv, tag),
+    readTold(kv, epoch, tag),
+    readDoubt(kv, tag),
+    hasUnsentPushes(core),
+    nextExpiryMs(kv, tag),
+    leftEntries(kv, tag, Infinity, 1),
+  ]);
+  // A notification may be on the screen, to be closed when the user returns.
+  const isNotifying =
+    told === "fenced" || (told !== undefined && !dominates(told.seen, core.vector.get()));
+  if (hasWork || hasPushes || isNotifying || doubt !== undefined) return 0;
+  const leasesMs = hasLeases ? await led.leasesDueMs() : Infinity;
+  return Math.min(expiryMs ?? Infinity, left?.dueMs ?? Infinity, leasesMs);
+}

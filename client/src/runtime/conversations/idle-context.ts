@@ -1,0 +1,91 @@
+/**
+ * Everything outside a conversation's logs and registers that its row or its services depend on, as comparable text.
+ * An idle conversation opens when this changes. A service that reacts to other outside state must add it here.
+ */
+import { toHex } from "@skein/shared/bytes/bytes.ts";
+import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import { deviceKey } from "../../model/settings/notify-settings.ts";
+import { derived, type Observable, sameValue } from "../../platform/observable.ts";
+import type { OpenSpace } from "../core/open-space.ts";
+import type { PersonalSettings } from "../core/settings.ts";
+import type { SpaceRecord } from "../core/space-records.ts";
+import { namesakesIn } from "../members/safety.ts";
+import { preferencesOf } from "../push/recipients.ts";
+
+const contexts = new WeakMap<OpenSpace, IdleContext>();
+
+export class IdleContext {
+  readonly changed: Observable<unknown>;
+  readonly #common: Observable<string>;
+  readonly #members: Observable<ReadonlyMap<MemberId, string>>;
+  /** Versions of the settings whose keys are `kind/id` or `kind/id/…`, by that id of a space or member. */
+  readonly #settings: Observable<ReadonlyMap<string, string>>;
+
+  /** Shared by the conversations of a space. */
+  static within(space: OpenSpace, settings: PersonalSettings): IdleContext {
+    const context = contexts.get(space) ?? new IdleContext(space, settings);
+    contexts.set(space, context);
+    return context;
+  }
+
+  private constructor({ core, ending }: OpenSpace, settings: PersonalSettings) {
+    this.#common = derived(
+      [
+        core.record,
+        ending,
+        core.device.privacy.sharing(core.tag),
+        settings.get(deviceKey(core.identity().deviceId)),
+        core.registersVersion,
+      ],
+      ({ relays, left, removed }, ends, sharing, notifies) => {
+        const usesPush = preferencesOf(core, core.me).some(({ target }) => target !== undefined);
+        return JSON.stringify([relays, left, removed, ends?.atMs, sharing, notifies, usesPush]);
+      },
+    );
+    this.#members = derived(
+      [core.membership, core.registersVersion],
+      ({ members }) => {
+        const alike = namesakesIn(core);
+        return new Map(
+          Array.from(members.values(), ({ id, hasLeft, removedBy, replicas }) => [
+            id,
+            [hasLeft, removedBy, replicas.length, alike.get(id), core.nameOf(id)].join(),
+          ]),
+        );
+      },
+      sameValue,
+    );
+    this.#settings = derived(
+      [settings.changed],
+      () => {
+        const versions = new Map<string, string>();
+        for (const key of settings.keysWritten().toSorted()) {
+          const [, id = ""] = key.split("/");
+          versions.set(id, `${versions.get(id) ?? ""} ${settings.versionOf(key)}`);
+        }
+        return versions;
+      },
+      sameValue,
+    );
+    this.changed = derived([this.#common, this.#members, this.#settings], () => ({}));
+  }
+
+  of(tag: SpaceTag, record: SpaceRecord, members: readonly MemberId[]): string {
+    const [people, settings] = [this.#members.get(), this.#settings.get()];
+    return JSON.stringify([
+      this.#common.get(),
+      settings.get(tag),
+      members.map((id) => [people.get(id), settings.get(id)]),
+      toHex(record.replica.publicKey),
+      [record.certificates.length, record.contentKeys.length, record.relays, isSettled(record)],
+    ]);
+  }
+}
+
+/** No change of keys or of the user's membership is under way. */
+export const isSettled = (record: SpaceRecord): boolean =>
+  record.seeds.role === "owner" &&
+  record.entered === record.certificates.length &&
+  (record.left ?? record.removed ?? record.ahead ?? record.undelivered) === undefined &&
+  record.isToWithdraw !== true &&
+  record.isAnew !== true;

@@ -1,0 +1,171 @@
+/**
+ * The conversations that a tab has not opened. Each is listed from its summary until the user, another tab, the relay
+ * (idle-watches.ts), a deadline or a change of its context needs it. It then stays open for the life of the tab.
+ */
+import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import { Events, type Observable } from "../../platform/observable.ts";
+import { Alarm } from "../../transport/alarm.ts";
+import { hasLeftRemovals } from "../chat/left-removals.ts";
+import type { Device } from "../core/device.ts";
+import type { OwnIdentity } from "../core/identity.ts";
+import type { OpenSpace } from "../core/open-space.ts";
+import type { PersonalSettings } from "../core/settings.ts";
+import { SpaceCore } from "../core/space-core.ts";
+import type { SpaceRecord } from "../core/space-records.ts";
+import type { LeaderStatus } from "../core/status.ts";
+import type { Conversations } from "./conversations.ts";
+import { IdleContext } from "./idle-context.ts";
+import { type IdleSummary, readSummaries } from "./idle-rows.ts";
+
+type Parent = OpenSpace & { readonly inner: Conversations };
+
+interface IdleHost {
+  readonly device: Device;
+  readonly me: () => OwnIdentity;
+  readonly status: Observable<LeaderStatus>;
+  readonly settings: PersonalSettings;
+  readonly spaces: Observable<readonly Parent[]>;
+  readonly isOpen: (tag: SpaceTag) => boolean;
+  /** Must add it to `spaces` in the next microtask at the latest. */
+  readonly open: (core: SpaceCore, summary: IdleSummary) => void;
+}
+
+export interface IdleConversation {
+  readonly tag: SpaceTag;
+  readonly parent: Parent;
+  readonly summary: IdleSummary;
+  readonly record: SpaceRecord;
+  /** Enough to read and search it. Created on first use, and reused when the conversation opens. */
+  core(): SpaceCore;
+}
+
+export class IdleConversations {
+  readonly onWoken = new Events<SpaceTag>();
+  readonly #all = new Map<SpaceTag, IdleConversation>();
+  readonly all: ReadonlyMap<SpaceTag, IdleConversation> = this.#all;
+  readonly #host: IdleHost;
+  readonly #undo: (() => void)[] = [];
+  #closed = false;
+
+  constructor(host: IdleHost) {
+    this.#host = host;
+  }
+
+  /** Takes over those of the conversations that have a valid summary. */
+  async begin(
+    records: readonly { readonly key: SpaceTag; readonly value: SpaceRecord }[],
+  ): Promise<void> {
+    const { device, spaces, settings, isOpen } = this.#host;
+    const [summaries] = await Promise.all([
+      readSummaries(device.kv),
+      settings.ready,
+      ...spaces.get().map(({ core }) => core.ready),
+    ]);
+    const found = await Promise.all(
+      records.map(({ key, value }) => this.#prepare(key, value, summaries.get(key))),
+    );
+    if (this.#closed) return;
+    for (const idle of found) {
+      if (idle === undefined || isOpen(idle.tag) || !this.#isValid(idle, idle.record)) continue;
+      this.#all.set(idle.tag, idle);
+    }
+    const byParent = Map.groupBy(this.#all.values(), ({ parent }) => parent);
+    for (const [{ inner }, idle] of byParent) inner.listIdle(idle.map(({ summary }) => summary));
+    this.#listen([...byParent.keys()]);
+  }
+
+  /** No effect unless it is idle. */
+  wake(tag: SpaceTag): void {
+    const idle = this.#all.get(tag);
+    if (idle === undefined) return;
+    this.#all.delete(tag);
+    this.#host.open(idle.core(), idle.summary);
+    this.onWoken.emit(tag);
+  }
+
+  /** A conversation, or all those of a space. */
+  wakeWithin(tag: SpaceTag): void {
+    this.#wakeIf((idle) => idle.tag === tag || idle.parent.tag === tag);
+  }
+
+  /** The direct conversations with exactly these members. */
+  wakeDirect(others: readonly MemberId[]): void {
+    this.#wakeIf(
+      ({ summary: { row } }) =>
+        row.kind === "direct" &&
+        row.others.length === others.length &&
+        row.others.every(({ id }) => others.includes(id)),
+    );
+  }
+
+  /** Whether it is idle, and may remain so with a record that another tab may have changed. Wakes it otherwise. */
+  remains(tag: SpaceTag, record: SpaceRecord): boolean {
+    const idle = this.#all.get(tag);
+    if (idle !== undefined && !this.#isValid(idle, record)) this.wake(tag);
+    return this.#all.has(tag);
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#all.clear();
+    for (const undo of this.#undo) undo();
+  }
+
+  async #prepare(
+    tag: SpaceTag,
+    record: SpaceRecord,
+    summary: IdleSummary | undefined,
+  ): Promise<IdleConversation | undefined> {
+    const { device, me, spaces } = this.#host;
+    const parent = spaces.get().find((space) => space.tag === record.within);
+    if (summary === undefined || parent === undefined) return undefined;
+    if (hasLeftRemovals({ device, tag })) return undefined;
+    const create = await SpaceCore.prepare(device, tag, record, me);
+    device.privacy.belongs(tag, parent.tag);
+    let created: SpaceCore | undefined;
+    const core = (): SpaceCore => {
+      if (created !== undefined) return created;
+      created = create();
+      created.outer = () => parent.core;
+      this.#undo.push(() => created?.close());
+      return created;
+    };
+    return { tag, parent, summary, record, core };
+  }
+
+  #isValid({ tag, parent, summary }: IdleConversation, record: SpaceRecord): boolean {
+    const { device, settings } = this.#host;
+    return (
+      device.env.clock.now() < summary.wakeAtMs &&
+      IdleContext.within(parent, settings).of(tag, record, summary.members) === summary.context
+    );
+  }
+
+  #listen(parents: readonly Parent[]): void {
+    const { device, status, settings } = this.#host;
+    const check = (): void => this.#wakeIf((idle) => !this.#isValid(idle, idle.record));
+    const followLeader = (): void => status.get().spaces.forEach((_, tag) => this.wake(tag));
+    const alarm = new Alarm(device.env.clock);
+    alarm.add({
+      wakeAtMs: () => Math.min(...Array.from(this.#all.values(), (each) => each.summary.wakeAtMs)),
+      tick: check,
+    });
+    this.#undo.push(
+      () => alarm.close(),
+      status.subscribe(followLeader),
+      // Every tab reports its attention to each new leader, for each space it has open.
+      device.tabs.on("wish", ({ wish }) => {
+        if ("space" in wish) this.wake(wish.space);
+      }),
+      ...(["appended", "applied", "register", "removing"] as const).map((kind) =>
+        device.tabs.on(kind, ({ space }) => this.wake(space)),
+      ),
+      ...parents.map((parent) => IdleContext.within(parent, settings).changed.subscribe(check)),
+    );
+    followLeader();
+  }
+
+  #wakeIf(isNeeded: (idle: IdleConversation) => boolean): void {
+    for (const idle of this.#all.values()) if (isNeeded(idle)) this.wake(idle.tag);
+  }
+}

@@ -1,0 +1,241 @@
+/**
+ * Watches spaces at a relay without a replica. A watch proves access, compares digests, and ends at the first sign
+ * of activity. It proves no replica key, so the relay does not list the device as present, and two watches never
+ * wake each other. It stores and confirms nothing: the session that follows it fetches what is new.
+ */
+import { equalBytes } from "../bytes/bytes.ts";
+import type { SigningKey, Suite } from "../crypto/suite.ts";
+import type { ReplicaId, SpaceTag } from "../id/id.ts";
+import { accessLabels, accessProofMessage, shownCertificates } from "../protocol/access.ts";
+import { codes } from "../protocol/codes.ts";
+import { limits } from "../protocol/limits.ts";
+import type { Hello } from "../protocol/messages.ts";
+import { noShelf } from "../sync/blob-line.ts";
+import { type Connection, type Leave, newLogNumbers, type Welcome } from "../sync/connection.ts";
+import type { Effects } from "../sync/effects.ts";
+import { Holdings } from "../sync/holdings.ts";
+import { Session, type SessionOwner, type SpaceFrame } from "../sync/session.ts";
+
+export interface SpaceWatch {
+  readonly tag: SpaceTag;
+  readonly replica: ReplicaId;
+  readonly certificates: readonly Uint8Array[];
+  /** Of what the device holds. */
+  readonly digests: { readonly logs: Uint8Array; readonly registers: Uint8Array };
+  writeKey(): Promise<SigningKey>;
+  /** The relay holds something else, another device is present, or access was refused. May be called repeatedly. */
+  onActivity(): void;
+}
+
+interface WatchesOptions {
+  readonly connection: Connection;
+  readonly suite: Suite;
+  readonly origin: string;
+  readonly effects: Effects;
+  readonly nextNumber: () => number;
+}
+
+interface Watched {
+  readonly watch: SpaceWatch;
+  readonly number: number;
+  session?: Session | undefined;
+}
+
+const welcomeWithinMs = 30_000;
+const retryMsMin = 1_000;
+
+export class SpaceWatches {
+  /** Counts received frames that changed nothing, which need not be reported. */
+  quietFrames = 0;
+  readonly #options: WatchesOptions;
+  readonly #owner: SessionOwner;
+  readonly #byTag = new Map<SpaceTag, Watched>();
+  readonly #byNumber = new Map<number, Watched>();
+  /** Deadlines of unanswered hellos, earliest first. */
+  readonly #asking = new Map<SpaceTag, number>();
+  readonly #postponed = new Set<Watched>();
+  #retryAtMs = Infinity;
+  #compareAtMs = Infinity;
+
+  constructor(options: WatchesOptions) {
+    this.#options = options;
+    this.#owner = absentOwner(options.effects);
+  }
+
+  /** The connection must have proven access to another space. No effect if the space is watched. */
+  add(watch: SpaceWatch): void {
+    if (this.#byTag.has(watch.tag)) return;
+    const watched = { watch, number: this.#options.nextNumber() };
+    this.#byTag.set(watch.tag, watched);
+    this.#byNumber.set(watched.number, watched);
+    this.#compareAtMs = Math.min(this.#compareAtMs, this.#nowMs + limits.antiEntropyMs);
+    this.#ask(watched);
+  }
+
+  remove(tag: SpaceTag): void {
+    const watched = this.#byTag.get(tag);
+    if (watched === undefined) return;
+    this.#byTag.delete(tag);
+    this.#postponed.delete(watched);
+    if (!this.#asking.has(tag)) this.#byNumber.delete(watched.number);
+    watched.session?.leave(codes.closed, 0, "");
+  }
+
+  /** While true, a second hello for the space could be overtaken, and its session closed. */
+  isAsking(tag: SpaceTag): boolean {
+    return this.#asking.has(tag);
+  }
+
+  /** Undefined if no watch has asked under that number. */
+  onWelcome(mySpace: number, welcome: Welcome): "watching" | "removed" | undefined {
+    const watched = this.#byNumber.get(mySpace);
+    if (watched === undefined || !this.#asking.delete(watched.watch.tag)) return undefined;
+    const { watch } = watched;
+    const { connection } = this.#options;
+    watched.session = new WatchSession(connection, this.#owner, watched, () => this.quietFrames++);
+    connection.open(watched.session, welcome.mySpace);
+    if (this.#byTag.get(watch.tag) !== watched) {
+      this.#byNumber.delete(mySpace);
+      watched.session.leave(codes.closed, 0, "");
+      return "removed";
+    }
+    if (welcome.present.some((replica) => replica !== watch.replica)) watch.onActivity();
+    else this.quietFrames++;
+    return "watching";
+  }
+
+  /** False if the number is not a watch's. */
+  onLeave(mySpace: number, { code, retryAfterMs }: Leave): boolean {
+    const watched = this.#byNumber.get(mySpace);
+    if (watched === undefined) return false;
+    const { watch } = watched;
+    this.#asking.delete(watch.tag);
+    watched.session = undefined;
+    if (this.#byTag.get(watch.tag) !== watched) this.#byNumber.delete(mySpace);
+    else if (code === codes.tooFast) {
+      this.#postponed.add(watched);
+      this.#retryAtMs = this.#nowMs + Math.max(retryAfterMs, retryMsMin);
+    } else watch.onActivity();
+    return true;
+  }
+
+  wakeAtMs(): number {
+    const [deadlineMs = Infinity] = this.#asking.values();
+    return Math.min(deadlineMs, this.#retryAtMs, this.#compareAtMs);
+  }
+
+  tick(): void {
+    const nowMs = this.#nowMs;
+    const [deadlineMs = Infinity] = this.#asking.values();
+    if (nowMs >= deadlineMs) {
+      return this.#options.connection.end(codes.deadline, "the relay did not answer a hello");
+    }
+    if (nowMs >= this.#retryAtMs) {
+      this.#retryAtMs = Infinity;
+      for (const watched of this.#postponed) this.#ask(watched);
+      this.#postponed.clear();
+    }
+    if (nowMs >= this.#compareAtMs) {
+      this.#compareAtMs = nowMs + limits.antiEntropyMs;
+      for (const { session } of this.#byTag.values()) session?.compare();
+    }
+  }
+
+  get #nowMs(): number {
+    return this.#options.connection.env.clock.now();
+  }
+
+  #ask(watched: Watched): void {
+    const { connection, effects } = this.#options;
+    this.#asking.set(watched.watch.tag, this.#nowMs + welcomeWithinMs);
+    effects.start(this.#signHello(watched), (hello) => connection.hello(hello));
+  }
+
+  async #signHello({ watch, number }: Watched): Promise<Hello> {
+    const { connection, suite, origin } = this.#options;
+    const { tag, certificates } = watch;
+    const responderNonce = connection.theirs?.nonce;
+    if (responderNonce === undefined) throw new Error("a hello follows greet");
+    const transcript = { origin, responderNonce, initiatorNonce: connection.nonce, space: tag };
+    const message = accessProofMessage(transcript, "write");
+    return {
+      type: "hello",
+      space: number,
+      tag,
+      mode: "write",
+      certificates: shownCertificates(certificates),
+      proof: await suite.sign(await watch.writeKey(), accessLabels.access, message),
+      replicas: [],
+    };
+  }
+}
+
+const noLogs: ReadonlySet<ReplicaId> = new Set();
+const noNumbers = newLogNumbers(() => 0);
+
+/** Overrides everything that a connection calls on a session, except closing. */
+class WatchSession extends Session {
+  readonly #watch: SpaceWatch;
+  readonly #onQuiet: () => void;
+
+  constructor(
+    connection: Connection,
+    owner: SessionOwner,
+    { watch, number }: Watched,
+    onQuiet: () => void,
+  ) {
+    super({
+      connection,
+      owner,
+      tag: watch.tag,
+      mySpace: number,
+      mode: "write",
+      proven: noLogs,
+      pushes: noLogs,
+      mayAppend: false,
+      logNumbers: noNumbers,
+    });
+    this.#watch = watch;
+    this.#onQuiet = onQuiet;
+  }
+
+  override compare(): void {
+    this.connection.send({ type: "digest", space: this.mySpace, ...this.#watch.digests });
+  }
+
+  override onFrame(frame: SpaceFrame): void {
+    const { logs, registers } = this.#watch.digests;
+    const isSame =
+      frame.type === "digest" &&
+      equalBytes(frame.logs, logs) &&
+      equalBytes(frame.registers, registers);
+    if (isSame) this.#onQuiet();
+    else this.#watch.onActivity();
+  }
+
+  override onEntries(): void {
+    this.#watch.onActivity();
+  }
+
+  /** No entry is read, so no key is trusted. */
+  override isReplicaKey(): boolean {
+    return true;
+  }
+
+  override wakeAtMs(): number {
+    return Infinity;
+  }
+
+  override tick(): void {}
+}
+
+/** The part of an owner that a session uses when it is created and closed. */
+function absentOwner(effects: Effects): SessionOwner {
+  const owner: Pick<SessionOwner, "holdings" | "effects" | "shelf" | "onClosed"> = {
+    holdings: new Holdings([], []),
+    effects,
+    shelf: noShelf,
+    onClosed: () => {},
+  };
+  return owner as SessionOwner;
+}

@@ -1,0 +1,286 @@
+/** Conversations that a page lists without opening them behave as open ones do. */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import {
+  deviceKey,
+  deviceValue,
+  levelKey,
+  levelValue,
+} from "@skein/client/model/settings/notify-settings.ts";
+import { readSummaries } from "@skein/client/runtime/conversations/idle-rows.ts";
+import { MemoryRelayStore } from "@skein/server/store/memory.ts";
+import { SpaceWatches } from "@skein/shared/device/space-watches.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import {
+  another,
+  eventually,
+  openGeneral,
+  type Person,
+  spaceOf,
+  textsIn,
+  together,
+  untilNewKeys,
+  wordsAlone,
+} from "../support/app-people.ts";
+import { AppWorld, type RelayHost } from "../support/app-world.ts";
+import { byHand } from "../support/by-hand.ts";
+import { PeerHub } from "../support/peer-hub.ts";
+
+let world: AppWorld;
+let relay: RelayHost;
+beforeEach(() => {
+  world = new AppWorld();
+  relay = world.relay();
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  return world.end();
+});
+
+type Options = Parameters<typeof another>[1];
+const cost = { memoryKib: 64, passes: 1, lanes: 1 };
+const soon = <T>(read: () => T) => expect.poll(read, eventually);
+const opened = ({ space }: Person) => space.inner.all.get().map(({ tag }) => tag);
+const rows = ({ space }: Person) => space.conversations.get();
+const channelOf = ({ tab }: Person, tag: SpaceTag) => openGeneral(spaceOf(tab, tag));
+
+/** Resolves with the entry's seq once it is committed. */
+async function write(person: Person, tag: SpaceTag, text: string) {
+  const channel = await channelOf(person, tag);
+  const { head } = spaceOf(person.tab, tag).core;
+  const before = head.get();
+  await channel.post(text);
+  await soon(() => head.get()).toBeGreaterThan(before);
+  return head.get();
+}
+
+async function page(person: Person, options: Options = {}) {
+  const next = await another(person, {
+    ...options,
+    first: { space: undefined, shown: Promise.resolve() },
+  });
+  await soon(() => next.tab.app.isWhole.get()).toBe(true);
+  return next;
+}
+
+function reload(person: Person, options: Options = {}) {
+  person.tab.close();
+  return page(person, options);
+}
+
+/** Reloads until the conversation is idle, and the relay has confirmed its digests. */
+async function idle(person: Person, tag: SpaceTag, options: Options = {}): Promise<Person> {
+  const open = await reload(person);
+  await soon(async () => (await readSummaries(open.space.core.device.kv)).has(tag)).toBe(true);
+  const add = vi.spyOn(SpaceWatches.prototype, "add").mockClear();
+  const next = await reload(open, options);
+  await soon(() => (add.mock.contexts[0] as SpaceWatches | undefined)?.quietFrames).toBeGreaterThan(
+    1,
+  );
+  expect(opened(next)).toEqual([]);
+  return next;
+}
+
+/** Ben has written to Ana and closed his tab. */
+async function pair(kind: "direct" | "private" = "direct") {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const tag = await ben.tab.app.converse(ben.space.tag, {
+    kind,
+    name: "plums",
+    others: [ana.space.core.me],
+  });
+  await (await channelOf(ben, tag)).post("Plums?");
+  await soon(() => rows(ana)).toMatchObject([{ unread: 1 }]);
+  ben.tab.close();
+  return { ana, ben, tag };
+}
+
+async function alone(staysDays = 0) {
+  const [ana] = await together(world, "Ana");
+  const tag = await ana.tab.app.converse(ana.space.tag, {
+    kind: "private",
+    name: "plums",
+    others: [],
+  });
+  const channel = await channelOf(ana, tag);
+  if (staysDays > 0) await spaceOf(ana.tab, tag).setStays(channel.id, staysDays);
+  await write(ana, tag, "Ripe");
+  return { ana: await idle(ana, tag), tag };
+}
+
+it("a message arrives with its unread count, notification and receipt", async () => {
+  const { tag, ...before } = await pair();
+  const { app } = before.ana.tab;
+  await app.notifyPermission(true);
+  await app.setSetting(deviceKey(before.ana.space.core.identity().deviceId), deviceValue("text"));
+  const ana = await idle(before.ana, tag, { isUnattended: true });
+  expect(rows(ana)).toMatchObject([{ name: "Ben", unread: 1 }]);
+  expect(ana.space.news.get()).toMatchObject([{ conversation: tag, count: 1 }]);
+  const totals = [ana.space.summary.get().unread];
+  ana.space.summary.subscribe(() => totals.push(ana.space.summary.get().unread));
+
+  relay.losesWhispers = true;
+  const bens = await channelOf(await another(before.ben), tag);
+  const posted = await bens.post("Or pears?");
+  if (posted.kind !== "posted") throw new Error(posted.kind);
+  await soon(() => bens.receipt(posted.message).get().level).toBe("delivered");
+  await soon(() => ana.browser.tray.heard).toEqual(["Ben: Or pears?"]);
+  await soon(() => totals).toEqual([1, 2]);
+});
+
+it("fetches what was written while the page was closed", async () => {
+  const { tag, ...before } = await pair();
+  (await idle(before.ana, tag)).tab.close();
+  const ben = await another(before.ben);
+  await spaceOf(ben.tab, tag).core.untilSent(await write(ben, tag, "Or pears?"));
+  ben.tab.close();
+  const ana = await page(before.ana);
+  await soon(() => rows(ana)).toMatchObject([{ unread: 2 }]);
+});
+
+it("is searched and backed up unopened, and is found again by its members", async () => {
+  const { tag, ben, ...before } = await pair();
+  const ana = await idle(before.ana, tag);
+  await soon(async () => (await ana.space.search(wordsAlone("plums")))?.texts).toHaveLength(1);
+  const options = { passphrase: "four words of mine", cost };
+  const { file } = await ana.tab.app.backUp(options);
+  expect(opened(ana)).toEqual([]);
+  expect(
+    await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [ben.space.core.me] }),
+  ).toBe(tag);
+
+  relay.stop();
+  const tab = await world.browser("new").tab();
+  await tab.app.restore(file, options);
+  expect(textsIn(await openGeneral(spaceOf(tab, tag)))).toEqual(["Plums?"]);
+});
+
+it("a follower tab writes in it, and an entry left unsent by a crash goes out", async () => {
+  const { ana, tag } = await alone();
+  const [follower, third] = [await page(ana), await page(ana)];
+  expect(opened(follower)).toEqual([]);
+  await spaceOf(follower.tab, tag).core.untilSent(await write(follower, tag, "Sweet"));
+  await soon(() => opened(third)).toEqual([tag]);
+  for (const { tab } of [follower, third]) tab.close();
+
+  const leader = await idle(ana, tag);
+  const unheard = await page(leader);
+  leader.browser.muted.add(unheard.tab.number);
+  const head = await write(unheard, tag, "Gone");
+  unheard.tab.die();
+  await reload(leader);
+  await soon(() => relay.store.heads(tag)).toMatchObject([{ to: head }]);
+});
+
+it("a read mark stored just before closing is not hidden by the summary", async () => {
+  const { tag, ...before } = await pair();
+  const ana = await idle(before.ana, tag);
+  relay.stop();
+  const channel = await channelOf(ana, tag);
+  await channel.markAllRead();
+  const { core } = spaceOf(ana.tab, tag);
+  await soon(() => core.board.readMark(channel.id, core.replica).size).toBeGreaterThan(0);
+  const next = await reload(ana);
+  await soon(() => rows(next)).toMatchObject([{ unread: 0 }]);
+});
+
+it("follows a setting that changes outside it", async () => {
+  const { tag, ...before } = await pair();
+  const ana = await idle(before.ana, tag);
+  for (const { channel } of rows(ana))
+    await ana.tab.app.setSetting(levelKey(tag, channel), levelValue("none"));
+  await soon(() => rows(ana)).toMatchObject([{ unread: 1, wanted: 0 }]);
+});
+
+it("changes its keys when a member is removed from the space", async () => {
+  const { tag, ben, ...before } = await pair("private");
+  const ana = await idle(before.ana, tag);
+  await ana.space.removeMember(ben.space.core.me);
+  await soon(() => rows(ana)).toMatchObject([{ others: [] }]);
+  await untilNewKeys(spaceOf(ana.tab, tag), 3);
+});
+
+it("learns of a removal that happened while the page was closed", async () => {
+  const { tag, ...before } = await pair("private");
+  (await idle(before.ana, tag)).tab.close();
+  const ben = await another(before.ben);
+  await spaceOf(ben.tab, tag).core.ready;
+  await spaceOf(ben.tab, tag).removeMember(before.ana.space.core.me);
+  await untilNewKeys(spaceOf(ben.tab, tag), 3);
+  const ana = await page(before.ana);
+  await soon(() => opened(ana)).toEqual([tag]);
+  await soon(() => spaceOf(ana.tab, tag).isRemoved.get()).toBe(true);
+});
+
+it("still hands its keys to a member who has been away", async () => {
+  const [first, away] = await together(world, "Ana", "Ben");
+  away.tab.close();
+  const others = [away.space.core.me];
+  const tag = await first.tab.app.converse(first.space.tag, {
+    kind: "private",
+    name: "plums",
+    others,
+  });
+  const ana = await idle(first, tag);
+  await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "pears", others });
+  const { board, replica } = ana.space.core;
+  await soon(() => board.handovers.get(replica)?.handovers).toHaveLength(2);
+  const ben = await another(away);
+  await soon(() => rows(ben)).toMatchObject([{ name: "pears" }, { name: "plums" }]);
+});
+
+it("opens when a message is due to disappear", async () => {
+  const { ana, tag } = await alone(1);
+  const summary = (await readSummaries(ana.space.core.device.kv)).get(tag);
+  ana.tab.close();
+  relay.stop();
+  world.aheadMs = (summary?.wakeAtMs ?? 0) - Date.now() - 500;
+  expect(world.aheadMs / 86_400_000).toBeCloseTo(1, 1);
+  const next = await page(ana);
+  await soon(() => opened(next)).toEqual([tag]);
+  const channel = await channelOf(next, tag);
+  await soon(() => textsIn(channel)).toEqual([]);
+});
+
+it("refills a relay that has lost it", async () => {
+  const { tag } = await alone();
+  relay.stop();
+  relay.store = new MemoryRelayStore();
+  relay.start();
+  await soon(() => relay.store.heads(tag)).toHaveLength(1);
+});
+
+it("receives over a direct connection while the relay is down", async () => {
+  world.peers = new PeerHub();
+  const { tag, ...before } = await pair();
+  const ana = await idle(before.ana, tag);
+  relay.stop();
+  const ben = await another(before.ben);
+  await (await channelOf(ben, tag)).post("Or pears?");
+  await byHand(ana.space, ben.space);
+  await soon(() => rows(ana)).toMatchObject([{ unread: 2 }]);
+});
+
+it("a program without a screen opens it at the start", async () => {
+  const { ana, tag } = await alone();
+  ana.tab.close();
+  expect(opened(await another(ana))).toEqual([tag]);
+});
+
+it("its summary is sealed by the passphrase and deleted on leaving", async () => {
+  const { ana, tag } = await alone();
+  const [disk] = ana.browser.disks.values();
+  const stored = async () =>
+    JSON.stringify(
+      await disk?.open().read([stores.registers], (tx) => tx.get(stores.registers, tag)),
+    );
+  expect(await stored()).toContain("plums");
+  await ana.tab.app.lock.setPassphrase("four words of mine", cost);
+  expect(await stored()).toMatch(/^\{"sealed"/);
+  const unlocked = await page(ana);
+  expect([opened(unlocked), rows(unlocked)]).toMatchObject([[], [{ name: "plums" }]]);
+
+  await unlocked.tab.app.leave(tag);
+  await soon(stored).toBeUndefined();
+  await soon(() => rows(ana)).toEqual([]);
+});
