@@ -4,13 +4,13 @@
  */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { setTimeout as pause } from "node:timers/promises";
 import { join } from "node:path";
-import { type BrowserContext, expect, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { DeviceTab } from "../browser/harness/device.ts";
 import { freePort } from "../support/free-port.ts";
-import { openBrowser, openDevice, spaceOf, startRelay, until } from "./chat/history.ts";
+import { openBrowser, startRelay } from "./chat/history.ts";
 import { openingMs, said, Thread, watchPaints } from "./chat/watching.ts";
+import { type Company, prepare } from "./company/prepare.ts";
 import type { Bench, Figure } from "./figure.ts";
 
 interface Measured {
@@ -22,29 +22,49 @@ interface Measured {
   readonly heap: number;
 }
 
-interface Company {
-  /** Each is a space of its own. */
-  readonly conversations: number;
-  /** Besides this person. Each has written a message, and read those before it. */
-  readonly members: number;
-}
-
 const alone: Company = { conversations: 0, members: 0 };
 
-export const conversationsBench: Bench = {
-  name: "conversations",
-  about: "a browser of somebody who is in 40 conversations, beside one who is in none",
-  run: (say, isShort) => compare({ ...alone, conversations: isShort ? 3 : 40 }, say, isShort),
-};
+type Goals = Partial<Record<keyof Measured, Figure["goal"]>>;
 
-export const membersBench: Bench = {
-  name: "members",
-  about: "a browser in a space with 200 others, beside one in a space with none",
-  run: (say, isShort) => compare({ ...alone, members: isShort ? 10 : 200 }, say, isShort),
-};
+interface Size {
+  readonly count: number;
+  readonly goals: Goals;
+}
+
+export const conversationsBench: Bench = benchOf("conversations", 3, [
+  { count: 40, goals: { settleMs: "<= 1.5 ×" } },
+  { count: 400, goals: { settleMs: "<= 3 ×" } },
+]);
+
+export const membersBench: Bench = benchOf("members", 10, [
+  { count: 200, goals: { openMs: "<= 1.25 ×" } },
+  { count: 1_000, goals: {} },
+]);
+
+/** Figures of the larger size have it in their name. */
+function benchOf(name: keyof Company, shortCount: number, sizes: readonly Size[]): Bench {
+  const parts = sizes.map(({ count }) => String(count));
+  return {
+    name,
+    parts,
+    about: `a browser in a space with ${parts.join(" or ")} ${name}, beside one with none`,
+    async run(say, isShort, part) {
+      if (isShort) return compare({ ...alone, [name]: shortCount }, {}, say, true);
+      const figures: Figure[] = [];
+      for (const [at, { count, goals }] of sizes.entries()) {
+        if (part !== undefined && part !== String(count)) continue;
+        const suffix = at === 0 ? "" : `, ${count} ${name}`;
+        const its = await compare({ ...alone, [name]: count }, goals, say, false);
+        figures.push(...its.map((each) => ({ ...each, figure: each.figure + suffix })));
+      }
+      return figures;
+    },
+  };
+}
 
 async function compare(
   company: Company,
+  goals: Goals,
   say: (words: string) => void,
   isShort: boolean,
 ): Promise<Figure[]> {
@@ -57,7 +77,7 @@ async function compare(
     say(`${company.conversations} conversations begin, ${company.members} members come`);
     const people = [];
     for (const [replica, its] of Object.entries({ many: company, none: alone })) {
-      const address = await begin(browser, `http://localhost:${port}/?replica=${replica}`, its);
+      const address = await prepare(browser, `http://localhost:${port}`, replica, its);
       people.push({ ...its, address, rounds: [] as Measured[] });
     }
     say("opening a channel, and writing in it");
@@ -68,7 +88,7 @@ async function compare(
     }
     const [many, none] = people.map((person) => person.rounds);
     const figure = (name: string, of: keyof Measured, unit: string): Figure => ({
-      ...{ figure: name, unit, goal: null },
+      ...{ figure: name, unit, goal: goals[of] ?? null },
       ...{ value: median(many, of), reference: median(none, of) },
     });
     return [
@@ -83,59 +103,6 @@ async function compare(
     await relay.kill("SIGTERM");
     await rm(folder, { recursive: true, force: true });
   }
-}
-
-/** A device of its own in the browser. Resolves with the address of its first channel. */
-async function begin(browser: BrowserContext, address: string, company: Company): Promise<string> {
-  const page = await browser.newPage();
-  await page.goto(address);
-  const tab = new DeviceTab(page);
-  await tab.introduce("Ana");
-  await tab.createSpace("Garden");
-  for (let number = 0; number < company.conversations; number++) {
-    await tab.newChannel(`bed ${number}`, { isPrivate: true });
-    await tab.say("who waters it?");
-  }
-  if (company.members > 0) {
-    const link = await tab.invite({ uses: "No limit" });
-    for (let before = 0; before < company.members; before += 10) {
-      await Promise.all(Array.from({ length: 10 }, (_, at) => comeBy(link, before, before + at)));
-    }
-    await expect(page).toHaveTitle(new RegExp(`^\\(${company.members}\\)`));
-    await page
-      .getByRole("link", { name: /general/ })
-      .first()
-      .hover();
-    await page.getByRole("button", { name: "Options for #general" }).click();
-    await page.getByRole("menuitem", { name: "Mark as read" }).click();
-    await expect(page).not.toHaveTitle(/^\(/);
-  }
-  await tab.openChannel();
-  await expect(tab.composer).toHaveAccessibleName("Message to general");
-  for (let number = 0; number < 30; number++) await tab.say(`pear ${number}.`);
-  await tab.keptForOffline();
-  const channel = page.url();
-  await page.close();
-  return channel;
-}
-
-const registersOutMs = 1_500;
-
-/** Somebody joins, reads what the `before` others have said, says something and goes. */
-async function comeBy(link: string, before: number, number: number): Promise<void> {
-  const app = await openDevice(new URL(link).origin, `Member${number}`);
-  const tag = await app.join(link);
-  if (typeof tag !== "string") throw new Error(tag.reason);
-  const space = spaceOf(app, tag);
-  const { core } = space;
-  await until(() => core.isIntroduced && space.members.get().length > before);
-  const channel = await space.openChannel(core.documents.general);
-  await channel.markAllRead();
-  await channel.post(`hello from ${number}`);
-  await pause(registersOutMs);
-  await core.untilSent(core.head.get());
-  channel.close();
-  app.close();
 }
 
 async function measure(

@@ -1,0 +1,120 @@
+/** Builds a device in Node and copies its database into a browser. The interface takes seconds for each conversation. */
+import type { BrowserContext } from "@playwright/test";
+import { foundSpace } from "@skein/client/features/spaces/found-space.ts";
+import { pathOf } from "@skein/client/model/places/place.ts";
+import { nodePlatform } from "@skein/client/node/node-platform.ts";
+import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
+import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { readSummaries } from "@skein/client/runtime/conversations/idle-rows.ts";
+import { databaseName } from "@skein/client/storage/idb-kv.ts";
+import { relayOrigin } from "@skein/client/transport/address.ts";
+import { KvDeviceStore } from "@skein/shared/device/device-store.ts";
+import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
+import { deviceStores } from "@skein/shared/device/stores.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { setTimeout as pause } from "node:timers/promises";
+import { DeviceTab } from "../../browser/harness/device.ts";
+import { spaceOf, until } from "../chat/history.ts";
+import { copyDatabase } from "./copy-database.ts";
+import { addMember } from "./members.ts";
+
+export interface Company {
+  /** Each is a space of its own. */
+  readonly conversations: number;
+  /** Besides this person. Each has written a message, and read those before it. */
+  readonly members: number;
+}
+
+/** The app is restarted after so many, which leaves the earlier ones idle. */
+const conversationsAtOnce = 40;
+const memberRoundsMax = 20;
+
+/** A device of its own in the browser. Resolves with the address of its first channel. */
+export async function prepare(
+  browser: BrowserContext,
+  origin: string,
+  replica: string,
+  company: Company,
+): Promise<string> {
+  const disk = new MemoryDisk(deviceStores);
+  const path = await fill(disk, origin, company);
+  await copyDatabase(disk.open(), browser, origin, databaseName(replica));
+  const address = `${origin}/?replica=${replica}#${path}`;
+  await using page = await browser.newPage();
+  await page.goto(address);
+  await new DeviceTab(page).keptForOffline();
+  return address;
+}
+
+async function fill(disk: MemoryDisk, origin: string, company: Company): Promise<string> {
+  const kv = disk.open();
+  let app = await start(disk, origin);
+  await app.introduce("Ana");
+  const { space: tag } = await foundSpace(app, "Garden");
+  for (let count = 0; count < company.conversations;) {
+    const name = `bed ${count++}`;
+    await say(spaceOf(app, await app.converse(tag, { kind: "private", name, others: [] })), [
+      "who waters it?",
+    ]);
+    if (count % conversationsAtOnce > 0 && count < company.conversations) continue;
+    while ((await readSummaries(kv)).size < count) await pause(250);
+    app.close();
+    app = await start(disk, origin);
+  }
+  if (company.members > 0) {
+    await untilSynced(app, tag);
+    await spaceOf(app, tag).createInvite({ role: "editor", expiresMs: undefined, uses: undefined });
+  }
+  const atOnce = Math.max(10, company.members / memberRoundsMax);
+  for (let count = 0; count < company.members; count += atOnce) {
+    await untilSynced(app, tag);
+    const { core } = spaceOf(app, tag);
+    app.close();
+    const store = new KvDeviceStore(kv, core.device.suite);
+    for (let at = 0; at < atOnce; at++) await addMember(core, { kv, store }, count + at);
+    app = await start(disk, origin);
+  }
+  await untilSynced(app, tag);
+  const space = spaceOf(app, tag);
+  await until(() => space.members.get().length === company.members + 1);
+  await say(
+    space,
+    Array.from({ length: 30 }, (_, number) => `pear ${number}.`),
+  );
+  await until(() => space.isCounted);
+  await untilSynced(app, tag);
+  app.close();
+  return pathOf({ kind: "channel", space: tag, channel: space.core.documents.general });
+}
+
+async function start(disk: MemoryDisk, origin: string): Promise<LiveApp> {
+  const relay = relayOrigin(origin);
+  if (relay === undefined) throw new Error(`${origin} is no relay`);
+  const app = await openApp({
+    platform: nodePlatform({ kv: disk.open(), relay, newPeerSocket: undefined, isReader: false }),
+    first: { space: undefined, shown: Promise.resolve() },
+    onBug: (error) => {
+      throw error;
+    },
+  });
+  await until(() => app.isWhole.get());
+  return app;
+}
+
+const untilSynced = (app: LiveApp, tag: SpaceTag): Promise<void> =>
+  until(() => {
+    const { equal, unknownDevices } = spaceOf(app, tag).sync.get();
+    return equal && unknownDevices === 0;
+  });
+
+async function say(space: LiveSpace, texts: readonly string[]): Promise<void> {
+  const { core } = space;
+  const channel = await space.openChannel(core.documents.general);
+  for (const text of texts) {
+    const seq = core.head.get() + 1;
+    await channel.post(text);
+    await core.untilApplied(seq);
+  }
+  await channel.markAllRead();
+  channel.close();
+}
