@@ -53,18 +53,12 @@ export class HandingOver {
   readonly #allowances = new Map<string, Allowance>();
   readonly #given = new Map<SpaceTag, readonly Handover[]>();
   readonly #followed = new Map<SpaceCore, readonly (() => void)[]>();
-  readonly #look: Soon;
+  readonly #look = Soon.serial(lookEveryMs, () => this.#run());
   readonly #unfollow: () => void;
-  #looking = false;
-  #lookAgain = false;
   #closed = false;
 
   constructor(host: HandingOverHost) {
     this.#host = host;
-    this.#look = new Soon(
-      () => void this.#run(),
-      (run) => setTimeout(run, lookEveryMs),
-    );
     this.#unfollow = host.cores.subscribe(() => this.#follow());
     this.#follow();
   }
@@ -91,9 +85,7 @@ export class HandingOver {
   }
 
   async #run(): Promise<void> {
-    this.#lookAgain = this.#looking;
-    if (this.#looking || this.#closed) return;
-    this.#looking = true;
+    if (this.#closed) return;
     const { device, cores } = this.#host;
     try {
       const all = cores.get();
@@ -107,11 +99,9 @@ export class HandingOver {
       device.troubles.storage("handing over", undefined);
     } catch (error) {
       device.troubles.storage("handing over", error);
-    } finally {
-      this.#looking = false;
     }
     // What came meanwhile.
-    if (this.#lookAgain || this.#hasNews()) this.#look.ask();
+    if (this.#hasNews()) this.#look.ask();
   }
 
   #hasNews(): boolean {
