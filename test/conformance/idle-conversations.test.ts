@@ -39,7 +39,6 @@ afterEach(() => {
 
 type Options = Parameters<typeof another>[1];
 const cost = { memoryKib: 64, passes: 1, lanes: 1 };
-const soon = <T>(read: () => T) => expect.poll(read, eventually);
 const opened = ({ space }: Person) => space.inner.all.get().map(({ tag }) => tag);
 const rows = ({ space }: Person) => space.conversations.get();
 const channelOf = ({ tab }: Person, tag: SpaceTag) => openGeneral(spaceOf(tab, tag));
@@ -50,7 +49,7 @@ async function write(person: Person, tag: SpaceTag, text: string) {
   const { head } = spaceOf(person.tab, tag).core;
   const before = head.get();
   await channel.post(text);
-  await soon(() => head.get()).toBeGreaterThan(before);
+  await expect.poll(() => head.get(), eventually).toBeGreaterThan(before);
   return head.get();
 }
 
@@ -59,7 +58,7 @@ async function page(person: Person, options: Options = {}) {
     ...options,
     first: { space: undefined, shown: Promise.resolve() },
   });
-  await soon(() => next.tab.app.isWhole.get()).toBe(true);
+  await expect.poll(() => next.tab.app.isWhole.get(), eventually).toBe(true);
   return next;
 }
 
@@ -71,12 +70,14 @@ function reload(person: Person, options: Options = {}) {
 /** Reloads until the conversation is idle, and the relay has confirmed its digests. */
 async function idle(person: Person, tag: SpaceTag, options: Options = {}): Promise<Person> {
   const open = await reload(person);
-  await soon(async () => (await readSummaries(open.space.core.device.kv)).has(tag)).toBe(true);
+  await expect
+    .poll(async () => (await readSummaries(open.space.core.device.kv)).has(tag), eventually)
+    .toBe(true);
   const add = vi.spyOn(SpaceWatches.prototype, "add").mockClear();
   const next = await reload(open, options);
-  await soon(() => (add.mock.contexts[0] as SpaceWatches | undefined)?.quietFrames).toBeGreaterThan(
-    1,
-  );
+  await expect
+    .poll(() => (add.mock.contexts[0] as SpaceWatches | undefined)?.quietFrames, eventually)
+    .toBeGreaterThan(1);
   expect(opened(next)).toEqual([]);
   return next;
 }
@@ -90,7 +91,7 @@ async function pair(kind: "direct" | "private" = "direct") {
     others: [ana.space.core.me],
   });
   await (await channelOf(ben, tag)).post("Plums?");
-  await soon(() => rows(ana)).toMatchObject([{ unread: 1 }]);
+  await expect.poll(() => rows(ana), eventually).toMatchObject([{ unread: 1 }]);
   ben.tab.close();
   return { ana, ben, tag };
 }
@@ -123,9 +124,9 @@ it("a message arrives with its unread count, notification and receipt", async ()
   const bens = await channelOf(await another(before.ben), tag);
   const posted = await bens.post("Or pears?");
   if (posted.kind !== "posted") throw new Error(posted.kind);
-  await soon(() => bens.receipt(posted.message).get().level).toBe("delivered");
-  await soon(() => ana.browser.tray.heard).toEqual(["Ben: Or pears?"]);
-  await soon(() => totals).toEqual([1, 2]);
+  await expect.poll(() => bens.receipt(posted.message).get().level, eventually).toBe("delivered");
+  await expect.poll(() => ana.browser.tray.heard, eventually).toEqual(["Ben: Or pears?"]);
+  await expect.poll(() => totals, eventually).toEqual([1, 2]);
 });
 
 it("fetches what was written while the page was closed", async () => {
@@ -135,13 +136,15 @@ it("fetches what was written while the page was closed", async () => {
   await spaceOf(ben.tab, tag).core.untilSent(await write(ben, tag, "Or pears?"));
   ben.tab.close();
   const ana = await page(before.ana);
-  await soon(() => rows(ana)).toMatchObject([{ unread: 2 }]);
+  await expect.poll(() => rows(ana), eventually).toMatchObject([{ unread: 2 }]);
 });
 
 it("is searched and backed up unopened, and is found again by its members", async () => {
   const { tag, ben, ...before } = await pair();
   const ana = await idle(before.ana, tag);
-  await soon(async () => (await ana.space.search(wordsAlone("plums")))?.texts).toHaveLength(1);
+  await expect
+    .poll(async () => (await ana.space.search(wordsAlone("plums")))?.texts, eventually)
+    .toHaveLength(1);
   const options = { passphrase: "four words of mine", cost };
   const { file } = await ana.tab.app.backUp(options);
   expect(opened(ana)).toEqual([]);
@@ -160,7 +163,7 @@ it("a follower tab writes in it, and an entry left unsent by a crash goes out", 
   const [follower, third] = [await page(ana), await page(ana)];
   expect(opened(follower)).toEqual([]);
   await spaceOf(follower.tab, tag).core.untilSent(await write(follower, tag, "Sweet"));
-  await soon(() => opened(third)).toEqual([tag]);
+  await expect.poll(() => opened(third), eventually).toEqual([tag]);
   for (const { tab } of [follower, third]) tab.close();
 
   const leader = await idle(ana, tag);
@@ -169,7 +172,7 @@ it("a follower tab writes in it, and an entry left unsent by a crash goes out", 
   const head = await write(unheard, tag, "Gone");
   unheard.tab.die();
   await reload(leader);
-  await soon(() => relay.store.heads(tag)).toMatchObject([{ to: head }]);
+  await expect.poll(() => relay.store.heads(tag), eventually).toMatchObject([{ to: head }]);
 });
 
 it("a read mark stored just before closing is not hidden by the summary", async () => {
@@ -179,9 +182,11 @@ it("a read mark stored just before closing is not hidden by the summary", async 
   const channel = await channelOf(ana, tag);
   await channel.markAllRead();
   const { core } = spaceOf(ana.tab, tag);
-  await soon(() => core.board.readMark(channel.id, core.replica).size).toBeGreaterThan(0);
+  await expect
+    .poll(() => core.board.readMark(channel.id, core.replica).size, eventually)
+    .toBeGreaterThan(0);
   const next = await reload(ana);
-  await soon(() => rows(next)).toMatchObject([{ unread: 0 }]);
+  await expect.poll(() => rows(next), eventually).toMatchObject([{ unread: 0 }]);
 });
 
 it("follows a setting that changes outside it", async () => {
@@ -189,14 +194,14 @@ it("follows a setting that changes outside it", async () => {
   const ana = await idle(before.ana, tag);
   for (const { channel } of rows(ana))
     await ana.tab.app.setSetting(levelKey(tag, channel), levelValue("none"));
-  await soon(() => rows(ana)).toMatchObject([{ unread: 1, wanted: 0 }]);
+  await expect.poll(() => rows(ana), eventually).toMatchObject([{ unread: 1, wanted: 0 }]);
 });
 
 it("changes its keys when a member is removed from the space", async () => {
   const { tag, ben, ...before } = await pair("private");
   const ana = await idle(before.ana, tag);
   await ana.space.removeMember(ben.space.core.me);
-  await soon(() => rows(ana)).toMatchObject([{ others: [] }]);
+  await expect.poll(() => rows(ana), eventually).toMatchObject([{ others: [] }]);
   await untilNewKeys(spaceOf(ana.tab, tag), 3);
 });
 
@@ -208,8 +213,8 @@ it("learns of a removal that happened while the page was closed", async () => {
   await spaceOf(ben.tab, tag).removeMember(before.ana.space.core.me);
   await untilNewKeys(spaceOf(ben.tab, tag), 3);
   const ana = await page(before.ana);
-  await soon(() => opened(ana)).toEqual([tag]);
-  await soon(() => spaceOf(ana.tab, tag).isRemoved.get()).toBe(true);
+  await expect.poll(() => opened(ana), eventually).toEqual([tag]);
+  await expect.poll(() => spaceOf(ana.tab, tag).isRemoved.get(), eventually).toBe(true);
 });
 
 it("still hands its keys to a member who has been away", async () => {
@@ -224,9 +229,11 @@ it("still hands its keys to a member who has been away", async () => {
   const ana = await idle(first, tag);
   await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "pears", others });
   const { board, replica } = ana.space.core;
-  await soon(() => board.handovers.get(replica)?.handovers).toHaveLength(2);
+  await expect.poll(() => board.handovers.get(replica)?.handovers, eventually).toHaveLength(2);
   const ben = await another(away);
-  await soon(() => rows(ben)).toMatchObject([{ name: "pears" }, { name: "plums" }]);
+  await expect
+    .poll(() => rows(ben), eventually)
+    .toMatchObject([{ name: "pears" }, { name: "plums" }]);
 });
 
 it("opens when a message is due to disappear", async () => {
@@ -237,9 +244,9 @@ it("opens when a message is due to disappear", async () => {
   world.aheadMs = (summary?.wakeAtMs ?? 0) - Date.now() - 500;
   expect(world.aheadMs / 86_400_000).toBeCloseTo(1, 1);
   const next = await page(ana);
-  await soon(() => opened(next)).toEqual([tag]);
+  await expect.poll(() => opened(next), eventually).toEqual([tag]);
   const channel = await channelOf(next, tag);
-  await soon(() => textsIn(channel)).toEqual([]);
+  await expect.poll(() => textsIn(channel), eventually).toEqual([]);
 });
 
 it("refills a relay that has lost it", async () => {
@@ -247,7 +254,7 @@ it("refills a relay that has lost it", async () => {
   relay.stop();
   relay.store = new MemoryRelayStore();
   relay.start();
-  await soon(() => relay.store.heads(tag)).toHaveLength(1);
+  await expect.poll(() => relay.store.heads(tag), eventually).toHaveLength(1);
 });
 
 it("receives over a direct connection while the relay is down", async () => {
@@ -258,7 +265,7 @@ it("receives over a direct connection while the relay is down", async () => {
   const ben = await another(before.ben);
   await (await channelOf(ben, tag)).post("Or pears?");
   await byHand(ana.space, ben.space);
-  await soon(() => rows(ana)).toMatchObject([{ unread: 2 }]);
+  await expect.poll(() => rows(ana), eventually).toMatchObject([{ unread: 2 }]);
 });
 
 it("a program without a screen opens it at the start", async () => {
@@ -281,6 +288,6 @@ it("its summary is sealed by the passphrase and deleted on leaving", async () =>
   expect([opened(unlocked), rows(unlocked)]).toMatchObject([[], [{ name: "plums" }]]);
 
   await unlocked.tab.app.leave(tag);
-  await soon(stored).toBeUndefined();
-  await soon(() => rows(ana)).toEqual([]);
+  await expect.poll(stored, eventually).toBeUndefined();
+  await expect.poll(() => rows(ana), eventually).toEqual([]);
 });

@@ -133,7 +133,9 @@ export class RegisterBoard {
       const opened = await openRegister(this.#keyring, bytes);
       return opened instanceof Uint8Array ? opened : undefined;
     };
-    const plain = await (memo?.get([replica, name, number, toHex(bodyHash)].join(), open) ??
+    // Keys must not outlast their register.
+    const cache = topic.kind === "handovers" ? undefined : memo;
+    const plain = await (cache?.get([replica, name, number, toHex(bodyHash)].join(), open) ??
       open());
     return plain !== undefined && this.#read(register, topic, plain);
   }

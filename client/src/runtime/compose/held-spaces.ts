@@ -53,6 +53,7 @@ export class HeldSpaces {
   readonly #undo: (() => void)[] = [];
   #whole = Promise.resolve();
   #findingIdle: Promise<void> | undefined;
+  #hasLeftAny = true;
   #leading: Leading;
   #closed = false;
 
@@ -206,6 +207,7 @@ export class HeldSpaces {
 
   /** A tab may have been closed before it had deleted what it held of a conversation that was left. */
   async forgetLeft(): Promise<void> {
+    if (!this.#hasLeftAny) return;
     const { store } = this.#device;
     for (const { key, value } of await this.#records.all()) {
       if (!isLetGo(value) || (await store.heads(key)).length === 0) continue;
@@ -366,6 +368,7 @@ export class HeldSpaces {
   }
 
   #noteAway(records: Kept): void {
+    this.#hasLeftAny = records.some(({ value }) => isLetGo(value));
     const away = records.flatMap(({ key: tag, value: { left, name, within } }) =>
       left === "away" && within === undefined ? [{ tag, name }] : [],
     );

@@ -121,8 +121,10 @@ export class PersonalSettings {
   async #load(): Promise<void> {
     const { device, tag, documents } = this.#core;
     const operations = await device.models.operations(tag, documents.settings);
+    const before = new Map(this.#settings.state);
     for (const operation of operations) this.#take(operation, operation);
-    this.#changed();
+    if ([...this.#settings.state].some(([key, write]) => before.get(key) !== write))
+      this.#changed();
   }
 
   /** A register takes the same write any number of times. */
