@@ -451,6 +451,7 @@ export class Device {
       replica: this.replica,
       seq,
       hash: sha256(new TextEncoder().encode(`${this.replica}:${seq}`)),
+      epoch: epochIdOf(this.#world.suite, fromHex(key ?? this.keys.current)),
       plain,
       nonces,
       openedAt: 1,

@@ -17,7 +17,7 @@
  *     builds on it. The more has come out the more may: so the same comes out everywhere, in whatever order.
  */
 import { entriesWithin } from "../clock/version-vector.ts";
-import { prefixOf, type ReplicaId, type ReplicaPrefix } from "../id/id.ts";
+import { type EpochId, prefixOf, type ReplicaId, type ReplicaPrefix } from "../id/id.ts";
 import { type Branch, ifBranch } from "../log/branch.ts";
 import { lamportAfter, type Plain } from "../log/plain.ts";
 import type { Split } from "../log/store.ts";
@@ -29,6 +29,8 @@ export interface OpenedEntry {
   readonly replica: ReplicaId;
   readonly seq: number;
   readonly hash: Uint8Array;
+  /** Identifies the key that it was encrypted with. */
+  readonly epoch?: EpochId;
   /** Undefined for void and hollow entries: what they said is not known. */
   readonly plain: Plain | undefined;
   readonly nonces: WriterNonces;

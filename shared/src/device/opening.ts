@@ -71,7 +71,17 @@ export async function openEntries(
       own = await noncesAt(opening, replica, [openedAt, ...others], nonces);
       if (others.length === 0) alone.set(openedAt, own);
     }
-    opened.push({ replica, seq, hash, plain, nonces: own, openedAt, ...ifBranch(run.branch) });
+    const { epoch } = entry;
+    opened.push({
+      replica,
+      seq,
+      hash,
+      epoch,
+      plain,
+      nonces: own,
+      openedAt,
+      ...ifBranch(run.branch),
+    });
   }
   return { opened, unknownEpoch: undefined };
 }

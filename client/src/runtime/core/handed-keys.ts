@@ -5,14 +5,14 @@
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { EpochGrant } from "@skein/shared/crypto/epoch-grant.ts";
-import type { DeviceId, DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import type { DeviceId, DocumentId, EpochId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Plain } from "@skein/shared/log/plain.ts";
 import {
   decodeEpoch,
   type EpochOperation,
   roleOfGrant,
 } from "@skein/shared/space/epoch-operation.ts";
-import type { ExaminedEntry } from "@skein/shared/space/membership-gate.ts";
 import { membershipKinds, understandMembership } from "@skein/shared/space/membership-operation.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
 
@@ -22,7 +22,10 @@ const handedMax = 1_024;
 /** An entry tells of keys, whether it counts or not. */
 export interface SaidKeys {
   readonly log: ReplicaId;
+  readonly seq: number;
   readonly certificate: Uint8Array;
+  /** Hash of the certificate that the entry's rotation starts from. */
+  readonly previous: Uint8Array;
   /** In the same entry. */
   readonly removes: MemberId | undefined;
 }
@@ -34,26 +37,43 @@ export class HandedKeys {
   readonly #counts = new Map<ReplicaId, number>();
   /** By log and seq; the newest of each log, for those before are applied by then. */
   readonly #said = new Map<ReplicaId, Map<number, SaidKeys>>();
+  /** By epoch and log, the first entry encrypted with that key. */
+  readonly #firstSeqs = new Map<EpochId, Map<ReplicaId, number>>();
+  /** By log, the last membership entry. */
+  readonly #membershipSeqs = new Map<ReplicaId, number>();
 
   /** Also of keys that this device was not handed: others may give it these. */
   get said(): readonly SaidKeys[] {
     return [...this.#said.values()].flatMap((bySeq) => [...bySeq.values()]);
   }
 
+  /** Whether a membership entry is unreadable without that key. Logs are decrypted in order. */
+  leadsToMembership(epoch: EpochId): boolean {
+    return [...(this.#firstSeqs.get(epoch) ?? [])].some(
+      ([log, seq]) => seq <= (this.#membershipSeqs.get(log) ?? 0),
+    );
+  }
+
   /** @param membership the document that tells of keys. */
   hear(
-    entries: readonly Omit<ExaminedEntry, "hash">[],
+    entries: readonly Pick<OpenedEntry, "replica" | "seq" | "epoch" | "plain">[],
     membership: DocumentId,
     device: DeviceId,
   ): void {
-    for (const { replica, seq, plain } of entries) {
+    for (const { replica, seq, epoch: used, plain } of entries) {
+      // An entry that does not decrypt can name any epoch.
+      if (used !== undefined && plain !== undefined) this.#noteUse(used, replica, seq);
       if (plain?.document !== membership) continue;
+      this.#membershipSeqs.set(replica, Math.max(seq, this.#membershipSeqs.get(replica) ?? 0));
+      let previous: Uint8Array | undefined;
       for (const [index, { kind, payload }] of plain.operations.entries()) {
         const epoch = kind === membershipKinds.epoch ? decodeEpoch(payload) : undefined;
         if (epoch === undefined || isMalformed(epoch)) continue;
-        if (isMalformed(parseAccessCertificate(epoch.certificate))) continue;
+        const parsed = parseAccessCertificate(epoch.certificate);
+        if (isMalformed(parsed)) continue;
+        previous ??= parsed.previous.slice();
         const certificate = epoch.certificate.slice();
-        this.#note(seq, { log: replica, certificate, removes: removedIn(plain) });
+        this.#note(seq, { log: replica, seq, certificate, previous, removes: removedIn(plain) });
         const grants = epoch.grants
           .filter((grant) => grant.recipient === device && roleOfGrant(grant) !== undefined)
           .slice(0, 1);
@@ -64,6 +84,11 @@ export class HandedKeys {
         this.#handed.set(`${replica}:${seq}:${index}`, { ...epoch, grants });
       }
     }
+  }
+
+  #noteUse(epoch: EpochId, log: ReplicaId, seq: number): void {
+    const byLog = this.#firstSeqs.get(epoch) ?? new Map<ReplicaId, number>();
+    if (seq <= (byLog.get(log) ?? seq)) this.#firstSeqs.set(epoch, byLog.set(log, seq));
   }
 
   #note(seq: number, said: SaidKeys): void {

@@ -18,6 +18,7 @@ import { isVouchedFor, joinedKeys } from "@skein/shared/space/writing-key.ts";
 import { hashOf, withKeysToRead } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { releasedKeys } from "./released-keys.ts";
 
 export interface LackingKeysOptions {
   readonly core: SpaceCore;
@@ -190,8 +191,9 @@ export class LackingKeys {
     const inUse = [...newest, ...contentKeys.slice(-1)];
     const isLevel = this.#options.isLevel();
     const { keys, against } = keysAside(core, epochs, isLevel);
+    const allowed = against.has(asking) ? releasedKeys(core, epochs, asking, keys) : keys;
     // Whom they are against may stand in what is still to be read.
-    const setAside = isLevel && this.isOver && !against.has(asking) ? [] : keys;
+    const setAside = isLevel && this.isOver ? keys.filter((key) => !allowed.includes(key)) : keys;
     const kept = [...inUse, ...setAside];
     return this.#all(epochs).filter((key) => !kept.some((each) => equalBytes(each, key)));
   }
