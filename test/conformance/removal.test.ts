@@ -224,6 +224,29 @@ it("two owners who remove others apart from each other end up with the same keys
   expect(["Without Cleo", []]).toContainEqual(textsIn(dora.channel)[0] ?? []);
 });
 
+it("the target of an invalid removal sees who left under its keys", async () => {
+  const [ana, ben, eve] = await together(world, "Ana", "Ben", "Eve");
+  await ana.space.setRole(idOf(ben), "owner");
+  await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
+  relay.stop();
+  for (const { browser } of [ana, eve]) browser.online.set(false);
+  await ana.space.setRole(idOf(ben), "reader");
+  await ben.space.removeMember(idOf(eve));
+  await ben.space.core.appendMembership({ kind: "remove", member: idOf(ben), cut: [] });
+  // Ben's entries reach the relay, but his keys do not.
+  const putting = vi.spyOn(relay.store, "putRotation").mockRejectedValue(new Error("disk failure"));
+  relay.start();
+  await untilStored(ben);
+  ben.browser.online.set(false);
+  putting.mockRestore();
+
+  const names = ({ space }: Person) => space.members.get().map(({ name }) => name);
+  for (const person of [ana, eve]) {
+    person.browser.online.set(true);
+    await vi.waitFor(() => expect(names(person)).toEqual(["Ana", "Eve"]), eventually);
+  }
+}, 90_000);
+
 /** Ana founded the space, and Ben is an owner, too; they remove each other where neither hears of it. */
 async function removeEachOther(ana: Talker, ben: Talker): Promise<void> {
   await ana.space.setRole(idOf(ben), "owner");

@@ -130,6 +130,18 @@ it("is none that somebody removed knows, though who removed them is no owner any
   expect(writes(known, own, later)).toEqual(later.contentKey);
 });
 
+it("excludes a removed member even without the key that came with the removal", async () => {
+  const known = await change(first(), "abcd");
+  const other = await change(first(), "abc");
+  saidBy("b", other, story.name(log("b"), "Orchard"));
+  story.appoint(log("a"), people.b, "editor");
+  expect(writes(known, other)).toEqual(known.contentKey);
+
+  remove("c", people.d);
+  const all = [space, known, other].map(({ contentKey }) => contentKey);
+  expect([writes(known, other)]).toEqual(joinedKeys(suite, epochs.all, all));
+});
+
 it("follows from the one against who was removed, however many newer ones they know", async () => {
   const known: NewKeys[] = [];
   for (let at = 0; at < 4; at++) {

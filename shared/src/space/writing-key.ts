@@ -44,7 +44,7 @@ export function writingKey(
   );
   if (clean !== undefined) return clean.key;
   const newest = heads.slice(0, joinedMax);
-  const against = known.filter(isAgainstWhoKnows(membership, newest));
+  const against = againstWhoKnows(membership, known, newest);
   const ends = endsOf([...new Set([...against, ...newest])], epochs);
   // Whom they are against may know all others, however many of these are newer.
   const joined = ends.toSorted((a, b) => +against.includes(b) - +against.includes(a));
@@ -56,7 +56,11 @@ export function writingKey(
  * Those that came with the removal of somebody who knows all of `others`. Whoever made them may be no owner any more,
  * and nobody is to write for who was removed again because of that.
  */
-function isAgainstWhoKnows(membership: Membership, others: readonly Held[]) {
+function againstWhoKnows(
+  membership: Membership,
+  known: readonly Held[],
+  others: readonly Held[],
+): readonly Held[] {
   const gone = others.map(({ epoch }) => ({ epoch, ids: holdingOf(membership, epoch).gone }));
   const removals = membership.events.filter(
     (event) =>
@@ -67,7 +71,14 @@ function isAgainstWhoKnows(membership: Membership, others: readonly Held[]) {
       ),
   );
   const entries = new Set(removals.map(entryOf));
-  return ({ epoch }: Held): boolean => entries.has(entryOf(epoch.since));
+  const against = known.filter(({ epoch }) => entries.has(entryOf(epoch.since)));
+  if (new Set(against.map(({ epoch }) => entryOf(epoch.since))).size === entries.size)
+    return against;
+  // This device was not given the key of some removal. The newest key that no former member holds stands in.
+  const substitute = known
+    .toSorted((a, b) => b.epoch.n - a.epoch.n)
+    .find(({ epoch }) => epoch.held.size > 0 && holdingOf(membership, epoch).gone.length === 0);
+  return substitute === undefined ? against : [...against, substitute];
 }
 
 const entryOf = ({ id }: Stamp): string => `${id.replica}:${id.seq}`;
