@@ -9,7 +9,7 @@ import { Delivery } from "@skein/shared/device/delivery.ts";
 import { RegisterDesk } from "@skein/shared/device/register-desk.ts";
 import { labels } from "@skein/shared/log/chain.ts";
 import { LogDigest } from "@skein/shared/log/digest.ts";
-import { registerLabels } from "@skein/shared/log/register.ts";
+import { newerRegister, registerLabels } from "@skein/shared/log/register.ts";
 import type { NotePeer } from "@skein/client/runtime/notes/note-peers.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Frame } from "@skein/shared/protocol/messages.ts";
@@ -302,6 +302,20 @@ export const mutants: readonly Mutant[] = [
     name: "nobody compares",
     breaks: "two parties that meet find out what the other lacks",
     plant: () => unsent((frame) => frame.type === "digest"),
+  },
+  {
+    name: "registers wait for the periodic comparison",
+    breaks: "a new register is sent at once, not a minute later",
+    plant: () =>
+      replaced(
+        Exchange.prototype,
+        "ownRegister",
+        () =>
+          function (this: Exchange, register) {
+            const held = this.holdings.register(register.replica, register.name);
+            if (newerRegister(register, held)) this.holdings.setRegister(register);
+          },
+      ),
   },
   {
     name: "peer id used again",

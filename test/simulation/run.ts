@@ -12,9 +12,9 @@ import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import type { Hole } from "@skein/shared/sync/mending.ts";
-import { relayLimits } from "../../server/src/limits/limits.ts";
 import { catalog, channel, note } from "./books.ts";
 import { heal, strike } from "./faults.ts";
+import { healingDeadline } from "./healing.ts";
 import { updatesIn } from "./sim-snapshots.ts";
 import { type Loss, lossesOf, untold } from "./losses.ts";
 import type { Mutant } from "./mutants.ts";
@@ -40,13 +40,6 @@ export interface Outcome {
   readonly traceHash: string;
   readonly lines: readonly string[];
 }
-
-/**
- * Virtual time that everybody has to agree again once all faults are gone. What a relay has committed and
- * told nobody of before it died is found when the others look at the store again.
- */
-const healWithinMs = ({ busForgets }: Options): number =>
-  240_000 + (busForgets ? relayLimits.lookEveryMs : 0);
 
 export async function run(options: Options, mutant?: Mutant): Promise<Outcome> {
   // Events do not wait for the loop (schedule.ts); between two runs signals and timers get their turn.
@@ -151,17 +144,17 @@ async function activity(world: World, forMs: number, faulty: boolean): Promise<v
 
 async function converges(world: World, when: string): Promise<boolean> {
   const { ground } = world;
-  const withinMs = healWithinMs(ground.options);
-  const untilMs = ground.nowMs + withinMs;
+  const sinceMs = ground.nowMs;
+  const isOverdue = healingDeadline(world);
   let why = "nothing was compared";
-  while (ground.nowMs < untilMs && ground.violations.length === 0) {
+  while (!isOverdue() && ground.violations.length === 0) {
     await ground.schedule.runUntil(ground.nowMs + 1_000);
     const reason = await disagreement(world);
     if (reason === undefined) return true;
     why = reason;
   }
   if (ground.violations.length === 0) {
-    ground.violated(`no convergence within ${withinMs / 1_000} s ${when}: ${why}`);
+    ground.violated(`no convergence within ${(ground.nowMs - sinceMs) / 1_000} s ${when}: ${why}`);
   }
   return false;
 }

@@ -44,6 +44,12 @@ const pinned: readonly (readonly [number, string, Mix])[] = [
   [206_097, "a room that its store did not let read anew never tried again", mistrustMix],
   [40_120, "a branch that an order had begun stayed in the log that it had left, too", healingMix],
   [61_104, "a snapshot from before a fork brought a branch back under the log's id", healingMix],
+  [1_000_404, "a register from one relay reached another only a minute later", usualMix],
+  [1_000_486, "entries from a copied profile were confirmed only a minute later", usualMix],
+  [1_000_487, "an own log restored from nothing was confirmed only a minute later", usualMix],
+  [1_000_492, "a register that a relay failed to store was resent only a minute later", usualMix],
+  [809, "a repeated run that a relay could not check was confirmed a minute later", usualMix],
+  [1_200_128, "an abandoned fork search resumed a minute later", { ...usualMix, forks: 1 }],
 ];
 
 async function expectGreen(seed: number, mix: Mix = usualMix): Promise<void> {

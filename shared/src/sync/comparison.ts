@@ -90,6 +90,11 @@ export class Comparison {
     this.#dueAtMs = Math.min(this.#dueAtMs, atMs);
   }
 
+  /** Begins a round after a pause, so that a failing store is not retried in a loop. */
+  beginLater(): void {
+    this.#dueAtMs = Math.min(this.#dueAtMs, this.#nowMs() + 2 * roundMs);
+  }
+
   /** Lists are sent, and answered, once in a round. */
   #beginRound(nowMs: number): void {
     this.#roundAtMs = nowMs;
@@ -196,8 +201,7 @@ export class Comparison {
     const ours = owner.holdings.head(replica);
     this.#theyList(replica, to, Math.min(to, ours?.to ?? 0));
     cursors.of(replica).theirFrom = from;
-    if (ours === undefined) return;
-    if (ours.to === to) {
+    if (ours?.to === to) {
       if (equalBytes(ours.hash, hash)) cursors.agree(replica, to);
       else session.forked(replica, to, hash.slice());
     } else if (to > 0 && owner.isOwn(replica)) {
@@ -229,6 +233,11 @@ export class Comparison {
     };
     // What is damaged is mended first.
     owner.effects.start(owner.hashes(replica, to, to), compared, () => {});
+  }
+
+  /** How much of an own log their list will confirm once its hash has been compared. */
+  listedTo(replica: ReplicaId): number {
+    return this.#unchecked.get(replica)?.to ?? 0;
   }
 
   /** More of a log is held, or can be read, here. */

@@ -418,8 +418,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     if (isMalformed(parts)) return session.connection.end(codeOfFault(parts.fault), parts.message);
     // Who may only read speaks for themselves at a relay, and fills nobody's room with made-up replicas.
     if (this.#options.forwards === "verified" && !session.mayBring(parts.replica)) return;
-    const held = this.holdings.register(parts.replica, parts.name);
-    if (held !== undefined && !newerRegister(parts, held)) return;
+    if (!this.#isNewRegister(parts, session)) return;
     if (!this.isReplicaKey(parts.replica, publicKey)) {
       return session.connection.end(codes.entryRefused, "register is not of its replica's key");
     }
@@ -427,8 +426,8 @@ export class Exchange implements SessionOwner, IntakeHost {
       if (isRefusal(verdict)) {
         return session.connection.end(codeOfFault(verdict.fault), verdict.words);
       }
+      if (!this.#isNewRegister(verdict, session)) return;
       const before = this.holdings.register(verdict.replica, verdict.name);
-      if (before !== undefined && !newerRegister(verdict, before)) return;
       if (
         before === undefined &&
         this.holdings.registersOf(verdict.replica) >= limits.registersMax
@@ -782,9 +781,19 @@ export class Exchange implements SessionOwner, IntakeHost {
     }
   }
 
+  /** Also tells `source` when it has sent the version that is held. */
+  #isNewRegister(
+    register: Pick<StoredRegister, "replica" | "name" | "number" | "bodyHash">,
+    source: Session,
+  ): boolean {
+    const held = this.holdings.register(register.replica, register.name);
+    if (held === undefined || newerRegister(register, held)) return true;
+    if (!newerRegister(held, register)) source.registerRepeated(held);
+    return false;
+  }
+
   #registerHeld(register: StoredRegister, source: Session): void {
-    const before = this.holdings.register(register.replica, register.name);
-    if (before !== undefined && !newerRegister(register, before)) return;
+    if (!this.#isNewRegister(register, source)) return;
     this.holdings.setRegister(register);
     this.#options.host.onRegister(register);
     for (const session of this.sessions) {
@@ -816,7 +825,7 @@ export class Exchange implements SessionOwner, IntakeHost {
         this.onIdle();
       },
       (error) => {
-        // Registers are sent again by the next comparison; losing one is harmless.
+        for (const { source } of [...batch, ...this.#registerBatch]) source.registerLost();
         this.#puttingRegisters = false;
         this.#registerBatch = [];
         this.#options.host.onStoreFailed(error);

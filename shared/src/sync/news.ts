@@ -63,9 +63,14 @@ export class News {
   /** A newer register of somebody else is held here, durably. */
   renewed({ replica, name }: StoredRegister): void {
     const { session } = this.#options;
-    if (session.withRelay || session.proven.has(replica)) return;
+    if (session.proven.has(replica)) return;
     this.#renewed.set(keyOf({ replica, name }), { replica, name });
     this.#tellSoon();
+  }
+
+  /** They sent the version that is held here, so it is not news to them. */
+  shares(register: RegisterKey): void {
+    this.#renewed.delete(keyOf(register));
   }
 
   hear({ heads, versions }: Extract<Frame, { type: "news" }>): void {
@@ -116,6 +121,11 @@ export class News {
     const { session, owner } = this.#options;
     const grown = [...this.#grown];
     this.#grown.clear();
+    for (const { replica, name } of this.#renewed.values()) {
+      const held = owner.holdings.register(replica, name);
+      if (held !== undefined && session.mode === "write") session.sendRegister(held);
+    }
+    this.#renewed.clear();
     if (grown.some((log) => owner.holdings.to(log) > session.holdsTo(log))) session.compare();
   }
 

@@ -170,6 +170,8 @@ export class Session implements RunSource, Suspect {
   #madeDivergence: Divergence | undefined;
 
   #lastEntryAtMs: number;
+  /** Early comparisons left. Undefined until a fork is seen; only a split renews them. */
+  #forkRetries: number | undefined;
   #framesReceived = 0;
 
   constructor(options: SessionOptions) {
@@ -218,6 +220,7 @@ export class Session implements RunSource, Suspect {
   get #divergence(): Divergence {
     const { connection } = this;
     const owner = this.#owner;
+    this.#forkRetries ??= forkRetriesMax;
     return (this.#madeDivergence ??= new Divergence({
       mySpace: this.mySpace,
       holdings: owner.holdings,
@@ -406,6 +409,16 @@ export class Session implements RunSource, Suspect {
     if (!this.isClosed) this.#news?.renewed(register);
   }
 
+  /** They sent the version of a register that is already held here. */
+  registerRepeated(register: StoredRegister): void {
+    this.#news?.shares(register);
+  }
+
+  /** The store refused a register of theirs. A comparison makes them send it again. */
+  registerLost(): void {
+    this.#comparison.beginLater();
+  }
+
   /** The holdings of a log grew in a way that is not at hand as a run. */
   offerFromStore(replica: ReplicaId): void {
     this.#sending.offerFromStore(replica);
@@ -529,6 +542,10 @@ export class Session implements RunSource, Suspect {
 
   // Time
 
+  get #compareAtMs(): number {
+    return this.#lastEntryAtMs + (this.#forkRetries ? forkRetryMs : limits.antiEntropyMs);
+  }
+
   wakeAtMs(): number {
     if (this.isClosed) return Number.POSITIVE_INFINITY;
     return Math.min(
@@ -538,7 +555,7 @@ export class Session implements RunSource, Suspect {
       this.#questions.wakeAtMs(),
       this.#madeBlobs?.wakeAtMs() ?? Number.POSITIVE_INFINITY,
       this.#news?.wakeAtMs() ?? Number.POSITIVE_INFINITY,
-      this.#lastEntryAtMs + limits.antiEntropyMs,
+      this.#compareAtMs,
     );
   }
 
@@ -551,7 +568,8 @@ export class Session implements RunSource, Suspect {
     const unanswered = this.#questions.expire(now);
     if (unanswered.borrows > 0) this.#owner.onNotLent(this);
     // An unanswered question, or long silence: compare anew rather than guess.
-    const silent = now >= this.#lastEntryAtMs + limits.antiEntropyMs;
+    const silent = now >= this.#compareAtMs;
+    if (silent && this.#forkRetries) this.#forkRetries--;
     if (unanswered.wants > 0 || silent || now >= this.#comparison.dueAtMs) this.compare();
     this.#sending.tick(now);
     this.#news?.tick(now);
@@ -620,6 +638,7 @@ export class Session implements RunSource, Suspect {
     // Where both are known to agree it was confirmed before, and is again: else it would count as
     // under way there for ever.
     if (this.agreesTo(replica) >= seq) this.#confirmSoon(replica, seq);
+    else this.#comparison.beginLater();
   }
 
   /** It was asked for to be looked at, of what both hold: they wait for no more of it. */
@@ -631,6 +650,15 @@ export class Session implements RunSource, Suspect {
 
   runHeld(replica: ReplicaId, seq: number): void {
     if (this.isClosed) return;
+    // A copy of this profile wrote it, and no list of theirs will confirm it as stored.
+    const isUnconfirmed =
+      this.#owner.isOwn(replica) &&
+      seq > Math.max(this.storedTo(replica), this.#comparison.listedTo(replica));
+    if (isUnconfirmed) this.runRepeated(replica, seq);
+    else this.#noteHeld(replica, seq);
+  }
+
+  #noteHeld(replica: ReplicaId, seq: number): void {
     this.#cursors.came(replica, seq);
     this.#questions.came(replica, seq);
     this.#received.release(replica, seq);
@@ -645,7 +673,7 @@ export class Session implements RunSource, Suspect {
     if (this.isClosed) return;
     const cursor = this.#cursors.of(replica);
     const { sent } = cursor;
-    this.runHeld(replica, seq);
+    this.#noteHeld(replica, seq);
     if (sent >= seq || !this.#owner.isOwn(replica)) return;
     cursor.sent = sent;
     this.#sending.offerFromStore(replica);
@@ -709,6 +737,7 @@ export class Session implements RunSource, Suspect {
   /** The log is taken apart here: what both hold of it has to be listed anew. */
   takenApart(replica: ReplicaId): void {
     if (this.isClosed) return;
+    this.#forkRetries = forkRetriesMax;
     this.#divergence.takenApart(replica);
     this.#comparison.forget(replica);
     this.#received.release(replica, Number.POSITIVE_INFINITY);
@@ -785,6 +814,7 @@ export class Session implements RunSource, Suspect {
       case "heads":
         return this.#comparison.onHeads(frame.heads);
       case "branch":
+        this.#forkRetries ??= forkRetriesMax;
         if (this.#branches.heard(frame)) return;
         return this.connection.end(codes.tooLarge, "speaks of more branches than a space may have");
       case "versions":
@@ -858,5 +888,8 @@ export class Session implements RunSource, Suspect {
   }
 }
 
+/** The search for a fork gives up when either log changes under it, and only a comparison restarts it. */
+const forkRetryMs = 10_000;
+const forkRetriesMax = 3;
 /** Logs one session may speak of: those of a full space, those it never had, and a page of rows. */
 const cursorsMax = 3 * limits.logsMax;
