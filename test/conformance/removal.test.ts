@@ -237,14 +237,23 @@ it("the target of an invalid removal sees who left under its keys", async () => 
   const putting = vi.spyOn(relay.store, "putRotation").mockRejectedValue(new Error("disk failure"));
   relay.start();
   await untilStored(ben);
-  ben.browser.online.set(false);
+  ben.tab.close();
   putting.mockRestore();
 
   const names = ({ space }: Person) => space.members.get().map(({ name }) => name);
-  for (const person of [ana, eve]) {
-    person.browser.online.set(true);
-    await vi.waitFor(() => expect(names(person)).toEqual(["Ana", "Eve"]), eventually);
-  }
+  ana.browser.online.set(true);
+  await vi.waitFor(() => expect(names(ana)).toEqual(["Ana", "Eve"]), eventually);
+  // Eve reads the demotion first, so nobody applies the removal.
+  const read = relay.store.read.bind(relay.store);
+  const isDemoted = () =>
+    eve.space.core.membership.get().members.get(ben.space.core.me)?.role === "reader";
+  vi.spyOn(relay.store, "read").mockImplementation((space, log, ...range) =>
+    log === ben.space.core.log && !isDemoted()
+      ? Promise.reject(new Error("disk failure"))
+      : read(space, log, ...range),
+  );
+  eve.browser.online.set(true);
+  await vi.waitFor(() => expect(names(eve)).toEqual(["Ana", "Eve"]), eventually);
 }, 90_000);
 
 /** Ana founded the space, and Ben is an owner, too; they remove each other where neither hears of it. */

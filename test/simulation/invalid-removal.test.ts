@@ -16,6 +16,8 @@ describe.each([1, 2, 3])("seed %i", (seed) => {
     // With `tricks`, all three owners are honest.
     const world = await World.begin(new Prng(seed), { tricks: true }, new Prng(seed));
     const [ana, ben, cleo, dan, eve] = world.devices as [Device, Device, Device, Device, Device];
+    // Restarting disconnects him, so the relay does not adopt his keys.
+    ben.keys.restart();
     await remove(ben, eve);
     await world.stage.calm();
     /** Everyone hears of the demotion before they hear from Ben. */
@@ -23,6 +25,9 @@ describe.each([1, 2, 3])("seed %i", (seed) => {
       await demote(cleo, ben);
       await cleo.visitRelay(1);
       for (const device of world.devices) await device.hear(cleo, 1);
+      await cleo.hear(ben, 1);
+      // Ben goes offline, or he would hand out the key himself.
+      world.devices.splice(world.devices.indexOf(ben), 1);
       await world.settle();
     };
     return { world, ana, ben, cleo, dan, eve, overrule, key: ben.keys.current };
@@ -47,6 +52,8 @@ describe.each([1, 2, 3])("seed %i", (seed) => {
     const { world, ben, cleo, eve, overrule } = await afterRemoval();
     await ben.invite("editor");
     await world.join(await world.newPerson(false), ben, world.links.at(-1));
+    // The newcomer holds the key too, and goes offline.
+    await ben.hear(world.devices.pop() as Device, 1);
     await overrule();
     expect(eve.gate.membership.members.size).toBe(6);
     expect(eve.drawn).toBe(cleo.drawn);
@@ -69,7 +76,7 @@ describe.each([1, 2, 3])("seed %i", (seed) => {
     await overrule();
     expect(eve.keys.opens(key)).toBe(true);
 
-    world.devices.unshift(ana);
+    world.devices.unshift(ana, ben);
     await world.settle();
     expect([isGone(ana, eve), eve.keys.isInside]).toEqual([true, false]);
     const known = await eve.keys.allWithin([...world.logs.values()].flat());
