@@ -1,9 +1,12 @@
 /** Concurrent edits to tables and moved blocks, also against updates that release c4390acb wrote. */
 import { readFileSync } from "node:fs";
-import { describe, expect, it } from "vitest";
+import { ySyncPluginKey } from "@tiptap/y-tiptap";
+import { describe, expect, it, vi } from "vitest";
 import type * as Y from "yjs";
+import { isCell } from "@skein/shared/note/elements.ts";
 import { noteContent, schemaOf } from "@skein/shared/note/note-schema.ts";
 import { moveBlocks } from "../../../client/src/features/notes/aids/move-blocks.ts";
+import type { Bound } from "../../../client/src/features/notes/editor/write-blocks.ts";
 import { type Content, plainText } from "../../../client/src/model/content/content.ts";
 import { LiveContent } from "../../../client/src/model/content/live-content.ts";
 import { merge } from "../../../client/src/model/content/merge.ts";
@@ -227,4 +230,15 @@ describe("content written without an editor", () => {
     live(writer).put(merge(read(base), read(mine), read(theirs)), null);
     expect(tableIn(writer.shown)).toBe(result);
   });
+});
+
+it("writes a key in a table without touching the other cells", () => {
+  const rows = Array.from({ length: 20 }, (_, row) => [`a${row}`, `b${row}`]);
+  const ana = new Writer(10).start(table(...rows)).after("b7");
+  const { binding } = ySyncPluginKey.getState(ana.editor.state) as { binding: Bound };
+  const bound = vi.spyOn(binding.mapping, "set");
+  ana.type("x");
+  const cells = bound.mock.calls.filter(([type]) => isCell(type));
+  expect(cells).toHaveLength(1);
+  expect(ana.stored.firstChild?.child(7).textContent).toBe("a7b7x");
 });

@@ -30,12 +30,11 @@ function tagsOfBlock(block: Node): readonly string[] {
   const known = tagsByBlock.get(block);
   if (known !== undefined) return known;
   const tags: string[] = [];
-  const read = (node: Node): void => {
-    if (node.type.spec.code) return;
-    if (!node.isTextblock) node.forEach(read);
-    else for (const { tag } of writtenTags(wordsOf(node))) tags.push(tag);
-  };
-  if (block.textContent.includes("#")) read(block);
+  if (!block.isTextblock) {
+    for (const child of block.children) for (const tag of tagsOfBlock(child)) tags.push(tag);
+  } else if (!block.type.spec.code && block.textContent.includes("#")) {
+    for (const { tag } of writtenTags(wordsOf(block))) tags.push(tag);
+  }
   tagsByBlock.set(block, tags);
   return tags;
 }
@@ -129,7 +128,6 @@ export function giveTags(editor: Editor, { all, change }: TagsOfNote): () => voi
   };
   const follow = ({ transaction }: { readonly transaction: Transaction }) => {
     if (!transaction.docChanged) return;
-    const before = new Set(transaction.before.children);
     ({ doc } = transaction);
     const sync = transaction.getMeta(ySyncPluginKey) as
       | { readonly isUndoRedoOperation?: boolean }
@@ -137,7 +135,9 @@ export function giveTags(editor: Editor, { all, change }: TagsOfNote): () => voi
     if (sync !== undefined && sync.isUndoRedoOperation !== true) return;
     // Undo makes other blocks of lines in which somebody else may be in the middle of a word.
     const others = sync === undefined ? nothing : tagsIn(transaction.before);
-    for (const block of doc.children) {
+    const { children: old } = transaction.before;
+    const before = new Set(old.filter((block, at) => block !== doc.children[at]));
+    for (const block of doc.children.filter((each, at) => each !== old[at])) {
       if (before.has(block)) continue;
       for (const tag of tagsOfBlock(block)) if (!others.has(tag)) written.add(tag);
     }

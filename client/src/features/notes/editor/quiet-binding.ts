@@ -15,6 +15,7 @@ import { getRelativeSelection, ySyncPluginKey, yUndoPluginKey } from "@tiptap/y-
 import * as Y from "yjs";
 import { affectedBy, arrangementOf, isTakenAway } from "@skein/shared/note/lines.ts";
 import { type Bound, writeBlocks } from "./write-blocks.ts";
+import { writeLine } from "./write-line.ts";
 
 type Draw = (events: Y.YEvent<Y.AbstractType<unknown>>[], transaction: Y.Transaction) => void;
 
@@ -79,7 +80,9 @@ export const QuietBinding = Extension.create({
             }
             if (before === doc) return;
             binding.doc.transact((transaction) => {
-              known.wrote(writeBlocks(binding, before, doc, maps), transaction);
+              const written =
+                writeLine(binding, before, doc, maps) ?? writeBlocks(binding, before, doc, maps);
+              known.wrote(written, transaction);
               binding.beforeTransactionSelection = getRelativeSelection(
                 binding as never,
                 view.state,

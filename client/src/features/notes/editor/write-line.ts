@@ -1,0 +1,40 @@
+/** Writes an edit within one line, which is most keystrokes, without comparing the blocks or the table around it. */
+import type { Node } from "@tiptap/pm/model";
+import type { StepMap } from "@tiptap/pm/transform";
+import { updateYFragment } from "@tiptap/y-tiptap";
+import type * as Y from "yjs";
+import { bringBack } from "@skein/shared/note/lines.ts";
+import type { Bound } from "./write-blocks.ts";
+
+/** As `writeBlocks`. For any other edit it writes nothing and returns undefined. */
+export function writeLine(
+  binding: Bound,
+  before: Node,
+  after: Node,
+  maps: readonly StepMap[],
+): readonly Y.XmlElement[] | undefined {
+  const ranges: [from: number, to: number, newFrom: number, newTo: number][] = [];
+  maps[0]?.forEach((...range) => void ranges.push(range));
+  if (maps.length > 1 || ranges.length > 1 || ranges[0] === undefined) return undefined;
+  const [from, to, , newTo] = ranges[0];
+  const [$old, $new] = [before.resolve(from), after.resolve(from)];
+  if (!$old.parent.isTextblock || to > $old.end() || newTo > $new.end()) return undefined;
+  // A line's first or last character can decide whether a deleted row or column is visible.
+  if ($old.parent.textContent === "" || $new.parent.textContent === "") return undefined;
+
+  const { type: content, mapping } = binding;
+  const path: Y.XmlElement[] = [];
+  let type = content as Y.XmlElement;
+  for (let depth = 0; depth < $old.depth; depth++) {
+    const children = type.toArray();
+    type = children[$old.index(depth)] as Y.XmlElement;
+    // After concurrent changes the editor may show other blocks than are stored.
+    if (children.length !== $old.node(depth).childCount) return undefined;
+    if (mapping.get(type) !== $old.node(depth + 1)) return undefined;
+    path.push(type);
+  }
+  for (const [depth, each] of [content, ...path].entries()) mapping.set(each, $new.node(depth));
+  bringBack(type);
+  updateYFragment(content.doc as Y.Doc, type, $new.parent, binding as never);
+  return path;
+}
