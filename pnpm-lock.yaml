@@ -6,7 +6,7 @@ settings:
 
 patchedDependencies:
   '@tiptap/y-tiptap@3.0.9': a7d98b9fc34d6a49396cd6e5025e4e0adbc735b96bee935f905ed132d31b06d6
-  virtua@0.54.2: 176fab07dd720ccaacd471f6570fcb2188efcb49110c50a184e9702919580630
+  virtua@0.54.2: 2e4c805ff2d791ed1696080405058e4721dedcfe8d45d2c8271d22afb9330c1a
 
 importers:
 
@@ -202,7 +202,7 @@ importers:
         version: 19.3.1(react@19.3.1)
       virtua:
         specifier: 0.54.2
-        version: 0.54.2(patch_hash=176fab07dd720ccaacd471f6570fcb2188efcb49110c50a184e9702919580630)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
+        version: 0.54.2(patch_hash=2e4c805ff2d791ed1696080405058e4721dedcfe8d45d2c8271d22afb9330c1a)(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
       workbox-precaching:
         specifier: 7.4.1
         version: 7.4.1
@@ -7624,7 +7624,7 @@ snapshots:
   util-deprecate@1.0.2:
     optional: true
 
-  virtua@0.54.2(patch_hash=176fab07dd720ccaacd471f6570fcb2188efcb49110c50a184e9702919580630)(react-dom@19.3.1(react@19.3.1))(react@19.3.1):
+  virtua@0.54.2(patch_hash=2e4c805ff2d791ed1696080405058e4721dedcfe8d45d2c8271d22afb9330c1a)(react-dom@19.3.1(react@19.3.1))(react@19.3.1):
     optionalDependencies:
       react: 19.3.1
       react-dom: 19.3.1(react@19.3.1)

@@ -79,8 +79,8 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   const scroller = useRef<HTMLDivElement>(null);
   const list = useRef<VirtualizerHandle>(null);
   const atBottom = useRef(true);
-  /** Where the list has last scrolled to by itself. */
-  const ownTop = useRef<number>(undefined);
+  /** Where the list has last scrolled to by itself; "pending" while it waits for a new row's height. */
+  const ownTop = useRef<number | "pending">(undefined);
   const { part, shift } = useMoves(rows, () =>
     atBottom.current ? undefined : list.current?.findItemIndex(list.current.scrollOffset),
   );
@@ -154,7 +154,11 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     const known = new Set(wasAt < 0 ? previous.messages.map(({ key }) => key) : []);
     const from = wasAt < 0 ? messages.findLastIndex(({ key }) => known.has(key)) : wasAt;
     const arrived = messages.slice(from + 1).filter(({ isMine }) => !isMine).length;
-    if (atBottom.current) {
+    const last = messages.at(-1);
+    if (atBottom.current && attention.get() && last?.pending && rowIn(scroller.current, last.key)) {
+      // `onResize` scrolls before the next paint. Scrolling to the estimated height first would cost an extra layout.
+      ownTop.current = "pending";
+    } else if (atBottom.current) {
       toBottom();
       const missedPx = missedLine();
       if (missedPx > 0 && scroller.current !== null) {
@@ -195,7 +199,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     const element = scroller.current;
     if (element === null) return;
     // Of its own scrolling it hears a frame later. If the bottom has moved by then, nobody has left it.
-    if (element.scrollTop === ownTop.current) keepBottom();
+    if (ownTop.current === "pending" || ownTop.current === element.scrollTop) keepBottom();
     const below = belowIn(element);
     atBottom.current = below <= bottomPx && !channel.hasNewer.get();
     setAway(!atBottom.current);
@@ -265,9 +269,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     let frame = 0;
     // A message far away is drawn, and then made visible, a few frames after the list scrolled to it.
     const focus = (triesLeft: number) => {
-      const row = scroller.current?.querySelector<HTMLElement>(
-        `[data-message="${CSS.escape(wanted)}"]`,
-      );
+      const row = rowIn(scroller.current, wanted);
       row?.focus({ preventScroll: true });
       if (triesLeft === 0 || (row && row === document.activeElement)) setWanted(undefined);
       else frame = requestAnimationFrame(() => focus(triesLeft - 1));
@@ -475,6 +477,9 @@ function intoView(list: VirtualizerHandle, index: number, step: number): number 
   if (first <= index && index <= last) return index;
   return step < 0 ? last + 1 : first - 1;
 }
+
+const rowIn = (list: HTMLElement | null, key: string): HTMLElement | null | undefined =>
+  list?.querySelector<HTMLElement>(`[data-message="${CSS.escape(key)}"]`);
 
 const belowIn = ({ scrollHeight, scrollTop, clientHeight }: HTMLElement): number =>
   scrollHeight - scrollTop - clientHeight;
