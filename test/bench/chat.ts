@@ -25,6 +25,10 @@ type Times = Record<Kind, number[]>;
 /** And up to a day's more; the first unread one is looked for among some 8,000. */
 const unreadMessages = 6_000;
 
+/** Goals against the short channel. A search by date or for unread messages has more to read in the long one. */
+const likeShort = "<= 1.5 ×";
+const searchGoal = "<= 3 ×";
+
 const newTimes = (): Times => ({ long: [], short: [] });
 
 export const chatBench: Bench = {
@@ -129,8 +133,12 @@ export const chatBench: Bench = {
 
       const pair = (name: string, times: Times, share: number, goal: string): Figure =>
         figure(name, at(times.long, share), "ms", at(times.short, share), goal);
+      const overFloor = (name: string, times: Times, floor: number[], goal: string): Figure[] => [
+        figure(name, at(times.long, 0.5), "ms", at(floor, 0.5), goal),
+        figure("… in the short channel", at(times.short, 0.5), "ms", at(floor, 0.5)),
+      ];
       return [
-        pair("navigation to newest messages painted, warm, p50", warm, 0.5, "<= 150"),
+        ...overFloor("navigation to newest messages painted, warm, p50", warm, warmText, "<= 3 ×"),
         figure(
           "the same with answers, reactions and pins",
           at(warmLively, 0.5),
@@ -138,27 +146,32 @@ export const chatBench: Bench = {
           at(warm.short, 0.5),
         ),
         figure("what a page of a few words takes there, p50", at(warmText, 0.5), "ms", null),
-        pair("the same in a browser that was just started, p50", cold, 0.5, "<= 300"),
+        ...overFloor(
+          "the same in a browser that was just started, p50",
+          cold,
+          coldText,
+          "<= 3.5 ×",
+        ),
         figure("what a page of a few words takes there, p50", at(coldText, 0.5), "ms", null),
         pair(
           "reading the next 100 messages while somebody scrolls back, p50",
           reading,
           0.5,
-          "<= 8",
+          likeShort,
         ),
         figure("for how long the list stands still for it, mean", waited.long, "ms", waited.short),
-        pair("reading them while somebody scrolls by a wheel, p50", byWheel, 0.5, "<= 8"),
+        pair("reading them while somebody scrolls by a wheel, p50", byWheel, 0.5, likeShort),
         figure(
           "drawing as many as the list is high, processor time",
-          ...([scroll.long, "ms", scroll.short, "<= 8"] as const),
+          ...([scroll.long, "ms", scroll.short, likeShort] as const),
         ),
         figure("the same with answers, reactions and pins", livelyMs, "ms", scroll.short),
         figure("what as many plain paragraphs take there", bareScroll, "ms", null),
-        pair("key to own message painted, p50", own, 0.5, "<= 16"),
+        ...overFloor("key to own message painted, p50", own, bareKey, "<= 2.5 ×"),
         figure("key to a plain paragraph painted there, p50", at(bareKey, 0.5), "ms", null),
-        pair("key to message painted on another device, p95", others, 0.95, "<= 50"),
-        pair("key to the messages of a day, p50", days, 0.5, "<= 1000"),
-        pair(`navigation to the first of ${unreadMessages} unread, p50`, unread, 0.5, "<= 1000"),
+        pair("key to message painted on another device, p95", others, 0.95, likeShort),
+        pair("key to the messages of a day, p50", days, 0.5, searchGoal),
+        pair(`navigation to the first of ${unreadMessages} unread, p50`, unread, 0.5, searchGoal),
         figure(
           `key to a thread of ${threadAnswers} answers and theirs, p50`,
           at(threads, 0.5),

@@ -87,10 +87,10 @@ export const typingBench: Bench = {
       await bare.evaluate(writeOn, writersCount);
       const bareTogether = await typed(bare, keys, bareThread);
       return [
-        figure("key to the letter in the text, p95, alone", alone.text, bareAlone.text, "<= 16"),
-        figure("… others writing", together.text, bareTogether.text, "<= 16"),
-        figure("processor for a key, alone", alone.taken, bareAlone.taken, "<= 16"),
-        figure("… with what others write", together.taken, bareTogether.taken, "<= 16"),
+        figure("key to the letter in the text, p95, alone", alone.text, bareAlone.text, "<= 2 ×"),
+        figure("… others writing", together.text, bareTogether.text, "<= 2 ×"),
+        figure("processor for a key, alone", alone.taken, bareAlone.taken, "<= 2.5 ×"),
+        figure("… with what others write", together.taken, bareTogether.taken, "<= 2.5 ×"),
         figure("key to the next frame, p95, alone", alone.frame, bareAlone.frame, null),
         figure("… others writing", together.frame, bareTogether.frame, null),
       ];
