@@ -468,6 +468,25 @@ describe("the list stands", () => {
     await expect.poll(below).toBeLessThanOrEqual(2);
   });
 
+  it("at the bottom after sending, with the rows above the view still mounted", async () => {
+    attention.set(true);
+    const channel = new FakeChannel(50);
+    show(channel);
+    await still();
+    for (const number of [50, 51, 52]) {
+      const own = { ...message(number, true), pending: true };
+      channel.messages.set([...channel.messages.get(), own]);
+      await Promise.resolve();
+      // A scroll event may arrive before the new row is measured.
+      if (number === 52) log().dispatchEvent(new Event("scroll"));
+      await frames(3);
+      expect(row(own.key)).toBeDefined();
+      expect(below()).toBeLessThanOrEqual(2);
+      const abovePx = log().getBoundingClientRect().top - rows()[0]!.getBoundingClientRect().top;
+      expect(abovePx).toBeGreaterThan(190);
+    }
+  });
+
   it("at the bottom when the room for it shrinks", async () => {
     const frame = show(new FakeChannel(100));
     await still();
