@@ -25,9 +25,8 @@ type Times = Record<Kind, number[]>;
 /** And up to a day's more; the first unread one is looked for among some 8,000. */
 const unreadMessages = 6_000;
 
-/** Goals against the short channel. A search by date or for unread messages has more to read in the long one. */
+/** The length of a channel should hardly matter. */
 const likeShort = "<= 1.5 ×";
-const searchGoal = "<= 3 ×";
 
 const newTimes = (): Times => ({ long: [], short: [] });
 
@@ -170,8 +169,8 @@ export const chatBench: Bench = {
         ...overFloor("key to own message painted, p50", own, bareKey, "<= 2.5 ×"),
         figure("key to a plain paragraph painted there, p50", at(bareKey, 0.5), "ms", null),
         pair("key to message painted on another device, p95", others, 0.95, likeShort),
-        pair("key to the messages of a day, p50", days, 0.5, searchGoal),
-        pair(`navigation to the first of ${unreadMessages} unread, p50`, unread, 0.5, searchGoal),
+        pair("key to the messages of a day, p50", days, 0.5, likeShort),
+        pair(`navigation to the first of ${unreadMessages} unread, p50`, unread, 0.5, likeShort),
         figure(
           `key to a thread of ${threadAnswers} answers and theirs, p50`,
           at(threads, 0.5),
