@@ -10,7 +10,12 @@ import { bytesOfId, type ReplicaId, replicaId } from "@skein/shared/id/id.ts";
 import { type Branch, ifHeldBranch } from "@skein/shared/log/branch.ts";
 import { bodyBytes, type Entry, hashBytes } from "@skein/shared/log/entry.ts";
 import type { LogHead, VerifiedRun } from "@skein/shared/log/store.ts";
-import { entriesOfItems, readItems, writeEntries } from "@skein/shared/protocol/items.ts";
+import {
+  entriesLength,
+  entriesOfItems,
+  readItems,
+  writeEntries,
+} from "@skein/shared/protocol/items.ts";
 
 /** A verified run, packed. */
 export interface RunRow {
@@ -84,18 +89,19 @@ export function packRun(run: VerifiedRun): RunRow {
 }
 
 /** Shares most of its bytes with the run: for who copies them soon, and keeps none. */
-export function viewRun({
-  replica,
-  publicKey,
-  first,
-  entries,
-  signature,
-  previous,
-  hashes,
-  branch,
-}: VerifiedRun): RunRow {
+export const viewRun = (run: VerifiedRun): RunRow => rowOf(run, undefined);
+
+/** `viewRun` with `items` in Node's shared buffer pool: cheaper, but not for posting to a worker. */
+export const pooledRun = (run: VerifiedRun): RunRow => rowOf(run, fromPool);
+
+const fromPool: Allocate = (length) => Buffer.allocUnsafe(length);
+
+function rowOf(
+  { replica, publicKey, first, entries, signature, previous, hashes, branch }: VerifiedRun,
+  allocate: Allocate | undefined,
+): RunRow {
   const [hash] = hashes;
-  const { items, bodyBytes: size } = packEntries(first, entries);
+  const { items, bodyBytes: size } = packEntries(first, entries, allocate);
   return {
     replica: bytesOfId(replica),
     publicKey,
@@ -115,12 +121,19 @@ export interface PackedEntries {
   readonly bodyBytes: number;
 }
 
+/** Returns exactly `length` bytes, all of which are then overwritten. */
+type Allocate = (length: number) => Uint8Array<ArrayBuffer>;
+
 /** `first` is the seq of the first entry. */
-export function packEntries(first: number, entries: readonly Entry[]): PackedEntries {
-  const bytes = bodyBytes({ entries });
-  const writer = new Writer(bytes + 32 * entries.length);
+export function packEntries(
+  first: number,
+  entries: readonly Entry[],
+  allocate?: Allocate,
+): PackedEntries {
+  const length = entriesLength(entries, undefined);
+  const writer = new Writer(allocate?.(length) ?? length);
   writeEntries(writer, first, entries, undefined);
-  return { items: writer.finish(), bodyBytes: bytes };
+  return { items: writer.finish(), bodyBytes: bodyBytes({ entries }) };
 }
 
 /** Throws when the bytes are none of `packEntries`: the file is damaged. */

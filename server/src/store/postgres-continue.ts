@@ -5,13 +5,13 @@
  * `postgres-append.ts`.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
-import { bytesOfId, type ReplicaId, type SpaceTag } from "@skein/shared/id/id.ts";
+import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { hashBytes } from "@skein/shared/log/entry.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import type { RunRow } from "./packing.ts";
 import { type Session, statement } from "./postgres-database.ts";
-import { bigints, byteas, uuids } from "./postgres-values.ts";
-import { chainsOf, wavesOf } from "./waves.ts";
+import { bigints, byteas, hexUuids, uuids } from "./postgres-values.ts";
+import { wavesOf } from "./waves.ts";
 
 /** A run on its way into its log. */
 export interface GivenRun {
@@ -20,72 +20,132 @@ export interface GivenRun {
   readonly row: RunRow;
 }
 
+/** Consecutive runs of one log. They are stored together or not at all. */
+export interface Chain<Run> {
+  readonly runs: Run[];
+  readonly first: Run;
+  last: Run;
+}
+
 /**
- * Runs of one log within one transaction: each after the first takes a statement of its own. Who brings
- * more brings many, and then it is better to look first.
+ * $1 to $8 describe the chains, numbered by `n`, and the rest their runs. Each log is updated once, and
+ * only the runs of updated logs are inserted. Branches are left out, since their heads need more columns.
+ *
+ * - `unnest` streams in a select list. In FROM it would first copy each array into a tuple store.
+ * - `IS TRUE` makes `IN` a hash lookup. As a join it would be quadratic, because hash joins are off.
+ * - The result is one value, because decoding a row for each log is slow.
  */
-const runsPerLogMax = 4;
-
-/** A branch says more of itself in its head than this returns. */
-const append = statement<readonly [index: number, from: number]>(`
-  WITH longer AS (
-    UPDATE logs SET last = run.last, body_bytes = logs.body_bytes + run.body_bytes,
-      hash = substring(run.hashes FROM octet_length(run.hashes) - ${hashBytes - 1})
-    FROM unnest($1::uuid[], $2::uuid[], $3::bigint[], $4::bigint[], $5::bytea[], $6::bigint[],
-      $7::bytea[], $8::bytea[], $9::bytea[]) WITH ORDINALITY
-      AS run (space, replica, first, last, previous, body_bytes, items, hashes, signature, n)
-    WHERE logs.space = run.space AND logs.replica = run.replica
-      AND logs.last = run.first - 1 AND logs.hash = run.previous AND logs.branch_seq = 0
-    RETURNING run.*, logs.first AS log_first
-  ), added AS (
+const append = statement<readonly [updated: Uint8Array]>(`
+  WITH updated AS (
+    UPDATE logs SET last = chain.last, hash = chain.hash, body_bytes = body_bytes + chain.bytes
+    FROM (
+      SELECT unnest($1::uuid[]), unnest($2::uuid[]), unnest($3::bigint[]), unnest($4::bigint[]),
+        unnest($5::bigint[]), unnest($6::bytea[]), unnest($7::bytea[]), unnest($8::bigint[])
+    ) AS chain (space, replica, n, first, last, previous, hash, bytes)
+    WHERE logs.space = chain.space AND logs.replica = chain.replica
+      AND logs.last = chain.first - 1 AND logs.hash = chain.previous AND logs.branch_seq = 0
+    RETURNING n, logs.first
+  ), inserted AS (
     INSERT INTO runs (space, replica, first, last, body_bytes, items, hashes, signature)
-    SELECT space, replica, first, last, body_bytes, items, hashes, signature FROM longer
+    SELECT $1[n + 1], $2[n + 1], first, last, bytes, items, hashes, signature
+    FROM (
+      SELECT unnest($9::bigint[]), unnest($10::bigint[]), unnest($11::bigint[]),
+        unnest($12::bigint[]), unnest($13::bytea[]), unnest($14::bytea[]), unnest($15::bytea[])
+    ) AS run (n, first, last, bytes, items, hashes, signature)
+    WHERE (n IN (SELECT n FROM updated)) IS TRUE
   )
-  SELECT n - 1, log_first FROM longer`);
+  SELECT coalesce(string_agg(float8send(n) || float8send(first), ''), '') FROM updated`);
 
-/** Those runs that may go on where their logs end, for `continueLogs`. */
+/** Groups runs by log, in lock order. Omits new logs, and logs whose runs are not consecutive. */
+export function chainsToContinue<Run extends GivenRun>(runs: readonly Run[]): Chain<Run>[] {
+  const chains: Chain<Run>[] = [];
+  for (const run of runs.toSorted(byLog)) {
+    const chain = chains.at(-1);
+    if (chain?.first.replica === run.replica && chain.first.space === run.space) {
+      chain.runs.push(run);
+      chain.last = run;
+    } else chains.push({ runs: [run], first: run, last: run });
+  }
+  return chains.filter((chain) => chain.first.row.first > 1 && chain.runs.every(followsPrevious));
+}
+
+/** Sends one statement before it first waits. Returns the head after each run that was stored. */
+export async function continueChains<Run extends GivenRun>(
+  session: Session,
+  chains: readonly Chain<Run>[],
+): Promise<{ readonly run: Run; readonly head: LogHead }[]> {
+  if (chains.length === 0) return [];
+  const [[updated] = []] = await session.query(append, ...parametersOf(chains));
+  if (updated === undefined) throw new Error("an append returned no row");
+  const view = new DataView(updated.buffer, updated.byteOffset, updated.length);
+  const stored: { run: Run; head: LogHead }[] = [];
+  for (let at = 0; at < updated.length; at += 16) {
+    const chain = chains[view.getFloat64(at)];
+    if (chain === undefined) throw new Error("an append returned an unknown log");
+    const from = view.getFloat64(at + 8);
+    const publicKey = chain.first.row.publicKey.slice();
+    for (const run of chain.runs) {
+      const hash = run.row.hashes.slice(-hashBytes);
+      stored.push({ run, head: { replica: run.replica, publicKey, from, to: run.row.last, hash } });
+    }
+  }
+  return stored;
+}
+
+function parametersOf(chains: readonly Chain<GivenRun>[]): Uint8Array[] {
+  const rows: RunRow[] = [];
+  const chainOfRow: number[] = [];
+  for (const [index, { runs }] of chains.entries()) {
+    for (const { row } of runs) {
+      rows.push(row);
+      chainOfRow.push(index);
+    }
+  }
+  return [
+    hexUuids(chains.map(({ first }) => first.space)),
+    uuids(chains.map(({ first }) => first.row.replica)),
+    bigints(chains.map((_, index) => index)),
+    bigints(chains.map(({ first }) => first.row.first)),
+    bigints(chains.map(({ last }) => last.row.last)),
+    byteas(chains.map(({ first }) => first.row.previous)),
+    byteas(chains.map(({ last }) => lastHash(last.row))),
+    bigints(chains.map(({ runs }) => runs.reduce((sum, { row }) => sum + row.bodyBytes, 0))),
+    bigints(chainOfRow),
+    bigints(rows.map(({ first }) => first)),
+    bigints(rows.map(({ last }) => last)),
+    bigints(rows.map(({ bodyBytes }) => bodyBytes)),
+    byteas(rows.map(({ items }) => items)),
+    byteas(rows.map(({ hashes }) => hashes)),
+    byteas(rows.map(({ signature }) => signature)),
+  ];
+}
+
+function byLog(a: GivenRun, b: GivenRun): number {
+  if (a.space !== b.space) return a.space < b.space ? -1 : 1;
+  if (a.replica !== b.replica) return a.replica < b.replica ? -1 : 1;
+  return 0;
+}
+
+function followsPrevious({ row }: GivenRun, index: number, runs: readonly GivenRun[]): boolean {
+  const before = index === 0 ? undefined : runs[index - 1]?.row;
+  if (before === undefined) return true;
+  return row.first === before.last + 1 && equalBytes(row.previous, lastHash(before));
+}
+
+/** Avoids `subarray` on a single hash, for which V8 would allocate a buffer outside its heap. */
+const lastHash = ({ hashes }: RunRow): Uint8Array =>
+  hashes.length === hashBytes ? hashes : hashes.subarray(-hashBytes);
+
+/** @public Released form of `chainsToContinue`, for `continueLogs`. */
 export const wavesToContinue = <Run extends GivenRun>(runs: readonly Run[]): readonly Run[][] =>
-  wavesOf(chainsOf(runs, ({ space, replica }) => space + replica).filter(mayGoOn));
+  wavesOf(chainsToContinue(runs).map((chain) => chain.runs));
 
-/** The heads of the logs that did go on, by run. Asks for everything before it waits. */
+/** @public Released form of `continueChains`, with one statement for each wave. */
 export async function continueLogs<Run extends GivenRun>(
   session: Session,
   waves: readonly Run[][],
 ): Promise<Map<Run, LogHead>> {
-  const heads = new Map<Run, LogHead>();
-  const answers = waves.map(async (wave) => {
-    const rows = wave.map(({ row }) => row);
-    const longer = await session.query(
-      append,
-      uuids(wave.map(({ space }) => bytesOfId(space))),
-      uuids(rows.map(({ replica }) => replica)),
-      bigints(rows.map(({ first }) => first)),
-      bigints(rows.map(({ last }) => last)),
-      byteas(rows.map(({ previous }) => previous)),
-      bigints(rows.map(({ bodyBytes }) => bodyBytes)),
-      byteas(rows.map(({ items }) => items)),
-      byteas(rows.map(({ hashes }) => hashes)),
-      byteas(rows.map(({ signature }) => signature)),
-    );
-    for (const [index, from] of longer) {
-      const run = wave[index];
-      if (run === undefined) throw new Error(`run ${index} of ${wave.length} went on`);
-      const { publicKey, last: to, hashes } = run.row;
-      const hash = hashes.slice(-hashBytes);
-      heads.set(run, { replica: run.replica, publicKey: publicKey.slice(), from, to, hash });
-    }
-  });
-  await Promise.all(answers);
-  return heads;
-}
-
-/** Not with what begins a log, nor where one run would be judged otherwise after the others. */
-function mayGoOn(chain: readonly GivenRun[]): boolean {
-  if (chain.length > runsPerLogMax || chain[0]?.row.first === 1) return false;
-  return chain.every(({ row }, index) => {
-    const before = chain[index - 1]?.row;
-    if (before === undefined) return true;
-    const isNext = row.first === before.last + 1;
-    return isNext && equalBytes(row.previous, before.hashes.subarray(-hashBytes));
-  });
+  const alone = (run: Run): Chain<Run> => ({ runs: [run], first: run, last: run });
+  const stored = await Promise.all(waves.map((wave) => continueChains(session, wave.map(alone))));
+  return new Map(stored.flat().map(({ run, head }) => [run, head]));
 }

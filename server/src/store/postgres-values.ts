@@ -17,6 +17,15 @@ const types = {
 
 export const uuids = (values: readonly Uint8Array[]): Uint8Array => arrayOf(types.uuid, values);
 
+/** `uuids` for ids of 32 hexadecimal digits, without an array for each. */
+export function hexUuids(values: readonly string[]): Uint8Array {
+  const { bytes, at } = newArray(types.uuid, values.length, 16 * values.length);
+  const length = "00000010";
+  const written = bytes.write(["", ...values].join(length), at, "hex");
+  if (at + written !== bytes.length) throw new RangeError("an id is not 32 hexadecimal digits");
+  return bytes;
+}
+
 export const byteas = (values: readonly Uint8Array[]): Uint8Array => arrayOf(types.bytea, values);
 
 export const texts = (values: readonly string[]): Uint8Array =>

@@ -5,9 +5,9 @@
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Appended, StoredRegister, VerifiedRun } from "@skein/shared/log/store.ts";
-import { viewRun } from "./packing.ts";
+import { pooledRun } from "./packing.ts";
 import { costOf, LogsInHand } from "./postgres-append.ts";
-import { continueLogs, type GivenRun, wavesToContinue } from "./postgres-continue.ts";
+import { chainsToContinue, continueChains, type GivenRun } from "./postgres-continue.ts";
 import type { Database } from "./postgres-database.ts";
 import { type GivenRegister, keepNewer, RegistersInHand } from "./postgres-registers.ts";
 import type { Quotas } from "./postgres-usage.ts";
@@ -41,13 +41,13 @@ export async function writeAll(
 ): Promise<(Written | QuotaExceeded)[]> {
   const calls = writes.map(callOf);
   await writeExpected(database, calls, newQuotas());
-  const left = calls.filter(({ runs, registers }) => [...runs, ...registers].some(isLeft));
+  const left = calls.filter(isUnfinished);
   if (left.length > 0) await writeOthers(database, left, newQuotas);
-  return writes.map((write, index) => {
-    const { runs = [], registers = [] } = calls[index] ?? {};
-    if ([...runs, ...registers].some(isLeft)) return new QuotaExceeded();
-    const answers = (write.kind === "runs" ? runs : registers).map(({ answer }) => answer);
-    return answers as Written;
+  return calls.map((call) => {
+    if (isUnfinished(call)) return new QuotaExceeded();
+    return (call.runs.length > 0 ? call.runs : call.registers).map(
+      ({ answer }) => answer,
+    ) as Written;
   });
 }
 
@@ -64,16 +64,21 @@ async function writeExpected(
       quotas.expect(space, cost, cost);
     }
   }
-  const fitting = calls.filter(({ space }) => quotas.hasRoomForAll(space));
-  const waves = wavesToContinue(fitting.flatMap(({ runs }) => runs));
-  const registers = fitting.flatMap((call) => call.registers);
-  if (waves.length === 0 && registers.length === 0) return;
+  const runs: RunToWrite[] = [];
+  const registers: RegisterToWrite[] = [];
+  for (const call of calls) {
+    if (!quotas.hasRoomForAll(call.space)) continue;
+    for (const run of call.runs) runs.push(run);
+    for (const register of call.registers) registers.push(register);
+  }
+  const chains = chainsToContinue(runs);
+  if (chains.length === 0 && registers.length === 0) return;
   try {
     const [heads, newer] = await database.transactAtOnce(
-      (session) => Promise.all([continueLogs(session, waves), keepNewer(session, registers)]),
+      (session) => Promise.all([continueChains(session, chains), keepNewer(session, registers)]),
       "commits",
     );
-    for (const [run, head] of heads) {
+    for (const { run, head } of heads) {
       run.answer = { kind: "held", head, news: true };
       const entries = run.row.last - run.row.first + 1;
       quotas.grow(run.space, { bytes: costOf(run.row), entries, registerBytes: 0 });
@@ -148,10 +153,15 @@ function callOf(write: Write): Call {
     return { space, runs: [], registers };
   }
   const runs = write.runs.map((run) => ({
-    ...{ space, replica: run.replica, row: viewRun(run) },
+    space,
+    replica: run.replica,
+    row: pooledRun(run),
     answer: undefined,
   }));
   return { space, runs, registers: [] };
 }
+
+const isUnfinished = ({ runs, registers }: Call): boolean =>
+  runs.some(isLeft) || registers.some(isLeft);
 
 const isLeft = ({ answer }: { readonly answer: unknown }): boolean => answer === undefined;
