@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { GroupCommit } from "./group-commit.ts";
 
 describe("group commit", () => {
@@ -11,6 +11,23 @@ describe("group commit", () => {
     await next();
     expect(await Promise.all([...first, ...then])).toEqual(["A", "B", "C", "D", "E"]);
     expect(transactions).toEqual(["ab", "cde"]);
+  });
+
+  test("paces transactions only after a burst, which a quiet period restores", async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const group = new GroupCommit<number, number>({
+      commit: async (calls) => calls.map((askedMs) => performance.now() - askedMs),
+      isCallAtFault: () => false,
+      paceMs: 10,
+      burst: 2,
+      callsMax: 1,
+    });
+    for (let round = 0; round < 2; round++) {
+      const waits = Promise.all(Array.from({ length: 5 }, () => group.add(performance.now())));
+      await vi.advanceTimersByTimeAsync(1_000);
+      expect(await waits).toEqual([0, 0, 0, 10, 20]);
+    }
   });
 
   test("takes no more into one transaction than it may", async () => {

@@ -14,6 +14,8 @@ export interface GroupCommitOptions<Call, Answer> {
   readonly isCallAtFault: (error: unknown) => boolean;
   /** From the beginning of one transaction to that of the next: many small ones cost more. */
   readonly paceMs: number;
+  /** Transactions that may start ahead of that pace after a quiet period. Default 0. */
+  readonly burst?: number;
   /** Calls in one transaction. */
   readonly callsMax: number;
 }
@@ -30,6 +32,8 @@ export class GroupCommit<Call, Answer> {
   #waiting: Waiting<Call, Answer>[] = [];
   #underWay: readonly Waiting<Call, Answer>[] = [];
   #isRunning = false;
+  /** When the pace allows the next transaction. Lies in the past while some burst is left. */
+  #nextMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: GroupCommitOptions<Call, Answer>) {
     this.#options = options;
@@ -50,10 +54,11 @@ export class GroupCommit<Call, Answer> {
 
   async #run(): Promise<void> {
     this.#isRunning = true;
+    const { paceMs, burst = 0 } = this.#options;
     // What else the present turn brings comes along.
     await new Promise((resolve) => setImmediate(resolve));
     while (this.#waiting.length > 0) {
-      const begunMs = performance.now();
+      this.#nextMs = Math.max(this.#nextMs, performance.now() - burst * paceMs) + paceMs;
       this.#underWay = this.#waiting.slice(0, this.#options.callsMax);
       this.#waiting = this.#waiting.slice(this.#underWay.length);
       try {
@@ -64,7 +69,7 @@ export class GroupCommit<Call, Answer> {
         this.#waiting = [];
       }
       this.#underWay = [];
-      const restMs = this.#options.paceMs - (performance.now() - begunMs);
+      const restMs = this.#nextMs - performance.now();
       if (restMs > 0) await new Promise((resolve) => setTimeout(resolve, restMs));
     }
     this.#isRunning = false;

@@ -92,6 +92,8 @@ const waitingBytesMaxStandard = 33_554_432;
 
 /** A transaction costs its statements, whatever is in it: a few hundred of them a second are enough. */
 const paceMs = 3;
+/** Below that rate on average, a write waits for no timer. */
+const commitBurst = 32;
 const commitCallsMax = 1_000;
 
 export class PostgresStore implements RelayStore {
@@ -153,6 +155,7 @@ export class PostgresStore implements RelayStore {
       commit: (writes) => this.#commit(writes),
       isCallAtFault: (error) => !isOutage(error),
       paceMs,
+      burst: commitBurst,
       callsMax: commitCallsMax,
     });
   }
