@@ -6,12 +6,12 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { setFlagsFromString } from "node:v8";
 import type { Metric } from "prom-client";
 import { readAppFiles } from "./http/app-files.ts";
 import type { Bus } from "./bus/bus.ts";
 import { MemoryBusHub } from "./bus/memory.ts";
 import { type Config, help, readConfig } from "./base/config.ts";
+import { tuneGc } from "./base/gc.ts";
 import { relayLimits } from "./limits/limits.ts";
 import { type Log, openLog } from "./base/log.ts";
 import { memoryRate, type NewRate } from "./limits/rate.ts";
@@ -27,8 +27,7 @@ const complain = (words: string): void => void process.stderr.write(`${words}\n`
 const failed = 1;
 const wronglyCalled = 2;
 
-// Young garbage is soon collected, and by several threads no sooner: they take the cores of other relays.
-setFlagsFromString("--no-parallel-scavenge");
+tuneGc();
 
 process.exitCode = await main(process.argv.slice(2));
 
