@@ -3,6 +3,8 @@
  * for comparison bare rows of the same bytes in batches of the same size. Says what came of it and ends.
  */
 import { Client } from "pg";
+import { tuneGc } from "@skein/server/base/gc.ts";
+import { GroupCommit } from "@skein/server/store/group-commit.ts";
 import { bigints, byteas } from "@skein/server/store/postgres-values.ts";
 import { PostgresStore } from "@skein/server/store/postgres.ts";
 import { noBounds, StoreRefused, StoreUnavailable } from "@skein/server/store/store.ts";
@@ -18,7 +20,9 @@ export interface Order {
   readonly url: string;
   readonly load: Load;
   readonly seconds: number;
-  /** Rows in a batch: then bare ones are written. */
+  /** For a load so light that the warm-up would leave most logs without a first entry. */
+  readonly opensLogsFirst?: boolean;
+  /** Writes bare rows: this many in a batch, or at a fixed rate at most this many. */
   readonly bareBatch?: number;
 }
 
@@ -38,6 +42,7 @@ const spaces = 500;
 const logsPerSpace = 4;
 const bodyBytes = 150;
 
+tuneGc();
 const order = JSON.parse(process.argv[2] ?? "") as Order;
 
 async function writeRuns(): Promise<Report> {
@@ -46,6 +51,7 @@ async function writeRuns(): Promise<Report> {
   if (store instanceof StoreRefused) throw store;
   let made = 0;
   const logs = Array.from({ length: spaces * logsPerSpace }, () => new Log(made++));
+  if (order.opensLogsFirst) await Promise.all(logs.map((log) => log.append(store)));
   const report = await measure(async () => {
     const index = Math.floor(Math.random() * logs.length);
     const log = logs[index];
@@ -78,7 +84,8 @@ class Log {
 
   append(store: PostgresStore) {
     const hash = new Uint8Array(32);
-    new DataView(hash.buffer).setUint32(0, this.#next);
+    // Not through a DataView, which makes V8 allocate a buffer outside its heap.
+    for (let at = 0; at < 4; at++) hash[at] = this.#next >>> (8 * at);
     const writer =
       this.#next === 1
         ? ({ kind: "opens", nonce: new Uint8Array(16) } as const)
@@ -91,10 +98,10 @@ class Log {
         {
           epoch,
           writer,
-          body: { kind: "sealed", sealed: new Uint8Array(bodyBytes) },
+          body: { kind: "sealed", sealed },
         },
       ],
-      signature: new Uint8Array(64),
+      signature,
       previous: this.#hash,
       hashes: [hash],
     };
@@ -103,6 +110,9 @@ class Log {
   }
 }
 
+// Allocated once, as the bytes of bare rows are.
+const sealed = new Uint8Array(bodyBytes);
+const signature = new Uint8Array(64);
 const epoch = epochId(new Uint8Array(8));
 
 /** Spread as hashes are. */
@@ -123,15 +133,27 @@ async function writeBare(batch: number): Promise<Report> {
   // Of ours without its keys: body, hash, signature.
   const rows = Array.from({ length: batch }, () => new Uint8Array(bodyBytes + 32 + 64));
   let next = 1;
-  const report = await measure(async () => {
-    const ids = rows.map(() => next++);
-    const values = [process.pid, bigints(ids), byteas(rows)];
+  const insert = async (given: readonly Uint8Array[]): Promise<boolean> => {
+    const values = [process.pid, bigints(given.map(() => next++)), byteas(given)];
     await client.query({ name: "bare", text, values });
     return true;
-  });
-  await client.end();
-  const { appends, withWarmUp } = report;
-  return { ...report, appends: appends * batch, withWarmUp: withWarmUp * batch };
+  };
+  try {
+    if ("perSecond" in order.load) {
+      const group = new GroupCommit<undefined, boolean>({
+        commit: (calls) => insert(rows.slice(0, calls.length)).then(() => calls.map(() => true)),
+        isCallAtFault: () => false,
+        paceMs: 0,
+        callsMax: batch,
+      });
+      return await measure(() => group.add(undefined));
+    }
+    const report = await measure(() => insert(rows));
+    const { appends, withWarmUp } = report;
+    return { ...report, appends: appends * batch, withWarmUp: withWarmUp * batch };
+  } finally {
+    await client.end();
+  }
 }
 
 /** @param append whether it was answered as it should be. */

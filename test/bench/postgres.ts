@@ -11,7 +11,7 @@ import { loadavg } from "node:os";
 import { join } from "node:path";
 import { PostgresServer } from "../support/postgres.ts";
 import type { Bench, Figure } from "./figure.ts";
-import type { Load, Order, Report } from "./postgres-writer.ts";
+import type { Order, Report } from "./postgres-writer.ts";
 
 export const postgresBench: Bench = {
   name: "postgres",
@@ -22,7 +22,8 @@ export const postgresBench: Bench = {
 const writers = 2;
 /** A little more than was promised, so that what is answered a moment late costs nothing. */
 const offered = { perSecond: 10_050 };
-const most: Load = { atATime: 1_000 };
+const light = { perSecond: 100 };
+const most = { atATime: 1_000 };
 
 async function measure(say: (words: string) => void, isShort: boolean): Promise<Figure[]> {
   const [rounds, seconds] = isShort ? [1, 2] : [5, 6];
@@ -35,13 +36,19 @@ async function measure(say: (words: string) => void, isShort: boolean): Promise<
       "CREATE TABLE bare (writer int, id bigint, bytes bytea, PRIMARY KEY (writer, id))",
     );
     const steady: Result[] = [];
+    const steadyBare: Result[] = [];
     const fast: Result[] = [];
     const bare: Result[] = [];
+    const next = { url: server.url, seconds };
+    const quiet = {
+      of: [await write(server, { ...next, load: light, opensLogsFirst: true })],
+      beside: [await write(server, { ...next, load: light, bareBatch: most.atATime })],
+    };
     for (let round = 0; round < rounds; round++) {
       const [load = 0] = loadavg();
       say(`round ${round + 1} of ${rounds}; the machine's load is ${load.toFixed(1)}`);
-      const next = { url: server.url, seconds };
       steady.push(await write(server, { ...next, load: offered }));
+      steadyBare.push(await write(server, { ...next, load: offered, bareBatch: most.atATime }));
       fast.push(await write(server, { ...next, load: most }));
       const batch = Math.max(1, Math.round(median(fast, ({ batch: rows }) => rows)));
       bare.push(await write(server, { ...next, load: { atATime: 1 }, bareBatch: batch }));
@@ -56,17 +63,27 @@ async function measure(say: (words: string) => void, isShort: boolean): Promise<
       return { figure: name, value: median(of, pick), unit, reference, goal };
     };
     const { perSecond } = offered;
+    const busy = { of: steady, beside: steadyBare };
     return [
+      figure(`latency at ${writers * light.perSecond}/s, p50`, "ms", ({ p50Ms }) => p50Ms, quiet),
       figure(`appends, ${writers * perSecond}/s asked for`, "/s", ({ perSecond: rate }) => rate, {
-        ...{ of: steady, beside: null, goal: ">= 20000" },
+        ...busy,
+        goal: ">= 0.995 ×",
       }),
-      figure("from asking to the answer, p50", "ms", ({ p50Ms }) => p50Ms, { of: steady }),
-      figure("the same, p99", "ms", ({ p99Ms }) => p99Ms, { of: steady, goal: "<= 15" }),
-      figure("most appends, bare rows beside them", "/s", ({ perSecond: rate }) => rate),
+      figure("from asking to the answer, p50", "ms", ({ p50Ms }) => p50Ms, busy),
+      figure("the same, p99", "ms", ({ p99Ms }) => p99Ms, { ...busy, goal: "<= 2 ×" }),
+      figure("most appends, bare rows beside them", "/s", ({ perSecond: rate }) => rate, {
+        goal: ">= 0.5 ×",
+      }),
+      figure("latency at the most appends, p50", "ms", ({ p50Ms }) => p50Ms),
       figure("processor of a relay for each", "µs", ({ relayMicros }) => relayMicros, {
         beside: null,
       }),
       figure("processor of PostgreSQL for each", "µs", ({ serverMicros }) => serverMicros),
+      // An upper bound on the cost of a commit: it includes connecting and opening the logs.
+      figure("the same, committed singly", "µs", ({ serverMicros }) => serverMicros, quiet),
+      figure("tables and indexes for each", "bytes", ({ diskBytes }) => diskBytes),
+      figure("write-ahead log for each", "bytes", ({ walBytes }) => walBytes),
     ];
   } finally {
     await server.dispose();
@@ -87,24 +104,38 @@ interface Result {
   readonly batch: number;
   readonly relayMicros: number;
   readonly serverMicros: number;
+  readonly diskBytes: number;
+  readonly walBytes: number;
 }
 
 async function write(server: PostgresServer, order: Order): Promise<Result> {
   const transactions = async (): Promise<number> =>
     Number(await server.sql("SELECT sum(xact_commit) FROM pg_stat_database"));
+  const before = await sizesOf(server);
   const [cpuMs, commits] = [cpuMsOf(server), await transactions()];
   const reports = await Promise.all(Array.from({ length: writers }, () => reportOf(order)));
   const all = sum(reports, ({ appends }) => appends);
   const total = sum(reports, ({ withWarmUp }) => withWarmUp);
+  const batch = total / ((await transactions()) - commits);
+  const serverMicros = (1_000 * (cpuMsOf(server) - cpuMs)) / total;
+  const after = await sizesOf(server);
   return {
     perSecond: all / order.seconds,
     // The slower of the two.
     p50Ms: Math.max(...reports.map(({ p50Ms }) => p50Ms)),
     p99Ms: Math.max(...reports.map(({ p99Ms }) => p99Ms)),
-    batch: total / ((await transactions()) - commits),
+    batch,
     relayMicros: (1_000 * sum(reports, (report) => report.cpuMs)) / all,
-    serverMicros: (1_000 * (cpuMsOf(server) - cpuMs)) / total,
+    serverMicros,
+    diskBytes: (after.diskBytes - before.diskBytes) / total,
+    walBytes: (after.walBytes - before.walBytes) / total,
   };
+}
+
+async function sizesOf(server: PostgresServer): Promise<Pick<Result, "diskBytes" | "walBytes">> {
+  const row = await server.sql("SELECT pg_database_size('postgres'), pg_current_wal_lsn() - '0/0'");
+  const [disk, wal] = row.split("|");
+  return { diskBytes: Number(disk), walBytes: Number(wal) };
 }
 
 async function reportOf(order: Order): Promise<Report> {
