@@ -4,6 +4,7 @@ import type { AddressInfo } from "node:net";
 import type { Duplex } from "node:stream";
 import { afterEach, expect, test, vi } from "vitest";
 import { WebSocket, WebSocketServer } from "ws";
+import { BatchDelay } from "./batch-delay.ts";
 import { Outgoing, type Outlet, paces } from "./outgoing.ts";
 
 const over: (() => void)[] = [];
@@ -21,8 +22,8 @@ interface Reader {
   readonly heard: Buffer[];
 }
 
-async function open(count: number): Promise<Reader[]> {
-  const outgoing = new Outgoing();
+async function open(count: number, delay?: BatchDelay): Promise<Reader[]> {
+  const outgoing = new Outgoing(delay);
   const server = createServer();
   const sockets = new WebSocketServer({ noServer: true, perMessageDeflate: false });
   server.listen(0, "127.0.0.1");
@@ -85,14 +86,16 @@ test("what one turn sends is one write, and the same bytes for all who are sent 
 const turn = () => new Promise((resolve) => setImmediate(resolve));
 
 /** A reader whose relay has sent so many messages in the last second, and whose clock stands still. */
-async function afterSecondOf(messages: number) {
+async function afterSecondOf(messages: number, utilization = 1) {
   vi.useFakeTimers({ toFake: ["setTimeout", "performance"] });
   over.push(() => void vi.useRealTimers());
-  const [reader] = await open(1);
+  const [reader] = await open(1, new BatchDelay(() => performance.now() * (1 - utilization)));
   if (reader === undefined) throw new Error("no reader");
-  vi.advanceTimersByTime(1_000);
-  for (let left = messages; left > 0; left--) reader.outlet.send(bytes(0), paces.answer);
-  await turn();
+  for (let tenth = 0; tenth < 10; tenth++) {
+    vi.advanceTimersByTime(100);
+    for (let left = messages / 10; left > 0; left--) reader.outlet.send(bytes(0), paces.answer);
+    await turn();
+  }
   reader.writes.length = 0;
   const send = async (length: number, pace: keyof typeof paces): Promise<void> => {
     reader.outlet.send(bytes(length), paces[pace]);
@@ -107,13 +110,19 @@ test("a relay with little to do keeps nothing back", async () => {
   expect(lengths()).toEqual([3, 3, 3, 3]);
 });
 
+test("a relay with many messages and CPU time to spare delays nothing", async () => {
+  const { send, lengths } = await afterSecondOf(45_000, 0.6);
+  for (const pace of ["news", "news", "lossy", "lossy"] as const) await send(1, pace);
+  expect(lengths()).toEqual([3, 3, 3, 3]);
+});
+
 test("a busy one rests after a round, and what comes meanwhile is one write", async () => {
   const { send, lengths } = await afterSecondOf(10_000);
   await send(10, "news");
   vi.advanceTimersByTime(10);
   for (let message = 0; message < 3; message++) await send(10, "news");
   expect(lengths()).toEqual([12]);
-  vi.advanceTimersByTime(6);
+  vi.advanceTimersByTime(10);
   expect(lengths()).toEqual([12, 36]);
 });
 
@@ -123,7 +132,7 @@ test("what waits for its round has not been written: beats go by that", async ()
   outlet.hasWritten = false;
   await send(10, "news");
   expect(outlet.hasWritten).toBe(false);
-  vi.advanceTimersByTime(16);
+  vi.advanceTimersByTime(20);
   expect(outlet.hasWritten).toBe(true);
 });
 

@@ -2,11 +2,12 @@
  * What goes out on WebSockets. A server's messages are not masked, so the same bytes serve every
  * reader, and a write to a socket costs about the same whatever it holds. So all that one turn of the
  * event loop sends on a socket is written at its end, at once, and sockets that are sent the same
- * share its bytes. A relay that has much to hand on does so in rounds, and what comes between two goes
+ * share its bytes. A relay that is short of CPU time writes in rounds, and what comes between two goes
  * together. Every message stays a frame of its own (RFC 6455, section 5).
  */
 import type { Duplex } from "node:stream";
 import type { WebSocket } from "ws";
+import { BatchDelay } from "./batch-delay.ts";
 
 /** How long a message may wait on a busy relay; the least patient takes along what waits before it. */
 export const paces = {
@@ -25,37 +26,22 @@ const copiedBytesMax = 16_384;
 /** What a write that waits takes of memory beside its bytes: for a typed letter thirty times as much as they. */
 const waitingWriteBytes = 768;
 
-/**
- * From one round of news to the next: what a screen takes to show another picture. Half of it costs a relay
- * with busy rooms a quarter more (`pnpm bench relay`).
- */
-const newsRestMs = 16;
-/** Three pictures. */
-const lossyRestMs = 50;
-/**
- * After a long round the rest is so many times as long as it was, up to half as long again: else writing to
- * hundreds of sockets leaves a slow machine no time to read, and everything is later still.
- */
-const restPerRound = 4;
-
-/** Fewer cost a twentieth of a processor at most, each with a write of its own: nobody waits to save that. */
-const busyMessagesPerSecond = 5_000;
-const countsMs = 200;
+/** Lossy messages wait this many times as long as news. */
+const lossyDelayFactor = 2.5;
 
 /** One for all sockets of a server. */
 export class Outgoing {
   #nothing = new Batch(undefined, new Uint8Array(0));
+  readonly #delay: BatchDelay;
   readonly #roundsByPace: readonly [Rounds, Rounds, Rounds];
-  #isBusy = false;
-  #messages = 0;
-  #countedSinceMs = performance.now();
 
-  constructor() {
+  constructor(delay: BatchDelay = new BatchDelay()) {
+    this.#delay = delay;
     const write = (outlets: readonly Outlet[]): void => this.#write(outlets);
     this.#roundsByPace = [
-      new Rounds(0, write),
-      new Rounds(newsRestMs, write),
-      new Rounds(lossyRestMs, write),
+      new Rounds(() => 0, write),
+      new Rounds(() => delay.ms, write),
+      new Rounds(() => delay.ms * lossyDelayFactor, write),
     ];
   }
 
@@ -66,41 +52,37 @@ export class Outgoing {
 
   /** What waits with one message more. */
   add(batch: Batch | undefined, payload: Uint8Array): Batch {
-    this.#messages++;
+    this.#delay.count(1);
     return (batch ?? this.#nothing).and(payload);
   }
 
   /** The outlet has something to write. */
   fill(outlet: Outlet, pace: Pace): void {
-    this.#roundsByPace[this.#isBusy ? pace : paces.answer].add(outlet);
+    this.#roundsByPace[pace].add(outlet);
   }
 
   #write(outlets: readonly Outlet[]): void {
     this.#nothing = new Batch(undefined, this.#nothing.payload);
     for (const outlet of outlets) outlet.flush();
-    const countedMs = performance.now() - this.#countedSinceMs;
-    if (countedMs < countsMs) return;
-    this.#isBusy = this.#messages > (busyMessagesPerSecond * countedMs) / 1_000;
-    this.#messages = 0;
-    this.#countedSinceMs += countedMs;
+    this.#delay.update();
   }
 }
 
-/** Outlets that are written to together: at the end of the turn, or when the rest after the last round is. */
+/** Outlets that are written to together: at the end of the turn, or after a delay since the last round. */
 class Rounds {
-  readonly #restMs: number;
+  readonly #delayMs: () => number;
   readonly #write: (outlets: readonly Outlet[]) => void;
   #outlets: Outlet[] = [];
-  #restsUntilMs = 0;
+  #endedMs = Number.NEGATIVE_INFINITY;
 
-  constructor(restMs: number, write: (outlets: readonly Outlet[]) => void) {
-    this.#restMs = restMs;
+  constructor(delayMs: () => number, write: (outlets: readonly Outlet[]) => void) {
+    this.#delayMs = delayMs;
     this.#write = write;
   }
 
   add(outlet: Outlet): void {
     if (this.#outlets.push(outlet) > 1) return;
-    const waitMs = this.#restsUntilMs - performance.now();
+    const waitMs = this.#endedMs + this.#delayMs() - performance.now();
     if (waitMs > 0) setTimeout(() => this.#round(), Math.ceil(waitMs));
     else setImmediate(() => this.#round());
   }
@@ -108,11 +90,8 @@ class Rounds {
   #round(): void {
     const outlets = this.#outlets;
     this.#outlets = [];
-    const begunMs = performance.now();
     this.#write(outlets);
-    const endedMs = performance.now();
-    const earnedMs = Math.min(restPerRound * (endedMs - begunMs), 1.5 * this.#restMs);
-    this.#restsUntilMs = endedMs + Math.max(this.#restMs, earnedMs);
+    this.#endedMs = performance.now();
   }
 }
 
