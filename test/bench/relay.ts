@@ -38,6 +38,7 @@ interface Subject {
 /** As long as an entry with a key or two. */
 const messageBytes = 118;
 const fanOutPerSecond = 45_000;
+const lightPerSecond = 10_000;
 const whispersPerSecond = 17_000;
 /** Of a round. What a server does after the last message counts, too: so long that it matters little. */
 const measuredSeconds = 6;
@@ -46,6 +47,7 @@ const lateMs = 50;
 
 const parts = {
   "fan-out": fanOut,
+  light: lightLoad,
   most: mostPerSecond,
   room: oneLargeRoom,
   whispers,
@@ -127,6 +129,21 @@ async function fanOut(bare: Subject, say: Say, isShort: boolean): Promise<Figure
   ];
 }
 
+/** A load that leaves CPU time to spare, so nothing should wait for a batch. */
+async function lightLoad(bare: Subject, say: Say, isShort: boolean): Promise<Figure[]> {
+  const seconds = isShort ? 1 : measuredSeconds;
+  const size = roomsOfTen(isShort, lightPerSecond, seconds + warmSeconds);
+  const crowd = await SyncCrowd.gather(size, { says: "entries" });
+  const subjects: Subject[] = [bare, { name: "/sync", server: "skein", crowd }, yjsRoomsFor(size)];
+  const load = { ...size, deliveriesPerSecond: lightPerSecond, seconds };
+  const taken = await inTurns(subjects, isShort ? 1 : 3, load, say);
+  const title = "light load, rooms of 10";
+  return [
+    ...cpuFigures(title, subjects, taken, {}),
+    ...latencyFigures(title, subjects, taken, null),
+  ];
+}
+
 /** More and more, until what is said comes late. Two rates may be tried again: machines hiccup. */
 async function mostPerSecond(bare: Subject, say: Say, isShort: boolean): Promise<Figure[]> {
   const rates = isShort
@@ -140,7 +157,7 @@ async function mostPerSecond(bare: Subject, say: Say, isShort: boolean): Promise
   say("preparing what is said");
   const crowd = await SyncCrowd.gather(size, { says: "entries" });
   const subjects: Subject[] = [bare, { name: "/sync", server: "skein", crowd }, yjsRoomsFor(size)];
-  const most = new Map<Subject, number>();
+  const most = new Map<Subject, Taken>();
   for (const subject of subjects) {
     const server = await ServerProcess.start(subject.server);
     try {
@@ -148,9 +165,11 @@ async function mostPerSecond(bare: Subject, say: Say, isShort: boolean): Promise
       await speakers.speak(fanOutPerSecond, warmSeconds);
       const isInTime = async (rate: number): Promise<boolean> => {
         const taken = await speakers.speak(rate, seconds);
-        say(`${subject.name} at ${rate}/s: p99 ${taken.p99Ms.toFixed(0)} ms`);
+        say(
+          `${subject.name} at ${rate}/s: median ${taken.p50Ms.toFixed(1)} ms, p99 ${taken.p99Ms.toFixed(0)} ms`,
+        );
         if (taken.p99Ms > lateMs) return false;
-        most.set(subject, whole(subject, taken).deliveriesPerSecond);
+        most.set(subject, whole(subject, taken));
         return true;
       };
       let again = 0;
@@ -163,14 +182,27 @@ async function mostPerSecond(bare: Subject, say: Say, isShort: boolean): Promise
       await server.stop();
     }
   }
-  const goals: Readonly<Record<string, string>> = { "/sync": ">= 350000", "/yjs": ">= 500000" };
-  return subjects.map((subject) => ({
-    figure: `most with p99 below ${lateMs} ms, ${subject.name}`,
-    value: most.get(subject) ?? 0,
-    unit: "/s",
-    reference: subject === bare ? null : (most.get(bare) ?? null),
-    goal: goals[subject.name] ?? null,
-  }));
+  const goals: Readonly<Record<string, string>> = { "/sync": ">= 3 ×", "/yjs": ">= 4.3 ×" };
+  const title = `most with p99 below ${lateMs} ms`;
+  const atMost = new Map([...most].map(([subject, taken]) => [subject, [taken]]));
+  return [
+    ...subjects.map((subject) => ({
+      figure: `${title}, ${subject.name}`,
+      value: most.get(subject)?.deliveriesPerSecond ?? 0,
+      unit: "/s",
+      reference: subject === bare ? null : (most.get(bare)?.deliveriesPerSecond ?? null),
+      goal: goals[subject.name] ?? null,
+    })),
+    ...latencyFigures(title, subjects, atMost, null),
+    ...cpuFigures(title, subjects, atMost, {}),
+    ...[...most].map(([{ name }, { generatorLoad }]) => ({
+      figure: `${title}, ${name}: load generator's CPU use`,
+      value: 100 * generatorLoad,
+      unit: "%",
+      reference: null,
+      goal: null,
+    })),
+  ];
 }
 
 const againMax = 2;
@@ -354,14 +386,17 @@ function latencyFigures(
   taken: ReadonlyMap<Subject, readonly Taken[]>,
   goal: string | null,
 ): Figure[] {
-  const values = subjects.map((subject) =>
-    median((taken.get(subject) ?? []).map(({ p99Ms }) => p99Ms)),
-  );
-  return subjects.map(({ name }, index) => ({
-    figure: `${title}, ${name}: p99 on the way`,
-    value: values[index] ?? Number.NaN,
-    unit: "ms",
-    reference: index === 0 ? null : (values[0] ?? null),
-    goal: index === 0 ? null : goal,
-  }));
+  return (["p50Ms", "p99Ms"] as const).flatMap((quantile) => {
+    const values = subjects.map((subject) =>
+      median((taken.get(subject) ?? []).map((each) => each[quantile])),
+    );
+    const isTail = quantile === "p99Ms";
+    return subjects.map(({ name }, index) => ({
+      figure: `${title}, ${name}: ${isTail ? "p99" : "median"} on the way`,
+      value: values[index] ?? Number.NaN,
+      unit: "ms",
+      reference: index === 0 ? null : (values[0] ?? null),
+      goal: index > 0 && isTail ? goal : null,
+    }));
+  });
 }

@@ -21,10 +21,13 @@ interface Subject {
   readonly keeps: boolean;
 }
 
+/** The only peer that stores its rooms, and so has every figure. */
+const referenceName = "y-websocket 1.5 with LevelDB";
+
 const subjects: readonly Subject[] = [
   { name: "/yjs", server: "skein", dialect: yWebsocketDialect("/yjs"), keeps: true },
   {
-    name: "y-websocket 1.5 with LevelDB",
+    name: referenceName,
     server: "y-websocket",
     dialect: yWebsocketDialect(""),
     keeps: true,
@@ -59,7 +62,11 @@ async function measureAll(say: (words: string) => void, isShort: boolean): Promi
     say(`opening and closing, ${subject.name}`);
     figures.push(await closing(subject, isShort ? 300 : 6_000));
   }
-  return figures;
+  return figures.map((each) => {
+    if (each.goal?.endsWith("×") !== true) return each;
+    const name = each.figure.replace("/yjs", referenceName);
+    return { ...each, reference: figures.find(({ figure }) => figure === name)?.value ?? null };
+  });
 }
 
 /** A text with so many characters inserted or deleted behind it, as people once typed them. */
@@ -146,8 +153,8 @@ async function entering(
     await author.answered;
     author.say(update, document);
     await untilServed(server, subject, document.length / 2);
-    figure(1, "", await medianOf(7, () => enter(server, subject, 1)), "<= 5");
-    figure(100, "", await medianOf(3, () => enter(server, subject, 100)), "<= 120");
+    figure(1, "", await medianOf(7, () => enter(server, subject, 1)), "<= 1 ×");
+    figure(100, "", await medianOf(3, () => enter(server, subject, 100)), "<= 1 ×");
     author.leave();
     if (!subject.keeps) return figures;
     await settled(server);
@@ -158,8 +165,8 @@ async function entering(
       await enter(server, subject, 1, "another");
       return enter(server, subject, count);
     };
-    figure(1, " after a restart", await medianOf(3, () => restart(1)), "<= 40");
-    figure(100, " after a restart", await medianOf(3, () => restart(100)), "<= 200");
+    figure(1, " after a restart", await medianOf(3, () => restart(1)), "<= 1 ×");
+    figure(100, " after a restart", await medianOf(3, () => restart(100)), "<= 1 ×");
     return figures;
   } finally {
     await server.stop();
@@ -239,7 +246,7 @@ async function typing(subject: Subject, count: number): Promise<Figure[]> {
       value: ((cpuMs - before.cpuMs) * 1_000) / count,
       unit: "µs",
       reference: null,
-      goal: isOurs ? "<= 8" : null,
+      goal: isOurs ? "<= 0.04 ×" : null,
     };
     const path = join(server.folder, "skein.db");
     if (!isOurs || !existsSync(path)) return [cpu];

@@ -76,7 +76,8 @@ export class GossipCrowd {
           rumours.push(signed(said));
         }
         const seat: Seat = { replica, publicKey: pair.publicKey, gossiper, wire, counter: 0 };
-        wire.onMessage = (bytes, begin, end) => crowd.#hear(seat, bytes.subarray(begin, end));
+        wire.onMessage = (bytes, begin, end) =>
+          crowd.#hear(seat, Buffer.from(bytes.subarray(begin, end)));
         crowd.#seats.push(seat);
       });
       await Promise.all(entering);

@@ -93,6 +93,9 @@ export interface Taken {
   /** Of the server's processor time, for each message that arrived at somebody. */
   readonly cpuUs: number;
   readonly deliveriesPerSecond: number;
+  /** Share of its core that the load generator used. Near 1, it is the limit. */
+  readonly generatorLoad: number;
+  readonly p50Ms: number;
   /** 99 % of messages took no longer, in ms. */
   readonly p99Ms: number;
   /** Of `deliveries`: less than 1 where a server has dropped messages or readers, or joins messages. */
@@ -175,10 +178,12 @@ export class Speakers {
     }, 1_000 / tickSlices);
     const before = await this.#server.usage();
     const began = performance.now();
+    const ownBefore = process.cpuUsage();
     const said = await this.#pace(deliveriesPerSecond / this.#others, seconds);
     // What is still on its way then is late by as much as `p99Ms` tells.
     const tookSeconds = (performance.now() - began) / 1_000;
-    const { p99Ms, said: asked } = await asking.end();
+    const own = process.cpuUsage(ownBefore);
+    const { p50Ms, p99Ms, said: asked } = await asking.end();
     await this.#quiet();
     // Not what is counted at the other end: some servers join messages, some answer authors, too.
     const deliveries = (said + asked) * this.#others;
@@ -188,6 +193,8 @@ export class Speakers {
     return {
       cpuUs: ((after.cpuMs - before.cpuMs) * 1_000) / deliveries,
       deliveriesPerSecond: deliveries / tookSeconds,
+      generatorLoad: (own.user + own.system) / 1e6 / tookSeconds,
+      p50Ms,
       p99Ms,
       arrivedShare,
     };
@@ -260,13 +267,14 @@ class Asking {
     this.#ended = this.#ask();
   }
 
-  async end(): Promise<{ readonly p99Ms: number; readonly said: number }> {
+  async end(): Promise<Pick<Taken, "p50Ms" | "p99Ms"> & { readonly said: number }> {
     this.#isOver = true;
     await this.#ended;
     for (const member of this.#room) member.onLong = undefined;
     const sorted = this.#tookMs.toSorted((a, b) => a - b);
-    const p99Ms = sorted[Math.floor(sorted.length * 0.99)] ?? Number.POSITIVE_INFINITY;
-    return { p99Ms, said: this.#said };
+    const quantile = (share: number): number =>
+      sorted[Math.floor(sorted.length * share)] ?? Number.POSITIVE_INFINITY;
+    return { p50Ms: quantile(0.5), p99Ms: quantile(0.99), said: this.#said };
   }
 
   async #ask(): Promise<void> {

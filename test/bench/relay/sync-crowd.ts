@@ -2,7 +2,7 @@
  * Devices at `/sync` as a relay sees them: keys proven, logs of signed entries, confirmations once a
  * second. Bodies are noise, which a relay cannot tell from sealed ones.
  */
-import { randomBytes } from "node:crypto";
+import { createPrivateKey, randomBytes, sign } from "node:crypto";
 import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
 import { relaySuite } from "@skein/server/base/suite.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -15,6 +15,7 @@ import { registerName, type ReplicaId } from "@skein/shared/id/id.ts";
 import { chainHashes, labels, zeroHash } from "@skein/shared/log/chain.ts";
 import { type Entry, headMessage, type Run } from "@skein/shared/log/entry.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
+import { labelled } from "@skein/shared/log/suite.ts";
 import {
   accessLabels,
   accessProofMessage,
@@ -26,12 +27,16 @@ import { capabilities, type Frame } from "@skein/shared/protocol/messages.ts";
 import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
 import { sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import { type Crowd, isAsker, longBytes, type Member, messagesOf, type Size } from "./member.ts";
+import { frameAt, prepare, type Prepared } from "./prepared.ts";
 import { masked, Wire } from "./wire.ts";
 
 /** A key or two, sealed and padded. */
 const keysBytes = 48;
 const cursorBytes = 64;
 const clockBytes = 200;
+
+/** PKCS #8 encoding of an Ed25519 key (RFC 8410) up to its seed. */
+const privateKeyPrefix = Buffer.from("302e020100300506032b657004220420", "hex");
 
 const random: Random = {
   bytes: (length) => new Uint8Array(randomBytes(length)),
@@ -51,7 +56,7 @@ interface Seat {
   readonly pair: SigningPair;
   /** Said before the first message. */
   readonly alias: Buffer;
-  readonly messages: readonly Buffer[];
+  readonly messages: Prepared;
   readonly clocks: readonly Buffer[];
 }
 
@@ -171,7 +176,14 @@ async function newSeat(
   count: number,
   { says, bodyBytes = keysBytes, clocks = 0 }: SyncSpeech,
 ): Promise<Seat> {
-  const pair = await suite.newSigningPair();
+  const seed = random.bytes(32);
+  const pair = await suite.signingPairFromSeed(seed);
+  // Signing a million entries through WebCrypto would take longer than the measurement.
+  const key = createPrivateKey({
+    key: Buffer.concat([privateKeyPrefix, seed]),
+    format: "der",
+    type: "pkcs8",
+  });
   const { publicKey, secret } = pair;
   const replica = replicaIdOf(suite, publicKey);
   const keyring = new Keyring(suite, space.tag, space.contentKey);
@@ -180,16 +192,13 @@ async function newSeat(
   const epoch = keyring.current;
   const alias = { type: "alias", log: 0, space: 0, replica, epoch, publicKey } as const;
 
-  const messages: Promise<Buffer>[] = [];
+  const messages: Buffer[] = [];
   let previous: Uint8Array = zeroHash;
   for (let seq = 1; seq <= count; seq++) {
     if (says === "whispers") {
       const plain = random.bytes(Math.max(cursorBytes, bodyBytes));
-      messages.push(
-        sealWhisper(sealer, { to: undefined, nonce, counter: seq, plain }).then((whisper) =>
-          masked(encodeFrame({ type: "whisper", space: 0, publicKey, whisper })),
-        ),
-      );
+      const whisper = await sealWhisper(sealer, { to: undefined, nonce, counter: seq, plain });
+      messages.push(masked(encodeFrame({ type: "whisper", space: 0, publicKey, whisper })));
       continue;
     }
     const entry: Entry = {
@@ -200,11 +209,8 @@ async function newSeat(
     const run: Run = { replica, first: seq, entries: [entry], signature: zeroHash };
     previous = chainHashes(suite, space.tag, run, previous)[0] ?? zeroHash;
     const message = headMessage(space.tag, replica, seq, previous);
-    messages.push(
-      suite
-        .sign(secret, labels.head, message)
-        .then((signature) => masked(frameOfRun(0, epoch, { ...run, signature }))),
-    );
+    const signature = sign(null, labelled(labels.head, message), key);
+    messages.push(masked(frameOfRun(0, epoch, { ...run, signature })));
   }
   const published: Promise<Buffer>[] = [];
   for (let number = 1; number <= clocks; number++) {
@@ -219,7 +225,7 @@ async function newSeat(
   return {
     pair,
     alias: masked(encodeFrame(alias)),
-    messages: await Promise.all(messages),
+    messages: prepare(messages),
     clocks: await Promise.all(published),
   };
 }
@@ -251,8 +257,7 @@ class SyncMember implements Member {
   }
 
   say(): void {
-    const message = this.#seat.messages[this.#said];
-    if (message === undefined) throw new Error("no more was prepared");
+    const message = frameAt(this.#seat.messages, this.#said);
     if (this.#said === 0) this.#wire.write(this.#seat.alias);
     this.#said++;
     this.#wire.write(message);

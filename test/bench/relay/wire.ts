@@ -6,6 +6,8 @@ import { randomBytes } from "node:crypto";
 import { connect, type Socket } from "node:net";
 
 const nothing = Buffer.alloc(0);
+/** All sockets read into this buffer, which saves an allocation and a stream event per read. */
+const readBuffer = Buffer.alloc(65_536);
 
 export class Wire {
   readonly #socket: Socket;
@@ -14,13 +16,18 @@ export class Wire {
   #long: LongMessage | undefined;
   /** Of longer messages only the beginning is kept: for who does not read them. */
   wholeBytesMax = Number.POSITIVE_INFINITY;
-  /** A message is `bytes` from `begin` to `end`; the bytes are the socket's. */
+  /** A message is `bytes` from `begin` to `end`; the next read overwrites them. */
   onMessage: (bytes: Buffer, begin: number, end: number) => void = () => {};
   closed = false;
 
   static open(port: number, path: string): Promise<Wire> {
     return new Promise((resolve, reject) => {
-      const socket = connect({ port, host: "127.0.0.1", noDelay: true });
+      const callback = (length: number): boolean => {
+        hear(readBuffer.subarray(0, length));
+        return true;
+      };
+      const onread = { buffer: readBuffer, callback };
+      const socket = connect({ port, host: "127.0.0.1", noDelay: true, onread });
       socket.once("error", reject);
       socket.write(
         [
@@ -34,26 +41,24 @@ export class Wire {
         ].join("\r\n"),
       );
       let answer = Buffer.alloc(0);
-      const hear = (bytes: Buffer): void => {
+      let hear = (bytes: Buffer): void => {
         answer = Buffer.concat([answer, bytes]);
         const end = answer.indexOf("\r\n\r\n");
         if (end < 0) return;
-        socket.off("data", hear);
         const head = answer.toString("latin1", 0, end);
         if (!head.startsWith("HTTP/1.1 101")) return reject(new Error(head));
         const wire = new Wire(socket);
+        wire.#rest = answer.subarray(end + 4);
+        hear = (more) => wire.#read(more);
         resolve(wire);
         // Whoever opened it listens by then.
-        const rest = answer.subarray(end + 4);
-        setImmediate(() => wire.#read(rest));
+        setImmediate(() => wire.#read(nothing));
       };
-      socket.on("data", hear);
     });
   }
 
   private constructor(socket: Socket) {
     this.#socket = socket;
-    socket.on("data", (bytes) => this.#read(bytes));
     socket.on("close", () => (this.closed = true));
     socket.on("error", () => {});
   }
@@ -86,7 +91,8 @@ export class Wire {
       }
       const end = begin + length;
       if (end > chunk.length && length > this.wholeBytesMax && begin + headBytes <= chunk.length) {
-        this.#long = { bytes: chunk, begin, end, missing: end - chunk.length };
+        const head = Buffer.from(chunk.subarray(begin, begin + headBytes));
+        this.#long = { bytes: head, begin: 0, end: length, missing: end - chunk.length };
         return;
       }
       if (end > chunk.length) break;

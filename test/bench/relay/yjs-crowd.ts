@@ -4,6 +4,7 @@ import * as Y from "yjs";
 import { masked, Wire } from "./wire.ts";
 import { type Crowd, isAsker, longBytes, type Member, messagesOf, type Size } from "./member.ts";
 import { PlainMember } from "./plain-crowd.ts";
+import { frameAt, prepare, type Prepared } from "./prepared.ts";
 
 export interface YjsDialect {
   readonly path: (room: string) => string;
@@ -38,7 +39,7 @@ export class YjsCrowd implements Crowd {
   /** What each message begins with, after the dialect's prefix. */
   readonly #head: readonly number[];
   /** By room and seat. */
-  readonly #messages: readonly (readonly (readonly Buffer[])[])[];
+  readonly #messages: readonly (readonly Prepared[])[];
 
   constructor(dialect: YjsDialect, size: Size, says: YjsSpeech = "updates") {
     this.#dialect = dialect;
@@ -53,9 +54,11 @@ export class YjsCrowd implements Crowd {
     this.#messages = Array.from({ length: size.rooms }, (_, room) => {
       const prefix = dialect.prefix(roomName(room));
       return typed.map((updates, seat) =>
-        (isAsker(room, seat) ? pasted : updates)
-          .slice(0, messagesOf(size, room, seat))
-          .map((each) => masked(Buffer.concat([prefix, head, withLength(each)]))),
+        prepare(
+          (isAsker(room, seat) ? pasted : updates)
+            .slice(0, messagesOf(size, room, seat))
+            .map((each) => masked(Buffer.concat([prefix, head, withLength(each)]))),
+        ),
       );
     });
   }
@@ -65,13 +68,9 @@ export class YjsCrowd implements Crowd {
     const { path, prefix, opening } = this.#dialect;
     const wire = await Wire.open(port, path(name));
     if (opening !== undefined) wire.write(masked(opening(name)));
-    const messages = this.#messages[room]?.[seat] ?? [];
+    const messages = this.#messages[room]?.[seat] ?? prepare([]);
     let said = 0;
-    const next = (): Buffer => {
-      const message = messages[said++];
-      if (message === undefined) throw new Error("no more was prepared");
-      return message;
-    };
+    const next = (): Buffer => frameAt(messages, said++);
     const typeAt = prefix(name).length;
     return new PlainMember(wire, next, (bytes, begin) =>
       this.#head.every((byte, at) => bytes[begin + typeAt + at] === byte),
