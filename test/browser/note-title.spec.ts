@@ -16,6 +16,7 @@ test("a typed title counts as unsaved until it is committed", async ({ browser, 
     title.evaluate(async (field: HTMLTextAreaElement, typed) => {
       field.focus();
       field.select();
+      // oxlint-disable-next-line typescript/no-deprecated -- the only synchronous way to type
       if (typed !== "") document.execCommand("insertText", false, typed);
       await Promise.resolve();
       return {

@@ -50,7 +50,9 @@ export const stockNotes: StockNotes = {
         Node.create({ name: "paragraph", content: "text*", renderHTML: () => ["p", 0] }),
         Node.create({ name: "text" }),
         Mark.create({ name: "bold", renderHTML: () => ["strong", 0] }),
-        Extension.create({ addProseMirrorPlugins: () => [ySyncPlugin(content)] }),
+        Extension.create({
+          addProseMirrorPlugins: () => [ySyncPlugin(content) as Editor["state"]["plugins"][0]],
+        }),
       ],
     });
     editor.view.focus();
