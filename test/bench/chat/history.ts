@@ -245,7 +245,7 @@ async function prepare(
   };
 }
 
-export async function openDevice(origin: string, name: string): Promise<LiveApp> {
+async function openDevice(origin: string, name: string): Promise<LiveApp> {
   const relay = relayOrigin(origin);
   if (relay === undefined) throw new Error(`${origin} is no relay`);
   const kv = new MemoryDisk(deviceStores).open();
