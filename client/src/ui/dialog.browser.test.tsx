@@ -76,7 +76,9 @@ it("on a phone scrolls a switch as a whole, so that a tap does not send it off t
   expect(innerWidth).toBeLessThan(640);
   await opened(
     <div style={{ paddingTop: "200vh" }}>
-      <Switch isOn={false}>Quiet hours</Switch>
+      <Switch isOn={false} onChange={() => {}}>
+        Quiet hours
+      </Switch>
     </div>,
   );
   document.querySelector(".switch")?.scrollIntoView({ block: "nearest" });

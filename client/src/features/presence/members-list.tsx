@@ -31,7 +31,7 @@ export function MembersList({ heading = false }: { readonly heading?: boolean })
             <BareButton className="row-link" onPress={() => setSide({ kind: "members" })}>
               <Avatar id={member.id} name={member.name} size={24} presence={member.presence} />
               <bdi className="row-label">{toldApart(member)}</bdi>
-              <span className={heading ? "member-aside" : "visually-hidden"}>
+              <span className={heading ? "truncated member-aside" : "visually-hidden"}>
                 {presenceWords(member, nowMs)}
               </span>
             </BareButton>
