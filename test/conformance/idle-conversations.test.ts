@@ -257,6 +257,48 @@ it("refills a relay that has lost it", async () => {
   await expect.poll(() => relay.store.heads(tag), eventually).toHaveLength(1);
 });
 
+it("all are watched, and then opened, at a relay that limits hellos", async () => {
+  const [first] = await together(world, "Ana");
+  const tags = [];
+  for (let count = 0; count < 24; count++) {
+    const name = `bed ${count}`;
+    tags.push(await first.tab.app.converse(first.space.tag, { kind: "private", name, others: [] }));
+  }
+  const open = await reload(first);
+  await expect
+    .poll(async () => (await readSummaries(open.space.core.device.kv)).size, eventually)
+    .toBe(tags.length);
+  const { roomCount } = relay;
+  expect(roomCount).toBeGreaterThan(tags.length);
+  open.tab.close();
+  relay.stop();
+  relay.helloSignatures = { perSecond: 20, burst: 20 };
+  relay.start();
+
+  const ana = await page(open);
+  await expect.poll(() => relay.roomCount, eventually).toBe(roomCount);
+  expect(opened(ana)).toEqual([]);
+  await Promise.all(
+    tags.map(async (tag) => spaceOf(ana.tab, tag).core.untilSent(await write(ana, tag, "Ripe"))),
+  );
+});
+
+it("opens to check its files when its space finds one missing at the relay", async () => {
+  const { ana, tag } = await alone();
+  const files = await ana.space.files();
+  const object = await files.keep(new Blob(["plan"]), () => {}, new AbortController().signal);
+  const file = { name: "plan.txt", object, preview: undefined };
+  await files.say([file]);
+  await (await openGeneral(ana.space)).post("The plan", undefined, [file]);
+  await expect.poll(() => ana.space.core.outgoing.get().size, eventually).toBe(0);
+  expect(opened(ana)).toEqual([]);
+
+  relay.stop();
+  vi.spyOn(relay.store, "keepBlobs").mockImplementationOnce(async (_, hashes) => [...hashes]);
+  relay.start();
+  await expect.poll(() => opened(ana), eventually).toEqual([tag]);
+});
+
 it("receives over a direct connection while the relay is down", async () => {
   world.peers = new PeerHub();
   const { tag, ...before } = await pair();

@@ -318,6 +318,8 @@ export class RelayHost {
   /** From the next start on, new spaces are for who has it. */
   token: string | undefined;
   memberSpacesMax: number | undefined;
+  /** Applies from the next start. */
+  helloSignatures: { perSecond: number; burst: number } | undefined;
   /** Relays that it allows its pages to use. */
   otherRelays: string[] = [];
   readonly origin: string;
@@ -341,6 +343,10 @@ export class RelayHost {
     return this.#relay !== undefined;
   }
 
+  get roomCount(): number {
+    return this.#relay?.roomCount ?? 0;
+  }
+
   get connectionCount(): number {
     return this.#relay?.connectionCount ?? 0;
   }
@@ -355,6 +361,7 @@ export class RelayHost {
       explain: (error) => ({ code: codes.unavailable, retryAfterMs: 50, detail: String(error) }),
       mayWhisper: () => !this.losesWhispers,
       takesNewSpaces: this.token === undefined,
+      ...(this.helloSignatures && { helloSignatures: this.helloSignatures }),
       onEnded: (connection) => this.#connections.delete(connection),
       onBug: (error) => this.#world.bugs.push(error),
     });

@@ -37,6 +37,7 @@ import type { Effects } from "../sync/effects.ts";
 import type { Exchange } from "../sync/exchange.ts";
 import { Retry, type RetryState } from "../sync/retry.ts";
 import { Session } from "../sync/session.ts";
+import { HelloPace } from "./hello-pace.ts";
 import { SpaceWatches } from "./space-watches.ts";
 
 /** What opens a space at a relay. */
@@ -116,6 +117,7 @@ export class RelayLink implements ConnectionHost {
   readonly connection: Connection;
   readonly watches: SpaceWatches;
   readonly #options: LinkOptions;
+  readonly #pace: HelloPace;
   readonly #spaces = new Map<SpaceTag, LinkedSpace>();
   readonly #byNumber = new Map<number, LinkedSpace>();
   readonly #nextSpace = newCounter();
@@ -136,9 +138,11 @@ export class RelayLink implements ConnectionHost {
       initiator: true,
       durable,
     });
+    this.#pace = new HelloPace(env.clock);
     this.watches = new SpaceWatches({
       ...options,
       connection: this.connection,
+      pace: this.#pace,
       nextNumber: this.#nextSpace,
     });
   }
@@ -208,14 +212,14 @@ export class RelayLink implements ConnectionHost {
   }
 
   wakeAtMs(): number {
-    let wake = Math.min(this.connection.wakeAtMs(), this.watches.wakeAtMs());
+    let wake = Math.min(this.connection.wakeAtMs(), this.watches.wakeAtMs(), this.#pace.wakeAtMs());
     for (const { deadlineMs } of this.#requests.values()) wake = Math.min(wake, deadlineMs);
     for (const { askedAtMs } of this.#byNumber.values()) {
       if (askedAtMs !== undefined) wake = Math.min(wake, askedAtMs + welcomeWithinMs);
     }
     for (const { retry, askedAtMs, session } of this.#spaces.values()) {
       if (session?.left !== undefined) return this.#options.env.clock.now();
-      if (retry.state.kind === "waiting" && askedAtMs === undefined) {
+      if (retry.state.kind === "waiting" && askedAtMs === undefined && this.#pace.mayAsk) {
         wake = Math.min(wake, retry.state.untilMs);
       }
     }
@@ -230,6 +234,7 @@ export class RelayLink implements ConnectionHost {
       done({ kind: "refused", code: codes.deadline, detail: "the relay did not answer in time" });
     }
     this.connection.tick();
+    this.#pace.tick();
     this.watches.tick();
     this.#noticeLeft();
     for (const { askedAtMs } of this.#byNumber.values()) {
@@ -251,14 +256,13 @@ export class RelayLink implements ConnectionHost {
   }
 
   onWelcome(connection: Connection, mySpace: number, welcome: Welcome): void {
-    const watch = this.watches.onWelcome(mySpace, welcome);
-    if (watch === "removed") this.#askDue();
-    if (watch !== undefined) return;
+    if (this.watches.onWelcome(mySpace, welcome)) return this.#askDue();
     const space = this.#byNumber.get(mySpace);
     if (space?.askedAtMs === undefined) {
       return connection.end(codes.outOfTurn, "welcome to a space nobody asked for");
     }
     space.askedAtMs = undefined;
+    this.#pace.answered();
     this.#proven = true;
     const { access } = space;
     const session = new Session({
@@ -294,6 +298,7 @@ export class RelayLink implements ConnectionHost {
     if (space === undefined) return;
     const wasIn = space.askedAtMs === undefined;
     if (wasIn) this.#giveUpOn(space.access.tag);
+    else this.#pace.answered(leave);
     space.askedAtMs = undefined;
     space.session = undefined;
     const isCurrent = this.#spaces.get(space.access.tag) === space;
@@ -351,6 +356,7 @@ export class RelayLink implements ConnectionHost {
       access.isUnasked !== true && retry.state.kind !== "refused";
     const onlyFirst = !this.#proven && [...this.#spaces.values()].some(goesFirst);
     for (const space of this.#spaces.values()) {
+      if (!this.#pace.mayAsk) return;
       if (space.session !== undefined || space.askedAtMs !== undefined || !space.retry.due)
         continue;
       if (onlyFirst && !goesFirst(space)) continue;
@@ -359,11 +365,13 @@ export class RelayLink implements ConnectionHost {
       // The answer to an earlier hello for the space would be taken for the answer to this one.
       if (!sameAsked && !this.watches.isAsking(space.access.tag)) this.#ask(space);
     }
+    this.watches.askDue();
   }
 
   #ask(space: LinkedSpace): void {
     space.askedAtMs = this.#options.env.clock.now();
     space.shown = space.access;
+    this.#pace.asked();
     this.#options.effects.start(this.#signHello(space), (hello) => this.connection.hello(hello));
   }
 

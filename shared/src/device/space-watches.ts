@@ -15,6 +15,7 @@ import { type Connection, type Leave, newLogNumbers, type Welcome } from "../syn
 import type { Effects } from "../sync/effects.ts";
 import { Holdings } from "../sync/holdings.ts";
 import { Session, type SessionOwner, type SpaceFrame } from "../sync/session.ts";
+import { type HelloPace, isHelloLimit } from "./hello-pace.ts";
 
 export interface SpaceWatch {
   readonly tag: SpaceTag;
@@ -32,6 +33,7 @@ interface WatchesOptions {
   readonly suite: Suite;
   readonly origin: string;
   readonly effects: Effects;
+  readonly pace: HelloPace;
   readonly nextNumber: () => number;
 }
 
@@ -42,7 +44,6 @@ interface Watched {
 }
 
 const welcomeWithinMs = 30_000;
-const retryMsMin = 1_000;
 
 export class SpaceWatches {
   /** Counts received frames that changed nothing, which need not be reported. */
@@ -54,7 +55,6 @@ export class SpaceWatches {
   /** Deadlines of unanswered hellos, earliest first. */
   readonly #asking = new Map<SpaceTag, number>();
   readonly #postponed = new Set<Watched>();
-  #retryAtMs = Infinity;
   #compareAtMs = Infinity;
 
   constructor(options: WatchesOptions) {
@@ -69,7 +69,16 @@ export class SpaceWatches {
     this.#byTag.set(watch.tag, watched);
     this.#byNumber.set(watched.number, watched);
     this.#compareAtMs = Math.min(this.#compareAtMs, this.#nowMs + limits.antiEntropyMs);
-    this.#ask(watched);
+    this.#postponed.add(watched);
+    this.askDue();
+  }
+
+  /** Sends as many waiting hellos as the pace allows. */
+  askDue(): void {
+    for (const watched of this.#postponed) {
+      if (!this.#options.pace.mayAsk) return;
+      if (!this.isAsking(watched.watch.tag)) this.#ask(watched);
+    }
   }
 
   remove(tag: SpaceTag): void {
@@ -86,42 +95,41 @@ export class SpaceWatches {
     return this.#asking.has(tag);
   }
 
-  /** Undefined if no watch has asked under that number. */
-  onWelcome(mySpace: number, welcome: Welcome): "watching" | "removed" | undefined {
+  /** False if no watch has asked under that number. */
+  onWelcome(mySpace: number, welcome: Welcome): boolean {
     const watched = this.#byNumber.get(mySpace);
-    if (watched === undefined || !this.#asking.delete(watched.watch.tag)) return undefined;
+    if (watched === undefined || !this.#asking.delete(watched.watch.tag)) return false;
     const { watch } = watched;
-    const { connection } = this.#options;
+    const { connection, pace } = this.#options;
+    pace.answered();
     watched.session = new WatchSession(connection, this.#owner, watched, () => this.quietFrames++);
     connection.open(watched.session, welcome.mySpace);
     if (this.#byTag.get(watch.tag) !== watched) {
       this.#byNumber.delete(mySpace);
       watched.session.leave(codes.closed, 0, "");
-      return "removed";
+      return true;
     }
     if (welcome.present.some((replica) => replica !== watch.replica)) watch.onActivity();
     else this.quietFrames++;
-    return "watching";
+    return true;
   }
 
   /** False if the number is not a watch's. */
-  onLeave(mySpace: number, { code, retryAfterMs }: Leave): boolean {
+  onLeave(mySpace: number, leave: Leave): boolean {
     const watched = this.#byNumber.get(mySpace);
     if (watched === undefined) return false;
     const { watch } = watched;
-    this.#asking.delete(watch.tag);
+    if (this.#asking.delete(watch.tag)) this.#options.pace.answered(leave);
     watched.session = undefined;
     if (this.#byTag.get(watch.tag) !== watched) this.#byNumber.delete(mySpace);
-    else if (code === codes.tooFast) {
-      this.#postponed.add(watched);
-      this.#retryAtMs = this.#nowMs + Math.max(retryAfterMs, retryMsMin);
-    } else watch.onActivity();
+    else if (isHelloLimit(leave)) this.#postponed.add(watched);
+    else watch.onActivity();
     return true;
   }
 
   wakeAtMs(): number {
     const [deadlineMs = Infinity] = this.#asking.values();
-    return Math.min(deadlineMs, this.#retryAtMs, this.#compareAtMs);
+    return Math.min(deadlineMs, this.#compareAtMs);
   }
 
   tick(): void {
@@ -129,11 +137,6 @@ export class SpaceWatches {
     const [deadlineMs = Infinity] = this.#asking.values();
     if (nowMs >= deadlineMs) {
       return this.#options.connection.end(codes.deadline, "the relay did not answer a hello");
-    }
-    if (nowMs >= this.#retryAtMs) {
-      this.#retryAtMs = Infinity;
-      for (const watched of this.#postponed) this.#ask(watched);
-      this.#postponed.clear();
     }
     if (nowMs >= this.#compareAtMs) {
       this.#compareAtMs = nowMs + limits.antiEntropyMs;
@@ -146,7 +149,9 @@ export class SpaceWatches {
   }
 
   #ask(watched: Watched): void {
-    const { connection, effects } = this.#options;
+    const { connection, effects, pace } = this.#options;
+    this.#postponed.delete(watched);
+    pace.asked();
     this.#asking.set(watched.watch.tag, this.#nowMs + welcomeWithinMs);
     effects.start(this.#signHello(watched), (hello) => connection.hello(hello));
   }

@@ -89,6 +89,7 @@ export interface LeaderSpaceHost {
   personal(): SpaceCore | undefined;
   /** Other keys open the space at relays. */
   onAccess(space: LeaderSpace): void;
+  onFilesLost?(): void;
   /** Asks the space's relay. */
   request(request: RelayRequest): Promise<Answer>;
 }
@@ -315,6 +316,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       sessions: () => this.replica.exchange.sessions,
       isAtRest: () => this.replica.isAtRest,
       renewMore: (relay) => this.#snapshots.keeper.renewOffered(relay),
+      onLoss: () => host.onFilesLost?.(),
       onChanged: () => host.onChanged(),
     });
     this.#expiry = new LeaderExpiry({

@@ -430,6 +430,7 @@ export class Leader {
         onCarried: (from, code) => this.#carried(tag, from, code),
         outer: () => within && this.#spaces.get(within),
         onAccess: (space) => this.#renew(space),
+        onFilesLost: () => this.#options.idle?.wakeWithin(within ?? tag),
         personal: () => cores.get().find(({ record }) => record.get().kind === "personal"),
         parentOf: ({ record }) => cores.get().find(({ tag: of }) => of === record.get().within),
         onAwareness: (space, news) => {

@@ -57,6 +57,8 @@ export interface LeaderFilesOptions {
   /** What else of the space lies at the relay under a lease, with the files. False if that is to be done again. */
   readonly renewMore: (relay: Session) => Promise<boolean>;
   readonly onChanged: () => void;
+  /** The relay lacks a file that it once stored. */
+  readonly onLoss?: () => void;
 }
 
 export class LeaderFiles implements Sleeper {
@@ -140,6 +142,7 @@ export class LeaderFiles implements Sleeper {
     if (lacking === undefined || lacking.size === 0 || this.#closed) return;
     await this.#renewals.update(renewalOf(core), () => 0);
     this.#renewWithin(restoreAfterMs);
+    this.#options.onLoss?.();
     onChanged();
   }
 

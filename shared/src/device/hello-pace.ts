@@ -1,0 +1,56 @@
+/**
+ * Paces the hellos of one connection. A relay charges for refused hellos too, so retrying them together would
+ * keep the connection over its limit forever. After a refusal they wait, and then go one at a time.
+ */
+import type { Clock } from "../env.ts";
+import { codes } from "../protocol/codes.ts";
+import type { Leave } from "../sync/connection.ts";
+
+/** Bounds the debt that builds up before the first refusal arrives. */
+const unansweredMax = 32;
+/** The relay's wait only repays the debt. This earns the next hello, and doubles until one is accepted. */
+const marginMs = { first: 1_000, max: 30_000 };
+
+/** Other limits share the code, but concern only one space. */
+export const isHelloLimit = ({ code, detail }: Leave): boolean =>
+  code === codes.tooFast && detail === "too many hellos";
+
+export class HelloPace {
+  readonly #clock: Clock;
+  #window = unansweredMax;
+  #unanswered = 0;
+  #marginMs = 0;
+  #pausedUntilMs: number | undefined;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  get mayAsk(): boolean {
+    return this.#pausedUntilMs === undefined && this.#unanswered < this.#window;
+  }
+
+  asked(): void {
+    this.#unanswered++;
+  }
+
+  answered(refusal?: Leave): void {
+    this.#unanswered--;
+    const isPaused = this.#pausedUntilMs !== undefined;
+    if (refusal === undefined || !isHelloLimit(refusal)) {
+      if (!isPaused) this.#marginMs = 0;
+      return;
+    }
+    if (!isPaused) this.#marginMs = Math.min(2 * this.#marginMs || marginMs.first, marginMs.max);
+    this.#window = 1;
+    this.#pausedUntilMs = this.#clock.now() + refusal.retryAfterMs + this.#marginMs;
+  }
+
+  wakeAtMs(): number {
+    return this.#pausedUntilMs ?? Infinity;
+  }
+
+  tick(): void {
+    if (this.#clock.now() >= this.wakeAtMs()) this.#pausedUntilMs = undefined;
+  }
+}
