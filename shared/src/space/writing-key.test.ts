@@ -142,6 +142,18 @@ it("excludes a removed member even without the key that came with the removal", 
   expect([writes(known, other)]).toEqual(joinedKeys(suite, epochs.all, all));
 });
 
+it("substitutes a key made after the removal for a newer one made before it", async () => {
+  const one = await change(first(), "abc");
+  const newest = await change(one, "abc");
+  remove("c", people.d);
+  const other = await change(first(), "abc");
+  saidBy("b", other, story.name(log("b"), "Orchard"));
+  story.appoint(log("a"), people.b, "editor");
+
+  const all = [space, newest, other].map(({ contentKey }) => contentKey);
+  expect([writes(one, newest, other)]).toEqual(joinedKeys(suite, epochs.all, all));
+});
+
 it("follows from the one against who was removed, however many newer ones they know", async () => {
   const known: NewKeys[] = [];
   for (let at = 0; at < 4; at++) {

@@ -74,10 +74,13 @@ function againstWhoKnows(
   const against = known.filter(({ epoch }) => entries.has(entryOf(epoch.since)));
   if (new Set(against.map(({ epoch }) => entryOf(epoch.since))).size === entries.size)
     return against;
-  // This device was not given the key of some removal. The newest key that no former member holds stands in.
-  const substitute = known
+  // This device was not given the key of some removal. The newest key that no former member holds stands in,
+  // preferably one made after the removals.
+  const candidates = known
     .toSorted((a, b) => b.epoch.n - a.epoch.n)
-    .find(({ epoch }) => epoch.held.size > 0 && holdingOf(membership, epoch).gone.length === 0);
+    .filter(({ epoch }) => epoch.held.size > 0 && holdingOf(membership, epoch).gone.length === 0);
+  const substitute =
+    candidates.find(({ epoch }) => isAfterRemovals(membership, epoch)) ?? candidates[0];
   return substitute === undefined ? against : [...against, substitute];
 }
 
