@@ -26,6 +26,7 @@ import { useMoves } from "./row-moves.ts";
 import { useUnreadLine } from "./unread-line.ts";
 import { useReadWatch } from "./use-read-watch.ts";
 import { markUnread, mayChange, removeMessage, useConversing } from "../common/writing.ts";
+import { afterFrames } from "../../ui/frames.ts";
 import "./message-list.css";
 
 export interface MessageListProps {
@@ -158,6 +159,8 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     if (atBottom.current && attention.get() && last?.pending && rowIn(scroller.current, last.key)) {
       // `onResize` scrolls before the next paint. Scrolling to the estimated height first would cost an extra layout.
       ownTop.current = "pending";
+      // A row that was measured before causes no resize.
+      void afterFrames(2).then(() => ownTop.current === "pending" && keepBottom());
     } else if (atBottom.current) {
       toBottom();
       const missedPx = missedLine();
@@ -169,7 +172,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
       setUnseen((count) => count + arrived);
       announce(`${counted(arrived, "new message")} below`);
     }
-  }, [lastKey, hasNewer, messages, channel, toBottom, missedLine]);
+  }, [lastKey, hasNewer, messages, channel, toBottom, keepBottom, missedLine]);
 
   useLayoutEffect(() => {
     // Who is there already stays there as the message comes.
