@@ -55,6 +55,7 @@ async function start(): Promise<void> {
     });
     lendHandToLab(app);
     guardUnsaved(app.unsaved, globalThis);
+    guardUnsaved(app.saving, globalThis);
     await openAhead(app, location.hash.slice(1));
     flushSync(() => root.render(<AppView app={app} invite={invite} shared={shared} />));
   } catch (error) {

@@ -33,4 +33,14 @@ test("a typed title counts as unsaved until it is committed", async ({ browser, 
   expect(await stateAfterTyping("")).toMatchObject({ asksBeforeClosing: false });
   await page.reload();
   await expect(title).toHaveValue("Spring plan");
+
+  await expect(tab.noteLevel).toHaveText("Sent: safe to close");
+  await relay.down();
+  try {
+    await stateAfterTyping("Summer plan");
+    await expect(tab.noteLevel).toHaveText(/Saved on this device/);
+  } finally {
+    await relay.up();
+  }
+  await expect(tab.noteLevel).toHaveText("Sent: safe to close");
 });

@@ -1,5 +1,5 @@
 /**
- * Has the browser ask before a tab is closed that holds what could not be saved: no room, a disk that
+ * Has the browser ask before a tab is closed that holds what is not saved: no room, a disk that is slow or
  * fails, or a database that a newer version took over. Only then: a tab with such a listener is not kept
  * for "back", and the question is a nuisance.
  */

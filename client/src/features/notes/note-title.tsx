@@ -46,9 +46,17 @@ export function Title({ onReady, note, title, readOnly, onEnter, onLeave }: Titl
     if (name === undefined) return;
     saved.current = name.trim();
     const edit = unsavedTitle.get();
-    const saving = space.renameNote(note, saved.current).finally(() => {
-      if (unsavedTitle.get() === edit) unsavedTitle.set(undefined);
-    });
+    const saving = space.renameNote(note, saved.current);
+    const settle = (hasFailed: boolean): void => {
+      if (unsavedTitle.get() !== edit) return;
+      // While the field shows it, the next save tries again.
+      if (hasFailed && field.current !== null) pending.current = name;
+      else unsavedTitle.set(undefined);
+    };
+    saving.then(
+      () => settle(false),
+      () => settle(true),
+    );
     attempt(saving, "The title could not be saved. Please try again.");
   }, [space, note]);
   useEffect(() => save, [save]);

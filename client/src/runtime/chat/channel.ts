@@ -277,9 +277,9 @@ export class LiveChannel implements OpenChannel {
     queueMicrotask(() => this.#changed());
     // It stands there; where that cannot be read it is on its way all the same.
     this.#meanwhile(this.toNewest());
-    core.device.troubles.pendingText.set(drafted, () => said);
+    core.device.troubles.startSaving(drafted, () => said);
     void appending.then(({ head, lamport, index }) => {
-      core.device.troubles.pendingText.delete(drafted);
+      core.device.troubles.finishSaving(drafted);
       const id = { replica: head.replica, seq: head.to, index };
       this.#committed(operations, id, lamport);
       this.#window.commit(key, { id, lamport, timeMs, text: said });
@@ -314,9 +314,9 @@ export class LiveChannel implements OpenChannel {
     const drafted = draftEdit(stamp, said, core.device.env.clock.now());
     if (drafted.kind === "refused") return drafted;
     this.#options.onTyping(false);
-    core.device.troubles.pendingText.set(drafted, () => said);
+    core.device.troubles.startSaving(drafted, () => said);
     await this.#append(stored, drafted.operation);
-    core.device.troubles.pendingText.delete(drafted);
+    core.device.troubles.finishSaving(drafted);
     return { kind: "posted", message };
   }
 

@@ -142,6 +142,7 @@ export class LiveApp implements App {
   readonly storage: Observable<StorageState>;
   readonly troubles: Observable<readonly Trouble[]>;
   readonly unsaved: Observable<boolean>;
+  readonly saving: Observable<boolean>;
   readonly isWhole: Observable<boolean>;
   readonly #device: Device;
   readonly #identityRecord: IdentityRecord;
@@ -195,6 +196,7 @@ export class LiveApp implements App {
     this.storage = this.#storage.state;
     this.troubles = device.troubles.all;
     this.unsaved = device.troubles.unsaved;
+    this.saving = device.troubles.saving;
     this.#role = new TabRole({
       ...{ device, app: this, spaces: this.#held, link: this.#link, attention: this.#attention },
       ...{ settings: this.#settingsRecord, offline: this.#offline, relayOnly: this.relayOnly },

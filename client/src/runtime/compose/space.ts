@@ -399,8 +399,9 @@ export class LiveSpace implements Space {
     return this.catalog.moveNote(note, parent, place);
   }
 
-  renameNote(note: DocumentId, title: string): Promise<void> {
-    return this.catalog.renameNote(note, title);
+  async renameNote(note: DocumentId, title: string): Promise<void> {
+    await this.catalog.renameNote(note, title);
+    this.#notes.renamed(note);
   }
 
   archiveNote(note: DocumentId, archived: boolean): Promise<void> {

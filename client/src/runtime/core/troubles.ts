@@ -13,6 +13,9 @@ import { Cell, type Observable, sameValue } from "../../platform/observable.ts";
 export class Troubles {
   /** Text that is not committed yet, by the note, draft or message that holds it. */
   readonly pendingText = new Map<object, () => string>();
+  /** Whether a message or note edit is on its way to the disk. Drafts have a copy outside the database. */
+  readonly saving = new Cell(false);
+  readonly #saving = new Set<object>();
   readonly #clock: Clock;
   readonly #cell = new Cell<readonly Trouble[]>([]);
   /** Whose storage fails now: it is over when the last one works again. */
@@ -49,6 +52,18 @@ export class Troubles {
     const before = this.#cell.get();
     const after = before.filter((each) => !isOver(each));
     if (after.length !== before.length) this.#cell.set(after);
+  }
+
+  startSaving(holder: object, text: () => string): void {
+    this.pendingText.set(holder, text);
+    this.#saving.add(holder);
+    this.saving.set(true);
+  }
+
+  finishSaving(holder: object): void {
+    this.pendingText.delete(holder);
+    this.#saving.delete(holder);
+    this.saving.set(this.#saving.size > 0);
   }
 
   /** As `storage`, of one who stores what a person wrote. */

@@ -36,6 +36,8 @@ export interface LiveNoteOptions {
   readonly core: SpaceCore;
   readonly document: DocumentId;
   readonly peers: NotePeers;
+  /** For each note, the own log position at which this tab last renamed it. */
+  readonly renamedAt?: Observable<Readonly<Record<DocumentId, number>>>;
   /** Somebody has looked at the note with these entries in it. */
   readonly onSeen: (vector: ReadonlyMap<ReplicaId, number>) => void;
   /** What the note begins with is still to come: it is asked for before other things. */
@@ -147,7 +149,7 @@ export class LiveNote {
       if (transactions.some(({ local, changed }) => local && changed.size > 0)) {
         core.device.typing.typed();
       }
-      this.#saving.set(!this.#session.saved);
+      this.#setSaving(!this.#session.saved);
       const { peer: now } = this.#session;
       if (now !== undefined) this.#cursors.follow(now.client);
     };
@@ -256,6 +258,7 @@ export class LiveNote {
         this.#persisting.catch((error: unknown) => {
           // Another role came while somebody typed: what they see from now on is what all have.
           if (this.#options.core.mayWrite) onBug(error);
+          else this.#options.core.device.troubles.finishSaving(this);
         });
         return;
       case "wake":
@@ -279,22 +282,27 @@ export class LiveNote {
     }
   }
 
+  #setSaving(isSaving: boolean): void {
+    const { troubles } = this.#options.core.device;
+    const text = (): string => plainTextOf(this.#session.doc.getXmlFragment(this.fragment));
+    if (isSaving) troubles.startSaving(this, text);
+    else troubles.finishSaving(this);
+    this.#saving.set(isSaving);
+  }
+
   /** As few entries as they fit in; each is committed before the next is sealed. */
   async #persist(operations: readonly NoteOperation<NotePeer>[]): Promise<void> {
     const { core, document } = this.#options;
-    this.#saving.set(true);
-    const { pendingText } = core.device.troubles;
-    pendingText.set(this, () => plainTextOf(this.#session.doc.getXmlFragment(this.fragment)));
+    this.#setSaving(true);
     for (const build of noteEntries(operations)) {
       const written = await core.append(document, build);
       const { to } = written.head;
       this.#vector.set(core.replica, Math.max(to, this.#vector.get(core.replica) ?? 0));
       this.#ownSeq.set(Math.max(to, this.#ownSeq.get()));
     }
-    pendingText.delete(this);
     this.#session.persisted();
     this.#cursors.saved();
-    this.#saving.set(!this.#session.saved);
+    this.#setSaving(!this.#session.saved);
   }
 
   /** Takes what was applied to the note since the last time, one read at a time. */
@@ -362,13 +370,13 @@ export class LiveNote {
   }
 
   #levels(): Observable<NoteLevel> {
-    const { core } = this.#options;
+    const { core, renamedAt = new Cell<Record<DocumentId, number>>({}) } = this.#options;
     const { id } = this;
     const privacy = core.device.privacy.sharing(core.tag);
     const sources = [this.#saving, this.#ownSeq, core.sent, core.membership, privacy] as const;
     return derived(
-      [...sources, core.registersVersion, core.record],
-      (saving, seq, { sentTo }, { members }, sharing): NoteLevel => {
+      [...sources, renamedAt, core.registersVersion, core.record],
+      (saving, seq, { sentTo }, { members }, sharing, renamed): NoteLevel => {
         const own = core.log;
         let otherDevices = 0;
         const seenBy: MemberId[] = [];
@@ -389,6 +397,7 @@ export class LiveNote {
 
         function levelOf(): NoteLevel["level"] {
           if (saving) return "saving";
+          if (core.mayWrite && (renamed[id] ?? 0) > sentTo) return "waiting";
           if (seq === 0) return "none";
           if (isCutOff(core, { replica: own, seq })) return "does not count";
           if (seenBy.length > 0) return "read";

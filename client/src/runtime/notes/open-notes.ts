@@ -12,6 +12,7 @@ import type { LiveNote } from "./note.ts";
 import type { NotePeers } from "./note-peers.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { PresenceFact } from "../core/status.ts";
+import { Cell } from "../../platform/observable.ts";
 
 export interface OpenNotesOptions {
   readonly core: SpaceCore;
@@ -31,6 +32,7 @@ interface Shared {
 }
 
 export class OpenNotes {
+  readonly #renamedAt = new Cell<Readonly<Record<DocumentId, number>>>({});
   readonly #options: OpenNotesOptions;
   readonly #open = new Map<DocumentId, Shared>();
   /** The last session of a note hands on its peer when its edits are in the log. */
@@ -98,6 +100,11 @@ export class OpenNotes {
     }
   }
 
+  /** Call once a new title is committed. The note does not count as sent before its title. */
+  renamed(note: DocumentId): void {
+    this.#renamedAt.set({ ...this.#renamedAt.get(), [note]: this.#options.core.head.get() });
+  }
+
   close(): void {
     for (const undo of this.#undo) undo();
     for (const { opening } of this.#open.values()) {
@@ -122,6 +129,7 @@ export class OpenNotes {
       core,
       document,
       peers,
+      renamedAt: this.#renamedAt,
       onSeen: (vector) => onSeen(document, vector),
       onWanted: () => onWanted(document),
       onCursor: (update) => tellCursor(this.#options, this.#presence, document, update),
