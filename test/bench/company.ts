@@ -5,7 +5,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { DeviceTab } from "../browser/harness/device.ts";
 import { freePort } from "../support/free-port.ts";
 import { openBrowser, startRelay } from "./chat/history.ts";
@@ -70,7 +70,8 @@ async function compare(
 ): Promise<Figure[]> {
   const folder = await mkdtemp(join(tmpdir(), "skein-bench-company-"));
   const port = await freePort();
-  const relay = await startRelay(folder, port);
+  const metricsPort = await freePort();
+  const relay = await startRelay(folder, port, { SKEIN_ADMIN_PORT: String(metricsPort) });
   try {
     await using browser = await openBrowser(folder);
     await browser.addInitScript(watchPaints);
@@ -84,7 +85,8 @@ async function compare(
     const page = await browser.newPage();
     const thread = await Thread.of(page);
     for (let round = 0; round < (isShort ? 2 : 9); round++) {
-      for (const person of people) person.rounds.push(await measure(page, thread, person));
+      for (const person of people)
+        person.rounds.push(await measure(page, thread, person, metricsPort));
     }
     const [many, none] = people.map((person) => person.rounds);
     const figure = (name: string, of: keyof Measured, unit: string): Figure => ({
@@ -109,6 +111,7 @@ async function measure(
   page: Page,
   thread: Thread,
   { address, conversations }: { readonly address: string; readonly conversations: number },
+  metricsPort: number,
 ): Promise<Measured> {
   const tab = new DeviceTab(page);
   const openMs = await openingMs(page, address);
@@ -118,6 +121,10 @@ async function measure(
     return performance.now();
   }, conversations);
   await tab.syncPill.filter({ hasText: /Up to date|nobody else/ }).waitFor();
+  // The pill does not wait for idle conversations. The other two are the space and the personal space.
+  await expect
+    .poll(() => roomsAt(metricsPort), { timeout: 60_000, intervals: [50] })
+    .toBe(conversations + 2);
   await page.waitForTimeout(1_000);
   const settleMs = await thread.taken();
   const own: { readonly ms: number }[] = [];
@@ -133,6 +140,11 @@ async function measure(
   const messageMs = ((await thread.taken()) - settleMs) / own.length;
   const ownMs = median(own, "ms");
   return { openMs, listedMs, settleMs, ownMs, messageMs, heap: await thread.heap() };
+}
+
+async function roomsAt(metricsPort: number): Promise<number> {
+  const metrics = await fetch(`http://127.0.0.1:${metricsPort}/metrics`);
+  return Number(/^skein_rooms (\d+)/m.exec(await metrics.text())?.[1]);
 }
 
 function median<Key extends string>(all: readonly Record<Key, number>[] = [], of: Key): number {

@@ -126,11 +126,16 @@ export class Stage {
   }
 }
 
-export async function startRelay(folder: string, port: number): Promise<RelayProcess> {
+export async function startRelay(
+  folder: string,
+  port: number,
+  settings: Readonly<Record<string, string>> = {},
+): Promise<RelayProcess> {
   const relay = new RelayProcess({
     SKEIN_PORT: String(port),
     SKEIN_DATA: join(folder, "relay"),
     SKEIN_LIMITS: "off",
+    ...settings,
   });
   await relay.port();
   return relay;
