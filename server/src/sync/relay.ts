@@ -15,7 +15,7 @@ import {
   type HelloVerdict,
   mayBeEarlier,
 } from "@skein/shared/protocol/access.ts";
-import { type Code, codes } from "@skein/shared/protocol/codes.ts";
+import { helloLimitDetail, type Code, codes } from "@skein/shared/protocol/codes.ts";
 import { capabilities, type Frame, type Hello } from "@skein/shared/protocol/messages.ts";
 import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
 import {
@@ -196,7 +196,7 @@ export class Relay implements ConnectionHost {
     const { origin, helloSignatures } = visit;
     const signatures = 1 + hello.certificates.length + hello.replicas.length;
     const waitMs = helloSignatures?.take(signatures, env.clock.now()) ?? 0;
-    if (waitMs > 0) return connection.refuse(hello, codes.tooFast, waitMs, "too many hellos");
+    if (waitMs > 0) return connection.refuse(hello, codes.tooFast, waitMs, helloLimitDetail);
     const { nonce: responderNonce } = connection;
     let before: Uint8Array | undefined;
     const verdict = store.certificate(hello.tag).then(async (known): Promise<HelloVerdict> => {

@@ -3,7 +3,7 @@
  * keep the connection over its limit forever. After a refusal they wait, and then go one at a time.
  */
 import type { Clock } from "../env.ts";
-import { codes } from "../protocol/codes.ts";
+import { helloLimitDetail, codes } from "../protocol/codes.ts";
 import type { Leave } from "../sync/connection.ts";
 
 /** Bounds the debt that builds up before the first refusal arrives. */
@@ -13,7 +13,7 @@ const marginMs = { first: 1_000, max: 30_000 };
 
 /** Other limits share the code, but concern only one space. */
 export const isHelloLimit = ({ code, detail }: Leave): boolean =>
-  code === codes.tooFast && detail === "too many hellos";
+  code === codes.tooFast && detail === helloLimitDetail;
 
 export class HelloPace {
   readonly #clock: Clock;

@@ -66,3 +66,6 @@ export const returnAfter: Readonly<Record<Code, Return>> = {
   [codes.unavailable]: "soon",
   [codes.quota]: "when something changed",
 };
+
+/** Clients recognise the hello limit by this detail of `tooFast`, so it must not be reworded. */
+export const helloLimitDetail = "too many hellos";
