@@ -278,8 +278,9 @@ export class LiveChannel implements OpenChannel {
     // It stands there; where that cannot be read it is on its way all the same.
     this.#meanwhile(this.toNewest());
     core.device.troubles.startSaving(drafted, () => said);
+    const finish = (): void => core.device.troubles.finishSaving(drafted);
+    appending.then(finish, finish);
     void appending.then(({ head, lamport, index }) => {
-      core.device.troubles.finishSaving(drafted);
       const id = { replica: head.replica, seq: head.to, index };
       this.#committed(operations, id, lamport);
       this.#window.commit(key, { id, lamport, timeMs, text: said });
@@ -315,8 +316,9 @@ export class LiveChannel implements OpenChannel {
     if (drafted.kind === "refused") return drafted;
     this.#options.onTyping(false);
     core.device.troubles.startSaving(drafted, () => said);
-    await this.#append(stored, drafted.operation);
-    core.device.troubles.finishSaving(drafted);
+    await this.#append(stored, drafted.operation).finally(() =>
+      core.device.troubles.finishSaving(drafted),
+    );
     return { kind: "posted", message };
   }
 

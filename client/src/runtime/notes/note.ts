@@ -285,7 +285,7 @@ export class LiveNote {
   #setSaving(isSaving: boolean): void {
     const { troubles } = this.#options.core.device;
     const text = (): string => plainTextOf(this.#session.doc.getXmlFragment(this.fragment));
-    if (isSaving) troubles.startSaving(this, text);
+    if (isSaving && this.#options.core.mayWrite) troubles.startSaving(this, text);
     else troubles.finishSaving(this);
     this.#saving.set(isSaving);
   }
