@@ -31,3 +31,20 @@ it("ends when a note is closed with edits in progress", async () => {
   await note.close();
   await expect.poll(() => tab.app.saving.get(), eventually).toBe(false);
 });
+
+it("lasts until a reaction or a change to the note tree is committed", async () => {
+  const [{ tab, space, channel }] = await talking(world, "Ana");
+  const note = await space.createNote("Seeds");
+  const posted = await channel.post("Plums");
+  if (posted.kind !== "posted") throw new Error(posted.kind);
+  await expect.poll(() => tab.app.saving.get(), eventually).toBe(false);
+  const atCommit = [];
+  space.core.onWritten.on(() => atCommit.push(tab.app.saving.get()));
+
+  await channel.react(posted.message, "👍", true);
+  await space.trashNote(note, true);
+  await space.createChannel("Harvest");
+
+  expect(atCommit).toEqual([true, true, true]);
+  expect(tab.app.saving.get()).toBe(false);
+});

@@ -356,16 +356,22 @@ export class SpaceCore {
     appending?: Appending,
   ): Promise<WrittenEntry> {
     if (!this.mayWrite) throw new Error("who may only read appends nothing");
-    // Who is in, and has nobody before them who is not, begins at once and not after what is drawn meanwhile.
-    if (!this.#isLoaded || !this.isIntroduced || this.#coming > 0) {
-      this.#coming++;
-      try {
-        await this.introduce();
-      } finally {
-        this.#coming--;
+    const write = {};
+    this.device.troubles.startSaving(write);
+    try {
+      // Who is in, and has nobody before them who is not, begins at once and not after what is drawn meanwhile.
+      if (!this.#isLoaded || !this.isIntroduced || this.#coming > 0) {
+        this.#coming++;
+        try {
+          await this.introduce();
+        } finally {
+          this.#coming--;
+        }
       }
+      return await this.#writer.append(document, build, appending);
+    } finally {
+      this.device.troubles.finishSaving(write);
     }
-    return this.#writer.append(document, build, appending);
   }
 
   /** The log's first entry says who we are. Until it is there, nobody else counts us as a member. */

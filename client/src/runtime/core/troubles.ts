@@ -13,7 +13,7 @@ import { Cell, type Observable, sameValue } from "../../platform/observable.ts";
 export class Troubles {
   /** Text that is not committed yet, by the note, draft or message that holds it. */
   readonly pendingText = new Map<object, () => string>();
-  /** Whether a message or note edit is on its way to the disk. Drafts have a copy outside the database. */
+  /** Whether a change is on its way to the disk. Drafts have a copy outside the database. */
   readonly saving = new Cell(false);
   readonly #saving = new Set<object>();
   readonly #clock: Clock;
@@ -54,8 +54,8 @@ export class Troubles {
     if (after.length !== before.length) this.#cell.set(after);
   }
 
-  startSaving(holder: object, text: () => string): void {
-    this.pendingText.set(holder, text);
+  startSaving(holder: object, text?: () => string): void {
+    if (text !== undefined) this.pendingText.set(holder, text);
     this.#saving.add(holder);
     this.saving.set(true);
   }
