@@ -5,7 +5,7 @@ import "./ui/theme.css";
 import "./ui/base.css";
 import { AppView } from "./app/app-view.tsx";
 import { openAhead } from "./features/chat/opened-ahead.ts";
-import { CannotOpen, Gate, obstacleIn } from "./app/gate.tsx";
+import { CannotOpen, Gate, obstacleIn, SavingBeforeLock } from "./app/gate.tsx";
 import { watchInstall } from "./features/common/install.ts";
 import type { App } from "./runtime/api/app.ts";
 import { openApp } from "./runtime/compose/app.ts";
@@ -15,7 +15,7 @@ import { watchAttention } from "./ui/attention.ts";
 import { afterFrames } from "./ui/frames.ts";
 import { watchPointer } from "./ui/pointer.ts";
 import { watchRareSheets } from "./ui/rare-sheets.ts";
-import { guardUnsaved } from "./features/common/unsaved.ts";
+import { discardUnsaved, guardUnsaved, hasUnsaved } from "./features/common/unsaved.ts";
 import { watchUpdates } from "./features/common/updates.ts";
 import type { LockedDoor } from "./runtime/api/devices.ts";
 
@@ -32,6 +32,7 @@ const shared = location.hash === "#/share" ? fetch("/share") : undefined;
 const element = document.getElementById("root");
 if (element === null) throw new Error("the page has no #root");
 const root = createRoot(element);
+let isRestarting = false;
 
 const obstacle = obstacleIn(globalThis);
 if (obstacle === undefined) await start();
@@ -51,12 +52,13 @@ async function start(): Promise<void> {
       platform,
       first: { space: place.kind === "start" ? undefined : place.space, shown: shown.promise },
       unlock: askForPassphrase,
-      onLocked: () => location.reload(),
+      onLocked: restart,
     });
     lendHandToLab(app);
     guardUnsaved(app.unsaved, globalThis);
     guardUnsaved(app.saving, globalThis);
     await openAhead(app, location.hash.slice(1));
+    if (isRestarting) return;
     flushSync(() => root.render(<AppView app={app} invite={invite} shared={shared} />));
   } catch (error) {
     root.render(<CannotOpen error={error} />);
@@ -70,6 +72,26 @@ async function start(): Promise<void> {
     // Tab leads everywhere without it, and the next page tries again.
     () => {},
   );
+}
+
+/** Hides the app before reloading, because anyone could cancel the browser's warning about unsaved changes. */
+function restart(cause: "locked" | "erased"): void {
+  if (cause === "erased") discardUnsaved();
+  if (isRestarting) return;
+  isRestarting = true;
+  flushSync(() => root.render(null));
+  document.title = "Skein";
+  if (hasUnsaved()) root.render(<SavingBeforeLock onDiscard={discardUnsaved} />);
+  reloadWhenSaved();
+}
+
+function reloadWhenSaved(): void {
+  if (hasUnsaved()) setTimeout(reloadWhenSaved, 200);
+  else {
+    // A write that starts now must not bring the warning back.
+    discardUnsaved();
+    location.reload();
+  }
 }
 
 /** Somebody who looks at the lock is shown nothing else, and the way there stays in the address. */

@@ -1,6 +1,22 @@
-import { expect } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { arrive } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
+
+/** A transaction on every store delays the app's writes without failing them. */
+async function stallDisk(page: Page) {
+  const disk = await page.evaluateHandle(async () => {
+    const opening = indexedDB.open("skein");
+    await new Promise((done) => opening.addEventListener("success", done));
+    const names = [...opening.result.objectStoreNames];
+    const store = opening.result.transaction(names, "readwrite").objectStore("meta");
+    const state = { isBusy: true };
+    const hold = () => state.isBusy && store.count().addEventListener("success", hold);
+    hold();
+    opening.result.close();
+    return state;
+  });
+  return () => disk.evaluate((state) => (state.isBusy = false));
+}
 
 test("closing asks first while a slow disk has not stored the text", async ({ browser, relay }) => {
   const { tab } = await arrive(browser, relay, "Ana");
@@ -11,21 +27,10 @@ test("closing asks first while a slow disk has not stored the text", async ({ br
     page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
   const whileBusy = async (write: () => Promise<void>) => {
     await expect.poll(asks).toBe(false);
-    // A transaction on every store delays the app's writes without failing them.
-    const disk = await page.evaluateHandle(async () => {
-      const opening = indexedDB.open("skein");
-      await new Promise((done) => opening.addEventListener("success", done));
-      const names = [...opening.result.objectStoreNames];
-      const store = opening.result.transaction(names, "readwrite").objectStore("meta");
-      const state = { isBusy: true };
-      const hold = () => state.isBusy && store.count().addEventListener("success", hold);
-      hold();
-      opening.result.close();
-      return state;
-    });
+    const release = await stallDisk(page);
     await write();
     await expect.poll(asks).toBe(true);
-    await disk.evaluate((state) => (state.isBusy = false));
+    await release();
     await expect.poll(asks).toBe(false);
   };
 
@@ -39,4 +44,61 @@ test("closing asks first while a slow disk has not stored the text", async ({ br
   });
   await page.reload();
   for (const text of texts) await expect(tab.message(text)).toHaveCount(1);
+});
+
+test("locking hides everything while a message is still being stored", async ({
+  browser,
+  relay,
+}) => {
+  const passphrase = "quince ladder orbit velvet";
+  const { tab } = await arrive(browser, relay, "Ana");
+  const { page } = tab;
+  await page.getByLabel("Name of the space").fill("Garden");
+  await page.getByRole("button", { name: "Create space" }).click();
+  await tab.openChannel();
+  await tab.openSettings("Privacy");
+  await page.getByRole("button", { name: "Set a passphrase" }).click();
+  for (const label of ["Passphrase", "Confirm passphrase"]) {
+    await page.getByLabel(label, { exact: true }).fill(passphrase);
+  }
+  await page.getByRole("button", { name: "Set passphrase" }).click();
+  await expect(page.getByText("Passphrase saved")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await tab.composer.click();
+  // Someone who finds the device would answer "Stay on this page".
+  page.on("dialog", (dialog) => void dialog.dismiss());
+
+  const release = await stallDisk(page);
+  await tab.say("The key is under the pot");
+  await tab.openSettings("Privacy");
+  await page.getByRole("button", { name: "Lock now" }).click();
+  await expect(page.locator("body")).not.toContainText(/under the pot|Garden/);
+  await expect(page).toHaveTitle("Skein");
+  await expect(page.getByRole("heading", { name: "Saving before locking" })).toBeVisible();
+
+  await release();
+  await page.getByLabel("Device passphrase").fill(passphrase);
+  await page.keyboard.press("Enter");
+  await expect(tab.message("The key is under the pot")).toHaveCount(1);
+});
+
+test("erasing the device reloads a tab with unsaved changes without asking", async ({
+  browser,
+  relay,
+}) => {
+  const { tab } = await arrive(browser, relay, "Ana");
+  const { page } = tab;
+  await page.getByLabel("Name of the space").fill("Garden");
+  await page.getByRole("button", { name: "Create space" }).click();
+  await tab.openChannel();
+  await tab.composer.click();
+  page.on("dialog", (dialog) => void dialog.dismiss());
+  const release = await stallDisk(page);
+  await tab.say("The key is under the pot");
+  await tab.openSettings("Devices and recovery");
+  await page.getByRole("button", { name: "Reset identity" }).click();
+  await page.getByRole("button", { name: "Erase this device" }).click();
+  await page.getByRole("button", { name: "Erase and start over" }).click();
+  await release();
+  await expect(page.getByRole("button", { name: "I use Skein on another device" })).toBeVisible();
 });

@@ -98,6 +98,23 @@ export function CannotOpen({ error }: { readonly error: unknown }) {
   );
 }
 
+export function SavingBeforeLock({
+  onDiscard,
+}: {
+  readonly onDiscard: () => void;
+}): React.ReactNode {
+  return (
+    <Page title="Saving before locking">
+      <p>Keep this tab open until your changes are saved. Make sure that the disk is not full.</p>
+      <p>
+        <button type="button" className="gate-button" onClick={onDiscard}>
+          Discard unsaved changes
+        </button>
+      </p>
+    </Page>
+  );
+}
+
 /** The title, what has happened, and what a person can do. */
 function cannotOpenWords(error: unknown): readonly [string, string, ...string[]] {
   if (isOutdated(error)) {

@@ -5,11 +5,28 @@
  */
 import type { Observable } from "../../platform/observable.ts";
 
+const active = new Set<Observable<boolean>>();
+let isDiscarded = false;
+
+export const hasUnsaved = (): boolean => !isDiscarded && active.size > 0;
+
+/** Stops asking for the rest of the page's life. */
+export function discardUnsaved(): void {
+  isDiscarded = true;
+}
+
 export function guardUnsaved(unsaved: Observable<boolean>, page: EventTarget): void {
-  const ask = (event: Event) => event.preventDefault();
+  const ask = (event: Event) => {
+    if (!isDiscarded) event.preventDefault();
+  };
   const look = () => {
-    if (unsaved.get()) page.addEventListener("beforeunload", ask);
-    else page.removeEventListener("beforeunload", ask);
+    if (unsaved.get()) {
+      active.add(unsaved);
+      page.addEventListener("beforeunload", ask);
+    } else {
+      active.delete(unsaved);
+      page.removeEventListener("beforeunload", ask);
+    }
   };
   unsaved.subscribe(look);
   look();

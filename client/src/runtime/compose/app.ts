@@ -69,7 +69,7 @@ export interface AppOptions {
   /** The device has a passphrase, and no other tab is open that knows it. */
   readonly unlock?: (door: LockedDoor) => Promise<void>;
   /** It was locked, or everything on it was erased: the page is to begin anew. */
-  readonly onLocked?: () => void;
+  readonly onLocked?: (cause: "locked" | "erased") => void;
 }
 
 /** Rejects with `CannotOpenDatabase`, or with `NewerRecord` where a newer version has written. */
@@ -96,8 +96,8 @@ export async function openApp(options: AppOptions): Promise<LiveApp> {
   const { unlock = () => Promise.reject(new Error("locked, and nobody is here")) } = options;
   const lock = await DeviceLock.open({
     ...{ platform, name, kv: opening.kv, unlock },
-    onLocked: () => void untilAllIsWritten().then(options.onLocked),
-    onErased: () => options.onLocked?.(),
+    onLocked: () => void untilAllIsWritten().then(() => options.onLocked?.("locked")),
+    onErased: () => options.onLocked?.("erased"),
     onUnsealed: (error) => troubles.storage("sealing", error),
   });
   const { kv } = lock;
