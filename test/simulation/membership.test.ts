@@ -12,6 +12,7 @@ it("leaves them with the keys for it, and nobody else", async () => {
   for (const seed of [
     3, 11, 25, 32, 64, 68, 78, 92, 174, 295, 389, 395, 604, 692, 734, 785, 787, 824, 924, 1208,
     1281, 1528, 1530, 1622, 1886, 2074, 3055, 3435, 3464, 4006, 4133, 40438, 7000224, 8000174,
+    9001178,
   ]) {
     expect(await runMembership(seed), `seed ${seed}`).toBeUndefined();
   }

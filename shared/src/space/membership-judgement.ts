@@ -69,6 +69,8 @@ export class Judgement<Why extends Reason = Reason> {
   /** Everything that would count if nobody had ever been removed or lowered. */
   readonly #believed: ReadonlySet<Act>;
   readonly #counting: ReadonlySet<Act>;
+  /** Removals and role changes that spare the grants by which their author is an owner. */
+  readonly #sparing = new Set<Act>();
   /** What was asked for once, for thousands of members. */
   readonly #ranks = new Map<MemberId, Rank>();
   readonly #standing = new Map<MemberId, readonly Why[]>();
@@ -78,7 +80,14 @@ export class Judgement<Why extends Reason = Reason> {
     this.#reasons = Map.groupBy(given.reasons, ({ member }) => member);
     this.#words = Map.groupBy(given.acts, ({ about }) => about?.member);
     this.#believed = this.#countingIf(new Set());
-    this.#counting = this.#settle();
+    // An act that holds without sparing a grant spares none. Otherwise its target could backdate a second
+    // grant to its author, and everything leading to that grant would count.
+    const strict = this.#settle();
+    const supported = this.#countingIf(strict);
+    for (const act of this.#believed) {
+      if (act.about !== undefined && !supported.has(act)) this.#sparing.add(act);
+    }
+    this.#counting = this.#sparing.size === 0 ? strict : this.#settle();
   }
 
   counts(act: Act): boolean {
@@ -240,6 +249,7 @@ export class Judgement<Why extends Reason = Reason> {
    */
   #restsOn(word: Act, act: Act): boolean {
     if (this.#case.knows(word, act)) return true;
+    if (!this.#sparing.has(word)) return false;
     this.#owners ??= this.#seniority(numberOfRole.owner);
     const passed = new Set<Act>();
     for (let ground = this.#owners.get(word.by)?.act; typeof ground === "object";) {
