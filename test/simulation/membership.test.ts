@@ -19,7 +19,7 @@ it("leaves them with the keys for it, and nobody else", async () => {
 }, 180_000);
 
 it("goes on where somebody forges times and names whom they like", async () => {
-  for (const seed of [...Array.from({ length: 60 }, (_, at) => at + 1), 30391]) {
+  for (const seed of [...Array.from({ length: 60 }, (_, at) => at + 1), 30391, 101037, 101473]) {
     const found = await runMembership(seed, { withoutKeys: true, forges: true });
     expect(found, `seed ${seed}`).toBeUndefined();
   }

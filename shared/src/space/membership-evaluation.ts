@@ -300,6 +300,8 @@ function judge(given: Case<Admission>, leavings: Leavings): Judgement<Admission>
     if (left === undefined) return judgement;
     last = last === undefined ? left : later(last, left);
   }
+  // Breaking a cycle by seniority can demote every owner.
+  last ??= given.acts.findLast((act) => act.about !== undefined && judgement.counts(act));
   if (last === undefined) return judgement;
   const said = last;
   const heir = judgement.bySeniority(numberOfRole.reader).find((member) => {

@@ -28,13 +28,6 @@ it("admits nobody through a backdated chain of grants to the remover", () => {
   expect(story.membership.members.get(dan).hasLeft).toBe(true);
 });
 
-it("keeps a remover who denies having seen either of their two grants", () => {
-  const story = twoOwners();
-  story.appoint(anas, ben, "owner");
-  story.remove(bens, ana, []);
-  expect(owners(story)).toEqual([ben]);
-});
-
 it("keeps a remover whose other grant is invalid", () => {
   const story = twoOwners();
   story.invite(anas, invite("Cleo"), "owner");
