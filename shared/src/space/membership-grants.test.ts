@@ -13,7 +13,7 @@ function twoOwners() {
   return story;
 }
 
-const owners = ({ membership }) =>
+const owners = ({ membership }: Story) =>
   [...membership.members.values()].filter(({ role }) => role === "owner").map(({ id }) => id);
 
 it("admits nobody through a backdated chain of grants to the remover", () => {
