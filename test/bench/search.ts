@@ -25,7 +25,8 @@ export const searchBench: Bench = {
       await page.keyboard.press("ControlOrMeta+k");
       const newestMs = await foundMs(page, "seedlings", /seedlings/);
       // Every message begins with its number, and no other number with a zero.
-      const oldMs = newestMs + (await foundMs(page, "0 shall", /\b0 shall/));
+      // The short channels have a message 0 too.
+      const oldMs = newestMs + (await foundMs(page, "in:years 0 shall", /\b0 shall/));
       await page.getByText("Still indexing").waitFor({ state: "hidden" });
       const againMs = await foundMs(page, "12345 shall", /\b12345 shall/);
       return { newestMs, oldMs, againMs };
