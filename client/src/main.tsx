@@ -53,6 +53,10 @@ async function start(): Promise<void> {
       first: { space: place.kind === "start" ? undefined : place.space, shown: shown.promise },
       unlock: askForPassphrase,
       onLocked: restart,
+      onErased: () => {
+        discardUnsaved();
+        restart();
+      },
     });
     lendHandToLab(app);
     guardUnsaved(app.unsaved, globalThis);
@@ -75,8 +79,7 @@ async function start(): Promise<void> {
 }
 
 /** Hides the app before reloading, because anyone could cancel the browser's warning about unsaved changes. */
-function restart(cause: "locked" | "erased"): void {
-  if (cause === "erased") discardUnsaved();
+function restart(): void {
   if (isRestarting) return;
   isRestarting = true;
   flushSync(() => root.render(null));

@@ -69,7 +69,9 @@ export interface AppOptions {
   /** The device has a passphrase, and no other tab is open that knows it. */
   readonly unlock?: (door: LockedDoor) => Promise<void>;
   /** It was locked, or everything on it was erased: the page is to begin anew. */
-  readonly onLocked?: (cause: "locked" | "erased") => void;
+  readonly onLocked?: () => void;
+  /** If given, called instead of `onLocked` after an erase. Pending writes never finish then. */
+  readonly onErased?: () => void;
 }
 
 /** Rejects with `CannotOpenDatabase`, or with `NewerRecord` where a newer version has written. */
@@ -96,8 +98,8 @@ export async function openApp(options: AppOptions): Promise<LiveApp> {
   const { unlock = () => Promise.reject(new Error("locked, and nobody is here")) } = options;
   const lock = await DeviceLock.open({
     ...{ platform, name, kv: opening.kv, unlock },
-    onLocked: () => void untilAllIsWritten().then(() => options.onLocked?.("locked")),
-    onErased: () => options.onLocked?.("erased"),
+    onLocked: () => void untilAllIsWritten().then(options.onLocked),
+    onErased: () => (options.onErased ?? options.onLocked)?.(),
     onUnsealed: (error) => troubles.storage("sealing", error),
   });
   const { kv } = lock;
