@@ -72,7 +72,7 @@ async function twoTabs(browser: Browser, origin: string) {
   await leader.type("start");
   await expect(leader.noteLevel).toContainText("Sent");
   const follower = await openTab(context, leader.page.url());
-  await expect(follower.editor).toHaveText("start");
+  await expect.poll(() => follower.lines()).toEqual(["start"]);
   return { context, leader, follower, link, errors };
 }
 
