@@ -169,13 +169,7 @@ test("a backup brings everything back with no relay, a passphrase closes the dev
   await restored.openChannel();
   await expect(restored.message("The plums are ripe")).toBeVisible();
 
-  await restored.openSettings("Privacy");
-  await other.getByRole("button", { name: "Set a passphrase" }).click();
-  for (const label of ["Passphrase", "Confirm passphrase"]) {
-    await other.getByLabel(label, { exact: true }).fill(passphrase);
-  }
-  await other.getByRole("button", { name: "Set passphrase" }).click();
-  await expect(other.getByText("Passphrase saved")).toBeVisible();
+  await restored.setPassphrase(passphrase);
   await other.reload();
   await expect(other.getByRole("heading", { name: "Skein is locked" })).toBeVisible();
   await expect(note).toHaveCount(0);

@@ -1,4 +1,5 @@
 import { expect, type Page } from "@playwright/test";
+import type { DeviceTab } from "./harness/device.ts";
 import { arrive } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
@@ -46,40 +47,50 @@ test("closing asks first while a slow disk has not stored the text", async ({ br
   for (const text of texts) await expect(tab.message(text)).toHaveCount(1);
 });
 
-test("locking hides everything while a message is still being stored", async ({
-  browser,
-  relay,
-}) => {
-  const passphrase = "quince ladder orbit velvet";
-  const { tab } = await arrive(browser, relay, "Ana");
+const passphrase = "quince ladder orbit velvet";
+
+async function lockWhileSaving(tab: DeviceTab) {
   const { page } = tab;
   await page.getByLabel("Name of the space").fill("Garden");
   await page.getByRole("button", { name: "Create space" }).click();
   await tab.openChannel();
-  await tab.openSettings("Privacy");
-  await page.getByRole("button", { name: "Set a passphrase" }).click();
-  for (const label of ["Passphrase", "Confirm passphrase"]) {
-    await page.getByLabel(label, { exact: true }).fill(passphrase);
-  }
-  await page.getByRole("button", { name: "Set passphrase" }).click();
-  await expect(page.getByText("Passphrase saved")).toBeVisible();
-  await page.keyboard.press("Escape");
+  await tab.setPassphrase(passphrase);
   await tab.composer.click();
   // Someone who finds the device would answer "Stay on this page".
   page.on("dialog", (dialog) => void dialog.dismiss());
 
   const release = await stallDisk(page);
   await tab.say("The key is under the pot");
-  await tab.openSettings("Privacy");
-  await page.getByRole("button", { name: "Lock now" }).click();
+  await tab.lock();
+  return release;
+}
+
+test("locking hides everything while a message is still being stored", async ({
+  browser,
+  relay,
+}) => {
+  const { tab } = await arrive(browser, relay, "Ana");
+  const { page } = tab;
+  const release = await lockWhileSaving(tab);
   await expect(page.locator("body")).not.toContainText(/under the pot|Garden/);
   await expect(page).toHaveTitle("Skein");
   await expect(page.getByRole("heading", { name: "Saving before locking" })).toBeVisible();
 
   await release();
-  await page.getByLabel("Device passphrase").fill(passphrase);
-  await page.keyboard.press("Enter");
+  await tab.unlock(passphrase);
   await expect(tab.message("The key is under the pot")).toHaveCount(1);
+});
+
+test("discarding unsaved changes locks without waiting for the disk", async ({
+  browser,
+  relay,
+}) => {
+  const { tab } = await arrive(browser, relay, "Ana");
+  await lockWhileSaving(tab);
+  await tab.page.getByRole("button", { name: "Discard unsaved changes" }).click();
+  await expect(tab.page.getByRole("heading", { name: "Skein is locked" })).toBeVisible();
+  await tab.unlock(passphrase);
+  await expect(tab.composer).toBeVisible();
 });
 
 test("erasing the device reloads a tab with unsaved changes without asking", async ({

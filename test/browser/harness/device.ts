@@ -78,6 +78,29 @@ export class DeviceTab {
     await this.page.getByRole("tab", { name: section }).click();
   }
 
+  async setPassphrase(passphrase: string): Promise<void> {
+    const { page } = this;
+    await this.openSettings("Privacy");
+    await page.getByRole("button", { name: "Set a passphrase" }).click();
+    for (const label of ["Passphrase", "Confirm passphrase"]) {
+      await page.getByLabel(label, { exact: true }).fill(passphrase);
+    }
+    await page.getByRole("button", { name: "Set passphrase" }).click();
+    await expect(page.getByText("Passphrase saved")).toBeVisible();
+    await page.keyboard.press("Escape");
+  }
+
+  async lock(): Promise<void> {
+    await this.openSettings("Privacy");
+    await this.page.getByRole("button", { name: "Lock now" }).click();
+  }
+
+  async unlock(passphrase: string): Promise<void> {
+    const field = this.page.getByLabel("Device passphrase");
+    await field.fill(passphrase);
+    await field.press("Enter");
+  }
+
   /** Expands the diagnostics of the open sync panel. */
   async openDiagnostics(): Promise<void> {
     const details = this.page.locator(".sync-diagnostics");
