@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 import { headlessLaunchOptions } from "../../scripts/chromium.ts";
+import { openTab } from "./harness/device.ts";
 import { arrive, keepsApp, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
@@ -40,6 +41,32 @@ test("a voice message recorded offline on a phone plays and seeks on another dev
     return media.currentTime / media.duration;
   });
   expect(share).toBeCloseTo(0.5);
+});
+
+test("locking during a recording saves it in the draft", async ({ browser, relay }) => {
+  const passphrase = "quince ladder orbit velvet";
+  const { tab, context } = await arrive(browser, relay, "Ana");
+  const { page } = tab;
+  await tab.createSpace("Garden");
+  await tab.openChannel();
+  await tab.setPassphrase(passphrase);
+  const other = await openTab(context, page.url());
+  // On a slow connection, the code that attaches files arrives well after the recording ends.
+  await page.route("**/chosen-files-*.js", async (route) => {
+    await page.waitForTimeout(1_000);
+    await route.continue();
+  });
+  await page.getByRole("button", { name: "Record voice" }).click();
+  await expect(page.getByRole("timer")).toContainText(/0:0[3-9]|0:[1-5]/);
+  await other.lock();
+
+  await tab.unlock(passphrase);
+  await expect(page.getByRole("list", { name: "Files to send" })).toContainText("Voice message");
+  await page.getByRole("button", { name: "Send", exact: true }).click();
+  await page.getByRole("button", { name: /^Play Voice message/ }).click();
+  await expect
+    .poll(() => page.locator("audio").evaluate((media: HTMLAudioElement) => media.duration))
+    .toBeGreaterThan(1);
 });
 
 test("video plays, an unknown codec can be saved, and a photo loses only its location", async ({

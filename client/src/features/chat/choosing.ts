@@ -24,13 +24,15 @@ export async function choose(
   // The browser empties the list as soon as it has told of it.
   const list = [...files];
   if (list.length === 0) return;
+  const isLoading = new Cell(true);
+  guardUnsaved(isLoading, window);
   const [{ ChosenFiles: Opened }, { largestOf, largestSetting }, { photoLocationSetting }, opened] =
     await Promise.all([
       import("../files/chosen-files.ts"),
       import("../files/sizes.ts"),
       import("../../model/files/photo-location.ts"),
       space.files(),
-    ]);
+    ]).finally(() => isLoading.set(false));
   const chosen = chosenFor(channel, () => new Opened(opened, channel));
   chosen.keepsLocation = app.setting(photoLocationSetting).get() === "keep";
   chosen.add(list, largestOf(app.setting(largestSetting).get()) * 1e6);

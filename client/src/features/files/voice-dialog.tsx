@@ -1,5 +1,7 @@
 /** Records a voice message. Any way of leaving but Discard attaches it to the draft. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
+import { Cell } from "../../platform/observable.ts";
+import { guardUnsaved } from "../common/unsaved.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { recordingMinutesMax, recordVoice } from "./record-voice.ts";
@@ -19,8 +21,14 @@ export function VoiceDialog(props: VoiceDialogProps): ReactNode {
   useEffect(() => {
     const stop = new AbortController();
     const { signal } = stop;
-    addEventListener("beforeunload", (event) => event.preventDefault(), { signal });
-    recordVoice(signal, setSeconds).then(
+    // Outlives the dialog: locking unmounts it before the recorder delivers the file.
+    const hasAudio = new Cell(false);
+    guardUnsaved(hasAudio, window);
+    const onSecond = (elapsed: number): void => {
+      hasAudio.set(true);
+      setSeconds(elapsed);
+    };
+    const recorded = recordVoice(signal, onSecond).then(
       (file) => {
         if (file !== undefined && !isDiscarded.current) onRecorded([file]);
         if (!signal.aborted) onClose();
@@ -32,6 +40,7 @@ export function VoiceDialog(props: VoiceDialogProps): ReactNode {
             : "Recording could not start. Check that a microphone is connected and not in use.",
         ),
     );
+    void recorded.finally(() => hasAudio.set(false));
     return () => stop.abort();
   }, [onRecorded, onClose]);
   const discard = (): void => {
