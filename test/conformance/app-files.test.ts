@@ -1,6 +1,6 @@
 /** Files in messages, between whole apps: only the browser around them is a stand-in. */
 import { createHash } from "node:crypto";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { type AttachedFile, nameOfObject } from "@skein/shared/chat/file.ts";
 import { FileShelf, type KeptFile } from "@skein/shared/device/file-shelf.ts";
 import { blobId } from "@skein/shared/id/id.ts";
@@ -236,14 +236,15 @@ it("leaves no room taken where the tab died as soon as its message was deleted",
   const [disk] = ana.disks.values();
   if (disk === undefined) throw new Error("no disk");
   const shelf = new FileShelf(disk.open(), tag);
-  const [before] = await shelf.all();
-  if (before === undefined) throw new Error("it was kept");
+  const drop = vi.spyOn(FileShelf.prototype, "drop").mockReturnValue(new Promise(() => {}));
+  onTestFinished(() => drop.mockRestore());
   mine.remove(mine.messages.get().at(-1)?.key ?? "");
   space.removals.finish();
   mine.close();
-  await vi.waitFor(async () => expect(await shelf.all()).toEqual([]), eventually);
-  await shelf.keep(before);
+  await vi.waitFor(() => expect(drop).toHaveBeenCalled(), eventually);
   anas.die();
+  drop.mockRestore();
+  expect(await shelf.all()).toHaveLength(1);
   world.aheadMs += 8 * 24 * 3_600_000;
   const after = spaceOf(await ana.tab(), tag);
   // Relays are told once a week which files are to stay, a minute after somebody has connected.
