@@ -40,7 +40,7 @@ export interface Exported {
   readonly name: string;
   /** Files that nobody in reach had. */
   readonly missing: number;
-  /** Others were known to have entries that had not come yet. */
+  /** Known entries are left out: others' that have not arrived, or own ones that are not applied. */
   readonly isBehind: boolean;
 }
 

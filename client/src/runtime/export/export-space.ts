@@ -51,6 +51,9 @@ export {
   ExportRefused,
 } from "../api/transfer.ts";
 
+/** A full disk or a read-only folder may never apply the newest own entries. */
+const appliedWithinMs = 5_000;
+
 /** Writes what the database has now. */
 export async function exportSpace(
   space: OpenSpace,
@@ -59,6 +62,9 @@ export async function exportSpace(
 ): Promise<Exported> {
   const { core, catalog } = space;
   await core.ready;
+  const head = core.head.get();
+  await core.untilApplied(head, appliedWithinMs);
+  const lacksOwn = (core.vector.get().get(core.log) ?? 0) < head;
   await catalog.untilCurrent();
   const name = space.name.get();
   const coming = await core.device.models.pending(space.tag);
@@ -67,7 +73,7 @@ export async function exportSpace(
       `“${name}” has not finished syncing. Keep this device connected and try again.`,
     );
   }
-  const isBehind = space.sync.get().missing > 0;
+  const isBehind = lacksOwn || space.sync.get().missing > 0;
   const files = new FileWriter(await space.files(), target, options);
   const noted = await exportNotes(space, target, files);
   const channels = await exportChannels(space, target, files);
