@@ -12,6 +12,7 @@ import {
   openGeneral,
   talking,
   textsIn,
+  untilMembers,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 
@@ -36,7 +37,17 @@ async function written(
 }
 
 it("counts as far as anybody who stays had it, on all devices, and no further", async () => {
-  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  const [ana] = await talking(world, "Ana");
+  const link = await inviteFrom(ana.space);
+  // One after the other, because concurrent joins can appear in either order in the history.
+  const join = async (name: string, members: number) => {
+    const person = await arrive(world, name);
+    const space = await joined(person.tab, link);
+    for (const each of [ana.space, space]) await untilMembers(each, members);
+    return { ...person, space, channel: await openGeneral(space) };
+  };
+  const [ben, cleo] = [await join("Ben", 2), await join("Cleo", 3)];
+  await untilMembers(ben.space, 3);
   const removing = { kind: "remove", member: ben.space.core.me, cut: [] } as const;
   await ben.channel.post("before");
   await vi.waitFor(() => expect(textsIn(ana.channel)).toContain("before"), eventually);
