@@ -164,7 +164,34 @@ it("who leaves and comes back before anybody has written is a member", async () 
   const { core } = await joined(tab, link);
   await vi.waitFor(() => expect(core.board.introductions.size).toBe(2), eventually);
   await vi.waitFor(() => expect(core.roster.replicasOf(core.me)).toHaveLength(2), eventually);
-  expect(core.hasLeft).toBe(false);
+  await vi.waitFor(() => expect(core.hasLeft).toBe(false), eventually);
+});
+
+it("a reader who rejoins is a member even if their earlier departure arrives late", async () => {
+  const { ana, tab, space, link } = await withReader();
+  await untilKept(space, ana.space);
+  ana.tab.close();
+  await tab.app.leave(space.tag);
+  await vi.waitFor(() => expect(tab.app.space(space.tag)).toBeUndefined(), eventually);
+  const { core } = await joined(tab, link);
+  const late = Promise.withResolvers<void>();
+  const registered = core.registered.bind(core);
+  vi.spyOn(core, "registered").mockImplementation(async (register) => {
+    if (register.replica === space.core.replica) await late.promise;
+    await registered(register);
+  });
+  await vi.waitFor(
+    () => expect(core.roster.replicasOf(core.me)).toContain(core.replica),
+    eventually,
+  );
+  late.resolve();
+  const untilBack = (observer: typeof core) =>
+    vi.waitFor(() => {
+      expect(observer.roster.replicasOf(core.me)).toHaveLength(2);
+      expect(observer.roster.hasLeft(core.me)).toBe(false);
+    }, eventually);
+  await untilBack(core);
+  await untilBack((await another(ana)).space.core);
 });
 
 it("who left offline, and was made a reader meanwhile, has left for everybody", async () => {

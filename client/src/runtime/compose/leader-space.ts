@@ -628,6 +628,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.onStoredRegister.emit();
     this.#effects.start(core.registered(register), () => {
       if (register.name === this.#noticeName) this.#snapshots.keeper.onNotice();
+      if (core.hasLeft) this.#comingIn.tick();
     });
     const topic = register.replica === core.replica ? this.#topics.get(register.name) : undefined;
     // Ours, from a time this device forgot: what it says counts, and its number is used.

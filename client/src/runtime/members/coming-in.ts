@@ -68,7 +68,23 @@ export class ComingIn implements Sleeper {
     if (left === "gone" || left === "away" || removed !== undefined) return true;
     if (core.mayWrite) return core.isIntroduced;
     const said = desk.introduction;
-    return said !== undefined && (left !== "leaving" || hasLeftBy(core, said));
+    if (said === undefined) return false;
+    return left === "leaving" ? hasLeftBy(core, said) : said.lamport > this.#earlierDeparture;
+  }
+
+  /**
+   * The Lamport time at which this device left under an earlier replica, or -1. That register can arrive after the
+   * new introduction was written. Other devices are ignored, because they may have left since.
+   */
+  get #earlierDeparture(): number {
+    const { core } = this.#options;
+    const replicas = core.membership.get().members.get(core.me)?.replicas ?? [];
+    const times = replicas.map(({ replica, device }) => {
+      const plain = core.board.introductions.get(replica)?.plain;
+      const isEarlier = device === core.identity().deviceId && replica !== core.replica;
+      return isEarlier && plain && hasLeftBy(core, plain) ? plain.lamport : -1;
+    });
+    return Math.max(-1, ...times);
   }
 
   /** A register says what the first entry of a log would (shared/space/membership.ts, rule 10). */
@@ -83,12 +99,12 @@ export class ComingIn implements Sleeper {
     const deps = frontier
       .slice(0, dependenciesMax)
       .map(({ replica: log, seq }) => ({ replica: prefixOf(log), seq }));
+    const latest = Math.max(lamport, core.membership.get().spokenAt, this.#earlierDeparture);
     desk.introduce({
       // Those of before: a joining is void that knows of its link's being revoked.
       deps: desk.introduction?.deps ?? deps,
       // Leaving follows every role that they were given, and coming back their leaving.
-      lamport:
-        leaves || core.hasLeft ? Math.max(lamport, core.membership.get().spokenAt) + 1 : lamport,
+      lamport: leaves || core.hasLeft ? latest + 1 : lamport,
       document: core.documents.membership,
       operations,
     });
