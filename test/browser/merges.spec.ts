@@ -20,6 +20,7 @@ test("values stay in their columns, and a tick follows its task", async ({ brows
   await ben.openNote("Stock");
   await expect(ben.editor).toContainText("6.50");
   await switchOffline(ben);
+  await expect(ben.syncPill).toContainText(/offline/i);
 
   await typeAfter(ana, "drill", "\t");
   await choose(ana, "Count", "Delete column");
@@ -30,6 +31,7 @@ test("values stay in their columns, and a tick follows its task", async ({ brows
   await switchOffline(ben);
 
   await expect(ben.editor).toContainText("Shop");
+  await expect(ana.editor).toContainText("1.99");
   await typeAfter(ben, "Tape", "\t");
   await typeAfter(ana, "Glue", "s");
   await expect(ben.editor).toContainText("Glues");

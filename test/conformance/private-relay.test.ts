@@ -37,6 +37,7 @@ beforeEach(async () => {
   const tag = await tab.app.createSpace("Garden");
   await vi.waitUntil(async () => (await tab.app.enterToken(tag, token)) === "taken", eventually);
   ana = { browser, tab, space: spaceOf(tab, tag) };
+  await untilMembers(ana.space, 1);
 });
 afterEach(() => world.end());
 
