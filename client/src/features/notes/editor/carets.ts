@@ -13,6 +13,7 @@ import {
 import type { Awareness } from "y-protocols/awareness";
 import * as Y from "yjs";
 import { hueClass } from "../../../ui/hue.ts";
+import { settleCaret } from "./settled-caret.ts";
 
 export interface CaretsOptions {
   readonly awareness: Awareness | undefined;
@@ -144,6 +145,7 @@ function keepTold(view: EditorView, awareness: Awareness) {
     if (timer !== undefined || changed.every((client) => client === awareness.clientID)) return;
     timer = setTimeout(() => {
       timer = undefined;
+      settleCaret(view.dom);
       view.dispatch(view.state.tr.setMeta(carets, "told"));
     });
   };

@@ -675,6 +675,25 @@ it("a caret that was just moved stays there when others' words come at that mome
   expect(at.editor()?.editor.state.selection.from).toBe(2);
 });
 
+it("a caret that was just moved stays there when another person's caret is drawn", async () => {
+  const at = bench((content) => content.push([paragraph("middle")]));
+  await userEvent.click(prose(at));
+  await expect.poll(() => at.editor()!.editor.state.selection.from).toBe(7);
+  const line = (at.content.get(0) as Y.XmlElement).get(0);
+  const head = Y.createRelativePositionFromTypeIndex(line, 2);
+  const user = { member: "01", name: "Ana" };
+  at.awareness.states.set(1, { user, cursor: { anchor: head, head } });
+  vi.useFakeTimers();
+  open.push({ destroy: () => vi.useRealTimers() });
+  at.awareness.emit("change", [{ added: [1], updated: [], removed: [] }, "remote"]);
+  getSelection()!.modify("move", "backward", "character");
+  vi.advanceTimersByTime(1);
+  vi.useRealTimers();
+  expect(prose(at).querySelector(".caret-name")?.textContent).toBe("Ana");
+  await userEvent.keyboard("X");
+  expect(at.editor()!.editor.state.doc.textContent).toBe("middlXe");
+});
+
 describe("a link with the caret", () => {
   it("says where it leads, and can be opened, changed and taken away", async () => {
     const at = bench((content) => {

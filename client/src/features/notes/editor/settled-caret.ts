@@ -7,6 +7,11 @@ import { Extension } from "@tiptap/core";
 import { Plugin } from "@tiptap/pm/state";
 import type * as Y from "yjs";
 
+/** Call before building a transaction that the user did not cause. */
+export function settleCaret(editor: HTMLElement): void {
+  editor.ownerDocument.dispatchEvent(new Event("selectionchange"));
+}
+
 export const SettledCaret = Extension.create<{ readonly doc: Y.Doc | null }>({
   name: "settledCaret",
   // Listens before the binding does.
@@ -17,7 +22,7 @@ export const SettledCaret = Extension.create<{ readonly doc: Y.Doc | null }>({
     return [
       new Plugin({
         view: ({ dom }) => {
-          const settle = () => void dom.ownerDocument.dispatchEvent(new Event("selectionchange"));
+          const settle = () => settleCaret(dom);
           doc?.on("beforeAllTransactions", settle);
           return { destroy: () => doc?.off("beforeAllTransactions", settle) };
         },
