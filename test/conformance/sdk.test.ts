@@ -55,6 +55,12 @@ async function pair(role: "editor" | "reader" = "editor") {
   return { owner, bot, device, link };
 }
 
+it.each(["online", "offline"])("a space created %s lists its founder at once", async (state) => {
+  if (state === "offline") await relay.close();
+  const { owner } = await founded();
+  expect(await owner.members()).toMatchObject([{ name: "Owner", role: "owner", isMe: true }]);
+});
+
 it("two devices in one process exchange a message, a file, receipts and presence", async () => {
   const { owner, bot, device } = await pair();
   const stream = bot.subscribe()[Symbol.asyncIterator]();

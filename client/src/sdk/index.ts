@@ -7,7 +7,7 @@ import type { LiveApp } from "../runtime/compose/app.ts";
 import { type RelayOrigin, relayOrigin } from "../transport/address.ts";
 import { NodeDevice, ownRelay, spacesOf, untilAccepted } from "./device.ts";
 import { SkeinError } from "./errors.ts";
-import { Lifetime } from "./lifetime.ts";
+import { Lifetime, when } from "./lifetime.ts";
 import { machineName, checkName, pick } from "./names.ts";
 import { spaceFacade } from "./space.ts";
 import type { Skein, SkeinOptions, SkeinSpace } from "./types.ts";
@@ -64,10 +64,16 @@ export async function openSkein(options: SkeinOptions): Promise<Skein> {
     space: (wanted) => pick("space", spaces(), wanted),
     async createSpace(title, { token, signal } = {}) {
       checkName(title);
-      const { live, tag } = await life.write(async () => {
+      const { live, tag } = await life.write(async (ended) => {
         const live = await start();
         await introduce(live);
-        return { live, tag: await live.createSpace(title) };
+        const tag = await live.createSpace(title);
+        const created = live.space(tag);
+        if (created !== undefined) {
+          await created.core.introduce();
+          await when(created.members, (members) => members.length > 0, ended);
+        }
+        return { live, tag };
       });
       const space = live.space(tag);
       if (token !== undefined && space !== undefined) {
