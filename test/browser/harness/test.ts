@@ -2,6 +2,7 @@
 import { test as base } from "@playwright/test";
 import { giveEachItsFirefox } from "./firefox.ts";
 import { RelayProcess } from "./relay-process.ts";
+import { stallSockets } from "./stalls.ts";
 
 interface OfTest {
   readonly closing: void;
@@ -16,6 +17,8 @@ export const test = base.extend<OfTest, OfWorker>({
   browser: [
     async ({ browser, browserName }, use) => {
       if (browserName === "firefox") giveEachItsFirefox(browser);
+      const stallsMsMax = Number(process.env["SKEIN_TEST_STALLS"] ?? 0);
+      if (stallsMsMax > 0) stallSockets(browser, stallsMsMax);
       await use(browser);
     },
     { scope: "worker" },
