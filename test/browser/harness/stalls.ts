@@ -13,17 +13,24 @@ export function stallSockets(browser: Browser, delayMsMax: number): void {
 
 function install(delayMsMax: number): void {
   // A class field would be compiled to a helper that the page does not have.
-  let queue: Promise<unknown> = Promise.resolve();
+  const queues = new WeakMap<WebSocket, Promise<void>>();
+  function enqueue(socket: WebSocket, action: () => void): void {
+    const stall =
+      Math.random() < 0.3
+        ? new Promise((resolve) => void setTimeout(resolve, Math.random() * delayMsMax))
+        : undefined;
+    queues.set(socket, Promise.all([queues.get(socket), stall]).then(action));
+  }
   globalThis.WebSocket = class extends WebSocket {
     override send(data: Parameters<WebSocket["send"]>[0]): void {
       const copy = structuredClone(data);
-      const stall =
-        Math.random() < 0.3
-          ? new Promise((resolve) => void setTimeout(resolve, Math.random() * delayMsMax))
-          : undefined;
-      queue = Promise.all([queue, stall]).then(() => {
+      enqueue(this, () => {
         if (this.readyState === this.OPEN) super.send(copy);
       });
+    }
+
+    override close(code?: number, reason?: string): void {
+      enqueue(this, () => super.close(code, reason));
     }
   };
 }
