@@ -202,6 +202,38 @@ it("is not filled again once somebody has emptied it", async () => {
   expect(contentOf(fred).length).toBe(0);
 });
 
+it.each([
+  ["arrives after the first check", true],
+  ["never arrives", false],
+])("reports whether the copy is empty when the deletion %s", async (_, arrives) => {
+  room = `late-${arrives}`;
+  const fred = await stranger();
+  write(contentOf(fred), "private after all");
+  const witness = await stranger();
+  await until(() => contentOf(witness).length === 1);
+  const checked = Promise.withResolvers<void>();
+  let sockets = 0;
+  const delayed = (to: string) => {
+    const socket = newSocket(to);
+    if (sockets++ > 0) {
+      socket.addEventListener("message", ({ data }: MessageEvent<ArrayBuffer>) => {
+        const [kind, step] = new Uint8Array(data);
+        if (kind === 0 && step === 1) checked.resolve();
+      });
+      return socket;
+    }
+    const [send, close] = [socket.send.bind(socket), socket.close.bind(socket)];
+    socket.send = (frame) => {
+      const isUpdate = frame instanceof Uint8Array && frame[0] === 0 && frame[1] !== 0;
+      if (!isUpdate) send(frame);
+      else if (arrives) void checked.promise.then(() => send(frame));
+    };
+    socket.close = () => void checked.promise.then(() => close());
+    return socket;
+  };
+  expect(await emptyRoom(address(), delayed)).toBe(arrives);
+});
+
 it("says so when the relay does not let it in", async () => {
   room = "refused";
   const carrier = carry(new Note(), address("open says me"));

@@ -22,17 +22,24 @@ export async function emptyRoom(
     });
     return true;
   });
-  // By a connection of its own, which knows only what has arrived.
-  return (
-    isReached &&
-    (await visit(address, newSocket, (room) => fragments(room).every(({ length }) => length === 0)))
-  );
+  if (!isReached) return false;
+  // A new connection sees only what has arrived, but it can overtake the deletion.
+  return visit(address, newSocket, (room) => {
+    return new Promise<boolean>((done) => {
+      const check = (): void => {
+        if (fragments(room).every(({ length }) => length === 0)) done(true);
+      };
+      room.on("update", check);
+      check();
+      setTimeout(() => done(false), answerWithinMs);
+    });
+  });
 }
 
 async function visit(
   address: RoomAddress,
   newSocket: (address: string) => WebSocket,
-  task: (room: Y.Doc) => boolean,
+  task: (room: Y.Doc) => boolean | Promise<boolean>,
 ): Promise<boolean> {
   const room = newDocument();
   const provider = connectRoom(address, room, newSocket);
@@ -43,7 +50,7 @@ async function visit(
   });
   provider.connect();
   try {
-    return (await isSynced) && task(room);
+    return (await isSynced) && (await task(room));
   } finally {
     provider.destroy();
     room.destroy();
