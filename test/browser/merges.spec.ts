@@ -45,6 +45,7 @@ test("values stay in their columns, and a tick follows its task", async ({ brows
       ...[/^Glues/, /^$/, /^$/, /^6\.50$/],
       ...[/^Tape$/, /^Mill.*Yard/, /^12$/, /^1\.99$/],
     ]);
+    await expect(editor.locator("tr")).toHaveCount(3);
     await expect(editor.locator("li li").getByRole("checkbox")).toBeChecked();
   }
 });

@@ -694,6 +694,18 @@ it("a caret that was just moved stays there when another person's caret is drawn
   expect(at.editor()!.editor.state.doc.textContent).toBe("middlXe");
 });
 
+it("Tab just after the caret left the last table cell adds no row", async () => {
+  const cells = ["one", "two", "three"].map((word) => node("tableCell", {}, paragraph(word)));
+  const at = bench((content) => content.push([node("table", {}, node("tableRow", {}, ...cells))]));
+  const current = () => at.editor()!.editor.state.selection.$from.parent.textContent;
+  const [first, , last] = prose(at).querySelectorAll("td p");
+  await userEvent.click(last!);
+  await expect.poll(current).toBe("three");
+  getSelection()!.collapse(first!, 1);
+  prose(at).dispatchEvent(new KeyboardEvent("keydown", { key: "Tab", cancelable: true }));
+  expect([prose(at).querySelectorAll("tr").length, current()]).toEqual([1, "two"]);
+});
+
 describe("a link with the caret", () => {
   it("says where it leads, and can be opened, changed and taken away", async () => {
     const at = bench((content) => {

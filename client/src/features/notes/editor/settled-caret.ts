@@ -7,7 +7,9 @@ import { Extension } from "@tiptap/core";
 import { Plugin } from "@tiptap/pm/state";
 import type * as Y from "yjs";
 
-/** Call before building a transaction that the user did not cause. */
+const imeKeys: ReadonlySet<string> = new Set(["Process", "Unidentified", "Dead"]);
+
+/** Makes the editor read the browser's current selection. */
 export function settleCaret(editor: HTMLElement): void {
   editor.ownerDocument.dispatchEvent(new Event("selectionchange"));
 }
@@ -21,6 +23,16 @@ export const SettledCaret = Extension.create<{ readonly doc: Y.Doc | null }>({
     const { doc } = this.options;
     return [
       new Plugin({
+        props: {
+          // Key commands read the selection too. Typed characters go to the browser's own caret.
+          handleDOMEvents: {
+            keydown: ({ dom }, { key, isComposing, ctrlKey, metaKey, altKey }) => {
+              const isCommand = key.length > 1 || ctrlKey || metaKey || altKey;
+              if (isCommand && !isComposing && !imeKeys.has(key)) settleCaret(dom);
+              return false;
+            },
+          },
+        },
         view: ({ dom }) => {
           const settle = () => settleCaret(dom);
           doc?.on("beforeAllTransactions", settle);
