@@ -307,6 +307,7 @@ it("a message that is marked unread elsewhere stays so where the channel is open
   here.markRead(keyOf(here, "two"));
   await untilNone(ana.space);
   const elsewhere = await openGeneral(ana.space);
+  await untilThere(elsewhere, "one");
   await elsewhere.markUnread(keyOf(elsewhere, "one"));
   await there.post("three");
   await untilThere(here, "three");
