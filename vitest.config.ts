@@ -48,7 +48,7 @@ function nodeProject(name: string, include: string[], testTimeoutMs = 30_000) {
       name,
       include,
       exclude: [...browserTests, ...(process.env["SKEIN_TEST_EXCLUDE"]?.match(/[^,]+/g) ?? [])],
-      setupFiles,
+      setupFiles: [...setupFiles, "./test/support/process-pauses.ts"],
       environment: "node" as const,
       // A worker goes on with the next file, and with what it has loaded: half the work of most files is to
       // load the same modules. So tests put back whatever they change for all.
