@@ -418,12 +418,20 @@ it("who is given other keys than everybody else takes none of them, and has the 
   vi.spyOn(core, "appendMembership").mockImplementation((operation, more = []) =>
     append(operation, more.map(forged)),
   );
+  // Ben's key request includes his admission. An owner who heard it now would give him the real keys.
+  const ownersGone = Promise.withResolvers<void>();
+  const admission = ben.space.core.admission.bind(ben.space.core);
+  vi.spyOn(ben.space.core, "admission").mockImplementation(() =>
+    ownersGone.promise.then(admission),
+  );
   await ana.space.removeMember(idOf(dora));
   await untilKeys(cleo, 2);
   await cleo.channel.post("Without Dora");
   await untilStored(cleo);
   cleo.browser.online.set(false);
   ana.tab.close();
+  await vi.waitFor(() => expect(network(cleo)).not.toBe("connected"), eventually);
+  ownersGone.resolve();
 
   // Nobody is there who could help.
   await vi.waitFor(() => expect(network(ben)).not.toBe("connected"), eventually);
