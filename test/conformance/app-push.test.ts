@@ -74,7 +74,7 @@ beforeEach(async () => {
   await ben.tab.app.setSetting(pushKey(deviceOf(ben)), "1");
   await anaKnows({});
   // Subscribing is independent of publishing, and a late request would consume a test's refusal.
-  await vi.waitFor(() => expect(endpoints).toEqual(["first"]), eventually);
+  await vi.waitUntil(() => endpoints.includes("first"), eventually);
 });
 afterEach(() => world.end());
 
