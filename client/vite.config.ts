@@ -10,7 +10,6 @@ import react from "@vitejs/plugin-react";
 import { defineConfig, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
 import { classicFirstLoad } from "./classic-first-load.ts";
-import { trimTiptap } from "./trim-tiptap.ts";
 import { katexWithinPolicy, mermaidPage } from "./renderers.ts";
 
 const icon = (size: number, purpose: "any" | "maskable" = "any") => ({
@@ -139,7 +138,6 @@ export default defineConfig({
     emojiData(),
     katexWithinPolicy(),
     mermaidPage(),
-    trimTiptap(),
     react(),
     classicFirstLoad(),
     VitePWA({

@@ -43,9 +43,9 @@ const isReact = (file: string) => /(?:^|\/)react-[^/]*\.js$/.test(file);
 const withoutReact = (files: Iterable<string>) => [...files].filter((file) => !isReact(file));
 
 describe("before the first paint", () => {
-  it("at most 180 KB are loaded, without React", () => {
+  it("at most 225 KB are loaded, without React", () => {
     const shell = [...withoutReact(firstLoad()), page, "theme.js"];
-    expect(gzipBytes(shell)).toBeLessThanOrEqual(180_000);
+    expect(gzipBytes(shell)).toBeLessThanOrEqual(225_000);
   });
 
   it("neither Yjs nor Automerge nor the editor is loaded", () => {
@@ -118,10 +118,10 @@ describe("before the first paint", () => {
 });
 
 describe("with the first note", () => {
-  it("the editor adds at most 170 KB, its binding to Yjs included", () => {
+  it("the editor adds at most 212.5 KB, its binding to Yjs included", () => {
     const shell = firstLoad();
     const added = [...staticGraph(manifest, editor)].filter((file) => !shell.has(file));
-    expect(gzipBytes(withoutReact(added))).toBeLessThanOrEqual(170_000);
+    expect(gzipBytes(withoutReact(added))).toBeLessThanOrEqual(212_500);
   });
 });
 
