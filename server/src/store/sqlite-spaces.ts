@@ -42,3 +42,7 @@ export function count(
     spaceId,
   );
 }
+
+/** Nothing was written, because the space would have grown beyond its bounds. */
+export const overQuota = "over quota";
+export type OverQuota = typeof overQuota;

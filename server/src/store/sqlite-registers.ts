@@ -1,0 +1,98 @@
+/** Stores the newest value of each register in SQLite. */
+import { newerRegister } from "@skein/shared/log/register.ts";
+import { blob, integer, type Rows } from "./sqlite-rows.ts";
+import { count, makeSpace, usageOf, overQuota, type OverQuota } from "./sqlite-spaces.ts";
+import { mayGrow, registerCost, type SpaceBounds } from "./store.ts";
+
+export interface RegisterRow {
+  readonly replica: Uint8Array;
+  readonly publicKey: Uint8Array;
+  readonly name: Uint8Array;
+  readonly number: number;
+  readonly bodyHash: Uint8Array;
+  readonly bytes: Uint8Array;
+}
+
+export function readRegisters(rows: Rows, space: Uint8Array): RegisterRow[] {
+  return rows
+    .all(
+      `SELECT registers.* FROM registers JOIN spaces ON spaces.id = registers.space
+     WHERE spaces.tag = ?`,
+      space,
+    )
+    .map((row) => ({
+      replica: blob(row, "replica"),
+      publicKey: blob(row, "public_key"),
+      name: blob(row, "name"),
+      number: integer(row, "number"),
+      bodyHash: blob(row, "body_hash"),
+      bytes: blob(row, "bytes"),
+    }));
+}
+
+/** Stops at a register that would not fit; those before it stay. */
+export function putRegisters(
+  rows: Rows,
+  bounds: SpaceBounds,
+  space: Uint8Array,
+  registers: readonly RegisterRow[],
+): boolean[] | OverQuota {
+  const outcomes: boolean[] = [];
+  for (const register of registers) {
+    const outcome = putRegister(rows, bounds, space, register);
+    if (outcome === overQuota) return overQuota;
+    outcomes.push(outcome);
+  }
+  return outcomes;
+}
+
+function putRegister(
+  rows: Rows,
+  bounds: SpaceBounds,
+  space: Uint8Array,
+  register: RegisterRow,
+): boolean | OverQuota {
+  const { replica, name, publicKey, number, bodyHash, bytes } = register;
+  const held = rows.get(
+    `SELECT registers.id, number, body_hash, length(registers.bytes) AS size
+     FROM registers JOIN spaces ON spaces.id = registers.space
+     WHERE spaces.tag = ? AND replica = ? AND name = ?`,
+    space,
+    replica,
+    name,
+  );
+  const before = held && {
+    id: integer(held, "id"),
+    number: integer(held, "number"),
+    bodyHash: blob(held, "body_hash"),
+    cost: registerCost(integer(held, "size")),
+  };
+  if (!newerRegister(register, before)) return false;
+  const growth = registerCost(bytes.length) - (before?.cost ?? 0);
+  if (!mayGrow(bounds, usageOf(rows, space), growth, growth)) return overQuota;
+  const spaceId = makeSpace(rows, space);
+  count(rows, spaceId, { bytes: growth, registerBytes: growth });
+  if (before === undefined) {
+    rows.insert(
+      `INSERT INTO registers (space, replica, name, public_key, number, body_hash, bytes)
+       VALUES (?, ?, ?, ?, ?, ?, ?)`,
+      spaceId,
+      replica,
+      name,
+      publicKey,
+      number,
+      bodyHash,
+      bytes,
+    );
+    return true;
+  }
+  rows.run(
+    `UPDATE registers SET public_key = ?, number = ?, body_hash = ?, bytes = ? WHERE id = ?`,
+    publicKey,
+    number,
+    bodyHash,
+    bytes,
+    before.id,
+  );
+  return true;
+}
