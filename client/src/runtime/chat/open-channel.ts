@@ -1,0 +1,65 @@
+/** Opens a channel once its read marks and retention period are known. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { Observable } from "../../platform/observable.ts";
+import type { Space } from "../api/space.ts";
+import type { SpaceCatalog } from "../catalog/catalog.ts";
+import type { AttentionDesk } from "../core/attention-desk.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { SendingFaults } from "../outbox/sending-faults.ts";
+import type { ReadMarks } from "../unread/read-marks.ts";
+import type { ReadReporter } from "../unread/read-reporter.ts";
+import { LiveChannel } from "./channel.ts";
+import type { Removals } from "./removals.ts";
+
+interface ChannelServices {
+  readonly core: SpaceCore;
+  readonly catalog: SpaceCatalog;
+  readonly marks: ReadMarks;
+  readonly reads: ReadReporter;
+  readonly attention: AttentionDesk;
+  readonly faults: Observable<SendingFaults>;
+  readonly removals: Removals;
+  readonly want: (document: DocumentId) => void;
+}
+
+export async function openChannel(
+  space: Pick<Space, "tag" | "within" | "files" | "takeBack">,
+  { core, catalog, marks, reads, attention, faults, removals, want }: ChannelServices,
+  channel: DocumentId,
+): Promise<LiveChannel> {
+  await Promise.all([
+    core.device.privacy.know(space.tag, [channel]),
+    core.ready.then(() => core.know([{ kind: "read", document: channel }])),
+    // How long a message stays is known before the first is written.
+    catalog.painted,
+    // Until then a direct conversation would pass for the channel that everybody reads.
+    space.within && marks.lookForMessages(),
+  ]);
+  return LiveChannel.open({
+    core,
+    channel,
+    faults,
+    removals,
+    staysDays: () => catalog.channels.get().find(({ id }) => id === channel)?.stays?.days ?? 0,
+    reading: {
+      mark: () => marks.mark(channel),
+      flag: () => marks.flag(channel),
+      setFlag: (from) => marks.setFlag(channel, from),
+    },
+    onRead: (vector) => reads.read(channel, vector),
+    onTyping: (typing) => attention.setTyping(space.tag, channel, typing),
+    onWanted: () => want(channel),
+    onFilesSent: (sent) => {
+      const { troubles } = core.device;
+      const leaving = space.files().then((files) => files.sent(channel, sent));
+      leaving.catch((error: unknown) => troubles.storage("drafts", error));
+    },
+    takeBack: async ({ replica, seq }) => {
+      const taken = await space.takeBack(`${replica}:${seq}`);
+      if (taken.kind === "too late") return false;
+      // It was to be gone, and nobody can undo that any more.
+      for (const file of taken.files) await (await space.files()).discard(channel, file);
+      return true;
+    },
+  });
+}

@@ -1,0 +1,83 @@
+/** Creates the services that run once per tab, for the whole device. */
+import { nested } from "../../platform/observable.ts";
+import { relayName } from "../../transport/address.ts";
+import type { App } from "../api/app.ts";
+import { DeviceBackups } from "../backup/device-backups.ts";
+import { AttentionDesk } from "../core/attention-desk.ts";
+import { DeviceSettingsRecord } from "../core/device-settings.ts";
+import type { Device } from "../core/device.ts";
+import { LeaderLink } from "../core/leader-link.ts";
+import { NetworkSettings } from "../core/network-settings.ts";
+import { StorageWatch } from "../core/storage-state.ts";
+import { Account } from "../devices/account.ts";
+import type { DeviceLock } from "../lock/device-lock.ts";
+import { Joining } from "../spaces/joining.ts";
+import { TabLifecycle } from "../spaces/tab-lifecycle.ts";
+import { HeldSpaces } from "./held-spaces.ts";
+import { LiveSpace } from "./space.ts";
+import { TabRole } from "./tab-role.ts";
+
+export class AppServices {
+  readonly device: Device;
+  readonly settingsRecord: DeviceSettingsRecord;
+  readonly storage: StorageWatch;
+  readonly link: LeaderLink;
+  readonly held: HeldSpaces;
+  readonly attention: AttentionDesk;
+  readonly account: Account;
+  readonly network: NetworkSettings;
+  readonly joining: Joining;
+  readonly backups: DeviceBackups;
+  readonly role: TabRole;
+  readonly lifecycle: TabLifecycle;
+
+  constructor(app: App, device: Device, lock: DeviceLock) {
+    this.device = device;
+    this.settingsRecord = new DeviceSettingsRecord(device.kv);
+    this.storage = new StorageWatch(device.platform, device.name);
+    this.link = new LeaderLink(device, { kind: "connecting", relay: relayName(device.relay) });
+    this.held = new HeldSpaces({
+      ...{ device, me: () => this.account.current, status: this.link.status },
+      newSpace: (core, listed) =>
+        new LiveSpace(core, this.link, this.attention, app, settings, listed),
+      onOpened: () => this.attention.say(),
+    });
+    const settings = nested(this.held.personal, (personal) => personal?.all);
+    this.attention = new AttentionDesk(this.link, device.platform.page, () =>
+      this.held.all.get().map(({ tag }) => tag),
+    );
+    const { held, link } = this;
+    this.account = new Account(device, held, link, this.storage);
+    this.network = new NetworkSettings(this.settingsRecord, link);
+    this.joining = new Joining(device, held, this.account);
+    this.backups = new DeviceBackups(device, held, link, this.account, lock, this.network);
+    this.role = new TabRole({
+      device,
+      app,
+      spaces: held,
+      link,
+      attention: this.attention,
+      settings: this.settingsRecord,
+      offline: this.network.offline,
+      relayOnly: this.network.relayOnly,
+      person: {
+        me: () => this.account.current,
+        called: (name) => this.account.called(name),
+        forget: () => {
+          const signedOutAtMs = device.env.clock.now();
+          return lock.erase((tx) => this.settingsRecord.begin(tx, { signedOutAtMs }));
+        },
+      },
+    });
+    this.lifecycle = new TabLifecycle(this);
+  }
+
+  close(): void {
+    this.lifecycle.close();
+    this.attention.close();
+    this.held.close();
+    this.role.close();
+    this.device.tabs.close();
+    this.device.kv.close();
+  }
+}

@@ -1,0 +1,72 @@
+/** Opens the database and assembles the `Device` that all services of a tab share. */
+import { toHex } from "@skein/shared/bytes/bytes.ts";
+import { KvDeviceStore } from "@skein/shared/device/device-store.ts";
+import { ReadModels } from "@skein/shared/device/read-models.ts";
+import { CannotOpenDatabase } from "../../storage/cannot-open.ts";
+import { databaseName } from "../../storage/idb-kv.ts";
+import { relayOrigin } from "../../transport/address.ts";
+import type { Device } from "../core/device.ts";
+import { ReadPrivacy } from "../core/read-privacy.ts";
+import { TabChannel } from "../core/tabs.ts";
+import { Troubles } from "../core/troubles.ts";
+import { TypingTurns } from "../core/typing-turns.ts";
+import { lazyBulk } from "../crypto/bulk.ts";
+import { webSuite } from "../crypto/web-suite.ts";
+import { DeviceLock } from "../lock/device-lock.ts";
+import type { AppOptions, LiveApp } from "./app.ts";
+
+/** @param app undefined until the app has been created from the result. */
+export async function openDevice(
+  options: AppOptions,
+  app: () => LiveApp | undefined,
+): Promise<{ readonly device: Device; readonly lock: DeviceLock }> {
+  const { platform } = options;
+  const onBug = options.onBug ?? reportError;
+  const name = databaseName(platform.replica);
+  const relay = relayOrigin(platform.origin);
+  if (relay === undefined) throw new Error(`a page at ${platform.origin} has no relay`);
+  const troubles = new Troubles(platform.env.clock);
+  const [opening, suite] = await Promise.all([
+    platform.openKv({
+      name,
+      onEnd: (end) => app()?.databaseEnded(end),
+      onLost: (reopened) => app()?.databaseLost(reopened),
+      isIntact: async (kv) => app()?.ownsDatabase(kv) ?? true,
+      onBlocked: () => {},
+    }),
+    webSuite(platform.crypto, lazyBulk),
+  ]);
+  if (opening.kind !== "open") throw new CannotOpenDatabase(opening.kind, opening.detail);
+  const { unlock = () => Promise.reject(new Error("locked, and nobody is here")) } = options;
+  const lock = await DeviceLock.open({
+    ...{ platform, name, kv: opening.kv, unlock },
+    onLocked: () => void Promise.resolve(app()?.untilWritten()).then(options.onLocked),
+    onErased: () => (options.onErased ?? options.onLocked)?.(),
+    onUnsealed: (error) => troubles.storage("sealing", error),
+  });
+  const { kv } = lock;
+  const tabs = new TabChannel({
+    channel: platform.newChannel(name),
+    id: toHex(platform.env.random.bytes(8)),
+    onNewerVersion: () => {
+      troubles.raise({ kind: "update needed", atMs: platform.env.clock.now() });
+    },
+  });
+  const device: Device = {
+    name,
+    platform: { ...platform, marks: lock.marks },
+    env: platform.env,
+    suite,
+    kv,
+    store: new KvDeviceStore(kv, suite),
+    models: new ReadModels(kv),
+    tabs,
+    troubles,
+    privacy: new ReadPrivacy(),
+    relay,
+    shown: options.first?.shown ?? Promise.resolve(),
+    typing: new TypingTurns(platform.env.clock),
+    onBug,
+  };
+  return { device, lock };
+}

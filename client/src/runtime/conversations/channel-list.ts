@@ -1,0 +1,109 @@
+/** Derives the channel rows of a space or conversation, with their unread counts. */
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { levelKey, levelOf } from "../../model/settings/notify-settings.ts";
+import { Cell, derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
+import type { ChannelNews, ChannelRow, ConversationRow } from "../api/chat.ts";
+import type { SpaceCatalog } from "../catalog/catalog.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { CommentedNotes } from "../notes/commented-notes.ts";
+import type { ReadMarks } from "../unread/read-marks.ts";
+import { placeIn, placeKey } from "./conversation-place.ts";
+import { conversationOf, type ListedConversation } from "./conversations.ts";
+
+interface ChannelListOptions {
+  readonly core: SpaceCore;
+  readonly catalog: SpaceCatalog;
+  readonly marks: ReadMarks;
+  readonly commented: CommentedNotes;
+  readonly settingsByKey: Observable<ReadonlyMap<string, string> | undefined>;
+  /** The stored row of an idle conversation, shown until the database has been read. */
+  readonly listed: ListedConversation | undefined;
+}
+
+export class ChannelList {
+  readonly channels: Observable<readonly ChannelRow[]>;
+  readonly news: Observable<readonly ChannelNews[]>;
+  readonly conversation: Observable<ConversationRow | undefined>;
+  /** The same, as if no other had its name. */
+  readonly conversationAlone: Observable<ConversationRow | undefined>;
+  /** Set by the space that it belongs to, while another one has. */
+  readonly numberedName = new Cell<string | undefined>(undefined);
+
+  constructor({ core, catalog, marks, commented, settingsByKey, listed }: ChannelListOptions) {
+    const { tag } = core;
+    const { within } = core.record.get();
+    // A conversation has one channel: nobody would find what a modified app puts into another.
+    const channelRows = derived([catalog.channels], (channels) =>
+      within === undefined ? channels : channels.filter(({ general }) => general),
+    );
+    const general = derived([channelRows], (channels) =>
+      channels.find((channel) => channel.general),
+    );
+    const loadedRow = conversationOf(
+      core,
+      derived([general], (its) => ({ topic: its?.topic, stays: its?.stays }), sameValue),
+      derived(
+        [marks.news, settingsByKey],
+        (news, set) => {
+          const { unread, wanted } = callsOf(news, set, tag, core.documents.general);
+          return { unread, wanted, ...placeIn(set?.get(placeKey(tag))) };
+        },
+        sameValue,
+      ),
+      marks.hasMessages,
+      settingsByKey,
+    );
+    const listedRow = new Cell(listed?.row);
+    if (listed !== undefined) {
+      marks.news.set(new Map(listed.news.map((news) => [news.channel, news])));
+      const loading = [core.ready, catalog.painted, marks.lookForMessages()];
+      void Promise.allSettled(loading).then(() => listedRow.set(undefined));
+    }
+    this.conversationAlone = derived([listedRow, loadedRow], (early, row) => early ?? row);
+    this.conversation = derived([this.conversationAlone, this.numberedName], (row, name) =>
+      row === undefined || name === undefined ? row : { ...row, name },
+    );
+    this.channels = derived(
+      [channelRows, marks.news, settingsByKey, this.conversation],
+      (channels, news, set, conversation) =>
+        channels.map((channel) => {
+          // A conversation is called as its people see it, and stands where they have put it.
+          const { name, topic, pinned, archived } = conversation ?? channel;
+          return {
+            ...channel,
+            name,
+            topic,
+            pinned,
+            archived,
+            ...callsOf(news, set, tag, channel.id),
+          };
+        }),
+      sameValue,
+    );
+    const comments = derived([channelRows, marks.news], (channels, news) =>
+      [...news.values()].filter((each) => !channels.some(({ id }) => id === each.channel)),
+    );
+    // The tree of thousands of notes is not built for nothing.
+    const notes = nested(comments, ({ length }) => (length > 0 ? catalog.notes : undefined));
+    this.news = derived([this.channels, marks.news, comments, notes], (channels, news, others) => [
+      ...channels.flatMap(({ id, notify }) => (notify === "left" ? [] : (news.get(id) ?? []))),
+      ...commented.newsOf(others),
+    ]);
+  }
+}
+
+/** How much is new in a channel, and how much of it this person wants to be called for. */
+function callsOf(
+  news: ReadonlyMap<DocumentId, ChannelNews>,
+  settings: ReadonlyMap<string, string> | undefined,
+  space: SpaceTag,
+  channel: DocumentId,
+): Pick<ChannelRow, "unread" | "wanted" | "notify"> {
+  const { count: unread = 0, mentions = [] } = news.get(channel) ?? {};
+  const notify = levelOf(settings?.get(levelKey(space, channel)));
+  return {
+    unread,
+    wanted: { all: unread, mentions: mentions.length, none: 0, left: 0 }[notify],
+    notify,
+  };
+}

@@ -1,0 +1,48 @@
+/** Changes a channel's description and placement, which a conversation stores outside its catalog. */
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { ChannelDescription } from "@skein/shared/space/catalog.ts";
+import type { SpaceCatalog } from "../catalog/catalog.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { Settings } from "../unread/unread-flags.ts";
+import { type ConversationPlace, placeIn, placeKey, placeValue } from "./conversation-place.ts";
+
+export class ChannelSettings {
+  readonly #within: SpaceTag | undefined;
+  readonly #core: SpaceCore;
+  readonly #catalog: SpaceCatalog;
+  readonly #settings: Settings;
+
+  constructor(core: SpaceCore, catalog: SpaceCatalog, settings: Settings) {
+    this.#core = core;
+    this.#catalog = catalog;
+    this.#settings = settings;
+    this.#within = core.record.get().within;
+  }
+
+  async describeChannel(channel: DocumentId, description: ChannelDescription): Promise<void> {
+    const { name: spaceName, ...rest } = description;
+    if (this.#within === undefined) return this.#catalog.describeChannel(channel, description);
+    // A private channel is called as its space is: who is handed the keys knows it at once.
+    if (spaceName !== undefined) await this.#core.appendMembership({ kind: "name", spaceName });
+    if (rest.topic !== undefined) await this.#catalog.describeChannel(channel, rest);
+  }
+
+  archiveChannel(channel: DocumentId, archived: boolean): Promise<void> {
+    return this.#within === undefined
+      ? this.#catalog.archiveChannel(channel, archived)
+      : this.#put({ archived });
+  }
+
+  pinChannel(channel: DocumentId, pinned: boolean): Promise<void> {
+    return this.#within === undefined
+      ? this.#catalog.pinChannel(channel, pinned)
+      : this.#put({ pinned });
+  }
+
+  /** The others have lists of their own. */
+  #put(change: Partial<ConversationPlace>): Promise<void> {
+    const key = placeKey(this.#core.tag);
+    const before = placeIn(this.#settings.setting(key).get());
+    return this.#settings.setSetting(key, placeValue({ ...before, ...change }));
+  }
+}

@@ -1,0 +1,51 @@
+/** Creates a private channel or direct conversation, or finds the existing direct one. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { NewConversation } from "../api/chat.ts";
+import { assertName } from "../core/assert-name.ts";
+import type { OpenSpace } from "../core/open-space.ts";
+import type { SpaceDirectory } from "../core/space-directory.ts";
+import type { Account } from "../devices/account.ts";
+import type { Conversations } from "./conversations.ts";
+import type { IdleConversations } from "./idle-conversations.ts";
+
+/** Whom a founder names in the first entry, which holds 256 operations. */
+const namedAtOnceMax = 200;
+
+interface ConversationDirectory extends SpaceDirectory<
+  OpenSpace & { readonly inner: Conversations }
+> {
+  readonly idle: IdleConversations | undefined;
+}
+
+export async function startConversation(
+  held: ConversationDirectory,
+  account: Account,
+  within: SpaceTag,
+  { kind, name, others }: NewConversation,
+): Promise<SpaceTag> {
+  if (kind === "private") assertName(name ?? "");
+  const parent = held.space(within);
+  if (parent === undefined || parent.within !== undefined) throw new Error(`no space ${within}`);
+  const known =
+    kind === "direct"
+      ? await held.whole
+          .then(() => held.idle?.wakeDirect(others))
+          .then(() => parent.inner.directWith(others))
+      : undefined;
+  if (known !== undefined) {
+    const core = held.core(known);
+    if (core?.record.get().isAskedFor !== true) {
+      await core?.changeRecord((record) => ({ ...record, isAskedFor: true }));
+    }
+    return known;
+  }
+  // Its keys would travel by the space.
+  if (parent.isRemoved.get()) throw new Error(`removed from ${within}`);
+  const { relays } = parent.core.record.get();
+  const admission = { kind: "founder", others: others.slice(0, namedAtOnceMax) } as const;
+  const core = await held.found(kind, name ?? "direct", account.current, {
+    ...{ within, relays, admission },
+  });
+  await held.space(core.tag)?.admit(others.slice(namedAtOnceMax));
+  return core.tag;
+}

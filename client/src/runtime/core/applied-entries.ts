@@ -1,0 +1,107 @@
+/** Tracks which entries of a space are applied, and which are shown before they are stored. */
+import { covers, dominates, entriesWithin } from "@skein/shared/clock/version-vector.ts";
+import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
+import { Arrivals } from "./arrivals.ts";
+import type { SpaceCore } from "./space-core.ts";
+import type { SpaceMembers } from "./space-members.ts";
+
+export class AppliedEntries {
+  readonly arrivals = new Arrivals(() => this.#lookForArrivals());
+  readonly #core: SpaceCore;
+  readonly #members: SpaceMembers;
+  readonly #stopHiding: () => void;
+  #appliedVersion = 0;
+  #closed = false;
+
+  constructor(core: SpaceCore, members: SpaceMembers) {
+    const { device } = core;
+    this.#core = core;
+    this.#members = members;
+    members.onBranch.on((signer) =>
+      this.#takeBack(this.arrivals.drop(({ replica }) => replica === signer)),
+    );
+    // What somebody said who turns out to be removed by then stays for nobody.
+    const isCut = (entry: ReadyEntry) =>
+      !["through", "alone"].includes(this.#members.rules.passes(entry));
+    this.#core.membership.subscribe(() => this.#takeBack(this.arrivals.drop(isCut)));
+    this.#stopHiding = device.platform.page.onHide(() => this.arrivals.hurry());
+  }
+
+  /** Takes the state read from the database, unless the leader has reported a newer one. */
+  restore(applied: AppliedState): void {
+    if (applied.version <= this.#appliedVersion) return;
+    this.#appliedVersion = applied.version;
+    this.#members.rules.cameOut(entriesWithin(applied.vector));
+    this.#core.vector.set(applied.vector);
+    this.arrivals.kept(applied.vector, []);
+  }
+
+  arriving(entry: ReadyEntry): boolean {
+    if (this.arrivals.isFull) return false;
+    if (covers(this.#core.vector.get(), entry.replica, entry.seq)) return true;
+    this.arrivals.came(entry);
+    this.#core.onArriving.emit(entry);
+    return true;
+  }
+
+  async applied(entries: readonly ReadyEntry[], state: AppliedState): Promise<void> {
+    // Versions count applications; one goes untold where a leader dies right after its commit.
+    const missed = state.version > this.#appliedVersion + (entries.length > 0 ? 1 : 0);
+    const isAnew = !dominates(state.vector, this.#core.vector.get());
+    if (state.version > this.#appliedVersion) {
+      this.#appliedVersion = state.version;
+      this.#members.rules.cameOut(entriesWithin(state.vector));
+      this.#core.vector.set(state.vector);
+      this.#takeBack(this.arrivals.kept(state.vector, entries));
+      if (isAnew) this.#core.onAnew.emit();
+    }
+    this.#core.head.set(Math.max(this.#core.head.get(), state.vector.get(this.#core.log) ?? 0));
+    for (const { replica, branch } of entries) {
+      if (branch !== undefined) this.#members.knowBranch(replica, branch.signer);
+    }
+    const { membership } = this.#core.documents;
+    const ofMembers = entries.filter(({ document }) => document === membership);
+    await this.#members.rules.restore(
+      missed
+        ? await this.#core.device.models.operations(this.#core.tag, membership)
+        : ofMembers.flatMap(keptOperations),
+    );
+    this.#members.publish();
+    this.#core.onApplied.emit(entries);
+    if (missed) this.#core.onMissed.emit();
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#stopHiding();
+    this.arrivals.hurry();
+  }
+
+  /** Whoever was to tell of it may have died. */
+  #lookForArrivals(): void {
+    if (this.#closed) return;
+    this.#core.device.store.applied(this.#core.tag).then(
+      ({ vector }) => this.#takeBack(this.arrivals.kept(vector, [])),
+      // The next application tells.
+      () => {},
+    );
+  }
+
+  /** What was shown ahead of the disk, and is another thing or stands elsewhere. */
+  #takeBack(shown: readonly ReadyEntry[]): void {
+    for (const { document, replica, seq } of shown) {
+      if (document === undefined) continue;
+      this.#core.onHollow.emit({ document, replica, seq, messages: [], objects: [] });
+    }
+  }
+}
+
+const keptOperations = ({ replica, seq, hash, lamport, deps, named, operations }: ReadyEntry) =>
+  operations.map(({ kind, payload }, index) => ({
+    id: { replica, seq, index },
+    hash,
+    lamport,
+    kind,
+    payload,
+    deps: named ?? deps,
+  }));

@@ -1,0 +1,7 @@
+/** Validates the name of a user, space or private channel. */
+import { nameFault } from "@skein/shared/space/name.ts";
+
+export function assertName(name: string): void {
+  const fault = nameFault(name);
+  if (fault !== undefined) throw new RangeError(`a name that is ${fault}`);
+}

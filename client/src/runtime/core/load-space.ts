@@ -1,0 +1,47 @@
+/** Loads the stored state of a space into a tab. */
+import type { LogHead } from "@skein/shared/log/store.ts";
+import type { AppliedEntries } from "./applied-entries.ts";
+import { readOpeningCache, writeOpeningCache } from "./opening-cache.ts";
+import { readReceiptRow } from "./receipt-rows.ts";
+import type { SpaceCore } from "./space-core.ts";
+import type { SpaceMembers } from "./space-members.ts";
+import type { SpaceRegisters } from "./space-registers.ts";
+
+/** Resolves to the head of this device's log, or undefined if the log is empty. */
+export async function loadSpace(
+  core: SpaceCore,
+  members: SpaceMembers,
+  entries: AppliedEntries,
+  spaceRegisters: SpaceRegisters,
+): Promise<LogHead | undefined> {
+  const { store, models, kv } = core.device;
+  const [heads, log, applied, kept, registers, receipts, memo] = await Promise.all([
+    store.heads(core.tag),
+    store.ownLog(core.tag, core.replica),
+    store.applied(core.tag),
+    models.operations(core.tag, core.documents.membership),
+    store.registers(core.tag),
+    readReceiptRow(kv, core.tag),
+    readOpeningCache(kv, core.tag),
+    core.readOutgoing(),
+  ]);
+  for (const { replica, branch } of heads) {
+    if (branch !== undefined) members.knowBranch(replica, branch.signer);
+  }
+  const head = heads.find(({ replica }) => replica === log);
+  if (head !== undefined) core.appendedElsewhere(head);
+  entries.restore(applied);
+  await members.rules.restore(kept, "kept", memo);
+  members.publish();
+  if (receipts !== undefined) {
+    spaceRegisters.receipts.recall(receipts.ledger);
+    core.sentUpTo({
+      sentTo: core.ledger.storedTo(core.log),
+      storedTo: Math.max(core.sent.get().storedTo, receipts.storedTo),
+    });
+  }
+  await spaceRegisters.load(registers, memo);
+  // Without it the next start is only slower.
+  core.device.shown.then(() => writeOpeningCache(kv, core.tag, memo)).catch(() => {});
+  return head;
+}

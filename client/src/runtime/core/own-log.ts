@@ -1,0 +1,209 @@
+/** Appends to this device's log in a space, never before the entry that introduces the device. */
+import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
+import {
+  type Appending,
+  Writer,
+  type WriterPosition,
+  type WrittenEntry,
+} from "@skein/shared/device/writer.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { LogHead } from "@skein/shared/log/store.ts";
+import {
+  encodeMembershipOperation,
+  type MembershipOperation,
+} from "@skein/shared/space/membership-operation.ts";
+import { withSight } from "@skein/shared/space/membership-sight.ts";
+import { logLock } from "./log-lock.ts";
+import type { SpaceCore } from "./space-core.ts";
+import type { SentMarks } from "./status.ts";
+
+/** After the database failed: nothing is lost meanwhile, it waits in memory. */
+const tryAgainMs = 3_000;
+
+export class OwnLog {
+  readonly #core: SpaceCore;
+  readonly #writer: Writer;
+  #log: ReplicaId;
+  /** Which it was before. */
+  readonly #leftLogs = new Set<ReplicaId>();
+  #retry: ReturnType<typeof setInterval> | undefined;
+  #introduction: Promise<void> | undefined;
+  #isLoaded = false;
+  /** Appendings that wait until this device has introduced itself. */
+  #coming = 0;
+  #closed = false;
+
+  /** @param lamportSeen the highest Lamport time among messages that are shown but not stored yet. */
+  constructor(core: SpaceCore, lamportSeen: () => number) {
+    const { device, tag, sealer } = core;
+    this.#core = core;
+    this.#log = sealer.replica;
+    this.#writer = new Writer({
+      env: device.env,
+      sealer,
+      store: device.store,
+      lock: logLock(device.platform.locks, `${device.name}/log/${tag}`),
+      mayBeTakenBack: () => core.isAlone(),
+      untilSeen: () => (device.platform.page.visible.get() ? core.untilSeen() : undefined),
+      lamportSeen,
+      onAppended: (written) => this.#written(written),
+      onTrouble: (error) => this.#trouble(error),
+    });
+  }
+
+  get log(): ReplicaId {
+    return this.#log;
+  }
+
+  get pending(): number {
+    return this.#writer.pending;
+  }
+
+  get nonce(): Uint8Array<ArrayBuffer> {
+    return this.#writer.nonce;
+  }
+
+  /** Retries until the space is loaded. `load` resolves to the stored head of this log, if any. */
+  async open(load: () => Promise<LogHead | undefined>): Promise<void> {
+    const core = this.#core;
+    await this.#untilDone(async () => {
+      const head = await load();
+      // Only a joiner has to wait: founders and named members count as recipients already.
+      if (head === undefined && core.mayWrite && core.record.get().admission.kind !== "joiner") {
+        await this.#introduce();
+      }
+    });
+    this.#isLoaded = true;
+  }
+
+  async append(
+    document: DocumentId,
+    build: (position: WriterPosition) => readonly RawOperation[],
+    appending?: Appending,
+  ): Promise<WrittenEntry> {
+    if (!this.#core.mayWrite) throw new Error("who may only read appends nothing");
+    const write = {};
+    this.#core.device.troubles.startSaving(write);
+    try {
+      // Who is in, and has nobody before them who is not, begins at once and not after what is drawn meanwhile.
+      if (!this.#isLoaded || !this.#core.isIntroduced || this.#coming > 0) {
+        this.#coming++;
+        try {
+          await this.#core.introduce();
+        } finally {
+          this.#coming--;
+        }
+      }
+      return await this.#writer.append(document, build, appending);
+    } finally {
+      this.#core.device.troubles.finishSaving(write);
+    }
+  }
+
+  appendMembership(
+    operation: MembershipOperation,
+    more: readonly RawOperation[] = [],
+  ): Promise<WrittenEntry> {
+    const build = (): readonly RawOperation[] => [
+      ...withSight(operation, this.#core.membership.get(), this.#core.vector.get()).map(
+        encodeMembershipOperation,
+      ),
+      ...more,
+    ];
+    return this.#core.append(this.#core.documents.membership, build, {
+      after: this.#core.membership.get().spokenAt,
+    });
+  }
+
+  async introduce(): Promise<void> {
+    await this.#core.ready;
+    if (this.#core.isIntroduced) return;
+    this.#introduction ??= this.#untilDone(() => this.#introduce());
+    await this.#introduction;
+  }
+
+  goesOnIn(log: ReplicaId): void {
+    if (log === this.#log || this.#leftLogs.has(log)) return;
+    this.#leftLogs.add(this.#log);
+    this.#log = log;
+    this.#core.sent.set({ sentTo: this.#core.ledger.storedTo(log), storedTo: 0 });
+  }
+
+  appendedElsewhere(head: LogHead): void {
+    this.goesOnIn(head.replica);
+    // Told late, of a log that this device has left.
+    if (head.replica !== this.#log) return;
+    this.#core.head.set(Math.max(this.#core.head.get(), head.to));
+  }
+
+  sentUpTo({ sentTo, storedTo }: SentMarks): void {
+    const before = this.#core.sent.get();
+    if (sentTo > before.sentTo) {
+      this.#core.ledger.noteStored(this.log, sentTo, this.#core.device.env.clock.now());
+    }
+    const after = { sentTo: Math.max(before.sentTo, sentTo), storedTo };
+    if (after.sentTo !== before.sentTo || after.storedTo !== before.storedTo)
+      this.#core.sent.set(after);
+  }
+
+  close(): void {
+    this.#closed = true;
+    clearInterval(this.#retry);
+  }
+
+  /** Goes on for as long as the database fails, and this space is open. */
+  async #untilDone(step: () => Promise<void>): Promise<void> {
+    for (;;) {
+      try {
+        await step();
+        this.#trouble(undefined);
+        return;
+      } catch (error) {
+        this.#trouble(error);
+        await new Promise((done) => setTimeout(done, tryAgainMs));
+        if (this.#closed) return;
+      }
+    }
+  }
+
+  /** The log's first entry; two tabs that open a new space at once write it once. */
+  async #introduce(): Promise<void> {
+    const { device, tag, replica } = this.#core;
+    const operations = await this.#core.admission();
+    const base = () => device.store.writerBase(tag, replica);
+    if ((await base()).head === undefined) {
+      const elsewhere = new Error("another tab was first");
+      const build = ({ seq }: WriterPosition) => {
+        if (seq > 1) throw elsewhere;
+        return operations;
+      };
+      try {
+        // Who comes back does so after their leaving, which may stand in a register that moved no clock.
+        const after = this.#core.hasLeft ? this.#core.membership.get().spokenAt : 0;
+        await this.#writer.append(this.#core.documents.membership, build, { after });
+        return;
+      } catch (error) {
+        if (error !== elsewhere) throw error;
+      }
+    }
+    const { head } = await base();
+    if (head !== undefined) this.appendedElsewhere(head);
+  }
+
+  #written(written: WrittenEntry): void {
+    this.appendedElsewhere(written.head);
+    this.#core.device.tabs.post({ kind: "appended", space: this.#core.tag, head: written.head });
+    this.#core.onWritten.emit(written);
+  }
+
+  #trouble(error: unknown): void {
+    this.#core.device.troubles.writing(`log ${this.#core.tag}`, error);
+    this.#core.onTrouble.emit(error);
+    if (error === undefined) {
+      clearInterval(this.#retry);
+      this.#retry = undefined;
+    } else if (this.#retry === undefined && !this.#closed) {
+      this.#retry = setInterval(() => this.#writer.retry(), tryAgainMs);
+    }
+  }
+}

@@ -1,0 +1,46 @@
+/** The spaces of a device, as services below `compose` see them. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
+import type { Observable } from "../../platform/observable.ts";
+import type { OwnIdentity } from "./identity.ts";
+import type { OpenSpace } from "./open-space.ts";
+import type { PersonalSettings } from "./settings.ts";
+import type { SpaceCore } from "./space-core.ts";
+import type { SpaceRecord, SpaceRecords } from "./space-records.ts";
+
+type StoredRecords = Awaited<ReturnType<SpaceRecords["all"]>>;
+type Entrance = Omit<SpaceRecord, "replica">;
+
+export interface SpaceDirectory<Opened extends OpenSpace = OpenSpace> {
+  /** Includes the personal space. */
+  readonly cores: Observable<readonly SpaceCore[]>;
+  /** Excludes the personal space. */
+  readonly all: Observable<readonly Opened[]>;
+  readonly personal: Observable<PersonalSettings | undefined>;
+  /** Resolves once all conversations are open or listed. */
+  readonly whole: Promise<void>;
+  space(tag: SpaceTag): Opened | undefined;
+  core(tag: SpaceTag): SpaceCore | undefined;
+  records(): Promise<StoredRecords>;
+  begin(records: StoredRecords, isFirst: (conversation: SpaceTag) => boolean): Promise<void>;
+  follow(records: StoredRecords): Promise<void>;
+  found(
+    kind: SpaceKind,
+    name: string,
+    identity: OwnIdentity,
+    more?: Partial<SpaceRecord>,
+  ): Promise<SpaceCore>;
+  foundPersonal(identity: OwnIdentity): Promise<void>;
+  join(tag: SpaceTag, entrance: Entrance, identity: OwnIdentity): Promise<boolean>;
+  enterOwn(tag: SpaceTag, entrance: Entrance): Promise<void>;
+  forgetLeft(): Promise<void>;
+  stop(): void;
+}
+
+/** Throws until the user has given a name. */
+export function personalSpace(held: SpaceDirectory): [SpaceCore, PersonalSettings] {
+  const core = held.cores.get().find(({ record }) => record.get().kind === "personal");
+  const settings = held.personal.get();
+  if (core === undefined || settings === undefined) throw new Error("nobody is here yet");
+  return [core, settings];
+}

@@ -1,0 +1,118 @@
+/** Tracks who the members of a space are and which logs belong to each. */
+import type { Gate } from "@skein/shared/device/gate.ts";
+import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { Roster } from "@skein/shared/receipt/receipt.ts";
+import { displayName } from "@skein/shared/space/member.ts";
+import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
+import { Events } from "../../platform/observable.ts";
+import { foundingOf } from "./founding.ts";
+import type { SpaceCore } from "./space-core.ts";
+
+export class SpaceMembers {
+  readonly rules: MembershipGate;
+  /** Applies `rules` for the replica and publishes each change to the membership. */
+  readonly gate: Gate;
+  /** A log has forked. The event carries its signer. */
+  readonly onBranch = new Events<ReplicaId>();
+  readonly #core: SpaceCore;
+  /** Of each branch. */
+  readonly #signers = new Map<ReplicaId, ReplicaId>();
+
+  constructor(core: SpaceCore) {
+    const { device, tag, record } = core;
+    this.#core = core;
+    this.rules = new MembershipGate({
+      suite: device.suite,
+      space: tag,
+      ...foundingOf(record.get()),
+    });
+    this.gate = {
+      know: (branch, signer) => this.knowBranch(branch, signer),
+      admitted: (replica) => this.rules.admitted(replica),
+      cameOut: (entries) => {
+        this.rules.cameOut(entries);
+        this.publish();
+      },
+      passes: (entry) => this.rules.passes(entry),
+      examine: async (entries) => {
+        this.#core.handed.hear(
+          entries,
+          this.#core.documents.membership,
+          this.#core.identity().deviceId,
+        );
+        await this.rules.examine(entries);
+        this.publish();
+      },
+      restore: async (operations) => {
+        await this.rules.restore(operations, "claimed");
+        this.publish();
+      },
+    };
+  }
+
+  publish(): void {
+    this.#core.membership.set(this.rules.membership);
+  }
+
+  knowBranch(branch: ReplicaId, signer: ReplicaId): void {
+    this.onBranch.emit(signer);
+    this.#signers.set(branch, signer);
+    this.rules.know(branch, signer);
+    this.publish();
+  }
+
+  /** False for a device of a read-only member. */
+  hasVoice(replica: ReplicaId): boolean {
+    const { memberByReplica, members } = this.#core.membership.get();
+    const member = memberByReplica.get(replica);
+    return member === undefined || members.get(member)?.role !== "reader";
+  }
+
+  ownReplicas(): ReadonlySet<ReplicaId> {
+    const own = new Set<ReplicaId>([this.#core.replica]);
+    for (const { replica } of this.#core.membership.get().members.get(this.#core.me)?.replicas ??
+      []) {
+      own.add(replica);
+    }
+    for (const [branch, signer] of this.#signers) if (own.has(signer)) own.add(branch);
+    return own;
+  }
+
+  signerOf(log: ReplicaId): ReplicaId {
+    return this.#signers.get(log) ?? log;
+  }
+
+  logsOf(signer: ReplicaId): readonly ReplicaId[] {
+    const branches = [...this.#signers].filter(([, of]) => of === signer).map(([log]) => log);
+    return [signer, ...branches.filter((log) => log !== signer)];
+  }
+
+  memberOf(replica: ReplicaId): MemberId | undefined {
+    if (replica === this.#core.replica) return this.#core.me;
+    return this.#core.membership.get().memberByReplica.get(replica);
+  }
+
+  get roster(): Roster {
+    const { members } = this.#core.membership.get();
+    const replicasOf = (member: MemberId) =>
+      members.get(member)?.replicas.map(({ replica }) => replica) ?? [];
+    return {
+      me: this.#core.me,
+      self: this.#core.replica,
+      signerOf: (log) => this.signerOf(log),
+      replicasOf,
+      hasLeft: (member) => members.get(member)?.hasLeft ?? false,
+      sharesReads: (member) => this.#core.board.sharesReads(replicasOf(member)),
+    };
+  }
+
+  nameOf(member: MemberId): string {
+    if (member === this.#core.me) return this.#core.identity().name;
+    // Nobody takes another's name where that one is not there to be seen beside them.
+    if (this.#core.outer !== undefined) return this.#core.outer()?.nameOf(member) || "Somebody";
+    const known = this.#core.membership.get().members.get(member);
+    return known === undefined
+      ? ""
+      : displayName(known, (replica) => this.#core.board.profile(replica));
+  }
+}

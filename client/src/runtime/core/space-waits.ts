@@ -1,0 +1,45 @@
+/** Waits for entries and snapshot parts to reach a space's read models. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { SpaceCore } from "./space-core.ts";
+
+/** Who waits for a part of a snapshot asks for it again. */
+const wantAgainMs = 5_000;
+
+export async function untilApplied(core: SpaceCore, seq: number, msMax?: number): Promise<void> {
+  const isApplied = () => (core.vector.get().get(core.log) ?? 0) >= seq;
+  if (isApplied()) return;
+  await new Promise<void>((done) => {
+    const finish = () => {
+      clearTimeout(timer);
+      stop();
+      done();
+    };
+    const timer = msMax === undefined ? undefined : setTimeout(finish, msMax);
+    const stop = core.vector.subscribe(() => {
+      if (isApplied()) finish();
+    });
+  });
+}
+
+export function untilFilled(
+  core: SpaceCore,
+  document: DocumentId,
+): { readonly once: Promise<void>; readonly stop: () => void } {
+  let stop = (): void => {};
+  const once = new Promise<void>((done) => {
+    const undo = [
+      core.onFilled.on((filled) => {
+        if (filled === document) stop();
+      }),
+      core.onMissed.on(() => stop()),
+    ];
+    // A leader that took over meanwhile has not heard who waits.
+    const again = setInterval(() => stop(), wantAgainMs);
+    stop = () => {
+      clearInterval(again);
+      for (const each of undo) each();
+      done();
+    };
+  });
+  return { once, stop };
+}

@@ -1,0 +1,36 @@
+/** Tracks which files of a space this device has yet to upload. */
+import { outgoingFiles } from "@skein/shared/device/outgoing-files.ts";
+import type { BlobId } from "@skein/shared/id/id.ts";
+import type { SpaceCore } from "./space-core.ts";
+
+export class UnsentFiles {
+  readonly #core: SpaceCore;
+  /** Counts what was heard of own files, which may be newer than what is read meanwhile. */
+  #filesHeard = 0;
+
+  constructor(core: SpaceCore) {
+    this.#core = core;
+  }
+
+  async readOutgoing(): Promise<void> {
+    let heard: number;
+    let outgoing: readonly BlobId[];
+    do {
+      heard = this.#filesHeard;
+      outgoing = await outgoingFiles(this.#core.device.kv, this.#core.tag);
+    } while (heard !== this.#filesHeard);
+    this.#core.outgoing.set(new Set(outgoing));
+  }
+
+  filesGoOut(files: readonly BlobId[]): void {
+    this.#filesHeard++;
+    this.#core.outgoing.set(new Set([...this.#core.outgoing.get(), ...files]));
+  }
+
+  fileMoved(file: BlobId, way: "in" | "out"): void {
+    if (way === "in") return this.#core.onFile.emit(file);
+    this.#filesHeard++;
+    const outgoing = new Set(this.#core.outgoing.get());
+    if (outgoing.delete(file)) this.#core.outgoing.set(outgoing);
+  }
+}

@@ -1,0 +1,126 @@
+/** Manages the identity of this device's user, from the first name or link to signing out. */
+import { Cell, derived, type Observable } from "../../platform/observable.ts";
+import type { Me, Trouble } from "../api/app.ts";
+import type { Linking, LinkingRefusal } from "../api/devices.ts";
+import { assertName } from "../core/assert-name.ts";
+import type { Device } from "../core/device.ts";
+import { IdentityRecord, type OwnIdentity } from "../core/identity.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import { type SpaceDirectory, personalSpace } from "../core/space-directory.ts";
+import type { StorageWatch } from "../core/storage-state.ts";
+
+/** It is over as soon as somebody uses this device. */
+const isOfNobody = ({ kind }: Trouble): boolean =>
+  kind === "storage evicted" || kind === "signed out";
+
+export class Account {
+  readonly identity = new Cell<OwnIdentity | undefined>(undefined);
+  readonly me: Observable<Me | undefined>;
+  readonly record: IdentityRecord;
+  readonly #device: Device;
+  readonly #held: SpaceDirectory;
+  readonly #link: LeaderLink;
+  readonly #storage: StorageWatch;
+
+  constructor(device: Device, held: SpaceDirectory, link: LeaderLink, storage: StorageWatch) {
+    this.#device = device;
+    this.#held = held;
+    this.#link = link;
+    this.#storage = storage;
+    this.record = new IdentityRecord(device.kv, device.suite);
+    this.me = derived(
+      [this.identity],
+      (identity) =>
+        identity && {
+          name: identity.name,
+          member: identity.memberId,
+          device: identity.deviceId,
+          isFurther: identity.isFurther,
+        },
+    );
+    this.identity.subscribe(() => this.#held.all.get().forEach(({ core }) => core.namesChanged()));
+  }
+
+  /** Throws until the user has given a name. */
+  get current(): OwnIdentity {
+    const identity = this.identity.get();
+    if (identity === undefined) throw new Error("nobody has given a name yet");
+    return identity;
+  }
+
+  async introduce(name: string): Promise<void> {
+    assertName(name);
+    const { newPerson } = await import("./beginnings.ts");
+    const identity = await this.record.add(await newPerson(this.#device, name));
+    this.identity.set(identity);
+    this.#storage.rememberKept();
+    this.#device.troubles.over(isOfNobody);
+    await this.#held.foundPersonal(identity);
+    this.#device.tabs.post({ kind: "records" });
+    void this.#storage.look();
+  }
+
+  /** Adopts a name that is already in the personal settings. */
+  async called(name: string): Promise<void> {
+    if (name === this.current.name) return;
+    const identity = await this.record.rename(name);
+    if (identity === undefined) throw new Error("renamed before the first name");
+    this.identity.set(identity);
+    this.#device.tabs.post({ kind: "records" });
+    this.#link.wish({ kind: "name", name });
+  }
+
+  async recoveryWords(): Promise<string | undefined> {
+    const { seed } = this.current;
+    return seed && (await import("@skein/shared/space/linking-secret.ts")).wordsOf(seed);
+  }
+
+  isRecoveryRefused(): boolean {
+    return (
+      this.#link.status.get().spaces.get(personalSpace(this.#held)[0].tag)?.network.kind ===
+      "refused"
+    );
+  }
+
+  async link(carried?: string): Promise<Linking | LinkingRefusal | "restored"> {
+    const { beginLinking } = await import("./linking.ts");
+    const identity = this.identity.get();
+    return beginLinking(
+      {
+        ...{ device: this.#device, identity },
+        personal: identity && personalSpace(this.#held)[0].record.get(),
+        onLinked: () => this.linked(),
+      },
+      carried,
+    );
+  }
+
+  /** Call after linking or restoring has stored an identity. */
+  async linked(): Promise<void> {
+    await this.readRecords();
+    this.#storage.rememberKept();
+    // Of who came by their words it follows from them.
+    await this.#held.foundPersonal(this.current);
+    this.#device.tabs.post({ kind: "records" });
+  }
+
+  /** Reloads the identity and the spaces that belong to it. */
+  async readRecords(): Promise<void> {
+    const [identity, records] = await Promise.all([this.record.read(), this.#held.records()]);
+    const before = this.identity.get();
+    if (identity !== undefined && identity.name !== before?.name) this.identity.set(identity);
+    if (identity !== undefined) this.#device.troubles.over(isOfNobody);
+    await this.#held.follow(records);
+    this.#device.troubles.storage("records", undefined);
+  }
+
+  /** Why nobody is here, if somebody was. */
+  lookForReason(signedOutAtMs: number | undefined): void {
+    const { troubles, env } = this.#device;
+    if (signedOutAtMs !== undefined) {
+      troubles.raise({ kind: "signed out", atMs: signedOutAtMs });
+    } else if (this.#storage.wasKept) {
+      troubles.raise({ kind: "storage evicted", atMs: env.clock.now() });
+    }
+  }
+}

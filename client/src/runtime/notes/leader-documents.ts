@@ -1,0 +1,46 @@
+/** Stores the catalog's read model and compacts notes while this tab leads. */
+import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { SpaceCatalog } from "../catalog/catalog.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { compactWhileLeading } from "./compaction.ts";
+
+export class LeaderDocuments {
+  #stopCompacting: () => void = () => {};
+  readonly #core: SpaceCore;
+  readonly #catalog: SpaceCatalog;
+  readonly #readMark: (note: DocumentId) => VersionVector;
+
+  constructor(
+    core: SpaceCore,
+    catalog: SpaceCatalog,
+    readMark: (note: DocumentId) => VersionVector,
+  ) {
+    this.#core = core;
+    this.#catalog = catalog;
+    this.#readMark = readMark;
+  }
+
+  lead(leading: { readonly epoch: number; readonly onFenced: () => void } | undefined): void {
+    this.#stopCompacting();
+    if (leading === undefined) {
+      this.#stopCompacting = () => {};
+      return this.#catalog.lead(undefined);
+    }
+    const { epoch, onFenced } = leading;
+    const [core, catalog, readMark] = [this.#core, this.#catalog, this.#readMark];
+    catalog.lead(async (upTo, model) => {
+      const outcome = await core.device.store.putCatalog(core.tag, epoch, upTo, model);
+      if (outcome === "fenced") onFenced();
+      return outcome !== "fenced";
+    });
+    this.#stopCompacting = compactWhileLeading({
+      ...{ core, catalog, readMark, onFenced },
+      leaderEpoch: epoch,
+    });
+  }
+
+  close(): void {
+    this.#stopCompacting();
+  }
+}

@@ -1,0 +1,65 @@
+/** Reconciles this device's log with what other parties hold of it. */
+import { type Doubt, readDoubt } from "@skein/shared/device/hollowing.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import type { Replica } from "@skein/shared/replica.ts";
+import type { Listed } from "@skein/shared/sync/comparison.ts";
+import type { Effects } from "@skein/shared/sync/effects.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { Handing } from "./handing.ts";
+
+interface LeaderOutboxOptions {
+  readonly core: SpaceCore;
+  readonly replica: Replica;
+  readonly handing: Handing;
+  readonly effects: Effects;
+  readonly onChanged: () => void;
+  readonly onRestored: (entries: readonly ReadyEntry[]) => void;
+}
+
+export class LeaderOutbox {
+  readonly #options: LeaderOutboxOptions;
+
+  constructor(options: LeaderOutboxOptions) {
+    this.#options = options;
+  }
+
+  /** Marks entries as sent once a durable party has stored them. */
+  onOwnStored(): void {
+    const { core, replica, onChanged } = this.#options;
+    const durable = [...replica.exchange.sessions].filter(
+      (session) => session.keeps && session.isFollowing,
+    );
+    if (durable.length === 0) return;
+    const storedTo = Math.max(...durable.map((session) => session.storedTo(core.log)));
+    core.sentUpTo({ sentTo: storedTo, storedTo });
+    onChanged();
+  }
+
+  /** Requests entries that were cancelled here but had already been sent: see hollowing.ts. */
+  onListed(session: Session, listed: Listed): void {
+    const { replica, handing, effects } = this.#options;
+    const hasAll = listed.kind === "equal" ? listed.what === "heads" : listed.kind === "heads";
+    if (!hasAll || !session.isFollowing) return;
+    const compared = (doubt: Doubt | undefined): void => {
+      if (doubt === undefined || !session.mayLend(doubt.log, doubt.to)) return;
+      replica.exchange.askAgain(session, doubt.log, doubt.from, doubt.to);
+    };
+    // Where the disk refuses, the next comparison tries again.
+    effects.start(handing.compared(), compared, () => {});
+  }
+
+  /** Restores those entries once they arrive. After a failure, the next comparison tries again. */
+  onHoles(): void {
+    this.#restore().catch(() => {});
+  }
+
+  async #restore(): Promise<void> {
+    const { core, onRestored } = this.#options;
+    const doubt = await readDoubt(core.device.kv, core.tag);
+    if (doubt === undefined) return;
+    const { bringBack } = await import("./bringing-back.ts");
+    const entries = await bringBack(core, doubt);
+    if (entries.length > 0) onRestored(entries);
+  }
+}

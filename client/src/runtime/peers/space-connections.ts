@@ -1,0 +1,61 @@
+/** Lets any tab inspect the connections that the leader holds for a space. */
+import { derived, type Observable, sameValue } from "../../platform/observable.ts";
+import type { Comparison, DeviceConnections } from "../api/sync.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { driveComparison } from "./comparison-drive.ts";
+import { watchEveryMs } from "./watch-interval.ts";
+
+export class SpaceConnections {
+  readonly connections: Observable<readonly DeviceConnections[]>;
+  readonly comparison: Observable<Comparison | undefined>;
+  readonly #core: SpaceCore;
+  readonly #link: LeaderLink;
+
+  constructor(core: SpaceCore, link: LeaderLink) {
+    this.#core = core;
+    this.#link = link;
+    const { tag } = core;
+    this.connections = derived(
+      [link.status],
+      ({ spaces }) => spaces.get(tag)?.connections ?? [],
+      sameValue,
+    );
+    this.comparison = derived(
+      [link.status],
+      ({ spaces }) => spaces.get(tag)?.comparison,
+      sameValue,
+    );
+  }
+
+  /** Whether the leader reports that no relay or peer is connected. */
+  get isAlone(): boolean {
+    const { network, peers } = this.#link.status.get().spaces.get(this.#core.tag) ?? {};
+    return network !== undefined && network.kind !== "connected" && peers?.direct.length === 0;
+  }
+
+  syncNow(): void {
+    this.#link.wish({ kind: "connect now" });
+    this.#link.wish({ kind: "compare", space: this.#core.tag });
+  }
+
+  watchConnections(): () => void {
+    const { visible } = this.#core.device.platform.page;
+    const say = () => {
+      if (visible.get()) this.#link.wish({ kind: "watch connections", space: this.#core.tag });
+    };
+    say();
+    const again = setInterval(say, watchEveryMs);
+    const undo = visible.subscribe(say);
+    return () => {
+      clearInterval(again);
+      undo();
+    };
+  }
+
+  compareStates(isNew = true): () => void {
+    return driveComparison(this.comparison, isNew, (anew) =>
+      this.#link.wish({ kind: "compare states", space: this.#core.tag, isNew: anew }),
+    );
+  }
+}

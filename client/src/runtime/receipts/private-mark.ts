@@ -1,0 +1,18 @@
+/** Stores a read mark in the personal space, where only the user's own devices see it. */
+import { dominates, type VersionVector } from "@skein/shared/clock/version-vector.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { until } from "../../platform/observable.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderMarks } from "./leader-marks.ts";
+
+export async function storePrivateMark(
+  core: SpaceCore,
+  marks: LeaderMarks,
+  document: DocumentId,
+  vector: VersionVector,
+): Promise<void> {
+  await core.know([{ kind: "read", document }]);
+  await marks.read(document, vector);
+  const isKept = () => dominates(core.board.readMark(document, core.replica), vector);
+  await until(core.registersVersion, isKept);
+}

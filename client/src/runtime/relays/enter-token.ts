@@ -1,0 +1,16 @@
+/** Submits a relay's access token through the leader. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { codes } from "@skein/shared/protocol/codes.ts";
+import type { TokenAnswer } from "../api/app.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+
+export async function enterToken(
+  link: LeaderLink,
+  space: SpaceTag,
+  token: string,
+): Promise<TokenAnswer> {
+  const answer = await link.ask({ kind: "token", space, token });
+  if (answer.kind === "done") return "taken";
+  if (answer.code === codes.unproven) return "wrong token";
+  return answer.code === codes.tooFast ? "too fast" : "relay unreachable";
+}

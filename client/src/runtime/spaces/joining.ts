@@ -1,0 +1,69 @@
+/** Enters existing spaces, by an invite or from the user's own list. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { InvitePreview, InviteRefusal } from "../api/invites.ts";
+import type { Device } from "../core/device.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { type SpaceDirectory, personalSpace } from "../core/space-directory.ts";
+import type { Account } from "../devices/account.ts";
+
+const loadInvites = () => import("../invites/invites.ts");
+const loadAsked = () => import("../invites/asked.ts");
+
+export class Joining {
+  readonly #device: Device;
+  readonly #held: SpaceDirectory;
+  readonly #account: Account;
+
+  constructor(device: Device, held: SpaceDirectory, account: Account) {
+    this.#device = device;
+    this.#held = held;
+    this.#account = account;
+  }
+
+  async readInvite(link: string): Promise<InvitePreview | InviteRefusal> {
+    const { findInvite } = await loadInvites();
+    const found = await findInvite(this.#device, this.#sharedCores, link);
+    return "preview" in found ? found.preview : found;
+  }
+
+  async join(link: string): Promise<SpaceTag | InviteRefusal> {
+    // Before the invite is used.
+    const identity = this.#account.current;
+    const { findInvite, redeemInvite, refusal } = await loadInvites();
+    const found = await findInvite(this.#device, this.#sharedCores, link);
+    if (!("preview" in found)) return found;
+    if (found.preview.mine !== undefined) return found.preview.mine;
+    if (found.preview.asks) return refusal("unknown or revoked", "one can only ask by it");
+    const entrance = await redeemInvite(this.#device, found);
+    if ("kind" in entrance) return entrance;
+    const { tag } = entrance;
+    if (this.#held.space(tag) !== undefined) return tag;
+    const isJoined = await this.#held.join(tag, entrance.record, identity);
+    if (!isJoined) return refusal("damaged", "it leads to a personal space");
+    return tag;
+  }
+
+  async ask(link: string): Promise<"asked" | InviteRefusal> {
+    const [{ findInvite, refusal }, { ask }] = await Promise.all([loadInvites(), loadAsked()]);
+    const found = await findInvite(this.#device, this.#sharedCores, link);
+    if (!("preview" in found)) return found;
+    if (found.preview.mine !== undefined) return refusal("damaged", "it leads to a space of yours");
+    return ask(this.#device, personalSpace(this.#held)[1], found);
+  }
+
+  async forgetAsked(id: string): Promise<void> {
+    await personalSpace(this.#held)[1].set(id, "");
+  }
+
+  async bringBack(tag: SpaceTag): Promise<boolean> {
+    const { listedIn, recordOf } = await import("../devices/own-spaces.ts");
+    const space = listedIn(personalSpace(this.#held)[1], tag);
+    if (space === "unknown" || space?.state !== "in") return false;
+    await this.#held.enterOwn(tag, recordOf(this.#device, space));
+    return true;
+  }
+
+  get #sharedCores(): SpaceCore[] {
+    return this.#held.all.get().map(({ core }) => core);
+  }
+}

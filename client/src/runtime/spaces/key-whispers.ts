@@ -1,0 +1,33 @@
+/** Routes key requests and their replies among the devices that are present. */
+import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
+import { encodeWhisperContent, type KeyContent } from "@skein/shared/gossip/whisper-content.ts";
+import type { ReplicaId, MemberId } from "@skein/shared/id/id.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { PresentDevices } from "./present-devices.ts";
+
+/** How often an owner's device answers a plea that two others would answer. */
+const othersAnswer = 0.25;
+
+/** Encrypts under the space's first key, which every member has. */
+export function sealKeyWhisper(
+  core: SpaceCore,
+  to: ReplicaId | undefined,
+  content: KeyContent,
+): Promise<Uint8Array<ArrayBuffer>> {
+  const [firstKey = new Uint8Array()] = core.record.get().contentKeys;
+  const first = epochIdOf(core.device.suite, firstKey);
+  return core.sealWhisper(encodeWhisperContent(content), to, first);
+}
+
+/** The first two owner devices always reply. Others do so occasionally, in case both refuse. */
+export function shouldAnswerKeyRequest(core: SpaceCore, devices: PresentDevices): boolean {
+  return devices.ownersFirst() <= 1 || core.device.env.random.fraction() <= othersAnswer;
+}
+
+export function presentOwners(core: SpaceCore, devices: PresentDevices): Set<MemberId> {
+  return new Set(
+    devices
+      .present()
+      .flatMap((replica) => (devices.isOwners(replica) ? (core.memberOf(replica) ?? []) : [])),
+  );
+}

@@ -1,0 +1,66 @@
+/** Passes what the leader's replica receives to every tab, including its own. */
+import { postKind } from "@skein/shared/chat/post.ts";
+import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
+import type { StoredRegister } from "@skein/shared/log/store.ts";
+import { Events } from "../../platform/observable.ts";
+import { changeKind, updateKind } from "../core/operation-kinds.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+const nothing = new Uint8Array(0);
+
+/**
+ * Other tabs read updates of notes and of the catalog from the database, not from here. Operations keep
+ * their places, which are part of their ids.
+ */
+const withoutUpdates = (entry: ReadyEntry): ReadyEntry => ({
+  ...entry,
+  operations: entry.operations.map((operation) =>
+    operation.kind === updateKind || operation.kind === changeKind
+      ? { kind: operation.kind, payload: nothing }
+      : operation,
+  ),
+  nonces: new Map(),
+});
+
+export class LeaderBroadcast {
+  readonly onRegister = new Events<void>();
+  readonly #core: SpaceCore;
+  #pending = 0;
+
+  constructor(core: SpaceCore) {
+    this.#core = core;
+  }
+
+  /** Batches of applied entries that this tab has not finished processing. */
+  get pending(): number {
+    return this.#pending;
+  }
+
+  /** What somebody says is seen before it is on the disk here; notes and all else are not. */
+  arriving(entry: ReadyEntry): boolean {
+    const core = this.#core;
+    if (!entry.operations.some(({ kind }) => kind === postKind)) return false;
+    if (!core.arriving(entry)) return false;
+    core.device.tabs.post({ kind: "arriving", space: core.tag, entry });
+    return true;
+  }
+
+  applied(entries: readonly ReadyEntry[], state: AppliedState): Promise<void> {
+    const core = this.#core;
+    core.device.tabs.post({
+      kind: "applied",
+      space: core.tag,
+      entries: entries.map(withoutUpdates),
+      state,
+    });
+    this.#pending++;
+    return core.applied(entries, state).finally(() => this.#pending--);
+  }
+
+  registered(register: StoredRegister): Promise<void> {
+    const core = this.#core;
+    core.device.tabs.post({ kind: "register", space: core.tag, register });
+    this.onRegister.emit();
+    return core.registered(register);
+  }
+}

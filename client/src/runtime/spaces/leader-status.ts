@@ -1,0 +1,73 @@
+/** Derives the sync status of a space from the leader's services. */
+import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { Replica } from "@skein/shared/replica.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import type { Network } from "../api/sync.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { PeerFacts, SpaceStatus } from "../core/status.ts";
+import type { LeaderFiles } from "../files/leader-files.ts";
+import type { LeaderKeys } from "../keys/leader-keys.ts";
+import type { ConnectionWatch } from "../peers/connection-watch.ts";
+import type { LeaderPresence } from "../peers/leader-presence.ts";
+import type { StateComparison } from "../peers/state-comparison.ts";
+import type { LeaderBroadcast } from "./leader-broadcast.ts";
+import type { LeaderSnapshots } from "./leader-snapshots.ts";
+import type { LogDamage } from "./log-damage.ts";
+import type { SyncProgress } from "./sync-progress.ts";
+
+interface StatusSources {
+  readonly core: SpaceCore;
+  readonly replica: Replica;
+  readonly desk: RegisterDesk;
+  readonly progress: SyncProgress;
+  readonly broadcast: LeaderBroadcast;
+  readonly damage: LogDamage;
+  readonly snapshots: LeaderSnapshots;
+  readonly keys: LeaderKeys;
+  readonly presence: LeaderPresence;
+  readonly files: LeaderFiles;
+  readonly connections: ConnectionWatch;
+  readonly states: StateComparison;
+}
+
+export function hasAllOf(space: StatusSources, session: Session): boolean {
+  return (
+    session.isFollowing &&
+    session.missing + space.progress.backlog().missing === 0 &&
+    space.replica.isAtRest &&
+    space.broadcast.pending === 0
+  );
+}
+
+export function isIdle(space: StatusSources): boolean {
+  const { missing, unknownDevices } = space.progress.backlog();
+  const { forks, holes } = space.damage.facts;
+  return (
+    space.replica.isAtRest &&
+    space.broadcast.pending + missing + unknownDevices + holes.length === 0 &&
+    forks.every(({ healed }) => healed) &&
+    space.snapshots.facts.phase === "settled" &&
+    Math.min(space.desk.wakeAtMs(), space.keys.wakeAtMs()) === Infinity
+  );
+}
+
+export function statusOf(space: StatusSources, network: Network, peers: PeerFacts): SpaceStatus {
+  const sessions = [...space.replica.exchange.sessions];
+  const { missing, unknownDevices } = space.progress.backlog();
+  return {
+    network,
+    sent: space.core.sent.get(),
+    missing: Math.max(0, ...sessions.map((session) => session.missing)) + missing,
+    equal: missing === 0 && sessions.some((session) => session.equal),
+    unknownDevices,
+    ...space.damage.facts,
+    ownLog: space.replica.ownLog,
+    snapshots: space.snapshots.facts,
+    presence: space.presence.facts(),
+    ignored: space.presence.ignored,
+    peers,
+    transfers: space.files.transfers.facts,
+    connections: space.connections.facts(),
+    comparison: space.states.facts,
+  };
+}

@@ -1,0 +1,51 @@
+/** Describes a space to the transport for direct connections. */
+import type { SpaceAccess } from "@skein/shared/device/link.ts";
+import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
+import type { Effects } from "@skein/shared/sync/effects.ts";
+import type { PeerSpace } from "../../transport/peer-mesh.ts";
+import type { CarriedSignals } from "../conversations/carried-signals.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderPresence } from "../peers/leader-presence.ts";
+import type { PresentDevices } from "./present-devices.ts";
+import type { SyncProgress } from "./sync-progress.ts";
+
+interface PeerSources {
+  readonly core: SpaceCore;
+  readonly devices: PresentDevices;
+  readonly carried: CarriedSignals;
+  readonly presence: LeaderPresence;
+  readonly progress: SyncProgress;
+  readonly effects: Effects;
+}
+
+export function peerSpaceOf(
+  { core, devices, carried, presence, progress, effects }: PeerSources,
+  access: SpaceAccess,
+  onOpen: PeerSpace["onOpen"],
+): PeerSpace {
+  return {
+    access,
+    standing: {
+      mayWrite: (replica) => {
+        const member = devices.memberAt(replica);
+        // They may have been given another role since, which only they can tell us.
+        if (member === undefined || (member.role === "reader" && !member.hasLeft)) return undefined;
+        return !member.hasLeft;
+      },
+      newestCertificate: () => core.record.get().certificates.at(-1),
+    },
+    isWelcome: (replica) => devices.isWelcome(replica),
+    memberOf: (replica) => core.memberOf(replica),
+    present: () =>
+      [...new Set([...devices.present(), ...carried.reachable()])].filter((replica) =>
+        devices.isWelcome(replica),
+      ),
+    hasRelay: () => progress.hasRelay,
+    whisper: (to, signal) => {
+      if (carried.send(to, signal)) return;
+      const plain = encodeWhisperContent({ kind: "signal", signal });
+      effects.start(core.sealWhisper(plain, to), (sealed) => presence.forward(sealed));
+    },
+    onOpen,
+  };
+}

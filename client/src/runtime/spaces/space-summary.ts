@@ -1,0 +1,39 @@
+/** Provides the name and unread count that the list of spaces shows. */
+import { derived, type Observable, sameValue } from "../../platform/observable.ts";
+import type { SpaceSummary } from "../api/app.ts";
+import type { Space } from "../api/space.ts";
+import type { Conversations } from "../conversations/conversations.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+export function spaceNameOf(core: SpaceCore): Observable<string> {
+  return derived([core.membership, core.record], ({ spaceName }, { name }) => spaceName ?? name);
+}
+
+/** Copies the name to the space's record, which the next start reads first. Returns a function that stops. */
+export function storeName(core: SpaceCore, current: Observable<string>): () => void {
+  return current.subscribe(() => {
+    const name = current.get();
+    if (name === core.record.get().name) return;
+    core
+      .changeRecord((record) => ({ ...record, name }))
+      .catch((error: unknown) => core.device.troubles.storage("name", error));
+  });
+}
+
+export function summaryOf(
+  space: Pick<Space, "tag" | "name" | "channels" | "news">,
+  conversations: Conversations,
+): Observable<SpaceSummary> {
+  const { tag } = space;
+  return derived(
+    [space.name, space.channels, conversations.unread, space.news],
+    (name, channels, inner, news) => ({
+      tag,
+      name,
+      unread:
+        channels.reduce((sum, { wanted }) => sum + wanted, inner) +
+        news.reduce((sum, { note, mentions }) => sum + (note ? mentions.length : 0), 0),
+    }),
+    sameValue,
+  );
+}

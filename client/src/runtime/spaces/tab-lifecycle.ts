@@ -1,0 +1,134 @@
+/** Starts a tab's services, those that the first paint needs first, and stops them. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { DatabaseEnd } from "../../storage/idb-kv.ts";
+import type { DeviceBackups } from "../backup/device-backups.ts";
+import type { DeviceSettingsRecord } from "../core/device-settings.ts";
+import type { Device } from "../core/device.ts";
+import type { OwnIdentity } from "../core/identity.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import type { NetworkSettings } from "../core/network-settings.ts";
+import type { SpaceDirectory } from "../core/space-directory.ts";
+import type { StorageWatch } from "../core/storage-state.ts";
+import type { Account } from "../devices/account.ts";
+import { followTabs, applyStatus } from "./tab-updates.ts";
+
+/** What the browser says of room changes slowly. */
+const lookAtStorageEveryMs = 60_000;
+
+interface TabServices {
+  readonly device: Device;
+  readonly held: SpaceDirectory;
+  readonly link: LeaderLink;
+  readonly account: Account;
+  readonly settingsRecord: DeviceSettingsRecord;
+  readonly network: NetworkSettings;
+  readonly storage: StorageWatch;
+  readonly backups: DeviceBackups;
+  readonly role: {
+    readonly isLeading: boolean;
+    begin(durable: boolean): void;
+    endSpaces(): Promise<void>;
+    close(): void;
+  };
+}
+
+export class TabLifecycle {
+  readonly #services: TabServices;
+  readonly #undo: (() => void)[] = [];
+  #closed = false;
+
+  constructor(services: TabServices) {
+    this.#services = services;
+  }
+
+  get isClosed(): boolean {
+    return this.#closed;
+  }
+
+  /** @param isFirst whether a conversation must be open for the first paint. */
+  async begin(isFirst: (conversation: SpaceTag) => boolean): Promise<void> {
+    const { device, held, link, account, settingsRecord, network, storage } = this.#services;
+    // Another tab may change them between their being read and this one's listening.
+    let isChanged = false;
+    const stopNoting = device.tabs.on("records", () => (isChanged = true));
+    const [identity, records, settings] = await Promise.all([
+      account.record.read(),
+      held.records(),
+      settingsRecord.read(),
+    ]);
+    account.identity.set(identity);
+    network.offline.set(settings.offline);
+    network.relayOnly.set(settings.relayOnly ?? false);
+    if (identity === undefined) account.lookForReason(settings.signedOutAtMs);
+    else storage.rememberKept();
+    // A space is read long before the last one is, and the leader goes on meanwhile.
+    this.#undo.push(...followTabs(device, held, link, network));
+    await held.begin(records, isFirst);
+    stopNoting();
+    this.#listen();
+    if (isChanged) this.#recordsChanged();
+    Promise.all([device.shown, held.whole])
+      .then(() => this.#takePart(identity))
+      .catch((error: unknown) => device.troubles.storage("start", error));
+  }
+
+  databaseEnded(end: DatabaseEnd): void {
+    const { device, held, role } = this.#services;
+    const { troubles, env } = device;
+    const atMs = env.clock.now();
+    this.#closed = true;
+    held.stop();
+    role.close();
+    switch (end) {
+      case "outdated":
+        return troubles.raise({ kind: "update needed", atMs });
+      case "erased":
+        return troubles.raise({ kind: "storage evicted", atMs });
+      case "lost":
+        return troubles.storage("database", "the database connection was lost");
+    }
+  }
+
+  close(): void {
+    this.#closed = true;
+    for (const undo of this.#undo) undo();
+  }
+
+  async #takePart(identity: OwnIdentity | undefined): Promise<void> {
+    const { device, held, storage, role } = this.#services;
+    const { platform } = device;
+    if (this.#closed) return;
+    const { isPrivate, persistent } = await storage.look();
+    if (this.#closed) return;
+    // Peers say "safe to close" on this word, and a private window cannot always be detected.
+    role.begin(persistent && !isPrivate);
+    const looking = setInterval(() => {
+      if (platform.page.visible.get()) void storage.look();
+      void role.endSpaces();
+    }, lookAtStorageEveryMs);
+    this.#undo.push(() => clearInterval(looking));
+    // The tab that was giving itself a name was closed half-way.
+    if (identity !== undefined && held.personal.get() === undefined) {
+      await held.foundPersonal(identity);
+    }
+    await held.forgetLeft();
+  }
+
+  #listen(): void {
+    const { device, held, link, backups, role } = this.#services;
+    this.#undo.push(
+      device.tabs.on("backed up", () => backups.backedUp()),
+      device.tabs.on("records", () => this.#recordsChanged()),
+      link.status.subscribe(() => {
+        void role.endSpaces();
+        applyStatus(held, link.status.get(), role.isLeading);
+      }),
+    );
+  }
+
+  /** Another tab has written the identity or a space. */
+  #recordsChanged(): void {
+    const { device, account } = this.#services;
+    account.readRecords().catch((error: unknown) => device.troubles.storage("records", error));
+  }
+}

@@ -1,0 +1,61 @@
+/** Applies what other tabs and the leader report to the spaces open in this tab. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { Device } from "../core/device.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import type { NetworkSettings } from "../core/network-settings.ts";
+import type { SpaceDirectory } from "../core/space-directory.ts";
+import type { LeaderStatus } from "../core/status.ts";
+import { tellTroubles } from "./space-troubles.ts";
+
+/** Returns the functions that unsubscribe. */
+export function followTabs(
+  device: Device,
+  held: SpaceDirectory,
+  link: LeaderLink,
+  { offline, relayOnly }: NetworkSettings,
+): (() => void)[] {
+  const { tabs } = device;
+  const core = (tag: SpaceTag) => held.core(tag);
+  const bug = (error: unknown) => device.onBug(error);
+  return [
+    tabs.on("appended", ({ space, head }) => core(space)?.appendedElsewhere(head)),
+    tabs.on("arriving", ({ space, entry }) => void core(space)?.arriving(entry)),
+    tabs.on("applied", ({ space, entries, state }) => {
+      core(space)?.applied(entries, state).catch(bug);
+    }),
+    tabs.on("file moved", ({ space, file, way }) => core(space)?.fileMoved(file, way)),
+    tabs.on("hollow", ({ space, entry }) => core(space)?.onHollow.emit(entry)),
+    tabs.on("filled", ({ space, document }) => core(space)?.filled(document)),
+    tabs.on("past", ({ space, note }) => core(space)?.onPast.emit(note)),
+    tabs.on("register", ({ space, register }) => {
+      core(space)?.registered(register).catch(bug);
+    }),
+    tabs.on("receipts", ({ space, from, parts }) => core(space)?.heardReceipts(from, parts)),
+    tabs.on("wish", ({ wish }) => {
+      if (wish.kind === "offline") offline.set(wish.offline);
+      if (wish.kind === "relay only") relayOnly.set(wish.relayOnly);
+      if (wish.kind === "send files") core(wish.space)?.filesGoOut(wish.files);
+    }),
+    link.onSuccession.on(() => {
+      for (const each of held.cores.get()) each.readRegisters();
+    }),
+  ];
+}
+
+export function applyStatus(
+  held: SpaceDirectory,
+  { spaces }: LeaderStatus,
+  isLeading: boolean,
+): void {
+  for (const core of held.cores.get()) {
+    const status = spaces.get(core.tag);
+    if (status === undefined) continue;
+    if (!isLeading) {
+      core.goesOnIn(status.ownLog);
+      core.sentUpTo(status.sent);
+    }
+    const { within } = core.record.get();
+    const isSeen = within === undefined || !!held.space(core.tag)?.conversation.get();
+    tellTroubles(core, status, isSeen);
+  }
+}

@@ -1,0 +1,29 @@
+/** Reports what this tab has read to the leader, and again after a change of leader. */
+import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import type { ReadMarks } from "./read-marks.ts";
+
+export class ReadReporter {
+  readonly close: () => void;
+  readonly #tag: SpaceTag;
+  readonly #link: LeaderLink;
+  readonly #marks: ReadMarks;
+
+  constructor(tag: SpaceTag, link: LeaderLink, marks: ReadMarks) {
+    this.#tag = tag;
+    this.#link = link;
+    this.#marks = marks;
+    this.close = link.onLed(tag, () =>
+      marks.unkept.forEach((document) => this.#tellMark(document)),
+    );
+  }
+
+  read(document: DocumentId, vector: ReadonlyMap<ReplicaId, number>): void {
+    if (this.#marks.saw(document, vector)) this.#tellMark(document);
+  }
+
+  #tellMark(document: DocumentId): void {
+    const vector = this.#marks.mark(document);
+    this.#link.wish({ kind: "read", space: this.#tag, document, vector });
+  }
+}
