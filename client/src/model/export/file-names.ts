@@ -11,9 +11,11 @@ export function fileNames(): (title: string, folder?: string, ending?: string) =
       .replaceAll(/[\p{Cc}<>:"/\\|?*]/gu, " ")
       .replaceAll(/\s+/gu, " ")
       .replaceAll(/^[. ]+|[. ]+$/gu, "");
-    const short = Array.from(plain).slice(0, nameLettersMax).join("").trim();
-    const isDevice = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/iu.test(short);
-    const base = short === "" ? "Untitled" : isDevice ? `${short}_` : short;
+    const short = Array.from(plain)
+      .slice(0, nameLettersMax)
+      .join("")
+      .replace(/[. ]+$/u, "");
+    const base = short === "" ? "Untitled" : short.replace(windowsDevice, "$&_");
     for (let number = 1; ; number++) {
       const name = `${number === 1 ? base : `${base} ${number}`}${ending}`;
       const key = `${folder}/${name}`.normalize("NFC").toLowerCase();
@@ -23,6 +25,9 @@ export function fileNames(): (title: string, folder?: string, ending?: string) =
     }
   };
 }
+
+/** Windows reserves these names whatever extension follows. */
+const windowsDevice = /^(?:con|conin\$|conout\$|prn|aux|nul|(?:com|lpt)[\d¹²³])(?= ?\.|$)/iu;
 
 /** At most four bytes each, of the 255 that a name may have with its number and ending. */
 const nameLettersMax = 56;

@@ -1,0 +1,12 @@
+import { expect, test } from "vitest";
+import { fileNames } from "./file-names.ts";
+
+test.each([
+  ["Aux. equipment", "Aux_. equipment"],
+  ["nul .tar", "nul_ .tar"],
+  ["COM²", "COM²_"],
+  ["Aux cable", "Aux cable"],
+  [`${"x".repeat(53)}.. and more`, "x".repeat(53)],
+])("%s gets a name that is valid on Windows", (title, name) => {
+  expect(fileNames()(title)).toBe(name);
+});
