@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Message, openSkein } from "@skein/client/sdk/index.ts";
@@ -51,6 +51,11 @@ it("send, tail and note work on one folder, online and offline", async () => {
   await space.sync();
   expect((await skein(["note", "put", "Menu"]).done).err).toContain("The input is empty");
   expect((await skein(["note", "get", "Menu"]).done).out).toBe("# Café\n\n- one\n- two\n");
+  expect(await skein(["note", "get", "Menu", "--output", "menu.md"]).done).toMatchObject({
+    code: 0,
+    out: "",
+  });
+  expect(readFileSync(join(cwd, "menu.md"), "utf8")).toBe("# Café\n\n- one\n- two\n");
 
   const tail = skein(["tail", "--json"]);
   const texts = () =>

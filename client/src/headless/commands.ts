@@ -1,6 +1,6 @@
 /** `skein send`, `skein tail` and `skein note`, built on the SDK. */
 import { createReadStream, openAsBlob } from "node:fs";
-import { stat } from "node:fs/promises";
+import { stat, writeFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
 import { textOfBytes } from "../model/import/text-of-file.ts";
@@ -23,6 +23,7 @@ interface Flags {
 
 type SendFlags = Flags & { channel: string; wait: ReceiptLevel; file?: string[]; replyTo?: string };
 type TailFlags = Flags & { channel?: string; lines: number; json?: true };
+type GetFlags = Flags & { output?: string };
 type PutFlags = Flags & { base?: string; create?: true };
 
 const exitCodes = { failed: 1, usage: 2, unconfirmed: 3 } as const;
@@ -49,7 +50,9 @@ export async function deviceCommand(args: readonly string[]): Promise<void> {
     .option("--json", "print one JSON object per line")
     .action(tail);
   const note = program.command("note").description("Read and write notes as Markdown.");
-  command(note, "get <note>", "Print a note, given its title or id.").action(get);
+  command(note, "get <note>", "Print a note, given its title or id.")
+    .option("-o, --output <file>", "write it to this file, as UTF-8")
+    .action(get);
   command(note, "put <note> [file]", "Update a note from a file or standard input.")
     .option("--base <file>", "the text you started from; edits made since then are kept")
     .option("--create", "create the note if it does not exist")
@@ -131,11 +134,12 @@ function tail(flags: TailFlags): Promise<void> {
   });
 }
 
-function get(note: string, flags: Flags): Promise<void> {
+function get(note: string, flags: GetFlags): Promise<void> {
   return inSpace(flags, async (space) => {
     await refresh(space, flags);
     const markdown = await space.readNote(note);
-    process.stdout.write(process.stdout.isTTY ? printable(markdown) : markdown);
+    if (flags.output !== undefined && flags.output !== "-") await writeFile(flags.output, markdown);
+    else process.stdout.write(process.stdout.isTTY ? printable(markdown) : markdown);
   });
 }
 
