@@ -109,7 +109,8 @@ async function openStore(
   };
   const onBlobsLost = (count: number): void =>
     log.warn({ count }, "blobs are missing from the store; devices will upload them again");
-  const bucket = s3 && new (await import("./blobs/s3-bucket.ts")).S3Bucket(s3);
+  const bucket =
+    s3 && new (await import("./blobs/s3-bucket.ts")).S3Bucket(s3, (text) => log.warn(text));
   if (databaseUrl !== undefined) {
     const { PostgresStore: Store } = await import("./store/postgres.ts");
     const { clock } = systemEnv;

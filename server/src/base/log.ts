@@ -34,6 +34,8 @@ function withoutIds(error: unknown): unknown {
   return {
     name: error.name,
     message: error.message.replace(idLike, "…"),
+    // Only the code: the message of a network error contains addresses.
+    cause: error.cause instanceof Error && "code" in error.cause ? error.cause.code : undefined,
     stack: error.stack?.replace(idLike, "…"),
   };
 }

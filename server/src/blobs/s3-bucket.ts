@@ -1,4 +1,5 @@
 /** Blob bytes in S3-compatible storage, one object per copy. */
+import { createHash } from "node:crypto";
 import {
   DeleteObjectCommand,
   GetObjectCommand,
@@ -22,8 +23,15 @@ export class S3Bucket implements Bucket {
   readonly #client: S3Client;
   readonly #bucket: string;
   readonly #prefix: string;
+  readonly #warn: ((message: string) => void) | undefined;
+  #hasWarned = false;
 
-  constructor({ bucket, prefix, endpoint, region, isPathStyle, credentials }: S3Config) {
+  /** @param warn is called once if the bucket turns out to retain deleted objects. */
+  constructor(
+    { bucket, prefix, endpoint, region, isPathStyle, credentials }: S3Config,
+    warn?: (message: string) => void,
+  ) {
+    this.#warn = warn;
     this.location = `s3://${bucket}/${prefix}`;
     this.#bucket = bucket;
     this.#prefix = prefix;
@@ -41,7 +49,9 @@ export class S3Bucket implements Bucket {
   }
 
   async put(name: string, bytes: Uint8Array): Promise<void> {
-    const command = new PutObjectCommand({ ...this.#object(name), Body: bytes });
+    // Buckets with Object Lock refuse an upload without a checksum.
+    const ContentMD5 = createHash("md5").update(bytes).digest("base64");
+    const command = new PutObjectCommand({ ...this.#object(name), Body: bytes, ContentMD5 });
     await this.#attempt((options) => this.#client.send(command, options));
   }
 
@@ -61,7 +71,7 @@ export class S3Bucket implements Bucket {
   /** One request each, because the batch request requires a checksum. */
   async delete(names: readonly CopyName[]): Promise<void> {
     for (let at = 0; at < names.length; at += deletesAtOnce) {
-      await Promise.all(
+      const replies = await Promise.all(
         names
           .slice(at, at + deletesAtOnce)
           .map((name) =>
@@ -69,6 +79,11 @@ export class S3Bucket implements Bucket {
               this.#client.send(new DeleteObjectCommand(this.#object(name)), options),
             ),
           ),
+      );
+      if (this.#hasWarned || !replies.some(({ DeleteMarker }) => DeleteMarker)) continue;
+      this.#hasWarned = true;
+      this.#warn?.(
+        `${this.location} is versioned, so deleted files stay in it unless a lifecycle rule expires noncurrent versions.`,
       );
     }
   }

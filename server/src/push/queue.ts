@@ -4,12 +4,17 @@ import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { isAllowedEndpoint, type WebPushSubscription } from "@skein/shared/protocol/push.ts";
 import type { Log } from "../base/log.ts";
+import { Turns } from "../limits/turns.ts";
 import type { PushStore } from "../store/push-store.ts";
 import type { Vapid } from "./vapid.ts";
 
 /** Waiting, running and postponed pushes together. */
 const pushesMax = 10_000;
+/** Requests to one service, and also lookups in the store. */
 const concurrencyMax = 16;
+/** Pushes that may wait for an unreachable service, so that it cannot fill the queue. */
+const unreachableBacklogMax = 500;
+const reasonLengthMax = 200;
 const attemptsMax = 4;
 const timeoutMs = 10_000;
 const firstRetryMs = 2_000;
@@ -28,6 +33,20 @@ interface Push {
   readonly attempt: number;
 }
 
+/** One entry of the allowed list, with all its subdomains. */
+interface Service {
+  readonly origin: string;
+  readonly slots: Turns;
+  /** Waiting and running pushes. */
+  backlog: number;
+  isUnreachable: boolean;
+}
+
+interface Target extends WebPushSubscription {
+  readonly stored: string;
+  readonly service: Service;
+}
+
 interface PushQueueOptions {
   readonly store: PushStore;
   readonly vapid: Vapid;
@@ -38,22 +57,29 @@ interface PushQueueOptions {
 
 export class PushQueue {
   readonly #options: PushQueueOptions;
-  readonly #waiting: Push[] = [];
+  readonly #services: readonly Service[];
+  readonly #lookups = new Turns(concurrencyMax);
   readonly #postponed = new Set<NodeJS.Timeout>();
   readonly #pausedUntilMs = new RecentMap<string, number>(pushesMax);
   readonly #closing = new AbortController();
-  #running = 0;
+  #pending = 0;
 
   constructor(options: PushQueueOptions) {
     this.#options = options;
+    this.#services = options.services.map((origin) => ({
+      origin,
+      slots: new Turns(concurrencyMax),
+      backlog: 0,
+      isUnreachable: false,
+    }));
   }
 
   get isFull(): boolean {
-    return this.#waiting.length + this.#postponed.size + this.#running >= pushesMax;
+    return this.#pending + this.#postponed.size >= pushesMax;
   }
 
   get isIdle(): boolean {
-    return this.#running === 0;
+    return this.#pending === 0;
   }
 
   add(space: SpaceTag, to: string, data: string): void {
@@ -62,49 +88,77 @@ export class PushQueue {
 
   close(): void {
     this.#closing.abort();
-    this.#waiting.length = 0;
     for (const timer of this.#postponed) clearTimeout(timer);
   }
 
   #enqueue(push: Push): void {
     if (this.#closing.signal.aborted) return;
-    this.#waiting.push(push);
-    if (this.#running < concurrencyMax) void this.#work();
+    this.#pending++;
+    void this.#deliver(push).finally(() => this.#pending--);
   }
 
-  async #work(): Promise<void> {
-    this.#running++;
-    for (let push = this.#waiting.shift(); push !== undefined; push = this.#waiting.shift()) {
+  async #deliver(push: Push): Promise<void> {
+    let target: Target | undefined;
+    try {
+      target = await this.#lookUp(push);
+      if (target !== undefined) await this.#sendInTurn(push, target);
+    } catch (error) {
+      if (this.#closing.signal.aborted) return;
+      const service = target && new URL(target.endpoint).host;
+      this.#options.log.warn({ error, service }, "a push could not be sent");
+      this.#retry(push, backoffMs(push));
+    }
+  }
+
+  #lookUp({ space, to }: Push): Promise<Target | undefined> {
+    return this.#lookups.run(async () => {
       // Sync traffic goes first.
       await nextTurn();
-      try {
-        await this.#send(push);
-      } catch (error) {
-        if (this.#closing.signal.aborted) break;
-        this.#options.log.warn({ error }, "a push could not be sent");
-        this.#retry(push, backoffMs(push));
-      }
-    }
-    this.#running--;
+      if (this.#closing.signal.aborted) return undefined;
+      const stored = await this.#options.store.get(space, to);
+      if (stored === undefined) return undefined;
+      const { endpoint, keys } = JSON.parse(stored) as StoredSubscription;
+      // The operator may have shortened the list since the device subscribed.
+      const service = this.#services.find(({ origin }) => isAllowedEndpoint([origin], endpoint));
+      return keys && service && { endpoint, keys, stored, service };
+    });
   }
 
-  async #send(push: Push): Promise<void> {
-    const { store, services, log, now } = this.#options;
-    const stored = await store.get(push.space, push.to);
-    if (stored === undefined) return;
-    const { endpoint, keys } = JSON.parse(stored) as StoredSubscription;
-    // The operator may have shortened the list since the device subscribed.
-    if (keys === undefined || !isAllowedEndpoint(services, endpoint)) return;
+  async #sendInTurn(push: Push, target: Target): Promise<void> {
+    const { service } = target;
+    if (service.isUnreachable && service.backlog >= unreachableBacklogMax) return;
+    const mustWait = service.backlog++ >= concurrencyMax;
+    try {
+      await service.slots.run(async () => {
+        // The device may have unsubscribed during the wait.
+        const current = mustWait ? await this.#lookUp(push) : target;
+        if (current !== undefined) await this.#send(push, current);
+      });
+    } finally {
+      service.backlog--;
+    }
+  }
+
+  async #send(push: Push, target: Target): Promise<void> {
+    const { store, log, now } = this.#options;
+    const { endpoint, stored, service } = target;
     const pausedMs = (this.#pausedUntilMs.get(endpoint) ?? 0) - now();
     if (pausedMs > 0) return this.#retry(push, pausedMs);
 
-    const { ok, status, headers } = await this.#post({ endpoint, keys }, push);
-    if (ok) return;
+    const response = await this.#post(target, push).catch((error: unknown) => {
+      service.isUnreachable = true;
+      throw error;
+    });
+    service.isUnreachable = false;
+    const { ok, status, headers } = response;
+    if (ok) return response.body?.cancel();
+    const reason = await reasonOf(response).catch(() => "");
     if (status === 404 || status === 410)
       return store.replace(push.space, push.to, stored, JSON.stringify({ endpoint }));
-    log.warn({ status, service: new URL(endpoint).host }, "a push service refused a push");
+    log.warn({ status, service: new URL(endpoint).host, reason }, "a push service refused a push");
     if (status === 413 && push.data !== "") this.#enqueue({ ...push, data: "" });
-    if (status === 429 || status >= 500) {
+    // Microsoft's service throttles with 406.
+    if (status === 406 || status === 429 || status >= 500) {
       const waitMs = retryAfterMs(headers.get("retry-after") ?? "", now()) ?? backoffMs(push);
       this.#pausedUntilMs.set(endpoint, now() + waitMs);
       this.#retry(push, waitMs);
@@ -115,7 +169,7 @@ export class PushQueue {
     const { vapid, now } = this.#options;
     const webPush = await import("web-push");
     const payload = Buffer.from(space + data);
-    const response = await fetch(endpoint, {
+    return fetch(endpoint, {
       method: "POST",
       headers: {
         Authorization: await vapid.authorization(new URL(endpoint).origin, now()),
@@ -130,8 +184,6 @@ export class PushQueue {
       redirect: "manual",
       signal: AbortSignal.any([AbortSignal.timeout(timeoutMs), this.#closing.signal]),
     });
-    await response.body?.cancel();
-    return response;
   }
 
   #retry(push: Push, afterMs: number): void {
@@ -146,6 +198,19 @@ export class PushQueue {
 }
 
 const backoffMs = ({ attempt }: Push): number => firstRetryMs * 4 ** (attempt - 1);
+
+/** The start of a refusal's body, without long tokens that could identify a subscription. */
+async function reasonOf({ body }: Response): Promise<string> {
+  let text = "";
+  for await (const chunk of body?.pipeThrough(new TextDecoderStream()) ?? []) {
+    text += chunk;
+    if (text.length > 2 * reasonLengthMax) break;
+  }
+  return text
+    .replaceAll(/[\w%+/=:-]{32,}/g, "…")
+    .slice(0, reasonLengthMax)
+    .trim();
+}
 
 /** The header holds seconds or a date. */
 function retryAfterMs(header: string, nowMs: number): number | undefined {
