@@ -126,18 +126,19 @@ export class RedisChannels implements ScriptRunner {
     const { limits, log } = this.#options;
     const { signal } = this.#closing;
     let failures = 0;
-    let isToldOf = false;
+    let loggedError: string | undefined;
     while (!signal.aborted) {
       const beganMs = performance.now();
       const reason = await this.#useConnection(() => {
         this.#health = { state: "up", sinceMs: Date.now() };
         log.info("Redis is connected");
-        isToldOf = false;
+        loggedError = undefined;
       });
       if (signal.aborted) return;
       if (this.#health.state === "up") this.#health = { state: "down", sinceMs: Date.now() };
-      if (!isToldOf) log.warn({ error: wordsOf(reason) }, "Redis is unreachable");
-      isToldOf = true;
+      const error = wordsOf(reason);
+      if (error !== loggedError) log.warn({ error }, "Redis is unreachable");
+      loggedError = error;
       // One that breaks again and again is no better than none.
       failures = performance.now() - beganMs > limits.busLastedMs ? 0 : failures + 1;
       // Full jitter: a whole fleet comes back to a Redis that has just started.
