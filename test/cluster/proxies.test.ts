@@ -1,4 +1,7 @@
 /** The shipped proxy configurations, and `skein doctor` on them with the usual mistakes. */
+import { once } from "node:events";
+import type { IncomingMessage } from "node:http";
+import { get } from "node:https";
 import { readFileSync } from "node:fs";
 import { BlockList } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
@@ -54,6 +57,22 @@ test.each([
   const { check, logged } = await behind(start);
   expect(await check()).toEqual({ code: 0, text: "", passed: 5 });
   expect(logged).toEqual([]);
+});
+
+test.each([
+  ["nginx", startNginx],
+  ["Caddy", startCaddy],
+])("%s offers no HTTP/3, and logs no token while the relay is down", async (_, start) => {
+  const pair = selfSigned();
+  const { url, relay, proxy } = await behind(start, { pair });
+  await relay.close();
+  const request = get(`${url}/yjs/room?token=secret`, { ca: pair.certificate, agent: false });
+  const [response] = (await once(request, "response")) as [IncomingMessage];
+  await once(response.resume(), "end");
+  await proxy.stop();
+  expect(response.statusCode).toBe(502);
+  expect.soft(response.headers["alt-svc"]).toBeUndefined();
+  expect(proxy.output).not.toMatch(/secret|remote_ip|client:/);
 });
 
 test.runIf(process.platform === "linux")("HAProxy does not serve as root", async () => {

@@ -47,10 +47,13 @@ export async function startNginx({ port, relayPort, files: { folder }, edit }: P
   const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map(
     (kind) => `${kind}_temp_path ${kind};`,
   );
+  // The lines that its comment recommends for the main configuration.
+  const limits = site.match(/(?<=^# {3}).*/gm) ?? ["events {}"];
   const path = join(folder, "nginx.conf");
   writeFileSync(
     path,
-    `daemon off; master_process off; pid nginx.pid; events {}
+    `daemon off; master_process off; pid nginx.pid; error_log stderr;
+     ${limits.join(" ")}
      http { access_log off; ${temporary.join(" ")}\n${site} }`,
   );
   return runServer("nginx", port, ["-p", folder, "-e", "stderr", "-c", path]);
@@ -67,7 +70,10 @@ export function startCaddy({ port, relayPort, files, edit }: ProxyOptions) {
     )
     .replace(":8787", `:${relayPort}`);
   const path = join(folder, "Caddyfile");
-  writeFileSync(path, `{\n${global.join("\n")}\n}\n${site}`);
+  writeFileSync(
+    path,
+    `{\n${global.join("\n")}\n${/^\{$/m.test(site) ? site.replace(/^\{$/m, "") : `}\n${site}`}`,
+  );
   const env = { HOME: folder, XDG_DATA_HOME: folder, XDG_CONFIG_HOME: folder };
   return runServer("caddy", port, ["run", "--config", path, "--adapter", "caddyfile"], env);
 }
