@@ -3,6 +3,7 @@ import { parseArgs } from "node:util";
 import { Command } from "commander";
 import manifest from "../../package.json" with { type: "json" };
 import { loadEnvFile } from "../../server/src/base/env-file.ts";
+import { setUpDeviceTls, setUpRelayTls } from "./certificates.ts";
 import { subcommands } from "./commands.ts";
 
 const usageError = 2;
@@ -28,26 +29,34 @@ for (const [name, { summary, readsEnvFile, run }] of Object.entries(subcommands)
     .allowExcessArguments()
     .action(async () => {
       const args = words.slice(words.indexOf(name) + 1);
-      const code = await run(readsEnvFile ? applyEnvFiles(args) : args);
+      const rest = readsEnvFile ? applyEnvFiles(args) : args;
+      if (readsEnvFile) setUpRelayTls();
+      else setUpDeviceTls();
+      const code = await run(rest);
       if (code !== undefined) process.exitCode = code;
     });
 }
 
 await program.parseAsync(words, { from: "user" });
 
-/** Returns the arguments without `--env-file`. Of several files, the last takes precedence. */
+/** Returns the arguments without the settings files. Of several, the last takes precedence. */
 function applyEnvFiles(args: string[]): string[] {
-  const options = { "env-file": { type: "string" } } as const;
-  const { tokens } = parseArgs({ args, options, strict: false, tokens: true });
+  const options = {
+    "env-file": { type: "string" },
+    "systemd-env-file": { type: "string" },
+  } as const;
+  const { tokens, values } = parseArgs({ args, options, strict: false, tokens: true });
+  const warn = (text: string): void => void process.stderr.write(`${text}\n`);
   const rest = [...args];
   const problems: string[] = [];
   for (const token of tokens.toReversed()) {
-    if (token.kind !== "option" || token.name !== "env-file") continue;
-    if (!token.value) program.error("--env-file needs the path of a file.");
-    problems.push(...loadEnvFile(process.env, token.value));
+    if (token.kind !== "option" || !Object.hasOwn(options, token.name)) continue;
+    if (!token.value) program.error(`--${token.name} needs the path of a file.`);
+    const isLoadedBySystemd = token.name === "systemd-env-file";
+    problems.push(...loadEnvFile(process.env, token.value, { warn, isLoadedBySystemd }));
     rest.splice(token.index, token.inlineValue ? 1 : 2);
   }
-  if (rest.length === args.length) problems.push(...loadEnvFile(process.env));
+  if (!("env-file" in values)) problems.push(...loadEnvFile(process.env, undefined, { warn }));
   if (problems.length > 0) program.error(problems.join("\n"));
   return rest;
 }

@@ -24,8 +24,12 @@ export async function serveMain(args: readonly string[]): Promise<void> {
     });
   }
   command
-    // main.ts has handled these two; they are listed for --help.
+    // main.ts has handled these; they are listed for --help.
     .option("--env-file <file>", "Settings file to read instead of ./.env.")
+    .option(
+      "--systemd-env-file <file>",
+      "A copy of the unit's EnvironmentFile, to apply the lines that systemd misreads.",
+    )
     .option("--version", "Print the version.")
     .helpOption("-h, --help", "Print this help.")
     .parse(args, { from: "user" });

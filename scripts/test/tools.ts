@@ -33,6 +33,7 @@ const tools = {
   nginx: { find: () => findProgram("nginx"), apt: ["nginx"] },
   caddy: { find: () => findProgram("caddy"), apt: ["caddy"] },
   pgbouncer: { find: () => findProgram("pgbouncer"), apt: ["pgbouncer"] },
+  compose: { find: () => findProgram("docker-compose"), conda: ["docker-compose"] },
   seaweedfs: { find: () => findProgram("weed"), conda: ["seaweedfs"] },
 } satisfies Record<string, Tool>;
 

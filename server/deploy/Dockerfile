@@ -15,7 +15,7 @@ COPY scripts/run.mjs scripts/launch.mjs scripts/
 RUN npx --yes pnpm@12.21.0 install --frozen-lockfile
 COPY . .
 RUN npm pack --pack-destination /tmp
-# The optional dependencies are Node 24, which the image has, and WebRTC for `skein peer`.
+# A relay on Node 24 needs no optional dependency.
 RUN npm install --prefix /opt/skein --omit=optional /tmp/skein-*.tgz
 
 FROM node:24-bookworm-slim

@@ -4,6 +4,8 @@
 #   echo "SKEIN_DATABASE_PASSWORD=$(openssl rand -hex 24)" > .env
 #   docker compose up --build --wait        # http://localhost:8787
 #
+# Relay settings go in .env too. Needs Compose 2.24.
+#
 # Addresses within are fixed, so that HAProxy finds a relay again that was made anew, and relays know
 # whose word for a client's address they may take.
 
@@ -19,12 +21,57 @@ x-relay:
   tmpfs: [/tmp]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
+  # Passes every name on, so that relays can report misspelt ones.
+  env_file: [{ path: .env, required: false }]
   environment:
+    # In .env, SKEIN_PORT is the published port.
+    SKEIN_PORT: "8787"
+    SKEIN_HOST: ${SKEIN_HOST:-0.0.0.0}
+    SKEIN_DATA: ${SKEIN_DATA:-/data}
     SKEIN_ORIGIN: ${SKEIN_ORIGIN:-http://localhost:8787}
-    SKEIN_DATABASE_URL: postgresql://skein:${SKEIN_DATABASE_PASSWORD:?make one, see above}@172.30.87.5/skein
-    SKEIN_REDIS_URL: redis://172.30.87.6
-    SKEIN_PROXIES: 172.30.87.10
-    SKEIN_DRAIN_SECONDS: "3"
+    SKEIN_DATABASE_URL: ${SKEIN_DATABASE_URL:-postgresql://skein:${SKEIN_DATABASE_PASSWORD}@172.30.87.5/skein}
+    SKEIN_REDIS_URL: ${SKEIN_REDIS_URL:-redis://172.30.87.6}
+    SKEIN_PROXIES: 172.30.87.10${SKEIN_PROXIES:+,}${SKEIN_PROXIES:-}
+    SKEIN_DRAIN_SECONDS: ${SKEIN_DRAIN_SECONDS:-3}
+    # These belong to other services.
+    SKEIN_DATABASE_PASSWORD: ""
+    SKEIN_MAXCONN: ""
+    SKEIN_BY_SPACE: ""
+    # Listed so that they can also come from the shell or from `docker compose --env-file`.
+    SKEIN_DATABASE_URL_FILE:
+    SKEIN_REDIS_URL_FILE:
+    SKEIN_S3_BUCKET:
+    SKEIN_S3_ENDPOINT:
+    SKEIN_S3_ACCESS_KEY_ID:
+    SKEIN_S3_ACCESS_KEY_ID_FILE:
+    SKEIN_S3_SECRET_ACCESS_KEY:
+    SKEIN_S3_SECRET_ACCESS_KEY_FILE:
+    SKEIN_S3_REGION:
+    SKEIN_S3_PREFIX:
+    SKEIN_S3_URL_STYLE:
+    SKEIN_CONNECT:
+    SKEIN_STUN:
+    SKEIN_TLS_CERT:
+    SKEIN_TLS_KEY:
+    SKEIN_ADMIN_PORT:
+    SKEIN_ADMIN_HOST:
+    SKEIN_LOG:
+    SKEIN_APP:
+    SKEIN_SESSIONS:
+    SKEIN_SPACE_BYTES:
+    SKEIN_SPACE_FILES:
+    SKEIN_RETENTION_DAYS:
+    SKEIN_LIMITS:
+    SKEIN_SPACE_TOKEN:
+    SKEIN_SPACE_TOKEN_FILE:
+    SKEIN_MEMBER_SPACES:
+    SKEIN_PUSH:
+    SKEIN_PUSH_SERVICES:
+    SKEIN_PUSH_CONTACT:
+    SKEIN_YJS:
+    SKEIN_YJS_TOKEN:
+    SKEIN_YJS_TOKEN_FILE:
+    SKEIN_YJS_BYTES:
   depends_on:
     postgres: { condition: service_healthy }
     redis: { condition: service_healthy }
@@ -39,6 +86,8 @@ services:
       # The image does not run as root.
       SKEIN_KEEP_USER: "1"
       SKEIN_LISTEN: ":8080"
+      SKEIN_MAXCONN:
+      SKEIN_BY_SPACE:
       SKEIN_RELAY_1: 172.30.87.11:8787
       SKEIN_RELAY_2: 172.30.87.12:8787
       SKEIN_RELAY_3: 172.30.87.13:8787

@@ -3,7 +3,15 @@
  * without a container engine: settings that exist, addresses that meet, files that are there.
  */
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -42,11 +50,20 @@ const addressOf = (name: string): string => service(name).networks.fleet.ipv4_ad
 
 test("relays are given settings that they have", () => {
   const known = settingsIn(help());
-  const given = relays.flatMap((name) => Object.keys(service(name).environment ?? {}));
+  const given = relays.flatMap((name) =>
+    Object.entries(service(name).environment ?? {}).flatMap(([key, value]) =>
+      value === "" ? [] : key,
+    ),
+  );
   const inImage = settingsIn(shipped("Dockerfile"));
   const inUnit = settingsIn(shipped("skein@.service"));
   expect(given).not.toEqual([]);
   for (const name of [...given, ...inImage, ...inUnit]) expect(known).toContain(name);
+});
+
+test("compose.yaml passes every setting to the relays", () => {
+  const { environment = {} } = service("relay1");
+  expect(settingsIn(help()).filter((name) => !(name in environment))).toEqual([]);
 });
 
 test("HAProxy is given settings that its configuration reads", () => {
@@ -73,12 +90,18 @@ test("no two services build the same image tag", () => {
 test("everybody in the compose file finds the others", () => {
   const { SKEIN_LISTEN, SKEIN_KEEP_USER: _, ...targets } = service("haproxy").environment ?? {};
   expect(SKEIN_LISTEN).toBe(":8080");
-  expect(Object.values(targets)).toEqual(relays.map((name) => `${addressOf(name)}:8787`));
+  expect(Object.values(targets).filter(Boolean)).toEqual(
+    relays.map((name) => `${addressOf(name)}:8787`),
+  );
   for (const name of relays) {
     const { environment = {} } = service(name);
-    expect(environment["SKEIN_PROXIES"]).toBe(addressOf("haproxy"));
+    expect(environment["SKEIN_PROXIES"]).toBe(
+      addressOf("haproxy") + "${SKEIN_PROXIES:+,}${SKEIN_PROXIES:-}",
+    );
     expect(environment["SKEIN_DATABASE_URL"]).toContain(`@${addressOf("postgres")}/`);
-    expect(environment["SKEIN_REDIS_URL"]).toBe(`redis://${addressOf("redis")}`);
+    expect(environment["SKEIN_REDIS_URL"]).toBe(
+      `\${SKEIN_REDIS_URL:-redis://${addressOf("redis")}}`,
+    );
   }
 });
 
@@ -109,7 +132,8 @@ test.runIf(findProgram("systemd-analyze"))("systemd finds no fault with the unit
   const unit = join(folder, "skein@8787.service");
   // It looks for the programs, too. The checkout's own path may contain spaces.
   const installed = join(folder, "skein");
-  symlinkSync(root, installed);
+  mkdirSync(join(installed, "node_modules/.bin"), { recursive: true });
+  symlinkSync(join(root, "scripts/skein.mjs"), join(installed, "node_modules/.bin/skein"));
   writeFileSync(unit, shipped("skein@.service").replaceAll("/opt/skein", installed));
   try {
     const { status, stderr } = spawnSync("systemd-analyze", ["verify", unit], { encoding: "utf8" });

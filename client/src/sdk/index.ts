@@ -96,9 +96,10 @@ export async function openSkein(options: SkeinOptions): Promise<Skein> {
         const joined = found.kind === "invite" ? await live.join(link) : found;
         if (typeof joined !== "string") {
           const { title, advice } = refusalWords(joined);
+          const cause = isPassing(joined) && joined.detail !== "" ? ` (${joined.detail})` : "";
           throw new SkeinError(
             isPassing(joined) ? "unreachable" : "invite-refused",
-            `${title}. ${advice}`,
+            `${title}${cause}. ${advice}`,
           );
         }
         await links.add(link, joined);

@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { parseArgs } from "node:util";
 import { readConfig } from "../base/config.ts";
+import { unknownVariables } from "../base/ignored-settings.ts";
 import { AdminError } from "./admin-store.ts";
 import type { Context, Report } from "./context.ts";
 import type { Progress } from "./copy.ts";
@@ -84,12 +85,15 @@ export async function adminMain(
     }
     const verdict = readConfig(terminal.env);
     if (verdict.kind === "refused") throw new AdminError(verdict.problems.join("\n"));
+    const warn = (text: string): void => void terminal.stderr.write(`${text}\n`);
+    // With a misspelt database URL, a backup would copy the wrong database.
+    for (const warning of unknownVariables(terminal.env)) warn(warning);
     failureCode = 1;
     const { dataFolder, databaseUrl, s3 } = verdict.config;
     const context: Context = {
       dataFolder: resolve(flags.data ?? dataFolder),
       databaseUrl,
-      bucket: s3 && new (await import("../blobs/s3-bucket.ts")).S3Bucket(s3),
+      bucket: s3 && new (await import("../blobs/s3-bucket.ts")).S3Bucket(s3, warn),
       progress: progressOn(terminal),
       confirm: async (warning) => (flags.yes ? undefined : confirm(terminal, warning)),
     };

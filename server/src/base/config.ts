@@ -6,8 +6,9 @@
 import type { BlockList } from "node:net";
 import type { LevelWithSilent } from "pino";
 import { isLoopback } from "./address.ts";
+import { unknownVariables, unusedProxy, unusedSettings } from "./ignored-settings.ts";
 import { readS3, type S3Config } from "./s3-settings.ts";
-import { type PushConfig, pushConfig } from "./push-config.ts";
+import { type PushConfig, pushConfig, pushContactWarnings } from "./push-config.ts";
 import { readText, unquote, Wrong } from "./setting-values.ts";
 import { type Setting, settings, type YjsAccess } from "./settings.ts";
 import { checkTls, type Tls } from "./tls-files.ts";
@@ -82,7 +83,8 @@ export function readConfig(environment: Environment): ConfigVerdict {
   const tls = checkTls(read(settings.certificateFile), read(settings.keyFile), problems);
   const [adminPort, adminHost] = [read(settings.adminPort), read(settings.adminHost)];
   const origins = read(settings.origins);
-  const push = pushConfig(read(settings.pushServices), read(settings.pushContact), origins);
+  const pushContact = read(settings.pushContact);
+  const push = pushConfig(read(settings.pushServices), pushContact, origins);
   const config: Config = {
     port: read(settings.port),
     host: read(settings.host),
@@ -136,7 +138,10 @@ export function readConfig(environment: Environment): ConfigVerdict {
   const warnings = [
     ...unknownVariables(environment),
     ...tokenWarnings(environment, config),
+    ...unusedSettings(environment, config),
+    ...(config.push ? unusedProxy(environment) : []),
     ...(tls?.warnings ?? []),
+    ...(config.push ? pushContactWarnings(pushContact, origins) : []),
   ];
   if (config.isUnlimited) {
     warnings.push("RATE LIMITS ARE OFF (SKEIN_LIMITS=off). Use this only for benchmarks.");
@@ -222,39 +227,4 @@ function textOf({ name, secret }: Setting<unknown>, environment: Environment): s
   return content.trim() === ""
     ? new Wrong(`could not be loaded: ${path} is empty`)
     : content.trim();
-}
-
-/** A typing mistake in a name would otherwise look like a setting that has no effect. */
-function unknownVariables(environment: Environment): string[] {
-  const known = allSettings.flatMap(({ name, secret }) =>
-    secret ? [name, `${name}_FILE`] : [name],
-  );
-  return (
-    Object.keys(environment)
-      .filter((name) => name.startsWith("SKEIN_") && !known.includes(name))
-      // Marks that test harnesses leave.
-      .filter((name) => !name.startsWith("SKEIN_TEST_"))
-      .map((name) => {
-        const [nearest] = known
-          .map((each) => ({ each, far: editDistance(name, each) }))
-          .filter(({ far }) => far <= 3)
-          .sort((a, b) => a.far - b.far);
-        const meant = nearest === undefined ? "see --help" : `did you mean ${nearest.each}?`;
-        return `${name} is not a known setting (${meant})`;
-      })
-  );
-}
-
-/** Levenshtein's distance, row by row. */
-function editDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, index) => index);
-  for (let i = 0; i < a.length; i++) {
-    const next = [i + 1];
-    for (let j = 0; j < b.length; j++) {
-      const replace = (row[j] ?? 0) + (a[i] === b[j] ? 0 : 1);
-      next.push(Math.min(replace, (row[j + 1] ?? 0) + 1, (next[j] ?? 0) + 1));
-    }
-    row = next;
-  }
-  return row[b.length] ?? 0;
 }

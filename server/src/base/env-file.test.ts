@@ -45,3 +45,46 @@ test("the environment wins unless it is empty, also over the _FILE variant", () 
 test("a file that was asked for must exist", () => {
   expect(loadEnvFile({}, join(folder, "missing"))).toEqual([expect.stringContaining("ENOENT")]);
 });
+
+function loadWithWarnings(
+  content: string,
+  environment: NodeJS.ProcessEnv,
+  isLoadedBySystemd = false,
+) {
+  writeFileSync(file, content);
+  const warnings: string[] = [];
+  const warn = (text: string) => warnings.push(text.replace(`${file}, `, ""));
+  const problems = loadEnvFile(environment, file, { warn, isLoadedBySystemd });
+  return { problems, warnings, environment };
+}
+
+test("reports lines that have no effect, without their values", () => {
+  const content =
+    "SKEIN_PORT=1\nSKEIN_SPACE_TOKEN=secret\nSKEIN_SPACE_TOKEN=\nNODE_USE_ENV_PROXY=1";
+  expect(loadWithWarnings(content, { SKEIN_PORT: "2" }).warnings).toEqual([
+    "line 1: SKEIN_PORT is overridden by the environment.",
+    "line 2: SKEIN_SPACE_TOKEN is overridden by a later line.",
+    "line 4: NODE_USE_ENV_PROXY is ignored. Set it in the environment before Node starts.",
+  ]);
+});
+
+test.each([
+  ["export SKEIN_DATA=ab", "from the unit", 0],
+  ["skein_data=ab", "from the unit", 0],
+  ["SKEIN_DATA=ab # comment", "ab # comment", 0],
+  ['SKEIN_DATA="ab" # "comment"', 'ab# "comment"', 0],
+  ["; comment\nSKEIN_DATA=a\\\nb", "ab", 0],
+  ["[relay]\nSKEIN_DATA=ab", "ab", 1],
+  ["SKEIN_DATA=a\\b", "ab", 1],
+  ["SKEIN_DATA=replaced by a second EnvironmentFile", "ab", 1],
+])("reads %j after systemd has set %j", (content, SKEIN_DATA, warningCount) => {
+  const { warnings, ...result } = loadWithWarnings(content, { SKEIN_DATA }, true);
+  expect(result).toEqual({ problems: [], environment: { SKEIN_DATA: "ab" } });
+  expect(warnings).toHaveLength(warningCount);
+});
+
+test("refuses a malformed token that systemd skipped", () => {
+  expect(loadWithWarnings("A=a\\\nb\nSKEIN_SPACE_TOKEN: secret", {}, true).problems).toEqual([
+    `${file}, line 3: expected NAME=value.`,
+  ]);
+});

@@ -3,7 +3,24 @@ import { readFileSync, statSync } from "node:fs";
 
 /** A comment, an assignment, or any other line. Quoted values may span lines. */
 const statement =
-  /^[ \t]*(?:#.*|(?:(?:export|set)[ \t]+)?(?<name>[\w.-]+)[ \t]*=(?:[ \t]*(?<quote>["'`])(?<quoted>(?:\\\k<quote>|(?!\k<quote>)[^])*)\k<quote>[ \t]*(?:#.*)?|(?<plain>.*))|(?<other>\S.*))$/gim;
+  /^[ \t]*(?:[#;].*|(?:(?:export|set)[ \t]+)?(?<name>[\w.-]+)[ \t]*=(?:[ \t]*(?<quote>["'`])(?<quoted>(?:\\\k<quote>|(?!\k<quote>)[^])*)\k<quote>[ \t]*(?:#.*)?|(?<plain>.*))|(?<other>\S.*))$/gim;
+
+/** An assignment without a keyword, backticks or a trailing comment. */
+const systemdAssignment =
+  /^\s*[A-Z\d_]+\s*=(?:\s*(["'])(?:\\.|(?!\1)[^\\])*\1\s*|(?!\s*["'`]|.*\s#).*)$/;
+
+/** Node reads these before any of Skein's code runs. */
+const startupVariable = /^NODE_(EXTRA_CA_CERTS|USE_ENV_PROXY|USE_SYSTEM_CA)$/;
+
+interface EnvFileOptions {
+  /** Is told of each line that has no effect. */
+  readonly warn?: (message: string) => void;
+  /**
+   * systemd has already loaded the file as an `EnvironmentFile`. It skips `export` lines and keeps
+   * trailing comments, so such lines override the environment. The rest keep systemd's precedence.
+   */
+  readonly isLoadedBySystemd?: boolean;
+}
 
 /**
  * Sets the variables that are unset or empty, and returns the problems found. Without `path` it reads
@@ -12,7 +29,11 @@ const statement =
  * Node's `parseEnv` is not used because it skips malformed lines silently, and a skipped token leaves
  * the relay public. Problems never quote a line, which may hold a secret.
  */
-export function loadEnvFile(environment: NodeJS.ProcessEnv, path?: string): string[] {
+export function loadEnvFile(
+  environment: NodeJS.ProcessEnv,
+  path?: string,
+  { warn, isLoadedBySystemd = false }: EnvFileOptions = {},
+): string[] {
   const file = path ?? ".env";
   let text: string;
   try {
@@ -24,23 +45,47 @@ export function loadEnvFile(environment: NodeJS.ProcessEnv, path?: string): stri
   } catch (error) {
     return [`Cannot read the settings file ${file}: ${(error as Error).message}`];
   }
+  if (isLoadedBySystemd) text = joinContinuedLines(text);
   const before = { ...environment };
+  const atStartup = { ...environment };
+  const assignments: { name: string; value: string; place: string }[] = [];
   const problems: string[] = [];
-  for (const { groups = {}, index } of text.matchAll(statement)) {
+  for (const { 0: line, groups = {}, index } of text.matchAll(statement)) {
     const { name: written, quoted, plain = "", other } = groups;
     const name = written?.replace(/^skein_.*/i, (ours) => ours.toUpperCase());
     const value = quoted ?? plain.replace(/\s#.*/, "").trim();
     const place = (): string => `${file}, line ${text.slice(0, index).split("\n").length}`;
-    if (other !== undefined) problems.push(`${place()}: expected NAME=value.`);
-    else if (/^\s*["'`]/.test(plain) || /\n\s*(export )?SKEIN_\w+=/.test(quoted ?? "")) {
+    if (other !== undefined) {
+      if (isLoadedBySystemd && !/skein_/i.test(other))
+        warn?.(`${place()} is ignored: expected NAME=value.`);
+      else problems.push(`${place()}: expected NAME=value.`);
+    } else if (/^\s*["'`]/.test(plain) || /\n\s*(export )?SKEIN_\w+=/.test(quoted ?? "")) {
       problems.push(`${place()}: the value of ${name} has an unmatched quote.`);
     } else if (name?.startsWith("SKEIN_") && value.includes("\ufffd")) {
       problems.push(`${place()}: save the file as UTF-8.`);
-    } else if (name !== undefined && !isSet(before, name)) {
-      environment[name] = value;
+    } else if (name !== undefined) {
+      if (isLoadedBySystemd && !systemdAssignment.test(line)) delete before[name];
+      if (!isSet(before, name)) environment[name] = value;
+      assignments.push({ name, value, place: place() });
+    }
+  }
+  for (const { name, value, place } of assignments) {
+    if (startupVariable.test(name) && value !== (atStartup[name] ?? "")) {
+      warn?.(`${place}: ${name} is ignored. Set it in the environment before Node starts.`);
+    } else if (name.startsWith("SKEIN_") && value !== "" && environment[name] !== value) {
+      const winner = isSet(before, name) ? "the environment" : "a later line";
+      warn?.(`${place}: ${name} is overridden by ${winner}.`);
     }
   }
   return problems;
+}
+
+/** Joins lines that end in a backslash. Blank lines take their place, to preserve line numbers. */
+function joinContinuedLines(text: string): string {
+  return text.replaceAll(/^(?![ \t]*[#;])(?:.*(?<!\\)\\\n)+.*/gm, (lines) => {
+    const parts = lines.split("\\\n");
+    return parts.join("") + "\n".repeat(parts.length - 1);
+  });
 }
 
 /** A secret and its `_FILE` variant are one setting. */

@@ -48,3 +48,19 @@ it.each([
     problems: [expect.stringContaining(name)],
   });
 });
+
+it.each(["localhost:8443", "nas.local", "nas", "nas.home.arpa", "192.168.1.2", "[fd00::1]"])(
+  "does not give %s as its contact",
+  (host) => {
+    const [local, contact] = [`https://${host}`, "https://skein.example"];
+    const accepted = { config: { push: { contact } }, warnings: [] };
+    const warned = { warnings: [expect.stringContaining("Set SKEIN_PUSH_CONTACT")] };
+    expect(readConfig({ SKEIN_ORIGIN: `${local},${contact}` })).toMatchObject(accepted);
+    expect(readConfig({ SKEIN_ORIGIN: local, SKEIN_PUSH_CONTACT: contact })).toMatchObject(
+      accepted,
+    );
+    expect(readConfig({ SKEIN_ORIGIN: local })).toMatchObject(warned);
+    expect(readConfig({ SKEIN_PUSH_CONTACT: `mailto:admin@${host}` })).toMatchObject(warned);
+    expect(readConfig({ SKEIN_ORIGIN: local, SKEIN_PUSH: "off" })).toMatchObject({ warnings: [] });
+  },
+);

@@ -1,4 +1,5 @@
 /** The operator's Web Push settings. */
+import { isIP } from "node:net";
 import { isLoopback } from "./address.ts";
 import { parseOrigins, Wrong } from "./setting-values.ts";
 
@@ -25,9 +26,29 @@ export const pushConfig = (
 ): PushConfig => ({
   services: [...browserServices, ...services],
   // Tokens must name a contact, even for a relay without a public address.
-  contact:
-    contact ?? origins.find((origin) => origin.startsWith("https:")) ?? "mailto:nobody@example.com",
+  contact: contact ?? origins.find(isPublicContact) ?? "mailto:nobody@example.com",
 });
+
+/** Apple answers 403 BadJwtToken to a contact with a local name. */
+function isPublicContact(contact: string): boolean {
+  const { protocol, hostname, pathname } = new URL(contact);
+  const host = (hostname || pathname.replace(/.*@/, "")).replace(/\.$/, "");
+  const isLocal = /^[^.]*$|\.(local|localhost|localdomain|internal|lan|home|arpa)$/i.test(host);
+  return protocol !== "http:" && !isLocal && isIP(host) === 0;
+}
+
+/** Asks for a public contact, unless the relay has no HTTPS origin for phones to open. */
+export function pushContactWarnings(
+  contact: string | undefined,
+  origins: readonly string[] = [],
+): string[] {
+  const candidates =
+    contact === undefined ? origins.filter((origin) => origin.startsWith("https:")) : [contact];
+  if (candidates.some(isPublicContact) || candidates.length === 0) return [];
+  return [
+    "Apple may refuse this relay's push notifications. Set SKEIN_PUSH_CONTACT to a mailto: or https: URL with a public domain.",
+  ];
+}
 
 export function parsePushServices(text: string): readonly string[] | Wrong {
   const origins = parseOrigins(text);

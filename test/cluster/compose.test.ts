@@ -1,0 +1,74 @@
+/** The settings that Compose resolves for the shipped files. This needs no container engine. */
+import { cpSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { beforeAll, expect, test } from "vitest";
+import { readConfig } from "@skein/server/base/config.ts";
+import { provide } from "../../scripts/test/tools.ts";
+import { tempFolder } from "../support/admin.ts";
+import { UserCommand } from "../support/command.ts";
+
+interface Project {
+  readonly services: Record<string, { environment: Record<string, string> }>;
+}
+
+const spaceToken = "0123456789abcdef";
+
+beforeAll(() => {
+  if (!provide("compose")) throw new Error("Install docker-compose 2.24 or newer, or micromamba.");
+}, 600_000);
+
+async function resolve(lines: string[], shell: NodeJS.ProcessEnv = {}, file = ".env") {
+  const folder = tempFolder();
+  cpSync(join(import.meta.dirname, "../../server/deploy"), folder, { recursive: true });
+  writeFileSync(join(folder, file), ["SKEIN_DATABASE_PASSWORD=secret", ...lines].join("\n"));
+  const flags = file === ".env" ? [] : ["--env-file", file];
+  const command = new UserCommand(
+    folder,
+    ["docker-compose", ...flags, "config", "--format", "json"],
+    shell,
+  );
+  // Compose prints null for a variable that it leaves unset.
+  const project = JSON.parse(
+    await command.output(),
+    (_, value: unknown) => value ?? undefined,
+  ) as Project;
+  return { project, relay: readConfig(project.services["relay3"]?.environment ?? {}) };
+}
+
+test.each([
+  [".env", [`export SKEIN_SPACE_TOKEN=${spaceToken} # private`], {}, ".env"],
+  ["the shell", [], { SKEIN_SPACE_TOKEN: spaceToken }, ".env"],
+  ["--env-file", [`SKEIN_SPACE_TOKEN=${spaceToken}`], {}, "other.env"],
+])("relays get the space token from %s", async (_, lines, shell, file) => {
+  const databaseUrl = "postgresql://skein:secret@172.30.87.5/skein";
+  expect((await resolve(lines, shell, file)).relay).toMatchObject({
+    config: { spaceToken, databaseUrl, host: "0.0.0.0" },
+    warnings: [],
+  });
+});
+
+test(".env overrides the defaults, names the published port, and has its typos reported", async () => {
+  const { project, relay } = await resolve([
+    "SKEIN_PORT=9000",
+    "SKEIN_PUSH=off",
+    "SKEIN_DRAIN_SECONDS=4",
+    "SKEIN_PROXIES=10.0.0.1",
+    "SKEIN_MAXCONN=100",
+    "SKEIN_SPACE_TOKN=x",
+  ]);
+  expect(relay).toMatchObject({
+    config: { port: 8787, push: undefined, drainNoticeMs: 4_000 },
+    warnings: [expect.stringContaining("did you mean SKEIN_SPACE_TOKEN?")],
+  });
+  expect(project.services).toMatchObject({
+    haproxy: { ports: [{ published: "9000" }], environment: { SKEIN_MAXCONN: "100" } },
+    relay1: { environment: { SKEIN_PROXIES: "172.30.87.10,10.0.0.1" } },
+  });
+});
+
+test("the IPv6 file keeps the IPv4 subnet", async () => {
+  const { project } = await resolve(["COMPOSE_FILE=compose.yaml:compose.ipv6.yaml"]);
+  expect(project).toMatchObject({
+    networks: { fleet: { enable_ipv6: true, ipam: { config: [{ subnet: "172.30.87.0/24" }] } } },
+  });
+});
