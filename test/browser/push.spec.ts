@@ -3,11 +3,11 @@
  * browser's `PushManager` is replaced, so that it never subscribes with its vendor.
  */
 import { type Browser, type BrowserContextOptions, expect } from "@playwright/test";
-import type { PushOffer, WebPushSubscription } from "@skein/shared/protocol/push.ts";
 import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 import { PushService } from "../support/push-service.ts";
-import { type DeviceTab, openTab } from "./harness/device.ts";
+import { openTab } from "./harness/device.ts";
 import { keepsApp, pairUp } from "./harness/people.ts";
+import { pushWorker, subscribeToPush, subscribingTo, untilPublished } from "./harness/push.ts";
 import { RelayProcess } from "./harness/relay-process.ts";
 import { test } from "./harness/test.ts";
 import { atSecondRelay, hasFleetPrograms, startTwoRelays } from "./harness/two-relays.ts";
@@ -15,24 +15,6 @@ import { atSecondRelay, hasFleetPrograms, startTwoRelays } from "./harness/two-r
 // The headless shell has no notifications.
 test.use({ launchOptions: chromiumLaunchOptions() });
 test.skip(({ browserName }) => browserName !== "chromium", "pushes are delivered through CDP");
-
-/** A script for a page or the service worker. */
-const subscribingTo = (subscription: WebPushSubscription) => `
-  if (globalThis.PushManager) Object.assign(PushManager.prototype, {
-    getSubscription: async () => null,
-    subscribe: async (options) => {
-      const json = ${JSON.stringify(subscription)};
-      return { options, endpoint: json.endpoint, toJSON: () => json, unsubscribe: async () => true };
-    },
-  });`;
-
-/** Registers go out in order: when Ana sees Ben's second new name, she has what he published before. */
-async function untilPublished(ben: DeviceTab, ana: DeviceTab) {
-  for (const name of ["Benjamin", "Benny"]) {
-    await ben.rename(name);
-    await expect(ana.members).toContainText(name);
-  }
-}
 
 async function setUp(
   browser: Browser,
@@ -45,46 +27,8 @@ async function setUp(
     { origin },
     { ofBen: { ...ofBen, ...keepsApp, permissions: ["notifications"] } },
   );
-  const {
-    context,
-    tab: { page },
-  } = ben;
-  await context.addInitScript(subscribingTo(service.subscription("phone")));
-  await page.evaluate(subscribingTo(service.subscription("phone")));
-  await ben.tab.keptForOffline();
-  await ben.tab.notify();
-  await ben.tab.openSettings("Notifications");
-  const subscribed = page.waitForResponse((response) => response.url().includes("/push/"));
-  await page.getByText("Notify me when Skein is closed").click();
-  expect((await subscribed).status()).toBe(200);
-  await page.keyboard.press("Escape");
-
-  const cdp = await context.newCDPSession(await context.newPage());
-  const registered = new Promise<string>((resolve) =>
-    cdp.on(
-      "ServiceWorker.workerRegistrationUpdated",
-      ({ registrations: [first] }) => first && resolve(first.registrationId),
-    ),
-  );
-  await cdp.send("ServiceWorker.enable");
-  const registrationId = await registered;
-  const { key } = (await (await context.request.get(`${origin}/push`)).json()) as PushOffer;
-  const inWorker = async (script: string) => context.serviceWorkers().at(-1)?.evaluate(script);
-  const deliver = (data: string) =>
-    cdp.send("ServiceWorker.deliverPushMessage", { origin, registrationId, data });
-  return {
-    ana: ana.tab,
-    ben,
-    inWorker,
-    deliver,
-    payload: async (index: number) => {
-      await expect.poll(() => service.requests.length).toBe(index + 1);
-      return service.open(index, key).toString();
-    },
-    shown: () =>
-      inWorker(`navigator.locks.request("skein.push", () => registration.getNotifications())
-      .then((all) => all.map(({ title, body, silent }) => ({ title, body, silent })))`),
-  };
+  await subscribeToPush(ben.tab, service);
+  return { ana: ana.tab, ben, ...(await pushWorker(ben.context, origin, service)) };
 }
 
 test("a message reaches a closed app once, and a muted channel does not", async ({ browser }) => {

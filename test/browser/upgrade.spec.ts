@@ -2,33 +2,41 @@
  * Opens data written by each release (test/upgrade/main.ts), and compares its contents with the export
  * that the release made of the same data.
  */
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { mock } from "node:test";
 import { type Browser, expect } from "@playwright/test";
-import { Client } from "pg";
+import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 import { UserCommand } from "../support/command.ts";
 import { findProgram } from "../support/local-server.ts";
 import { PostgresServer } from "../support/postgres.ts";
-import { loadBrowserData } from "../upgrade/browser-data.ts";
+import { PushService } from "../support/push-service.ts";
+import { blankPage, loadBrowserData } from "../upgrade/browser-data.ts";
 import {
   exportFrom,
   type Files,
+  firstRelease,
   fixtures,
   origin,
   passphrase,
   port,
   readFiles,
+  releases,
   unzip,
   writeFiles,
 } from "../upgrade/fixture.ts";
+import { query, type Store } from "../upgrade/query.ts";
+import { frequentSweeps, prune } from "../upgrade/snapshots.ts";
 import { type DeviceTab, keepToRelays, openTab } from "./harness/device.ts";
+import { pushWorker, subscribingTo } from "./harness/push.ts";
 import { test } from "./harness/test.ts";
 
 // The tests share one port.
 test.describe.configure({ mode: "default" });
 
+const root = join(import.meta.dirname, "../..");
 const cleanups: (() => unknown)[] = [];
 let folder = "";
 test.beforeEach(() => {
@@ -71,7 +79,7 @@ async function expectWhole(tab: DeviceTab, expected: Files) {
   });
 }
 
-for (const release of readdirSync(fixtures)) {
+for (const release of releases) {
   const fixture = (name: string) => unzip(join(fixtures, release, `${name}.zip`));
   // Every run takes place an hour after the data was written, so no retention period ever ends.
   const createdMs = Date.parse(readFileSync(join(fixtures, release, "created.txt"), "utf8").trim());
@@ -79,12 +87,30 @@ for (const release of readdirSync(fixtures)) {
 
   const skein = (args: string[], environment = {}) => {
     const clock = `--import=data:text/javascript,${encodeURIComponent(setClock)}`;
-    const main = join(import.meta.dirname, "../../scripts/cli/main.ts");
-    const command = new UserCommand(folder, [process.execPath, clock, main, ...args], environment);
+    const main = join(root, "scripts/cli/main.ts");
+    const options = args[0] === "serve" ? [clock, frequentSweeps(root)] : [clock];
+    const command = new UserCommand(
+      folder,
+      [process.execPath, ...options, main, ...args],
+      environment,
+    );
     cleanups.push(() => command.stop("SIGKILL"));
     return command;
   };
   const serve = (environment = {}) => skein(["serve", `--port=${port}`], environment).address();
+  const serveStore = async (kind: string, environment = {}): Promise<Store> => {
+    if (kind === "sqlite") {
+      writeFiles(join(folder, "data"), await fixture("sqlite"));
+      await serve(environment);
+      return join(folder, "data");
+    }
+    test.skip(!process.env["CI"] && !findProgram("postgres"), "PostgreSQL is not installed");
+    const postgres = await PostgresServer.start();
+    cleanups.push(() => postgres.dispose());
+    await query(postgres.url, String((await fixture("postgres"))["dump.sql"]));
+    await serve({ ...environment, SKEIN_DATABASE_URL: postgres.url });
+    return postgres.url;
+  };
   const open = async (browser: Browser, device?: string) => {
     const context = await browser.newContext();
     await keepToRelays(context);
@@ -126,8 +152,7 @@ for (const release of readdirSync(fixtures)) {
     });
 
     test("a SQLite store, which then takes a device's unsent changes", async ({ browser }) => {
-      writeFiles(join(folder, "data"), await fixture("sqlite"));
-      await serve();
+      await serveStore("sqlite");
       const ben = await open(browser, "sqlite-member");
       await expectWhole(ben, await fixture("sqlite-export"));
       await open(browser, "device");
@@ -137,14 +162,7 @@ for (const release of readdirSync(fixtures)) {
     });
 
     test("a PostgreSQL store", async ({ browser }) => {
-      test.skip(!process.env["CI"] && !findProgram("postgres"), "PostgreSQL is not installed");
-      const postgres = await PostgresServer.start();
-      cleanups.push(() => postgres.dispose());
-      const client = new Client(postgres.url);
-      await client.connect();
-      await client.query(String((await fixture("postgres"))["dump.sql"]));
-      await client.end();
-      await serve({ SKEIN_DATABASE_URL: postgres.url });
+      await serveStore("postgres");
       await expectWhole(await open(browser, "postgres-member"), await fixture("postgres-export"));
     });
 
@@ -177,6 +195,65 @@ for (const release of readdirSync(fixtures)) {
         "createdAt",
         "createdBy",
       ]);
+    });
+
+    if (release === firstRelease) return;
+
+    test("a relay backup, which erases a message on a device that still shows it", async ({
+      browser,
+    }) => {
+      const empty = skein(["serve", `--port=${port}`, "--data=empty"]);
+      await empty.address();
+      const ben = await open(browser, "sqlite-member");
+      await ben.openChannel();
+      await expect(ben.message("The gate code")).toBeVisible();
+      await ben.page.goto("about:blank");
+      await empty.stop();
+
+      writeFiles(join(folder, "backup"), await fixture("sqlite-backup"));
+      await skein(["admin", "restore", "backup"]).output();
+      await serve();
+      await ben.page.goto(origin);
+      await expectWhole(ben, await fixture("sqlite-export"));
+      await ben.openChannel();
+      await expect(ben.message("The list")).toBeVisible();
+      await expect(ben.message("The gate code")).toHaveCount(0);
+    });
+
+    for (const kind of ["sqlite", "postgres"]) {
+      test(`a snapshot in ${kind}, after the relay has pruned the entries`, async ({ browser }) => {
+        await prune(await serveStore(kind));
+        await expectWhole(await open(browser, `${kind}-member`), await fixture(`${kind}-export`));
+      });
+    }
+
+    test("a push subscription, on a device that has not opened the app since", async ({
+      playwright,
+    }) => {
+      using service = await PushService.start();
+      await serveStore("sqlite", { SKEIN_PUSH_SERVICES: service.origin });
+      // The headless shell has no notifications.
+      await using browser = await playwright.chromium.launch(chromiumLaunchOptions());
+      const ben = await browser.newContext({
+        serviceWorkers: "allow",
+        permissions: ["notifications"],
+      });
+      await loadBrowserData(ben, origin, String((await fixture("sqlite-member"))["browser.json"]));
+      const page = await blankPage(ben, origin);
+      await page.evaluate(async () => {
+        await navigator.serviceWorker.register("/service-worker.js");
+        await navigator.serviceWorker.ready;
+      });
+      await page.close();
+      const { inWorker, deliver, payload, shown } = await pushWorker(ben, origin, service);
+      // The recorded endpoint is gone. Replacing it needs both the device's row and the relay's.
+      await inWorker(`${setClock} ${subscribingTo(service.subscription("renewed"))}
+        new Promise((waitUntil) => dispatchEvent(Object.assign(new Event("pushsubscriptionchange"), { waitUntil })))`);
+      await open(browser, "device");
+      // The service checks the expiry of the relay's signature.
+      const clock = mock.method(Date, "now", () => createdMs + 7_200_000);
+      await deliver(await payload(0).finally(() => clock.mock.restore()));
+      await expect.poll(shown).toMatchObject([{ title: "Ana in #general", body: "Not sent yet" }]);
     });
   });
 }

@@ -6,7 +6,12 @@ type Encoded = [type: string, value: unknown] | string | number | boolean | null
 
 interface BrowserData {
   local: [string, string][];
-  databases: { name: string; version: number; stores: Record<string, Encoded[]> }[];
+  databases: {
+    name: string;
+    version: number;
+    stores: Record<string, Encoded[]>;
+    keyPaths?: Record<string, IDBObjectStore["keyPath"]>;
+  }[];
 }
 
 /** Needed before the app starts in a context that will be saved. `loadBrowserData` undoes it. */
@@ -25,7 +30,7 @@ export async function makeKeysExtractable(context: BrowserContext): Promise<void
   });
 }
 
-async function blankPage(context: BrowserContext, origin: string): Promise<Page> {
+export async function blankPage(context: BrowserContext, origin: string): Promise<Page> {
   const page = await context.newPage();
   await page.route("**", (route) => route.fulfill({ contentType: "text/html", body: "" }));
   await page.goto(origin);
@@ -55,6 +60,9 @@ export async function saveBrowserData(context: BrowserContext, origin: string): 
       const database = await result(indexedDB.open(name));
       const names = [...database.objectStoreNames];
       const transaction = database.transaction(names);
+      const keyPaths = Object.fromEntries(
+        names.map((each) => [each, transaction.objectStore(each).keyPath]),
+      );
       const stores = names.map(async (each) => {
         const store = transaction.objectStore(each);
         const [keys, values] = await Promise.all([
@@ -63,7 +71,12 @@ export async function saveBrowserData(context: BrowserContext, origin: string): 
         ]);
         return [each, await all(keys.map((key, index) => [key, values[index]]))] as const;
       });
-      data.databases.push({ name, version, stores: Object.fromEntries(await Promise.all(stores)) });
+      data.databases.push({
+        name,
+        version,
+        keyPaths,
+        stores: Object.fromEntries(await Promise.all(stores)),
+      });
     }
     return JSON.stringify(data);
   });
@@ -96,7 +109,7 @@ export async function loadBrowserData(
     }
     const { local, databases } = JSON.parse(text) as BrowserData;
     for (const [key, value] of local) localStorage.setItem(key, value);
-    for (const { name, version, stores } of databases) {
+    for (const { name, version, stores, keyPaths } of databases) {
       const rows = new Map<string, [IDBValidKey, unknown][]>();
       for (const [store, encoded] of Object.entries(stores)) {
         rows.set(store, (await decode(["Array", encoded])) as [IDBValidKey, unknown][]);
@@ -104,8 +117,9 @@ export async function loadBrowserData(
       const request = indexedDB.open(name, version);
       request.onupgradeneeded = () => {
         for (const [each, pairs] of rows) {
-          const store = request.result.createObjectStore(each);
-          for (const [key, value] of pairs) store.put(value, key);
+          const keyPath = keyPaths?.[each] ?? null;
+          const store = request.result.createObjectStore(each, { keyPath });
+          for (const [key, value] of pairs) store.put(value, keyPath === null ? key : undefined);
         }
       };
       await new Promise((onsuccess, onerror) => Object.assign(request, { onsuccess, onerror }));

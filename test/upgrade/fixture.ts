@@ -1,10 +1,13 @@
 /** What the generator and the upgrade tests share. Each fixture is a ZIP archive. */
-import { globSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Page } from "@playwright/test";
 import { Uint8ArrayReader, Uint8ArrayWriter, ZipReader, ZipWriter } from "@zip.js/zip.js";
 
 export const fixtures = join(import.meta.dirname, "fixtures");
+export const releases = readdirSync(fixtures);
+/** Its fixtures have no push rows, erased message, snapshot or relay backup. */
+export const firstRelease = "c4390acb";
 /** Devices store their relay's address, so the port is fixed. `freePort` never returns it. */
 export const port = 9_787;
 export const origin = `http://localhost:${port}`;

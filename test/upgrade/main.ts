@@ -8,12 +8,16 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { chromium, expect as baseExpect } from "@playwright/test";
-import { headlessLaunchOptions } from "../../scripts/chromium.ts";
+import { type BrowserContextOptions, chromium, expect as baseExpect } from "@playwright/test";
+import type * as Postgres from "@skein/server/store/postgres.ts";
+import type * as Sqlite from "@skein/server/store/sqlite.ts";
+import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 import { type DeviceTab, keepToRelays, openTab } from "../browser/harness/device.ts";
+import { subscribeToPush } from "../browser/harness/push.ts";
 import { UserCommand } from "../support/command.ts";
 import { findProgram } from "../support/local-server.ts";
 import { PostgresServer } from "../support/postgres.ts";
+import { PushService } from "../support/push-service.ts";
 import { makeKeysExtractable, saveBrowserData } from "./browser-data.ts";
 import {
   exportFrom,
@@ -25,6 +29,9 @@ import {
   readFiles,
   zip,
 } from "./fixture.ts";
+import { query, type Store } from "./query.ts";
+import { confirmSnapshot, exposeSnapshotPolicy } from "./snapshots.ts";
+import { readStoreFacts } from "./store-facts.ts";
 
 const expect = baseExpect.configure({ timeout: 30_000 });
 const checkout = resolve(process.argv[2] ?? ".");
@@ -32,7 +39,9 @@ const commit = execFileSync("git", ["-C", checkout, "rev-parse", "--short=8", "H
 const target = join(fixtures, String(commit).trim());
 const scratch = mkdtempSync(join(tmpdir(), "skein-fixtures-"));
 const started: UserCommand[] = [];
-const browser = await chromium.launch(headlessLaunchOptions());
+// The headless shell has no notifications.
+const browser = await chromium.launch(chromiumLaunchOptions());
+using pushService = await PushService.start();
 const postgres = await PostgresServer.start();
 
 try {
@@ -57,6 +66,7 @@ async function withSqlite(): Promise<void> {
     "--relay-only",
   ]);
   await expect(ana.members).toContainText("Shed");
+  await addSnapshot(ana, join(scratch, "data"));
   const sent = await exportFrom(page);
   await expect(async () => {
     await start("client/src/headless/main.ts", ["--export=copy"]).output();
@@ -69,6 +79,12 @@ async function withSqlite(): Promise<void> {
   await save("sqlite-export", sent);
   await save("peer", readFiles(join(scratch, "peer")));
   await save("sqlite", readFiles(join(scratch, "data")));
+  await saveBackup("sqlite", {});
+  const { SqliteStore } = (await import(
+    join(checkout, "server/src/store/sqlite.ts")
+  )) as typeof Sqlite;
+  const folder = join(scratch, "data");
+  await saveFacts("sqlite", folder, await SqliteStore.open({ folder, onDied: () => {} }));
 
   await ana.openNote("Plan");
   await ana.type(" Written offline.");
@@ -104,16 +120,58 @@ async function withSqlite(): Promise<void> {
 async function withPostgres(): Promise<void> {
   const relay = await startRelay({ SKEIN_DATABASE_URL: postgres.url });
   const ana = await fillSpace("postgres");
+  await addSnapshot(ana, postgres.url);
   await save("postgres-export", await exportFrom(ana.page));
   await relay.stop();
   const dump = execFileSync(findProgram("pg_dump") ?? "pg_dump", ["--inserts", postgres.url]);
   // Without psql's own commands, any client can run it.
   await save("postgres", { "dump.sql": Buffer.from(String(dump).replaceAll(/^\\.*/gm, "")) });
+  const { url } = postgres;
+  await saveBackup("postgres", { SKEIN_DATABASE_URL: url });
+  const { PostgresStore } = (await import(
+    join(checkout, "server/src/store/postgres.ts")
+  )) as typeof Postgres;
+  await saveFacts("postgres", url, await PostgresStore.open({ url, clock: Date }));
+}
+
+/** The order to prune is not due yet, so the store has both the snapshot and the entries. */
+async function addSnapshot(owner: DeviceTab, store: Store): Promise<void> {
+  const witness = await arrive("Cleo");
+  await witness.join(await owner.invite());
+  await expect(owner.members).toContainText("Cleo");
+  await confirmSnapshot(store, owner.page, witness.page);
+  await witness.page.close();
+}
+
+async function saveBackup(name: string, environment: NodeJS.ProcessEnv): Promise<void> {
+  const folder = join(scratch, `${name}-backup`);
+  await start("scripts/cli/main.ts", ["admin", "backup", folder], environment).output();
+  await save(`${name}-backup`, readFiles(folder));
+}
+
+async function saveFacts(
+  name: string,
+  address: Store,
+  store: Sqlite.SqliteStore | Postgres.PostgresStore | Error,
+): Promise<void> {
+  if (store instanceof Error) throw store;
+  const [order] = await store.dueOrders(Number.MAX_SAFE_INTEGER, 1);
+  const [row] = await query(address, "SELECT id FROM push_subscriptions");
+  if (order === undefined) throw new Error("The store has no order to prune.");
+  const facts = await readStoreFacts(store, {
+    space: order.space,
+    subscriber: String(row?.["id"]),
+  });
+  await store.close();
+  expect(facts.subscription).toContain("/phone");
+  expect(facts.erased).toHaveLength(1);
+  writeFileSync(join(target, `${name}-facts.json`), JSON.stringify(facts));
 }
 
 /** Ben joins and goes offline. His saved device can get what Ana then writes only from the store. */
 async function fillSpace(store: string): Promise<DeviceTab> {
-  const [ana, ben] = [await arrive("Ana"), await arrive("Ben")];
+  const ana = await arrive("Ana");
+  const ben = await arrive("Ben", { serviceWorkers: "allow", permissions: ["notifications"] });
   const { page } = ana;
   await ana.createSpace("Garden");
   await ben.join(await ana.invite());
@@ -121,9 +179,20 @@ async function fillSpace(store: string): Promise<DeviceTab> {
   await ben.say("Hello from Ben");
   await ana.openChannel();
   await expect(ana.message("Hello from Ben")).toBeVisible();
+  await ana.say("The gate code is 4711");
+  await expect(ben.message("The gate code")).toBeVisible();
+  await subscribeToPush(ben, pushService);
+  // Registers go out in order, so the second name arrives after the push register.
+  for (const name of ["Benjamin", "Ben"]) {
+    await ben.rename(name);
+    await expect(ana.members.getByText(name, { exact: true })).toBeVisible();
+  }
+  // It would start the app in the page that saves the data.
+  await ben.page.evaluate(async () => (await navigator.serviceWorker.ready).unregister());
   await ben.page.close();
   await saveDevice(`${store}-member`, ben);
 
+  await ana.message("The gate code").press("Delete");
   await writeNote(ana);
   await page.getByRole("button", { name: "New conversation" }).click();
   await page.getByRole("checkbox", { name: "Ben" }).check();
@@ -162,8 +231,9 @@ async function writeNote(tab: DeviceTab): Promise<void> {
   await expect(tab.page.getByRole("list", { name: "Open comments" })).toContainText("rains");
 }
 
-async function arrive(name: string): Promise<DeviceTab> {
-  const context = await browser.newContext({ serviceWorkers: "block" });
+async function arrive(name: string, options?: BrowserContextOptions): Promise<DeviceTab> {
+  const context = await browser.newContext({ serviceWorkers: "block", ...options });
+  await exposeSnapshotPolicy(context, checkout);
   await keepToRelays(context);
   await makeKeysExtractable(context);
   const tab = await openTab(context, origin);
@@ -182,7 +252,11 @@ function start(script: string, args: string[], environment = {}): UserCommand {
 }
 
 async function startRelay(environment: NodeJS.ProcessEnv): Promise<UserCommand> {
-  const relay = start("server/src/main.ts", [], { SKEIN_PORT: String(port), ...environment });
+  const relay = start("server/src/main.ts", [], {
+    SKEIN_PORT: String(port),
+    SKEIN_PUSH_SERVICES: pushService.origin,
+    ...environment,
+  });
   await relay.address();
   return relay;
 }

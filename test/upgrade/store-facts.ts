@@ -1,0 +1,37 @@
+/** What a relay stores that no export shows. The generator records it through the release's own store. */
+import type { PushStore } from "@skein/server/store/push-store.ts";
+import type { RelayStore } from "@skein/server/store/store.ts";
+import { toHex } from "@skein/shared/bytes/bytes.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+
+export interface StoreFacts {
+  readonly space: SpaceTag;
+  readonly subscriber: string;
+  readonly subscription: string | undefined;
+  readonly pushKeys: string;
+  /** The body hashes of erased entries. */
+  readonly erased: readonly string[];
+  /** The owner's pending order to prune. */
+  readonly order: string | undefined;
+}
+
+export async function readStoreFacts(
+  store: RelayStore & { readonly push: PushStore },
+  { space, subscriber }: Pick<StoreFacts, "space" | "subscriber">,
+): Promise<StoreFacts> {
+  const erased: string[] = [];
+  for (const { replica, from } of await store.heads(space)) {
+    const run = await store.read(space, replica, from, 1e6);
+    for (const { body } of run?.entries ?? [])
+      if (body.kind === "hollow") erased.push(toHex(body.hash));
+  }
+  const order = await store.order(space);
+  return {
+    space,
+    subscriber,
+    subscription: await store.push.get(space, subscriber),
+    pushKeys: await store.push.keys("missing"),
+    erased: erased.toSorted(),
+    order: order && toHex(order.bytes),
+  };
+}
