@@ -199,11 +199,11 @@ test("a private relay is wiped, restored, migrated and moved, and everyone keeps
     expect(await faultsOf(ben.tab.page)).toEqual([]);
     await restore(ben, origin, await backUp(ben.tab, origin));
     await expect(cem.message("Written in between")).toContainText("Ben");
-    await ben.context.close();
     const anas = await restore(ana, origin, anasBackup);
     await expect(anas.tick("second.txt")).toBeVisible();
     await anas.openChannel("Ben");
     await anas.say("Still between us");
+    await ben.context.close();
   });
   await test.step("recovery words work at the new address", async () => {
     const phone = await recover(browser, origin, words);
@@ -211,6 +211,31 @@ test("a private relay is wiped, restored, migrated and moved, and everyone keeps
     await expect.poll(() => phone.messages()).toEqual(["Between us", "Still between us"]);
     await expect(cem.members.getByRole("listitem")).toHaveCount(3);
   });
+});
+
+test("a space restored at another address sends nothing until its move is confirmed", async ({
+  browser,
+  relay,
+}) => {
+  const { origin } = await startRelay({});
+  const ana = await arrive(browser, relay, "Ana");
+  await ana.tab.createSpace("Garden");
+  await ana.tab.syncPill.click();
+  await press(ana.tab, "Change relay");
+  await ana.tab.page.getByText("Move the space for all members").click();
+  await ana.tab.page.getByLabel("New address").fill(origin);
+  await press(ana.tab, "Use this address");
+  const tab = await restore(ana, origin, await backUp(ana.tab, origin));
+
+  await tab.say("Anyone here?");
+  await expect(tab.syncPill).toContainText("at another address");
+  await expect(tab.tick("Anyone here?")).not.toHaveAccessibleName(/Sent/);
+  await press(tab, "Choose address");
+  await expect(tab.page.getByRole("link", { name: relay.origin })).toBeVisible();
+  expect(await faultsOf(tab.page)).toEqual([]);
+  await press(tab, "It has moved here");
+  await expect(tab.tick("Anyone here?")).toHaveAccessibleName(/Sent/);
+  await expect(tab.page.getByRole("button", { name: "Choose address" })).toBeHidden();
 });
 
 test("the sync panel names what is wrong with a proxy", async ({ browser }) => {

@@ -307,6 +307,18 @@ describe("two people without any relay", () => {
     expect(await ana.space.takeHandCode(answer)).toEqual({ kind: "refused", reason: "outdated" });
   });
 
+  it("keep a space at its members' relay when a code is read at another address", async () => {
+    const other = world.relay("https://other.test");
+    const ana = await world.browser("Ana").tab();
+    const ben = await world.browser("Ben", other.origin).tab();
+    await ana.app.introduce("Ana");
+    await ben.app.introduce("Ben");
+    const here = spaceOf(ana, await ana.app.createSpace("Garden"));
+    await (await general(here)).post("Before you came");
+    await ben.app.join(codeOf(await here.inviteByHand()));
+    expect(spaceOf(ben, here.tag).core.record.get().relays).toEqual([relay.origin]);
+  });
+
   it("share a space that never had one: the second one joins by a code", async () => {
     relay.stop();
     const [ana, ben] = [await world.browser("Ana").tab(), await world.browser("Ben").tab()];

@@ -1,7 +1,11 @@
 /** A space moves to another relay: by an owner's notice, a member's choice, a backup or recovery words. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
-import { readMoveNotice, writeMoveNotice } from "@skein/client/runtime/relays/move-notice.ts";
+import {
+  isOwner,
+  readMoveNotice,
+  writeMoveNotice,
+} from "@skein/client/runtime/relays/move-notice.ts";
 import { parseRelayAddress } from "@skein/client/runtime/relays/space-relay.ts";
 import type { RelayOrigin } from "@skein/client/transport/address.ts";
 import {
@@ -9,18 +13,23 @@ import {
   eventually,
   inviteFrom,
   joined,
+  openGeneral,
   type Person,
+  spaceOf,
   talking,
+  textsIn,
   untilKept,
   untilNewKeys,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 import {
+  confirmMove,
   directMessage,
   recoverAt,
   restart,
   restoreAt,
   token,
+  untilAsked,
   untilAt,
   untilHas,
   untilSays,
@@ -100,8 +109,42 @@ it("recovery words work at the address that the data was moved to", async () => 
   old.stop();
   restart(next, { store: old.store });
   const space = await untilHas(await recoverAt(world, ana.tab, next), ana.space);
+  await confirmMove(space, old);
   await untilSays(space, ["Before"]);
   expect((await space.relay()).previousAddress()).toBe(old.origin);
+});
+
+it.each([
+  ["recovery words", (from: Person) => recoverAt(world, from.tab, next)],
+  ["a backup", async (from: Person) => (await restoreAt(world, from, next)).tab],
+])("%s: a space and its conversations stay with members who did not move", async (_, restore) => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const direct = await directMessage(ben, ana, "Hello");
+  const anas = await untilHas(ana.tab, direct);
+  const moved = spaceOf(ben.tab, await ben.tab.app.createSpace("Orchard"));
+  await vi.waitUntil(() => isOwner(moved.core, moved.core.me), eventually);
+  await (await moved.relay()).announce(next.origin);
+  await untilAt(moved, next);
+  // A page at the new address may not connect to the old one, which looks the same as this.
+  old.stop();
+  const first = await restoreAt(world, ben, next);
+
+  const tab = await restore(first);
+  await untilAt(await untilHas(tab, moved), next);
+  const stayed = [await untilHas(tab, ben.space), await untilHas(tab, direct)] as const;
+  await untilAsked(stayed[0], old);
+  for (const space of stayed) {
+    await (await openGeneral(space)).post("Still here?");
+    expect(space.core.record.get().relays).toEqual([old.origin]);
+    expect(await next.store.certificate(space.tag)).toBeUndefined();
+  }
+  old.start();
+  for (const { app } of [tab, ana.tab]) app.connectNow();
+  await untilSays(ana.space, ["Still here?"]);
+  await expect
+    .poll(async () => textsIn(await openGeneral(anas)).toSorted(), eventually)
+    .toEqual(["Hello", "Still here?"]);
+  await expect.poll(() => tab.app.troubles.get(), eventually).toEqual([]);
 });
 
 it("backups fill an empty private relay, with unsent changes and the old invite link", async () => {
@@ -113,6 +156,7 @@ it("backups fill an empty private relay, with unsent changes and the old invite 
   const direct = await directMessage(ben, ana, "Hello");
   const member = await restoreAt(world, ben, next);
   const { tab, space } = await restoreAt(world, ana, next);
+  for (const each of [member.space, space]) await confirmMove(each, old);
   await expect
     .poll(() => tab.app.troubles.get(), eventually)
     .toMatchObject([{ kind: "token needed" }]);
@@ -138,6 +182,7 @@ it.each([undefined, token])(
     old.stop();
     restart(next, { token: wanted });
     const { tab, space } = await restoreAt(world, ana, next);
+    await confirmMove(space, old);
     if (wanted !== undefined) {
       await vi.waitUntil(() => tab.app.troubles.get()[0]?.kind === "token needed", eventually);
       await tab.app.enterToken(space.tag, wanted);

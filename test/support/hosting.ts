@@ -42,6 +42,17 @@ export async function recoverAt(world: AppWorld, { app }: Tab, relay: RelayHost)
   return tab;
 }
 
+export const untilAsked = ({ core, tag }: LiveSpace, { origin }: RelayHost): Promise<void> =>
+  expect
+    .poll(() => core.device.troubles.all.get(), eventually)
+    .toMatchObject([{ kind: "relay elsewhere", space: tag, relay: origin }]);
+
+/** Answers that a restored space has moved to the page's relay. */
+export async function confirmMove(space: LiveSpace, from: RelayHost): Promise<void> {
+  await untilAsked(space, from);
+  await (await space.relay()).adopt(space.core.device.relay);
+}
+
 /** Closes the old device. */
 export async function restoreAt(world: AppWorld, from: Person, relay: RelayHost): Promise<Person> {
   const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };

@@ -30,6 +30,7 @@ export function TroublesBar({ isTalking }: { readonly isTalking: boolean }) {
   return (
     <Troubles hasDetails>
       <EndingLine />
+      <ElsewhereLine />
       {isTalking && <FurtherDevicesLine />}
       {waiting && (
         <p className="trouble trouble-calm">
@@ -70,6 +71,22 @@ const DataLossWarning = later(() =>
       () => () => null,
     ),
 );
+const RelayQuestion = later(async () => (await import("../sync/relay-question.tsx")).RelayQuestion);
+
+/** Shown only in its own space, which may stay at the other address for good. */
+function ElsewhereLine(): ReactNode {
+  const { tag } = useSpace();
+  const trouble = useObservable(useApp().troubles).find(
+    (each) => each.kind === "relay elsewhere" && each.space === tag,
+  );
+  if (trouble?.kind !== "relay elsewhere") return null;
+  return (
+    <Meanwhile>
+      <RelayQuestion trouble={trouble} />
+    </Meanwhile>
+  );
+}
+
 const hasMissed = new Cell(false);
 
 /** It comes while the person is elsewhere, so nothing moves under their hand. */
@@ -168,6 +185,7 @@ export function Troubles({ hasDetails, children }: TroublesProps) {
 
   const newestByKind = new Map<string, Trouble>();
   for (const trouble of troubles) newestByKind.set(trouble.kind, trouble);
+  newestByKind.delete("relay elsewhere");
   if (update !== undefined) newestByKind.set(update.kind, update);
   const shown = [...newestByKind.values()]
     .filter((trouble) => mustStay(trouble) || !closed.has(keyOf(trouble)))

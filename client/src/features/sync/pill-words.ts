@@ -139,6 +139,7 @@ const wordsByTrouble: Readonly<Record<Trouble["kind"], string | undefined>> = {
   "access ended": "access ended",
   "token needed": "relay token required",
   "relay moved": "a space has moved",
+  "relay elsewhere": "at another address",
   fork: undefined,
   "snapshot disputed": undefined,
   damaged: undefined,

@@ -195,8 +195,12 @@ export type Trouble =
     }
   /** The relay takes new spaces only with its operator's token, and this one is new to it. */
   | {
-      /** `relay moved`: an owner has moved the space to `relay`, which this device cannot reach. */
-      readonly kind: "token needed" | "relay moved";
+      /**
+       * `relay moved`: an owner has moved the space to `relay`, which this device cannot reach.
+       * `relay elsewhere`: the space came with the address `relay`, which this device cannot reach. If it has
+       * moved, `SpaceRelay.adopt` ends this.
+       */
+      readonly kind: "token needed" | "relay moved" | "relay elsewhere";
       readonly atMs: number;
       readonly space: SpaceTag;
       readonly relay: string;

@@ -134,6 +134,13 @@ export function troubleWords(
         weight: "serious",
         action: { label: "Continue there", does: "move" },
       };
+    case "relay elsewhere":
+      return {
+        title: `${capital(space)} uses ${trouble.relay}`,
+        advice: "That relay cannot be reached from here, so your changes stay on this device.",
+        weight: "serious",
+        action: undefined,
+      };
     case "snapshot disputed":
       return {
         title: `A snapshot of ${space} is invalid`,

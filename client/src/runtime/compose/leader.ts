@@ -573,7 +573,11 @@ export class Leader {
         direct,
         dropped: mesh?.dropped ?? [],
       });
-      spaces.set(tag, { ...status, movedTo: this.#relays.movedTo(tag) });
+      spaces.set(tag, {
+        ...status,
+        movedTo: this.#relays.movedTo(tag),
+        elsewhere: this.#relays.elsewhere(tag),
+      });
     }
     const desks = new Map([...this.#spaces.keys()].map((tag) => [tag, this.#frontDesk.facts(tag)]));
     return { network: this.#network(spaces), spaces, desks };

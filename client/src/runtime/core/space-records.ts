@@ -37,6 +37,8 @@ export interface SpaceRecord extends Stay {
   readonly relays: readonly RelayOrigin[];
   /** The relays that it had before its last move. */
   readonly movedFrom?: readonly RelayOrigin[];
+  /** The user's list of spaces, from which new devices take the address, does not have that move yet. */
+  readonly isMoveUnlisted?: boolean | undefined;
   readonly replica: OwnReplica;
   /** How this device came in: said again by the first entry of its log, until that is committed. */
   readonly admission: SpaceAdmission;

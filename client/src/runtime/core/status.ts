@@ -22,6 +22,8 @@ export interface SpaceStatus {
   readonly network: Network;
   /** An owner has moved the space to this relay, which this device cannot reach. */
   readonly movedTo?: string | undefined;
+  /** The space is new here and names this relay, which this page cannot use. */
+  readonly elsewhere?: string | undefined;
   readonly sent: SentMarks;
   /** Entries known to exist that are not here or not applied yet. */
   readonly missing: number;

@@ -120,6 +120,7 @@ function subject(trouble: Trouble): string {
     trouble.kind === "access ended" ||
     trouble.kind === "token needed" ||
     trouble.kind === "relay moved" ||
+    trouble.kind === "relay elsewhere" ||
     trouble.kind === "not opened"
   )
     return `${trouble.kind} ${trouble.space}`;

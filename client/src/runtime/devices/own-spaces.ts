@@ -23,7 +23,7 @@ import type { Device } from "../core/device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import { copySeeds } from "../invites/invites.ts";
 import { addressesToHand, keysToHand, shownKeys, withKeysOfRelay } from "../core/key-record.ts";
-import { type Observable, Soon } from "../../platform/observable.ts";
+import { type Observable, sameValue, Soon } from "../../platform/observable.ts";
 import { tellOfDevice } from "./own-devices.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { isSignedOut } from "./signed-out.ts";
@@ -151,11 +151,23 @@ export class OwnSpaces {
   ): Promise<void> {
     const here = ownSpaceOf(record);
     if (here === undefined) return;
+    const core = this.#cores.get().find((each) => each.tag === tag);
+    // Listed once per move: two devices that disagree would otherwise overwrite each other for ever.
+    const hasMoved = record.isMoveUnlisted === true && core !== undefined;
     if (there?.state !== "in" || isAhead(here.keys, there.keys))
       await this.#list(personal, tag, here);
-    else await this.#take(tag, there.keys);
+    else {
+      const { addresses } = here.keys;
+      if (hasMoved && !sameValue(addresses, there.keys.addresses))
+        await this.#list(personal, tag, { ...there, keys: { ...there.keys, addresses } });
+      await this.#take(tag, there.keys);
+    }
+    if (hasMoved) {
+      await core.changeRecord((held) =>
+        sameValue(held.relays, record.relays) ? { ...held, isMoveUnlisted: undefined } : held,
+      );
+    }
     if (record.isAnew !== true) return;
-    const core = this.#cores.get().find((each) => each.tag === tag);
     await core?.changeRecord((held) => ({ ...held, isAnew: undefined }));
   }
 

@@ -322,7 +322,10 @@ export async function redeemInvite(
   if (!(sealed instanceof Uint8Array)) return sealed;
   const keys = await openKeys(suite, link, sealed);
   if (typeof keys === "string") return refusalOfBundle(keys);
-  return entranceOf(device, keys, relay, preview.space);
+  // No relay served a code that was carried by hand, so nothing says that the members use this page's.
+  const isElsewhere = carried !== undefined && !keys.addresses.includes(relay);
+  const theirs = isElsewhere ? relayOrigin(keys.addresses[0] ?? "") : undefined;
+  return entranceOf(device, keys, theirs ?? relay, preview.space);
 }
 
 /** @param relay that is known to be reachable from here. */

@@ -1,8 +1,9 @@
 /**
  * Keeps each space at the right relay, for the leading tab. Besides the user's own choice:
  *  1. A shared space follows its owners' notice once this device can reach the new relay.
- *  2. A space that came by backup, recovery words or linking, and names only relays that this page may
- *     not use, adopts the page's relay. The user has already trusted that address with their keys.
+ *  2. A space that is new to this device, and names only relays that this page may not use, stays there until
+ *     the user says that it has moved. A page cannot tell a relay that is gone from one that still has the
+ *     members. Only the personal space, which has no other members, adopts the page's relay unasked.
  *  3. Conversations follow their space. The personal space follows the last space to leave its relay.
  * Nothing else changes a relay: no link does.
  */
@@ -41,6 +42,11 @@ export class LeaderRelays {
     return this.#followers.get(tag)?.unreachable;
   }
 
+  /** The relay that a space waits for, while the user has to say whether it has moved to the page's. */
+  elsewhere(tag: SpaceTag): RelayOrigin | undefined {
+    return this.#followers.get(tag)?.elsewhere;
+  }
+
   /** Call after any change of a connection. It reads nothing unless there is work. */
   look(): void {
     const cores = new Set(this.#options.cores.get());
@@ -61,7 +67,7 @@ export class LeaderRelays {
   }
 }
 
-type Job = "read notice" | "follow notice" | "follow others" | "adopt" | "invites";
+type Job = "read notice" | "follow notice" | "follow others" | "check reach" | "invites";
 
 class RelayFollower {
   readonly core: SpaceCore;
@@ -74,7 +80,8 @@ class RelayFollower {
   readonly #invitesChecked = new WeakSet<Session>();
   #notice: MoveNotice | undefined;
   #isNoticeStale = true;
-  #mayAdopt = true;
+  #isReachChecked = false;
+  #outOfReach: readonly RelayOrigin[] | undefined;
   #closed = false;
 
   constructor(core: SpaceCore, options: LeaderRelaysOptions) {
@@ -104,12 +111,12 @@ class RelayFollower {
   look(): void {
     const { core } = this;
     const { transport } = this.#options;
-    const { kind, relays, within, entered, admission } = core.record.get();
+    const { kind, relays, within, entered } = core.record.get();
     transport.move(core.tag, relays);
     if (transport.stateOf(core.tag).kind === "off") return;
-    const isRestored = entered === undefined && admission.kind === "named" && within === undefined;
-    if (isRestored && this.#mayAdopt && !relays.includes(core.device.relay)) {
-      this.#start("adopt", () => this.#adoptOwnRelay(relays));
+    const isNew = entered === undefined && within === undefined;
+    if (isNew && !this.#isReachChecked && !relays.includes(core.device.relay)) {
+      this.#start("check reach", () => this.#checkReach(relays));
     }
     if (kind === "shared") {
       this.#followNotice();
@@ -117,22 +124,34 @@ class RelayFollower {
     } else this.#followOthers();
   }
 
-  async #adoptOwnRelay(relays: readonly RelayOrigin[]): Promise<boolean> {
+  get #isOutOfReach(): boolean {
+    const { relays, entered } = this.core.record.get();
+    return entered === undefined && sameValue(relays, this.#outOfReach);
+  }
+
+  get elsewhere(): RelayOrigin | undefined {
+    const { kind, relays } = this.core.record.get();
+    const isAnswered = this.#announced === this.core.device.relay;
+    return kind === "shared" && this.#isOutOfReach && !isAnswered ? relays[0] : undefined;
+  }
+
+  async #checkReach(relays: readonly RelayOrigin[]): Promise<boolean> {
     const { platform, relay: own } = this.core.device;
     const report = await fetchConnectionReport(platform, own);
     if (typeof report === "string") return false;
     // A relay that this page may use is at worst down, and the other members are still there.
-    const isGone = async (relay: RelayOrigin): Promise<boolean> =>
+    const isOutOfReach = async (relay: RelayOrigin): Promise<boolean> =>
       !report.relays.includes(relay) &&
       (await fetchConnectionReport(platform, relay)) === "unreachable";
-    if ((await Promise.all(relays.map(isGone))).every(Boolean)) {
+    if ((await Promise.all(relays.map(isOutOfReach))).every(Boolean)) this.#outOfReach = relays;
+    if (this.#outOfReach !== undefined && this.core.record.get().kind === "personal") {
       await this.core.changeRecord((record) =>
         record.entered === undefined && sameValue(record.relays, relays)
           ? movedRecord(record, own)
           : record,
       );
     }
-    this.#mayAdopt = false;
+    this.#isReachChecked = true;
     return true;
   }
 
@@ -161,7 +180,8 @@ class RelayFollower {
   get #isStillSending(): boolean {
     const { tag, sent, head, mayWrite } = this.core;
     const { kind } = this.#options.transport.stateOf(tag);
-    const isThere = kind === "connected" || kind === "connecting";
+    // A socket that the page may not open can stay "connecting".
+    const isThere = kind === "connected" || (kind === "connecting" && !this.#isOutOfReach);
     return isThere && mayWrite && sent.get().storedTo < head.get();
   }
 

@@ -7,7 +7,7 @@ export function movedRecord(record: SpaceRecord, to: RelayOrigin): SpaceRecord {
   const movedFrom = record.relays.filter((relay) => relay !== to);
   if (movedFrom.length === 0) return record;
   const links = record.links.map((link) => movedLink(link, to));
-  return { ...record, relays: [to], movedFrom, links };
+  return { ...record, relays: [to], movedFrom, links, isMoveUnlisted: true };
 }
 
 function movedLink(link: OwnLink, to: RelayOrigin): OwnLink {

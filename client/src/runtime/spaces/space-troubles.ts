@@ -19,12 +19,13 @@ export function tellTroubles(core: SpaceCore, status: SpaceStatus, isSeen: boole
     if (author === undefined) continue;
     troubles.raise({ kind: "snapshot disputed", atMs, space, replica, author });
   }
-  const { movedTo: relay } = status;
-  troubles.over(
-    (each) => each.kind === "relay moved" && each.space === space && each.relay !== relay,
-  );
-  if (relay !== undefined)
-    troubles.raise({ kind: "relay moved", atMs: env.clock.now(), space, relay });
+  for (const [kind, relay] of [
+    ["relay moved", status.movedTo],
+    ["relay elsewhere", status.elsewhere],
+  ] as const) {
+    troubles.over((each) => each.kind === kind && each.space === space && each.relay !== relay);
+    if (relay !== undefined) troubles.raise({ kind, atMs: env.clock.now(), space, relay });
+  }
   tellDamage(core, status.holes);
   tellRefusal(core, status.network, isSeen);
 }

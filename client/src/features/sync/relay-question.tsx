@@ -1,0 +1,76 @@
+/** Asks whether a restored space has moved to this address, or its members are still at the old one. */
+import { type ReactNode, useState } from "react";
+import type { Trouble } from "../../runtime/api/app.ts";
+import { troubleWords } from "../../runtime/api/trouble-words.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { FormError } from "../../ui/form.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { Shape } from "../../ui/shape.tsx";
+import { useSpace } from "../common/app-context.ts";
+import { BarLine } from "../common/bar-line.tsx";
+import "./relay-dialog.css";
+
+interface RelayQuestionProps {
+  readonly trouble: Extract<Trouble, { readonly relay: string }>;
+}
+
+export function RelayQuestion({ trouble }: RelayQuestionProps): ReactNode {
+  const space = useSpace();
+  const name = useObservable(space.name);
+  const [state, setState] = useState<"closed" | "asking" | "moving" | "failed">("closed");
+  const { title, advice } = troubleWords(trouble, name);
+  const close = (): void => setState("closed");
+  const move = (): void => {
+    setState("moving");
+    space
+      .relay()
+      .then((relay) => relay.adopt(location.origin))
+      .then(
+        ({ kind }) => setState(kind === "moved" ? "closed" : "failed"),
+        () => setState("failed"),
+      );
+  };
+  return (
+    <BarLine weight="serious">
+      <Shape of="alert" />
+      <span className="trouble-words">
+        <b>{title}.</b> {advice}
+      </span>
+      <Button size="small" onPress={() => setState("asking")}>
+        Choose address
+      </Button>
+      {state !== "closed" && (
+        <Dialog title={`Has ${name} moved here?`} onClose={close}>
+          <div className="dialog-content relay-move">
+            <p>
+              If its members still use{" "}
+              <a href={trouble.relay} target="_blank" rel="noreferrer">
+                {trouble.relay}
+              </a>
+              , open the space there. Your recovery words or backup work at that address too.
+            </p>
+            <p>
+              Move it only if an owner or the relay’s operator says that everyone now uses{" "}
+              <b>{location.origin}</b>. Members who stay behind will not get what you write,
+              including in private conversations.
+            </p>
+            {state === "failed" && (
+              <FormError>
+                The space could not be moved. Check your connection and try again.
+              </FormError>
+            )}
+            <div className="dialog-actions">
+              <Button startsFocused onPress={close}>
+                Leave it there
+              </Button>
+              <Button look="primary" isBusy={state === "moving"} onPress={move}>
+                It has moved here
+              </Button>
+            </div>
+          </div>
+        </Dialog>
+      )}
+    </BarLine>
+  );
+}
