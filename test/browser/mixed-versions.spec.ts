@@ -1,0 +1,151 @@
+/**
+ * Devices of the last release and of this tree share a space, on a relay of either version. To cover
+ * a new feature, add it to `features`.
+ */
+import { join } from "node:path";
+import { expect } from "@playwright/test";
+import { exportFrom } from "../upgrade/fixture.ts";
+import { buildRelease } from "../upgrade/release.ts";
+import { confirmSnapshot, prune } from "../upgrade/snapshots.ts";
+import type { DeviceTab } from "./harness/device.ts";
+import { test } from "./harness/test.ts";
+import { openDeviceOf, startRelayOf } from "./harness/versions.ts";
+
+const lastRelease = "cf74387b";
+const versions = ["released", "current"] as const;
+type Version = (typeof versions)[number];
+
+interface Feature {
+  /** Runs on one device of each version. */
+  write(tab: DeviceTab, writer: Version): Promise<void>;
+  /** Runs on the other device, and on a newcomer of each version that has only the snapshot. */
+  check(tab: DeviceTab, writer: Version, reader: Version): Promise<void>;
+}
+
+/** Two chunks. */
+const fileOf = (writer: Version): Buffer => Buffer.alloc(200_000, writer);
+
+const features: Record<string, Feature> = {
+  chat: {
+    async write(tab, writer) {
+      await tab.openChannel();
+      await tab.say(`Hello from ${writer} 🌱`);
+    },
+    async check(tab, writer) {
+      await tab.openChannel();
+      await expect(tab.message(`Hello from ${writer} 🌱`)).toBeVisible();
+    },
+  },
+  notes: {
+    async write(tab, writer) {
+      await tab.openNote("Plan");
+      await tab.type(`Typed in ${writer}. `);
+    },
+    async check(tab, writer) {
+      await tab.openNote("Plan");
+      await expect(tab.editor).toContainText(`Typed in ${writer}.`);
+    },
+  },
+  files: {
+    async write(tab, writer) {
+      const { page } = tab;
+      await tab.openChannel();
+      const file = { name: `${writer}.txt`, mimeType: "text/plain", buffer: fileOf(writer) };
+      await page.getByLabel("Files to send", { exact: true }).first().setInputFiles(file);
+      const chosen = page.getByRole("list", { name: "Files to send" });
+      await expect(chosen.locator("[aria-busy=false]")).toHaveCount(1);
+      await tab.say(`File from ${writer}`);
+      await expect(tab.tick(`File from ${writer}`)).toHaveAccessibleName(/Sent|Delivered|Read/);
+    },
+    async check(tab, writer) {
+      await tab.openChannel();
+      await expect(tab.message(`File from ${writer}`)).toBeVisible();
+      const exported = Object.entries(await exportFrom(tab.page));
+      const [, bytes] = exported.find(([path]) => path.endsWith(`${writer}.txt`)) ?? [];
+      expect(bytes?.equals(fileOf(writer))).toBe(true);
+    },
+  },
+};
+
+// The tests share one build.
+test.describe.configure({ mode: "default" });
+
+const checkouts = { current: join(import.meta.dirname, "../.."), released: "" };
+test.beforeAll(async () => {
+  checkouts.released = await buildRelease(checkouts.current, lastRelease);
+});
+
+const otherThan = (version: Version): Version => (version === "current" ? "released" : "current");
+
+for (const relayVersion of versions) {
+  // The owner gives the relay its orders, so their versions differ.
+  const ownerVersion = otherThan(relayVersion);
+
+  test(`a ${ownerVersion} owner and a ${relayVersion} member on a ${relayVersion} relay`, async ({
+    browser,
+  }) => {
+    await using relay = await startRelayOf(checkouts[relayVersion]);
+    const owner = await openDeviceOf(checkouts[ownerVersion], browser, relay, "Ana");
+    const invite = async (version: Version, name: string): Promise<DeviceTab> => {
+      const tab = await openDeviceOf(checkouts[version], browser, relay, name);
+      await tab.join(await owner.invite());
+      await expect(owner.members).toContainText(name);
+      return tab;
+    };
+    await owner.createSpace("Garden");
+    await owner.newNote("Plan");
+    const member = await invite(relayVersion, "Ben");
+
+    for (const [name, feature] of Object.entries(features)) {
+      await test.step(name, async () => {
+        await feature.write(owner, ownerVersion);
+        await feature.check(member, ownerVersion, relayVersion);
+        await feature.write(member, relayVersion);
+        await feature.check(owner, relayVersion, ownerVersion);
+      });
+    }
+
+    await test.step("a removal changes the keys for both versions", async () => {
+      const removed = await invite(relayVersion, "Cleo");
+      await exchange(owner, removed, "Before the removal");
+      const { page } = owner;
+      await page.getByRole("button", { name: "Members (3)" }).click();
+      await page.getByRole("button", { name: "Options for Cleo" }).click();
+      await page.getByRole("menuitem", { name: "Remove from the space" }).click();
+      await page.getByRole("button", { name: "Remove", exact: true }).click();
+      await expect(removed.page.getByText(/removed you from “Garden”/)).toBeVisible();
+      await exchange(owner, member, "After the removal");
+      await expect(removed.message("Before the removal")).toHaveCount(2);
+      await expect(removed.message("After the removal")).toHaveCount(0);
+      await removed.page.close();
+      await page.getByRole("button", { name: /^Members \(/ }).click();
+    });
+
+    await test.step("one version confirms the other's snapshot, and the relay prunes", async () => {
+      await confirmSnapshot(relay.data, owner.page, member.page);
+      await member.page.close();
+      await prune(relay.data);
+    });
+
+    for (const reader of versions) {
+      await test.step(`a ${reader} newcomer starts from the snapshot`, async () => {
+        const newcomer = await invite(reader, `New ${reader}`);
+        for (const feature of Object.values(features)) {
+          for (const writer of versions) await feature.check(newcomer, writer, reader);
+        }
+        await exchange(owner, newcomer, `Welcome, ${reader}`);
+        await expect(newcomer.message("After the removal")).toHaveCount(2);
+        await newcomer.page.close();
+      });
+    }
+  });
+}
+
+/** One message in each direction. */
+async function exchange(first: DeviceTab, second: DeviceTab, text: string): Promise<void> {
+  await Promise.all([first.openChannel(), second.openChannel()]);
+  await first.say(`${text}?`);
+  await expect(second.message(`${text}?`)).toBeVisible();
+  await second.say(`${text}!`);
+  await expect(first.message(`${text}!`)).toBeVisible();
+}
