@@ -5,6 +5,7 @@
 import { spawnSync } from "node:child_process";
 import {
   existsSync,
+  globSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
@@ -64,6 +65,14 @@ test("relays are given settings that they have", () => {
 test("compose.yaml passes every setting to the relays", () => {
   const { environment = {} } = service("relay1");
   expect(settingsIn(help()).filter((name) => !(name in environment))).toEqual([]);
+});
+
+test("the docs never let npx download the unrelated package named skein", () => {
+  const pages = globSync("docs/**/*.md", { cwd: root });
+  expect(pages).not.toEqual([]);
+  expect(
+    pages.filter((page) => readFileSync(join(root, page), "utf8").includes("npx skein")),
+  ).toEqual([]);
 });
 
 test("HAProxy is given settings that its configuration reads", () => {
