@@ -5,6 +5,7 @@
  */
 import { createPrivateKey, KeyObject, type webcrypto } from "node:crypto";
 import { Deserializer, Serializer } from "node:v8";
+import { copyOf } from "@skein/shared/device/copy.ts";
 
 const bytesTag = 1;
 const keyTag = 2;
@@ -16,6 +17,22 @@ interface HostObjects {
   _setTreatArrayBufferViewsAsHostObjects(treat: boolean): void;
 }
 
+class KeyBytes extends Uint8Array {}
+
+/** On Node 22 and early versions of 24, the serializer would store a key as an empty object. */
+function withKeyBytes(value: unknown): unknown {
+  if (!holdsKey(value)) return value;
+  if (!(value instanceof CryptoKey)) return copyOf(value, withKeyBytes);
+  if (value.type !== "private") throw new TypeError(`A ${value.type} key cannot be stored`);
+  return new KeyBytes(KeyObject.from(value as PrivateKey).export({ format: "der", type: "pkcs8" }));
+}
+
+function holdsKey(value: unknown): value is object {
+  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;
+  if (value instanceof Map || value instanceof Set) return [...value].some(holdsKey);
+  return value instanceof CryptoKey || Object.values(value).some(holdsKey);
+}
+
 class ValueWriter extends Serializer {
   constructor() {
     super();
@@ -23,11 +40,8 @@ class ValueWriter extends Serializer {
   }
 
   _writeHostObject(value: unknown): void {
-    if (value instanceof Uint8Array) this.#write(bytesTag, value);
-    else if (value instanceof CryptoKey && value.type === "private") {
-      const key = KeyObject.from(value as PrivateKey);
-      this.#write(keyTag, key.export({ format: "der", type: "pkcs8" }));
-    } else throw new TypeError(`${String(value)} cannot be stored`);
+    if (!(value instanceof Uint8Array)) throw new TypeError(`${String(value)} cannot be stored`);
+    this.#write(value instanceof KeyBytes ? keyTag : bytesTag, value);
   }
 
   #write(tag: number, bytes: Uint8Array): void {
@@ -52,7 +66,7 @@ class ValueReader extends Deserializer {
 export function bytesOfValue(value: unknown): Uint8Array {
   const writer = new ValueWriter();
   writer.writeHeader();
-  writer.writeValue(value);
+  writer.writeValue(withKeyBytes(value));
   return writer.releaseBuffer();
 }
 

@@ -38,7 +38,7 @@ function isTight(value: unknown): boolean {
   return true;
 }
 
-function copyOf(value: object, copyPart: (part: unknown) => unknown): object {
+export function copyOf(value: object, copyPart: (part: unknown) => unknown): object {
   // Not `slice`: that of Node's Buffer is a view.
   if (value instanceof Uint8Array) return new Uint8Array(value);
   if (Array.isArray(value)) return value.map(copyPart);
