@@ -16,6 +16,8 @@ allowBuilds:
   pnpm: true
   # Its install script only prints a banner.
   core-js: false
+  # It ships prebuilt binaries.
+  "@photostructure/sqlite": false
   # A database that y-websocket 1.5 can use; our conformance tests only need its client.
   leveldown: false
 patchedDependencies:

@@ -14,7 +14,7 @@ export function isSupported(version) {
   return major > 24 || (major === 24 && minor >= 5);
 }
 
-/** The Node from the optional `node` dependency, else the running one. Throws if both are too old. */
+/** The Node from a checkout's `node` dependency, else the running one. Throws if both are too old. */
 export function findNode() {
   try {
     const folder = dirname(createRequire(import.meta.url).resolve("node/package.json"));
@@ -25,9 +25,9 @@ export function findNode() {
   }
   if (isSupported(process.version)) return process.execPath;
   throw new Error(
-    `This is Node ${process.version}, and the Node 24 that Skein installs for itself is missing or ` +
-      `does not run on ${process.platform} ${process.arch}. Reinstall Skein with optional ` +
-      "dependencies and install scripts enabled, or install Node 24.5 or newer (https://nodejs.org).",
+    `This is Node ${process.version}, and the Node 24 that a checkout installs for itself is missing or ` +
+      `does not run on ${process.platform} ${process.arch}. Run "npm run build" with ` +
+      "install scripts enabled, or install Node 24.5 or newer (https://nodejs.org).",
   );
 }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** The `skein` executable: switches to Node 24 if necessary, then runs scripts/cli/main.ts. */
+/** The `skein` executable. The package runs on this Node; a checkout's TypeScript needs Node 24. */
 import { existsSync } from "node:fs";
 import { findNode, isSupported, runProgram, stopWhen, stopWithNpm } from "./launch.mjs";
 
@@ -9,8 +9,11 @@ if (launcher === undefined) stopWithNpm(/^["']?skein\b[^&]*$/);
 // A launcher that gets SIGKILL cannot forward it.
 else stopWhen(() => process.ppid !== Number(launcher));
 
-if (isSupported(process.version)) {
-  const isCheckout = existsSync(new URL("../pnpm-workspace.yaml", import.meta.url));
+const isCheckout = existsSync(new URL("../pnpm-workspace.yaml", import.meta.url));
+if (!isCheckout && Number.parseInt(process.versions.node) < 20) {
+  process.stderr.write(`Skein needs Node 20 or newer, and this is Node ${process.version}.\n`);
+  process.exitCode = 1;
+} else if (!isCheckout || isSupported(process.version)) {
   const main = isCheckout ? "./cli/main.ts" : "../dist/scripts/cli/main.js";
   await import(main);
 } else {

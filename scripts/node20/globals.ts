@@ -1,9 +1,11 @@
 /**
- * Adds the standard globals that the SDK needs to Node versions before 24.5. The `skein` command
- * switches to Node 24 instead, which a library cannot do. Delete this folder with Node 22 support.
+ * Adds the standard globals that Skein needs to Node versions before 24.5. Every module of the package
+ * imports this one, so it has no top-level await, which would keep `require` from loading them.
  */
 import { KeyObject } from "node:crypto";
-import { createRequire } from "node:module";
+import { channel } from "node:diagnostics_channel";
+import { createRequire, isBuiltin } from "node:module";
+import { BlockList } from "node:net";
 import { isSupported } from "../launch.mjs";
 import { Locks } from "./locks.ts";
 
@@ -27,21 +29,34 @@ if (!isSupported(process.version)) {
     "parse",
     () => (text: string, base?: string) => (URL.canParse(text, base) ? new URL(text, base) : null),
   );
+  provide(AbortSignal, "any", () => anySignal);
   provide(globalThis, "navigator", () => ({}));
   provide(navigator, "locks", () => new Locks());
   provide(globalThis, "WebSocket", webSocket);
-  const template = await crypto.subtle.generateKey({ name: "HMAC", hash: "SHA-256" }, true, [
-    "sign",
-  ]);
-  provide(KeyObject.prototype, "toCryptoKey", () => toCryptoKey(template));
+  provide(KeyObject.prototype, "toCryptoKey", toCryptoKey);
+  provide(process, "getBuiltinModule", () => getBuiltinModule);
+}
+
+function anySignal(signals: readonly AbortSignal[]): AbortSignal {
+  const any = new AbortController();
+  for (const each of signals) {
+    if (each.aborted) any.abort(each.reason);
+    else each.addEventListener("abort", () => any.abort(each.reason), { signal: any.signal });
+  }
+  return any.signal;
+}
+
+function getBuiltinModule(name: string): unknown {
+  return isBuiltin(name) ? require(name) : undefined;
 }
 
 function webSocket(): typeof WebSocket {
   return class extends (require("ws") as typeof WebSocket) {
     constructor(url: string | URL, protocols?: string | string[]) {
       super(url, protocols);
-      // Unlike the standard class, ws throws errors that have no listener.
-      this.addEventListener("error", () => {});
+      // Unlike the standard class, ws throws errors that have no listener. cli/certificates.ts
+      // explains them.
+      this.addEventListener("error", (event) => channel("skein:socket:error").publish(event));
     }
   };
 }
@@ -50,7 +65,9 @@ function webSocket(): typeof WebSocket {
  * Before 22.10 there is no synchronous key import, so this uses the hook with which `structuredClone`
  * rebuilds a key. The hook is internal, but those versions no longer change.
  */
-function toCryptoKey(template: CryptoKey): unknown {
+function toCryptoKey(): unknown {
+  // Any object that has the hook will do.
+  const template = new BlockList();
   const hook = Object.getOwnPropertySymbols(Object.getPrototypeOf(template)).find(
     ({ description }) => description === "messaging_clone_symbol",
   );

@@ -1,17 +1,16 @@
 /** Compiles source files into dist/. Paths are relative to the checkout, with forward slashes. */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { createRequire, isBuiltin } from "node:module";
-import { dirname, join, posix, relative } from "node:path";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { isBuiltin } from "node:module";
+import { dirname, join } from "node:path";
 import { parseSync, transformWithOxc } from "vite";
 import { readManifest, root } from "../workspace.ts";
+import { compiledPath, currentSource, released, sourceOf, specifierOf } from "./layout.ts";
+import { adaptToOlderNode } from "./older-node.ts";
 
 export const dist = join(root, "dist");
 
 /** The import specifiers of each file. */
 type Imports = ReadonlyMap<string, readonly string[]>;
-
-const compiledName = (file: string): string => file.replace(/\.tsx?$/, ".js");
-const resolveWorkspace = createRequire(join(root, "test/package.json")).resolve;
 
 export function write(file: string, text: string): void {
   mkdirSync(dirname(join(dist, file)), { recursive: true });
@@ -22,22 +21,20 @@ export async function compile(files: readonly string[]): Promise<Imports> {
   const imports = new Map<string, string[]>();
   for (const file of files) {
     let code = readFileSync(join(root, file), "utf8");
-    if (compiledName(file) !== file) {
+    if (/\.tsx?$/.test(file)) {
       ({ code } = await transformWithOxc(code, join(root, file), { sourcemap: false }));
       imports.set(file, specifiersIn(code));
-      code = rewritePaths(file, code);
+      code = adaptToOlderNode(file, rewritePaths(file, code));
     }
-    if (file.startsWith("client/")) {
-      code = code.replaceAll('"node:sqlite"', `"${specifierOf("scripts/node20/sqlite.ts", file)}"`);
-    }
-    write(compiledName(file), code);
+    write(compiledPath(file), code);
   }
   return imports;
 }
 
 /** Points every string that names a source file, in an import or a worker's URL, at its compiled file. */
 export function rewritePaths(file: string, code: string): string {
-  return code.replaceAll(/(?<=")[\w@./-]+\.tsx?(?=["?])/g, (text) => {
+  const paths = /(?<=")[\w@./-]+\.tsx?(?=["?])|(?<=(?:import|from)[ (]")\.[\w./-]+(?=["?])/g;
+  return code.replaceAll(paths, (text) => {
     const source = sourceOf(text, file);
     return source === undefined ? text : specifierOf(source, file);
   });
@@ -62,22 +59,13 @@ export function packagesUsedBy(entries: readonly string[], imports: Imports): Ma
   return packages;
 }
 
-/** Re-exports moved files from their earlier paths, which each workspace lists in its `exports`. */
-export function writeAliases(files: readonly string[]): void {
-  for (const workspace of ["client", "server", "shared"]) {
-    for (const [old, target] of Object.entries(readManifest(join(root, workspace)).exports ?? {})) {
-      const escaped = posix.join(workspace, target).replaceAll(".", "\\.");
-      const pattern = new RegExp(`^${escaped.replace("*", "(.*)")}$`);
-      for (const file of files.filter((each) => pattern.test(each))) {
-        const subpath = old.replace("*", pattern.exec(file)?.[1] ?? "");
-        const alias = posix.join(workspace, "src", subpath);
-        if (files.includes(alias) || compiledName(alias) === alias) continue;
-        // A more specific entry of `exports` may claim the same path.
-        if (sourceOf(posix.join("@skein", workspace, subpath), file) !== file) continue;
-        const text = `export * from "${specifierOf(file, alias)}";\n`;
-        for (const ending of [".js", ".d.ts"]) write(alias.replace(/\.tsx?$/, ending), text);
-      }
-    }
+/** Re-exports moved files from their released paths. */
+export function writeAliases(): void {
+  for (const path of released.keys()) {
+    const source = currentSource(path);
+    if (source === path) continue;
+    const text = `export * from "${specifierOf(source, path)}";\n`;
+    for (const ending of [".js", ".d.ts"]) write(path.replace(/\.tsx?$/, ending), text);
   }
 }
 
@@ -87,21 +75,4 @@ function specifiersIn(code: string): string[] {
   return [...staticImports, ...staticExports.flatMap(({ entries }) => entries)]
     .flatMap(({ moduleRequest }) => moduleRequest?.value ?? [])
     .concat([...calls].flatMap(([, specifier]) => specifier ?? []));
-}
-
-function sourceOf(specifier: string, from: string): string | undefined {
-  if (!/\.tsx?$/.test(specifier) && !specifier.startsWith("@skein/")) return undefined;
-  try {
-    const path = specifier.startsWith("@skein/")
-      ? resolveWorkspace(specifier)
-      : join(root, dirname(from), specifier);
-    return existsSync(path) ? relative(root, path).replaceAll("\\", "/") : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function specifierOf(source: string, from: string): string {
-  const path = relative(dirname(from), compiledName(source)).replaceAll("\\", "/");
-  return path.startsWith(".") ? path : `./${path}`;
 }

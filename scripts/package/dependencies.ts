@@ -1,23 +1,16 @@
 /**
  * Copies dependencies into dist/node_modules as pnpm installed them, with their locked versions,
- * patches and licences. Those in the root package.json are left for npm to install: native code, and
- * the CRDT libraries, of which a program must load only one copy.
+ * patches and licences. Those in the root package.json are left for npm to install: code that comes
+ * in a package per platform, and Yjs, of which a program must load only one copy.
  */
 import { cpSync, existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { readManifest, root } from "../workspace.ts";
 import { dist } from "./compile.ts";
+import { adjustEntries, isNeeded } from "./trim.ts";
 
 const { dependencies, optionalDependencies } = readManifest(root);
 const installedByNpm = { ...dependencies, ...optionalDependencies };
-/** npm's install time grows with the number of files. Paths are relative to the package. */
-function isUnneeded(name: string, path: string): boolean {
-  return (
-    /^(tests?|docs|examples?|benchmarks?|perf|coverage|node_modules)$/.test(path) ||
-    /(^|[\\/])\.|\.(map|[cm]?ts)$/.test(path) ||
-    (name === "core-js" && /^(actual|features|full|proposals|stable|stage|web)$/.test(path))
-  );
-}
 
 /** @param packages each name with a folder to resolve it from. */
 export function copyDependencies(packages: ReadonlyMap<string, string>): void {
@@ -33,7 +26,7 @@ export function copyDependencies(packages: ReadonlyMap<string, string>): void {
       throw new Error(`${name} is patched or has another version than in the root package.json`);
     }
     const optional = Object.keys(manifest.optionalDependencies ?? {});
-    if (manifest.os !== undefined) {
+    if (manifest.os?.length === 1) {
       throw new Error(
         `${name} is platform-specific. List ${basename(from)} in the root package.json`,
       );
@@ -45,7 +38,7 @@ export function copyDependencies(packages: ReadonlyMap<string, string>): void {
     sourceOfCopy.set(copy, source);
     cpSync(source, copy, {
       recursive: true,
-      filter: (path) => !isUnneeded(name, relative(source, path)),
+      filter: (path) => isNeeded(name, relative(source, path).replaceAll("\\", "/")),
     });
     const needed = [
       ...Object.keys(manifest.dependencies ?? {}),
@@ -56,6 +49,7 @@ export function copyDependencies(packages: ReadonlyMap<string, string>): void {
     ];
     queue.push(...needed.map((each) => ({ name: each, from: source, user: copy })));
   }
+  adjustEntries(join(dist, "node_modules"));
 }
 
 /** Node's search through the node_modules of a folder and its parents. */

@@ -1,15 +1,16 @@
 /**
- * Builds dist/, the compiled part of the npm package. It mirrors the source tree file by file, so
- * worker threads and other relative paths work unchanged. Node cannot run the TypeScript itself,
- * because it does not strip types inside node_modules.
+ * Builds dist/, the compiled part of the npm package. It compiles the source tree file by file, into
+ * the places that layout.ts gives. Node cannot run the TypeScript itself, because it does not strip
+ * types inside node_modules.
  */
 import { execFileSync } from "node:child_process";
-import { cpSync, globSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, existsSync, globSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import manifest from "../../package.json" with { type: "json" };
 import { hashFiles, isCurrent, root, toolPath, writeStamp } from "../workspace.ts";
 import { compile, dist, packagesUsedBy, rewritePaths, write, writeAliases } from "./compile.ts";
 import { copyDependencies } from "./dependencies.ts";
+import { compiledPath } from "./layout.ts";
 
 const sources = ["{client,server,shared}/src/**/*.{ts,tsx,css,json}", "scripts/{cli,node20}/*.ts"];
 /** Code that runs in Node. What only the views import is already in the built app. */
@@ -36,12 +37,16 @@ async function build(): Promise<void> {
   );
   writeDeclarations(entries);
   copyDependencies(packagesUsedBy(entries, await compile(files)));
-  writeAliases(files);
+  writeAliases();
 
   const { version, description, type } = manifest;
-  write("package.json", JSON.stringify({ version, description, type }));
+  const imports = {
+    "#globals": { node: "./scripts/node20/globals.js", default: "./internal/empty.js" },
+  };
+  write("package.json", JSON.stringify({ version, description, type, imports }));
+  write("internal/empty.js", "");
   const sdk = 'export * from "./client/src/sdk/index.js";\n';
-  write("index.js", `import "./scripts/node20/globals.js";\n${sdk}`);
+  write("index.js", sdk);
   write("index.d.ts", sdk);
   for (const path of ["client/dist", "scripts/launch.mjs"]) {
     cpSync(join(root, path), join(dist, path), { recursive: true });
@@ -66,6 +71,10 @@ function writeDeclarations(entries: readonly string[]): void {
   execFileSync(process.execPath, [toolPath("tsc"), "-p", dist], { stdio: ["ignore", 2, 2] });
   rmSync(join(dist, "tsconfig.json"));
   for (const file of globSync("**/*.d.ts", { cwd: dist })) {
-    write(file, rewritePaths(file, readFileSync(join(dist, file), "utf8")));
+    const stem = file.replaceAll("\\", "/").replace(/\.d\.ts$/, "");
+    const source = existsSync(join(root, `${stem}.ts`)) ? `${stem}.ts` : `${stem}.tsx`;
+    const text = rewritePaths(source, readFileSync(join(dist, file), "utf8"));
+    rmSync(join(dist, file));
+    write(compiledPath(source).replace(/\.js$/, ".d.ts"), text);
   }
 }

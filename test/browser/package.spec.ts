@@ -1,50 +1,162 @@
-/** The packed tarball, installed outside the checkout and run with the machine's own Node. */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+/** The packed tarball, installed outside the checkout and run with each supported Node. */
+import {
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { expect } from "@playwright/test";
-import { toolPath } from "../../scripts/workspace.ts";
+import { released } from "../../scripts/package/layout.ts";
+import { root, toolPath } from "../../scripts/workspace.ts";
 import { UserCommand } from "../support/command.ts";
+import {
+  type NodeVersion,
+  nodeVersions,
+  npmScript,
+  pathWithNode,
+} from "../support/node-versions.ts";
+import { YjsEditor } from "../support/yjs-editor.ts";
 import { shareChatAndNote } from "./harness/journey.ts";
-import { pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
 test.describe.configure({ mode: "default" });
 
 const started: UserCommand[] = [];
-let folder = "";
+let [base, folder, source] = ["", "", ""];
 
-function run(...words: string[]) {
-  const command = new UserCommand(folder, words);
+function run(node: NodeVersion, ...words: string[]) {
+  const command = new UserCommand(folder, words, { PATH: pathWithNode(node) });
   started.push(command);
   return command;
 }
 
+const skein = (node: NodeVersion, ...words: string[]) =>
+  run(node, "node_modules/.bin/skein", ...words);
+
 async function pack() {
-  const words = ["npm", "pack", "--silent", "--pack-destination", folder];
-  return `./${(await new UserCommand(join(import.meta.dirname, "../.."), words).output()).trim()}`;
+  const words = ["npm", "pack", "--silent", "--pack-destination", base];
+  return join(base, (await new UserCommand(root, words).output()).trim());
+}
+
+async function install(node: NodeVersion, npm: 10 | 12, ...flags: string[]) {
+  const project = join(base, `npm ${npm}${flags.join("")}`);
+  mkdirSync(project);
+  writeFileSync(join(project, "package.json"), '{ "type": "module" }');
+  const words = [
+    "node",
+    npmScript(npm),
+    "install",
+    "--no-audit",
+    "--prefer-offline",
+    "--allow-git=all",
+  ];
+  await new UserCommand(project, [...words, ...flags, source], {
+    PATH: pathWithNode(node),
+  }).output();
+  return project;
 }
 
 test.beforeAll(async () => {
   test.setTimeout(900_000);
-  folder = mkdtempSync(join(tmpdir(), "skein package "));
-  writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
+  base = mkdtempSync(join(tmpdir(), "skein package "));
   // Anything that npm can install, such as a git URL.
-  const source = process.env["SKEIN_TEST_PACKAGE"] ?? (await pack());
-  await run("npm", "install", "--no-audit", "--prefer-offline", source).output();
+  source = process.env["SKEIN_TEST_PACKAGE"] ?? (await pack());
+  folder = await install(24, 12);
 });
-test.afterEach(() => Promise.all(started.splice(0).map((each) => each.stop())));
-test.afterAll(() => rmSync(folder, { recursive: true }));
+test.afterEach(async () => {
+  YjsEditor.closeAll();
+  await Promise.all(started.splice(0).map((each) => each.stop()));
+});
+test.afterAll(() => rmSync(base, { recursive: true }));
 
-test("two browsers and a peer share a space through `npx skein serve`", async ({ browser }) => {
-  const relay = run("npx", "--no", "--", "skein", "serve", "--port", "0");
-  const origin = await relay.address();
-  const { ana, link } = await shareChatAndNote(browser, origin);
-  run("node_modules/.bin/skein", "peer", "--link", link, "--name", "Shed");
-  await expect(ana.tab.members).toContainText("Shed");
-  await relay.stop();
-  await expect(fetch(origin)).rejects.toThrow();
-  expect(existsSync(join(folder, "data/skein.db"))).toBe(true);
+test("npm 10 and 12 install it without scripts or a `node` command, in 120 MiB", async () => {
+  // A git URL has to run its build.
+  const flags = source.endsWith(".tgz") ? ["--ignore-scripts"] : [];
+  for (const project of [folder, await install(20, 10, ...flags)]) {
+    expect(readFileSync(join(project, "package-lock.json"), "utf8")).not.toContain(
+      "hasInstallScript",
+    );
+    expect(readdirSync(join(project, "node_modules/.bin"))).not.toContain("node");
+    const relay = run(
+      20,
+      join(project, "node_modules/.bin/skein"),
+      "serve",
+      "--port",
+      "0",
+      "--data",
+      join(project, "first"),
+    );
+    expect((await fetch(await relay.address())).status).toBe(200);
+  }
+  expect(Number.parseInt(await run(24, "du", "-sm", "node_modules").output())).toBeLessThanOrEqual(
+    120,
+  );
+});
+
+test("every released path resolves, and no later file does", async () => {
+  const packaged = join(folder, "node_modules/skein");
+  const paths = [...released.keys()];
+  const old = [
+    ...paths.filter((path) => !path.startsWith("scripts/")),
+    ...paths.map((path) => `dist/${path.replace(/\.tsx?$/, ".js")}`),
+  ];
+  const later = globSync("{client,server,shared}/src/**/*.{ts,tsx,css}", { cwd: packaged })
+    .filter((path) => !released.has(path) && !path.endsWith(".d.ts"))
+    .flatMap((path) => [path, path.replace(/\.tsx?$/, ".js")])
+    .flatMap((path) => [path, `dist/${path}`, `dist/internal/${path}`]);
+  expect(later.length).toBeGreaterThan(0);
+  // The others need a browser or a test runner, or start a program.
+  const forNode = paths.filter(
+    (path) =>
+      /^(server|shared|client\/src\/(sdk|node|headless|storage|transport))\/.*\.ts$/.test(path) &&
+      !/(contract|laws|main|worker)\.ts$/.test(path),
+  );
+  const program = `
+    import { createRequire } from "node:module";
+    const { resolve } = createRequire(import.meta.url);
+    const resolves = (path) => { try { return !!resolve("skein/" + path); } catch { return false; } };
+    const [old, later, forNode] = ${JSON.stringify([old, later, forNode])};
+    for (const path of forNode) await import("skein/" + path);
+    console.log(JSON.stringify({ lost: old.filter((path) => !resolves(path)), exposed: later.filter(resolves) }));`;
+  writeFileSync(join(folder, "paths.js"), program);
+  for (const node of nodeVersions) {
+    expect(JSON.parse(await run(node, "node", "paths.js").output())).toEqual({
+      lost: [],
+      exposed: [],
+    });
+  }
+});
+
+test("each Node compacts, backs up and restores a Yjs room that the next one reads", async () => {
+  let expected = "";
+  for (const [step, node] of ([24, 20, 22, 20] as const).entries()) {
+    const [data, backup] = [`rooms-${step}`, `backup-${step}`];
+    writeFileSync(join(folder, "rooms.env"), `SKEIN_YJS=open\nSKEIN_PORT=0\nSKEIN_DATA=${data}`);
+    const command = (...words: string[]) => skein(node, ...words, "--env-file", "rooms.env");
+    if (step > 0) await command("admin", "restore", `backup-${step - 1}`).output();
+    const relay = command("serve");
+    const port = Number(new URL(await relay.address()).port);
+    const editor = await new YjsEditor({ port, room: "plan" }).synced();
+    await expect.poll(() => editor.text === expected).toBe(true);
+    // Enough to start a compaction.
+    editor.write(String(step).repeat(1_200_000));
+    expected = editor.text;
+    const database = new DatabaseSync(join(folder, data, "skein.db"), { readOnly: true });
+    const snapshot = database.prepare("SELECT last FROM yjs_snapshots");
+    const before = Number(snapshot.get()?.["last"] ?? 0);
+    await expect.poll(() => Number(snapshot.get()?.["last"])).toBeGreaterThan(before);
+    database.close();
+    editor.close();
+    await command("admin", "backup", backup).output();
+    expect(await relay.stop()).toBe(0);
+  }
 });
 
 test("source files are importable, also at their earlier paths, with their dependencies", async () => {
@@ -57,7 +169,8 @@ test("source files are importable, also at their earlier paths, with their depen
     import "skein/server/src/fleet-rates.ts";
     console.log(readConfig({}).kind, toHex(Uint8Array.of(255)));`;
   writeFileSync(join(folder, "deep.js"), program);
-  expect(await run(process.execPath, "deep.js").output()).toBe("valid ff\n");
+  for (const node of nodeVersions)
+    expect(await run(node, "node", "deep.js").output()).toBe("valid ff\n");
 });
 
 test("a program uses the SDK and its types, in a folder that any supported Node can reopen", async ({
@@ -85,48 +198,70 @@ test("a program uses the SDK and its types, in a folder that any supported Node 
     void sent.unknown;
     await Promise.all([ana.close(), ben.close()]);`;
   writeFileSync(join(folder, "bot.js"), program);
-  for (const [index, node] of ["node", process.execPath, "node"].entries()) {
-    const bot = run(node, "bot.js");
+  for (const [index, node] of ([22, 20, 24, 22] as const).entries()) {
+    const bot = run(node, "node", "bot.js");
     expect(JSON.parse(await bot.output())).toEqual([
       index + 1,
       "Dig **deep**",
       "Beans",
       "folder-in-use",
     ]);
-    expect(bot.stderr).not.toContain("Error");
+    expect(bot.stderr).toBe("");
   }
   const options = ["--noEmit", "--strict", "--checkJs", "--module", "nodenext"];
-  expect(await run(process.execPath, toolPath("tsc"), ...options, "bot.js").output()).toBe("");
+  expect(await run(24, "node", toolPath("tsc"), ...options, "bot.js").output()).toBe("");
 });
 
-test("the bot in docs/sdk.md replies to a browser, and its note update merges with an edit there", async ({
-  browser,
-  relay,
-}) => {
-  const page = readFileSync(join(import.meta.dirname, "../../docs/sdk.md"), "utf8");
-  const [, program = ""] = /```js\n(.*?)```/s.exec(page) ?? [];
-  expect(program.split("\n").length).toBeLessThan(30);
-  writeFileSync(join(folder, "bot.mjs"), program);
-  const { ana, ben, link } = await pairUp(browser, relay);
-  await ana.tab.newNote("Todo");
-  await ana.tab.type("This week");
-  await ben.tab.openNote("Todo");
-  await expect(ben.tab.editor).toContainText("This week");
-  const bot = run("node", "bot.mjs", link);
-  await bot.printed(/Listening in Garden/);
-
-  await ben.tab.syncPill.click();
-  const offline = ben.tab.page.getByText("Work offline", { exact: true });
-  await offline.click();
-  await expect(ben.tab.syncPill).toContainText(/offline/i);
-  await ben.tab.type(" and next");
-  await ana.tab.openChannel();
-  await ana.tab.say("!todo buy glue");
-  await expect(ana.tab.message("Added: buy glue")).toBeVisible();
-  await expect(ben.tab.editor).not.toContainText("glue");
-  await offline.click();
-  await ana.tab.openNote("Todo");
-  for (const { tab } of [ana, ben])
-    await expect.poll(() => tab.lines()).toEqual(["This week and next", "buy glue"]);
-  expect(await bot.stop("SIGINT")).toBe(0);
+test("the SDK's types accept every program written for 0.2.0", async () => {
+  writeFileSync(join(folder, "old.d.ts"), readFileSync(join(root, "test/upgrade/sdk-0.2.0.txt")));
+  const program = `
+    import * as sdk from "skein";
+    import type * as Old from "./old.js";
+    export const current: typeof Old = sdk;`;
+  writeFileSync(join(folder, "types.ts"), program);
+  const options = ["--noEmit", "--strict", "--module", "nodenext"];
+  expect(await run(24, "node", toolPath("tsc"), ...options, "types.ts").output()).toBe("");
 });
+
+for (const node of [20, 24] as const) {
+  test(`Node ${node}: two browsers, a peer and the bot in docs/sdk.md share a space`, async ({
+    browser,
+  }) => {
+    for (const data of ["data", "peer", "bot"])
+      rmSync(join(folder, data), { recursive: true, force: true });
+    const relay = run(node, "npx", "--no", "--", "skein", "serve", "--port", "0");
+    const origin = await relay.address();
+    const { ana, ben, link } = await shareChatAndNote(browser, origin);
+    skein(node, "peer", "--link", link, "--name", "Shed");
+    await expect(ana.tab.members).toContainText("Shed");
+
+    const page = readFileSync(join(import.meta.dirname, "../../docs/sdk.md"), "utf8");
+    const [, program = ""] = /```js\n(.*?)```/s.exec(page) ?? [];
+    expect(program.split("\n").length).toBeLessThan(30);
+    writeFileSync(join(folder, "bot.mjs"), program);
+    await ana.tab.newNote("Todo");
+    await ana.tab.type("This week");
+    await ben.tab.openNote("Todo");
+    await expect(ben.tab.editor).toContainText("This week");
+    const bot = run(node, "node", "bot.mjs", link);
+    await bot.printed(/Listening in Garden/);
+
+    await ben.tab.syncPill.click();
+    const offline = ben.tab.page.getByText("Work offline", { exact: true });
+    await offline.click();
+    await expect(ben.tab.syncPill).toContainText(/offline/i);
+    await ben.tab.type(" and next");
+    await ana.tab.openChannel();
+    await ana.tab.say("!todo buy glue");
+    await expect(ana.tab.message("Added: buy glue")).toBeVisible();
+    await expect(ben.tab.editor).not.toContainText("glue");
+    await offline.click();
+    await ana.tab.openNote("Todo");
+    for (const { tab } of [ana, ben])
+      await expect.poll(() => tab.lines()).toEqual(["This week and next", "buy glue"]);
+    expect(await bot.stop("SIGINT")).toBe(0);
+    await relay.stop();
+    await expect(fetch(origin)).rejects.toThrow();
+    expect(existsSync(join(folder, "data/skein.db"))).toBe(true);
+  });
+}

@@ -1,26 +1,42 @@
-/** released-exports.txt lists each module of version 0.1.0 with the names it exported. */
+/** The public surface: the frozen list of released modules, and the SDK's API report. */
 import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
+import { join } from "node:path";
+import { parseSync, transformWithOxc } from "vite";
 import { expect, it } from "vitest";
+import { currentSource, released, sourceOf } from "../../scripts/package/layout.ts";
+import { root } from "../../scripts/workspace.ts";
 
-const require = createRequire(import.meta.url);
-const exported =
-  /^export (?:(?:type )?\{([^}]*)\}|(?:async |abstract )?(?:const|let|class|function\*?|interface|type) (\w+))/gm;
+const read = (file: string) => readFileSync(join(root, file), "utf8");
+
+function namesOf(file: string): string[] {
+  return parseSync(file, read(file))
+    .module.staticExports.flatMap(({ entries }) => entries)
+    .flatMap(
+      ({ exportName, moduleRequest }) =>
+        exportName.name ?? namesOf(sourceOf(moduleRequest!.value, file)!),
+    );
+}
 
 it("every released import path resolves and exports the same names", () => {
-  const lines = readFileSync(new URL("released-exports.txt", import.meta.url), "utf8")
-    .trim()
-    .split("\n");
-  expect(lines.length).toBeGreaterThan(800);
-  const missing = lines.flatMap((line) => {
-    const [path, ...names] = line.split(" ");
-    const source = readFileSync(require.resolve(`@skein/${path}`), "utf8");
-    const found = new Set(
-      [...source.matchAll(exported)].flatMap(
-        ([, list, name]) => name ?? list?.match(/\w+(?=\s*(,|$))/g),
-      ),
-    );
-    return names.filter((name) => !found.has(name)).map((name) => `${path}: ${name}`);
+  expect(released.size).toBe(1_764);
+  const missing = [...released].flatMap(([path, names]) => {
+    const source = currentSource(path);
+    const found = names.length > 0 ? namesOf(source) : [];
+    return names.filter((name) => !found.includes(name)).map((name) => `${path}: ${name}`);
   });
   expect(missing).toEqual([]);
+});
+
+it("the SDK's declarations match its API report", async () => {
+  const files = new Set(["client/src/sdk/index.ts"]);
+  let report = "";
+  for (const file of files) {
+    const options = { typescript: { declaration: {} }, sourcemap: false };
+    const { declaration = "" } = await transformWithOxc(read(file), join(root, file), options);
+    const code = declaration.replaceAll(/^\s*\/\*\*[^]*?\*\/\n/gm, "");
+    for (const [specifier] of code.matchAll(/(?<=from ")[^"]+/g))
+      files.add(sourceOf(specifier, file)!);
+    report += `// ${file}\n${code}`;
+  }
+  await expect(report).toMatchFileSnapshot("sdk-api.txt");
 });

@@ -1,6 +1,6 @@
 /** What the runtime needs of a browser (runtime/compose/platform.ts), as Node has it: one tab that nobody looks at. */
 import { readFile } from "node:fs/promises";
-import { fileURLToPath } from "node:url";
+import { createRequire } from "node:module";
 import { initializeWasm } from "@automerge/automerge/slim";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { Cell } from "../platform/observable.ts";
@@ -81,7 +81,7 @@ let automerge: Promise<void> | undefined;
 
 /** Once for a process. */
 export function loadAutomerge(): Promise<void> {
-  const file = fileURLToPath(import.meta.resolve("@automerge/automerge/automerge.wasm"));
+  const file = createRequire(import.meta.url).resolve("@automerge/automerge/automerge.wasm");
   automerge ??= readFile(file).then((bytes) => initializeWasm(bytes));
   return automerge;
 }

@@ -6,7 +6,7 @@
  */
 import { createHash } from "node:crypto";
 import { existsSync, statSync } from "node:fs";
-import { glob, readFile } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { extname, join, relative, sep } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -119,14 +119,21 @@ function folderId(folder: string): string | undefined {
   return stat && `${stat.ino} ${stat.ctimeNs}`;
 }
 
+/** Skips links and names that begin with a dot. A missing folder is empty. */
+async function* filesIn(folder: string): AsyncGenerator<string> {
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return;
+  for (const entry of await readdir(folder, { withFileTypes: true })) {
+    if (entry.name.startsWith(".")) continue;
+    if (entry.isDirectory()) yield* filesIn(join(folder, entry.name));
+    else if (entry.isFile()) yield join(folder, entry.name);
+  }
+}
+
 async function readFolder(folder: string): Promise<Map<string, Buffer>> {
   const found = new Map<string, Buffer>();
   let bytes = 0;
-  // Names that begin with a dot are no part of "**".
-  for await (const entry of glob("**/*", { cwd: folder, withFileTypes: true })) {
-    const file = join(entry.parentPath, entry.name);
+  for await (const file of filesIn(folder)) {
     const path = `/${relative(folder, file).split(sep).join("/")}`;
-    if (!entry.isFile()) continue;
     const content = await readFile(file);
     found.set(path, content);
     bytes += content.length;
