@@ -10,9 +10,16 @@ const launch = headlessLaunchOptions();
 const build = join(import.meta.dirname, "../../build");
 
 /** What takes longest begins first, so that all workers end together. */
-const long = ["copies", "looks", "package", "peer-cuts", "peers", "trouble", "upgrade"].map(
-  (name) => `**/${name}.spec.ts`,
-);
+const long = [
+  "copies",
+  "looks",
+  "mixed-versions",
+  "package",
+  "peer-cuts",
+  "peers",
+  "trouble",
+  "upgrade",
+].map((name) => `**/${name}.spec.ts`);
 
 export default defineConfig({
   testDir: ".",
