@@ -17,8 +17,10 @@ import { type Log, openLog } from "./base/log.ts";
 import { memoryRate, type NewRate } from "./limits/rate.ts";
 import { type RunningRelay, serve } from "./serve.ts";
 import type { PostgresStore } from "./store/postgres.ts";
+import type { Registry } from "./store/registry.ts";
 import { SqliteStore } from "./store/sqlite.ts";
 import { StoreRefused } from "./store/store.ts";
+import type { Job } from "./base/sweeper.ts";
 import { systemEnv } from "./base/system-env.ts";
 
 /** For whoever starts it, in words; standard output belongs to the address. */
@@ -81,7 +83,7 @@ async function main(args: readonly string[]): Promise<number> {
     running = await serve({
       ...{ config, store, yjs, bus, newRate, app, log },
       metrics: [...store.metrics, ...metrics],
-      upkeep: store.upkeep,
+      upkeep: [...store.upkeep, ...(await expiryJobs(config, store.registry, log))],
       push: config.push && { ...config.push, store: store.push },
       registry: store.registry,
     });
@@ -130,6 +132,15 @@ async function openStore(
     onDied,
     onBlobsLost,
   });
+}
+
+async function expiryJobs(config: Config, registry: Registry, log: Log): Promise<readonly Job[]> {
+  const { idleSpaceDays: days, dataFolder, databaseUrl, s3 } = config;
+  if (days === undefined) return [];
+  const { idleExpiry } = await import("./admin/idle-expiry.ts");
+  const bucket = s3 && new (await import("./blobs/s3-bucket.ts")).S3Bucket(s3);
+  const address = { dataFolder, databaseUrl, bucket };
+  return [idleExpiry({ days, address, registry, clock: systemEnv.clock, log })];
 }
 
 /** What a fleet shares through Redis. One that is not there is waited for by the bus alone. */

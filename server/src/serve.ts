@@ -31,6 +31,7 @@ import { type PushOptions, PushRoutes } from "./http/push-routes.ts";
 import { Readiness } from "./http/readiness.ts";
 import { Relay, type RelayOptions } from "./sync/relay.ts";
 import { Sockets } from "./http/socket.ts";
+import { SpaceStorage } from "./http/space-storage.ts";
 import { QuotaExceeded, type RelayStore, StoreUnavailable } from "./store/store.ts";
 import { blockedMessage, isBlockedError, type Registry } from "./store/registry.ts";
 import { SpaceWatch } from "./sync/space-watch.ts";
@@ -55,6 +56,9 @@ export interface ServeOptions {
         | "isUnlimited"
         | "proxies"
         | "retentionMs"
+        | "idleSpaceDays"
+        | "spaceBytesMax"
+        | "spaceFileBytesMax"
         | "spaceToken"
         | "memberSpacesMax"
         | "stunServers"
@@ -134,6 +138,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
     watch?.onWrite,
   );
   const explained = (error: unknown) => explain(error, log);
+  const storage = new SpaceStorage({ store, config, limits, now });
   const headTurns = new HeadTurns(env.clock, limits);
   const relay: Relay = new Relay({
     env,
@@ -148,6 +153,8 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
       burst: limits.helloSignaturesBurst,
     },
     ...(config.retentionMs !== undefined && { retentionMs: config.retentionMs }),
+    leaseMs: limits.leaseMs,
+    ...(watch && { onVisit: watch.onWrite }),
     takesNewSpaces: config.spaceToken === undefined,
     onEnded: (connection, end) => sockets.ended(connection, end),
     onBug,
@@ -185,7 +192,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
         token: config.spaceToken,
         memberSpacesMax: config.memberSpacesMax,
       }),
-      blobs: new BlobPages({ ...door, suite, store: paced, explain: explained }),
+      blobs: new BlobPages({ ...door, suite, store: paced, storage, explain: explained }),
       push,
       otherRelays: config.otherRelays,
       stunServers: config.stunServers ?? [],
@@ -212,7 +219,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
         name: "expired blobs",
         everyMs: limits.sweepEveryMs,
         countMax: limits.sweepBlobsMax,
-        slice: (countMax) => store.sweepBlobs(env.clock.now(), countMax),
+        slice: (countMax) => storage.sweep(countMax),
       },
       {
         name: "entries due for pruning",
@@ -233,6 +240,15 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
         firstMs: fleetStepMs,
         countMax: Number.POSITIVE_INFINITY,
         slice: async () => fleet.step(),
+      },
+      {
+        name: "activity of connected spaces",
+        everyMs: limits.sweepEveryMs,
+        countMax: 1,
+        slice: async () => {
+          for (const space of relay.openSpaces) watch?.onWrite(space);
+          return 0;
+        },
       },
       ...(watch ? [watch.job(limits.sweepBlockedEveryMs, evict)] : []),
       {

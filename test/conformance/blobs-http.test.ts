@@ -85,9 +85,9 @@ describe("a blob", () => {
     expect(await device.next("lacking")).toMatchObject({ blobs: [] });
   });
 
-  test("goes thirty days after anybody last asked to keep it", async () => {
+  test("expires by time alone where a program has set its own lease length", async () => {
     const clock = new MovableClock();
-    const limits = { sweepFirstMs: 1, sweepEveryMs: 1, leaseMs: 30 * day };
+    const limits = { sweepFirstMs: 1, sweepEveryMs: 1, leaseMs: 29 * day };
     const { client } = await open({ env: clock.env, limits });
     const [asked, looked, forgotten] = [testBlob(10), testBlob(10), testBlob(10)];
     for (const blob of [asked, looked, forgotten]) await client.put(blob);
@@ -100,6 +100,45 @@ describe("a blob", () => {
     await client.show({ untilMs: clock.env.clock.now() + 1_000_000 });
     await expect.poll(() => client.get(forgotten.id)).toBeUndefined();
     expect(await client.keep([asked.id, looked.id])).toEqual([]);
+    expect(await (await client.request("usage")).json()).toMatchObject({ idleFileDays: 29 });
+  });
+
+  test("outlasts its lease until a synced writer with a correct clock reclaims it", async () => {
+    const clock = new MovableClock();
+    const { client } = await open({
+      env: clock.env,
+      limits: { sweepFirstMs: 1, sweepEveryMs: 1, sweepBlobsMax: 1 },
+    });
+    const [needed, abandoned] = [testBlob(10), testBlob(10)];
+    for (const blob of [needed, abandoned]) await client.put(blob);
+    clock.advance(400 * day);
+    const startedMs = clock.env.clock.now();
+    const post = async (body: string) =>
+      (await client.request("reclaim", { method: "POST", body })).status;
+    const reclaim = (changes = {}) =>
+      post(
+        JSON.stringify({
+          startedMs,
+          graceMs: 0,
+          registers: [],
+          digest: "0".repeat(64),
+          ...changes,
+        }),
+      );
+    await client.show({ mode: "read", untilMs: startedMs + 1_000_000 });
+    expect(await reclaim()).toBe(403);
+    await client.show({ untilMs: startedMs + 1_000_000 });
+    for (const body of ["", "null", "[]", "{"]) expect(await post(body)).toBe(400);
+    expect(await reclaim({ graceMs: -day })).toBe(400);
+    expect(await reclaim({ digest: "1".repeat(64) })).toBe(409);
+    for (const days of [-2, 2])
+      expect(await reclaim({ startedMs: startedMs + days * day })).toBe(409);
+    expect(await reclaim({ graceMs: 371 * day })).toBe(204);
+    expect(await client.get(abandoned.id)).toEqual(abandoned.bytes);
+
+    expect(await client.keep([needed.id])).toEqual([]);
+    expect([await reclaim(), await reclaim()]).toEqual([202, 204]);
+    expect(await client.keep([needed.id, abandoned.id])).toEqual([abandoned.id]);
   });
 });
 

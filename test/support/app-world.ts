@@ -57,6 +57,8 @@ export class AppWorld {
   snapshots: SnapshotPolicy | undefined;
   /** Likewise. */
   registers: RegisterPace | undefined;
+  /** The origin of a real relay on loopback. Browsers at it use real sockets and HTTP. */
+  realRelay: string | undefined;
   /** Where a real relay has Yjs rooms: `ws://host:port`. */
   rooms: string | undefined;
   /** Browsers that are made from now on fetch files before anybody looks, as a headless peer does. */
@@ -196,6 +198,7 @@ export class Browser {
         return channel;
       },
       newSocket: (address) => {
+        if (this.#origin === this.#world.realRelay) return new WebSocket(address);
         const { pathname, search } = new URL(address);
         const { rooms } = this.#world;
         if (pathname.startsWith("/yjs/") && rooms !== undefined) {
@@ -207,6 +210,7 @@ export class Browser {
       },
       newPeerSocket: this.#world.peers?.newSocket,
       fetch: async (address, init) => {
+        if (this.#origin === this.#world.realRelay) return fetch(address, init);
         const relay = this.online.get() ? this.#world.relayAt(address) : undefined;
         if (relay === undefined) throw new TypeError("Failed to fetch");
         return relay.fetch(address, init);

@@ -5,7 +5,7 @@ import { type Context, openStore, plural, type Report, withStore } from "./conte
 import { blockedSpaces, type Cell, spaceActivity, sponsoredSpaces, type Table } from "./tables.ts";
 
 interface SpaceInfo extends SpaceSize {
-  /** Null if nothing was written since the relay began to record it. */
+  /** Null if no device has connected since the relay began to record it. */
   readonly lastActivity: string | null;
   readonly blockedAt: string | null;
   /** The space whose member created this one on a private relay. */
@@ -88,7 +88,8 @@ async function readSpaces(store: AdminStore): Promise<SpaceInfo[]> {
     .toSorted((a, b) => b.bytes + b.fileBytes - a.bytes - a.fileBytes);
 }
 
-async function readPairs(store: AdminStore, table: Table): Promise<Map<SpaceTag, Cell>> {
+/** The second column of a table, by the space in its first. */
+export async function readPairs(store: AdminStore, table: Table): Promise<Map<SpaceTag, Cell>> {
   const pairs = new Map<SpaceTag, Cell>();
   for await (const batch of store.read(table)) {
     for (const [tag, value = null] of batch) pairs.set(spaceTag(tag as Uint8Array), value);

@@ -41,6 +41,8 @@ export interface Config {
   readonly spaceFileBytesMax: number;
   /** How long what an owner lets go of stays all the same. */
   readonly retentionMs: number;
+  /** Without it, idle spaces are never deleted. */
+  readonly idleSpaceDays?: number | undefined;
   /** From "not ready" to the first goodbye, for a load balancer to notice; 0 = there is none. */
   readonly drainNoticeMs: number;
   /** Nobody is too fast: for benchmarks. */
@@ -104,6 +106,7 @@ export function readConfig(environment: Environment): ConfigVerdict {
     spaceBytesMax: read(settings.spaceBytesMax),
     spaceFileBytesMax: read(settings.spaceFileBytesMax),
     retentionMs: read(settings.retentionDays) * dayMs,
+    idleSpaceDays: read(settings.idleSpaceDays) || undefined,
     drainNoticeMs: read(settings.drainSeconds) * 1_000,
     isUnlimited: read(settings.limits) === "off",
     spaceToken: read(settings.spaceToken),

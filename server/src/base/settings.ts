@@ -208,6 +208,14 @@ export const settings = {
     unset: 30,
     parse: (text) => parseDuration(text, "days", 1, 3_650),
   }),
+  idleSpaceDays: setting({
+    name: "SKEIN_IDLE_SPACE_DAYS",
+    standard: "off",
+    what: "Delete a space after this many days without a connection from any member.",
+    example: "365",
+    unset: 0,
+    parse: (text) => (/^(off|never)$/i.test(text) ? 0 : parseDuration(text, "days", 0, 36_500)),
+  }),
   drainSeconds: setting({
     name: "SKEIN_DRAIN_SECONDS",
     standard: "0",

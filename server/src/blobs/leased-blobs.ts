@@ -18,6 +18,12 @@ import {
 } from "./blob-bytes.ts";
 import { QuotaExceeded, StoreUnavailable } from "../base/store-errors.ts";
 
+/**
+ * The blobs of one space, or those that owners have "released": records of dropped blobs, and the
+ * blobs of spaces whose final order, which has a snapshot digest of zeros, was carried out.
+ */
+export type ReclaimScope = SpaceTag | "released";
+
 /** What the tables are asked; leases, counters and quotas are theirs, each verb one transaction. */
 export interface BlobTable {
   /** As `RelayStore.keepBlobs`. */
@@ -32,6 +38,8 @@ export interface BlobTable {
   drop(space: SpaceTag, ids: readonly BlobId[], untilMs: number): Promise<readonly CopyName[]>;
   /** As `RelayStore.sweepBlobs`, with the copies that have no name any more. */
   sweep(nowMs: number, countMax: number): Promise<SweptBlobs>;
+  /** As `sweep`, within a scope. */
+  reclaim?(scope: ReclaimScope, endedByMs: number, countMax: number): Promise<SweptBlobs>;
   /** Forgets blobs of which nothing is left; how many were still named. */
   lose(copies: readonly CopyName[]): Promise<number>;
   /** Ascending, as `BlobBytes.list`. */
@@ -124,6 +132,13 @@ export class LeasedBlobs {
   async sweep(nowMs: number, countMax: number): Promise<number> {
     const { table, bytes } = this.#options;
     const { count, copies } = await table.sweep(nowMs, countMax);
+    await bytes.delete(copies);
+    return count;
+  }
+
+  async reclaim(scope: ReclaimScope, endedByMs: number, countMax: number): Promise<number> {
+    const { table, bytes } = this.#options;
+    const { count = 0, copies = [] } = (await table.reclaim?.(scope, endedByMs, countMax)) ?? {};
     await bytes.delete(copies);
     return count;
   }

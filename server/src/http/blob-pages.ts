@@ -31,10 +31,13 @@ import type { RelayOptions } from "../sync/relay.ts";
 import type { RelayStore } from "../store/store.ts";
 import type { VisitorOf } from "../net/visitor.ts";
 import { Passes } from "./passes.ts";
+import type { SpaceStorage } from "./space-storage.ts";
 
 export interface BlobPagesOptions {
   readonly suite: VerifyingSuite;
   readonly store: Pick<RelayStore, "certificate" | "keepBlobs" | "putBlob" | "blob" | "dropBlobs">;
+  /** Without it there is no `usage` or `reclaim` route. */
+  readonly storage?: SpaceStorage;
   readonly explain: RelayOptions["explain"];
   readonly visitorOf: VisitorOf;
   readonly origins: Origins;
@@ -46,13 +49,15 @@ export interface BlobPagesOptions {
 /** What a path names: one blob, or something to be done with many. */
 type Target =
   | { readonly kind: "blob"; readonly space: SpaceTag; readonly id: BlobId }
-  | { readonly kind: "keep" | "drop" | "probe"; readonly space: SpaceTag };
+  | { readonly kind: "keep" | "drop" | "probe" | "usage" | "reclaim"; readonly space: SpaceTag };
 
 const methods: Readonly<Record<Target["kind"], readonly string[]>> = {
   blob: ["GET", "HEAD", "PUT"],
   keep: ["POST"],
   drop: ["POST"],
   probe: ["PUT"],
+  usage: ["GET"],
+  reclaim: ["POST"],
 };
 
 export class BlobPages {
@@ -75,7 +80,7 @@ export class BlobPages {
     const crossOrigin = { origins, nowMs: now(), methods: "GET, HEAD, PUT, POST" };
     if (answeredCrossOrigin(request, response, crossOrigin)) return;
     const target = targetOf(request);
-    if (target === undefined) return answerText(response, 404, "No blob has such an address.");
+    if (target === undefined) return refuseTarget(response);
     const allowed = methods[target.kind];
     if (!allowed.includes(request.method ?? "")) {
       return refuseMethod(response, [...allowed, "OPTIONS"].join(", "));
@@ -127,6 +132,9 @@ export class BlobPages {
       if (request.method === "PUT" && admission.mode !== "write") {
         return answerText(response, 403, "Readers bring no blobs.");
       }
+      if (target.kind === "reclaim" && admission.mode !== "write") {
+        return answerText(response, 403, "Read-only members cannot reclaim storage.");
+      }
       return await this.#serve(target, request, response);
     } catch (error) {
       const { code, retryAfterMs, detail } = explain(error);
@@ -137,6 +145,9 @@ export class BlobPages {
 
   async #serve(target: Target, request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { space } = target;
+    const { storage } = this.#options;
+    if (target.kind === "usage")
+      return storage ? storage.answerUsage(space, response) : refuseTarget(response);
     if (target.kind === "blob" && request.method === "GET") {
       return this.#get(space, target.id, response);
     }
@@ -154,6 +165,8 @@ export class BlobPages {
         return this.#keepMany(space, body, response);
       case "probe":
         return void response.writeHead(204).end();
+      case "reclaim":
+        return storage ? storage.answerReclaim(space, body, response) : refuseTarget(response);
       case "drop":
         return this.#drop(space, body, response);
     }
@@ -232,6 +245,8 @@ const bodyBytesMax: Readonly<Record<Target["kind"], number>> = {
   keep: blobListBytesMax,
   drop: blobDropBytesMax,
   probe: blobBytesMax,
+  usage: 0,
+  reclaim: 1_024,
 };
 
 const statusOfCode: ReadonlyMap<Code, number> = new Map([
@@ -240,12 +255,19 @@ const statusOfCode: ReadonlyMap<Code, number> = new Map([
   [codes.unavailable, 503],
 ]);
 
+const refuseTarget = (response: ServerResponse): void =>
+  answerText(response, 404, "No blob has such an address.");
+
 function targetOf({ url = "" }: IncomingMessage): Target | undefined {
   const [, space, last] =
-    /^\/blobs\/([0-9a-f]{32})\/([0-9a-f]{64}|keep|drop|probe)$/.exec(url) ?? [];
+    /^\/blobs\/([0-9a-f]{32})\/([0-9a-f]{64}|keep|drop|probe|usage|reclaim)$/.exec(url) ?? [];
   if (space === undefined || last === undefined) return undefined;
   const tag = spaceTag(fromHex(space));
-  return last === "keep" || last === "drop" || last === "probe"
+  return last === "keep" ||
+    last === "drop" ||
+    last === "probe" ||
+    last === "usage" ||
+    last === "reclaim"
     ? { kind: last, space: tag }
     : { kind: "blob", space: tag, id: blobId(fromHex(last)) };
 }

@@ -18,6 +18,8 @@ import type {
   StoredRegister,
   VerifiedRun,
 } from "@skein/shared/log/store.ts";
+import type { ReclaimScope } from "../blobs/leased-blobs.ts";
+import { isFinalOrder } from "./final-order.ts";
 import {
   blobCost,
   type DroppedBody,
@@ -295,12 +297,27 @@ export class MemoryRelayStore implements RelayStore {
   }
 
   sweepBlobs(nowMs: number, countMax: number): Promise<number> {
+    return this.#sweep("all", nowMs, countMax);
+  }
+
+  reclaimBlobs(scope: ReclaimScope, endedByMs: number, countMax: number): Promise<number> {
+    return this.#sweep(scope, endedByMs, countMax);
+  }
+
+  #sweep(scope: ReclaimScope | "all", nowMs: number, countMax: number): Promise<number> {
     return this.#inOrder(async () => {
       const all = [...this.#spaces.values()].flatMap((space) =>
         [...space.blobs].map(([id, blob]) => ({ space, id, ...blob })),
       );
       const ended = all
         .filter(({ untilMs }) => untilMs <= nowMs)
+        .filter(({ space, bytes }) => {
+          if (scope !== "released") return scope === "all" || space === this.#spaces.get(scope);
+          return (
+            bytes === undefined ||
+            (space.isOrderDone && space.order !== undefined && isFinalOrder(space.order.bytes))
+          );
+        })
         .sort((a, b) => a.untilMs - b.untilMs)
         .slice(0, countMax);
       for (const { space, id, bytes } of ended) {

@@ -71,6 +71,7 @@ export function pacedStore(
     blob: (space, id) => store.blob(space, id),
     dropBlobs: (space, ids, untilMs) => store.dropBlobs(space, ids, untilMs),
     sweepBlobs: (nowMs, countMax) => store.sweepBlobs(nowMs, countMax),
+    ...(store.reclaimBlobs && { reclaimBlobs: store.reclaimBlobs.bind(store) }),
     dropBodies: (space, log, bodies) => store.dropBodies(space, log, bodies),
     putOrder: (space, order) => store.putOrder(space, order),
     order: (space) => store.order(space),

@@ -5,6 +5,7 @@
 import { type BlobId, blobId, bytesOfId, type SpaceTag } from "@skein/shared/id/id.ts";
 import type { CopyName } from "../blobs/blob-bytes.ts";
 import type { BlobTable, Copy, Naming } from "../blobs/leased-blobs.ts";
+import { finalDigest, orderDigestSql } from "./final-order.ts";
 import { type Database, type Session, statement } from "./postgres-database.ts";
 import { blobBytesOf } from "./postgres-usage.ts";
 import { byteas, texts } from "./postgres-values.ts";
@@ -31,13 +32,19 @@ const drop = statement<readonly [copy: CopyName]>(`
   FROM dropped WHERE space = $1::uuid AND blobs.blob = dropped.blob RETURNING dropped.copy`);
 
 /** Relays sweep side by side: each takes what no other has in hand. */
-const sweep = statement<readonly [copy: CopyName | null]>(`
+const sweepWhere = (condition: string) =>
+  statement<readonly [copy: CopyName | null]>(`
   WITH ended AS (
-    SELECT space, blob FROM blobs WHERE until_ms <= $1::bigint
-    ORDER BY until_ms LIMIT $2::bigint FOR UPDATE SKIP LOCKED
+    SELECT space, blob FROM blobs WHERE until_ms <= $1::bigint ${condition}
+    LIMIT $2::bigint FOR UPDATE SKIP LOCKED
   )
   DELETE FROM blobs USING ended
   WHERE blobs.space = ended.space AND blobs.blob = ended.blob RETURNING copy`);
+
+const sweep = sweepWhere(`ORDER BY until_ms`);
+const sweepSpace = sweepWhere(`AND space = $3::uuid`);
+const sweepReleased = sweepWhere(`AND (copy IS NULL
+  OR space = ANY (ARRAY (SELECT space FROM orders WHERE done AND ${orderDigestSql} = $3::bytea)))`);
 
 const lose = statement<readonly [copy: CopyName]>(`
   DELETE FROM blobs WHERE copy = ANY ($1::text[]) RETURNING copy`);
@@ -64,6 +71,12 @@ export const blobTable = (database: Database, bounds: SpaceBounds): BlobTable =>
   },
   async sweep(nowMs, countMax) {
     const ended = await database.query(sweep, nowMs, countMax);
+    return { count: ended.length, copies: ended.flatMap(([copy]) => copy ?? []) };
+  },
+  async reclaim(scope, endedByMs, countMax) {
+    const ended = await (scope === "released"
+      ? database.query(sweepReleased, endedByMs, countMax, finalDigest)
+      : database.query(sweepSpace, endedByMs, countMax, bytesOfId(scope)));
     return { count: ended.length, copies: ended.flatMap(([copy]) => copy ?? []) };
   },
   lose: async (lost) => (await database.query(lose, texts(lost))).length,

@@ -11,13 +11,16 @@ export type StateName =
   /** Present once blobs are stored in S3. */
   | "bucket";
 
+/** `idle-expiry/N` is when a relay first ran with `SKEIN_IDLE_SPACE_DAYS=N`. */
+export type StateKey = StateName | `idle-expiry/${number}`;
+
 export interface Registry {
   blockedSpaces(): Promise<readonly SpaceTag[]>;
   /** Ignores blocked spaces, and never moves a time backwards. */
   recordActivity(spaces: readonly SpaceTag[], nowMs: number): Promise<void>;
   state(name: StateName): Promise<string | undefined>;
   /** Sets the value unless there is one. Returns the stored value. */
-  initState(name: StateName, value: string): Promise<string>;
+  initState(name: StateKey, value: string): Promise<string>;
 }
 
 /** The message of the database error that refuses a write. The PostgreSQL schema contains it too. */

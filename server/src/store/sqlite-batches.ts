@@ -49,6 +49,7 @@ const isRead: Record<Call["verb"], boolean> = {
   nameBlob: false,
   dropBlobs: false,
   sweepBlobs: false,
+  reclaimBlobs: false,
   loseCopies: false,
   deleteWithin: false,
   dropBodies: false,
@@ -154,6 +155,8 @@ export class Batches {
         return tables.dropBlobs(...call.args);
       case "sweepBlobs":
         return tables.sweepBlobs(...call.args);
+      case "reclaimBlobs":
+        return tables.reclaimBlobs(...call.args);
       case "loseCopies":
         return tables.loseCopies(...call.args);
       case "namedCopies":

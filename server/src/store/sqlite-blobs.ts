@@ -4,6 +4,7 @@
  */
 import type { CopyName } from "../blobs/blob-bytes.ts";
 import type { Copy, Naming, SweptBlobs } from "../blobs/leased-blobs.ts";
+import { finalDigest, orderDigestSql } from "./final-order.ts";
 import { integer, type Row, type Rows } from "./sqlite-rows.ts";
 import { count, makeSpace, usageOf } from "./sqlite-spaces.ts";
 import { blobCost, mayKeepBlob, type SpaceBounds } from "./store.ts";
@@ -76,6 +77,33 @@ export function sweepBlobs(rows: Rows, nowMs: number, countMax: number): SweptBl
     nowMs,
     countMax,
   );
+  return forgetAll(rows, ended);
+}
+
+/** The `+` avoids the index of leases, in which idle spaces have any number of ended ones. */
+export function reclaimBlobs(
+  rows: Rows,
+  scope: Uint8Array | "released",
+  endedByMs: number,
+  countMax: number,
+): SweptBlobs {
+  const select = (condition: string, value: Uint8Array): Row[] =>
+    rows.all(
+      `SELECT * FROM blobs WHERE ${condition} AND +until_ms <= ? LIMIT ?`,
+      value,
+      endedByMs,
+      countMax,
+    );
+  const released = `id IN (SELECT id FROM blobs WHERE copy IS NULL UNION ALL
+    SELECT blobs.id FROM orders CROSS JOIN blobs USING (space) WHERE done AND ${orderDigestSql} = ?)`;
+  const ofSpace = `space = (SELECT id FROM spaces WHERE tag = ?)`;
+  return forgetAll(
+    rows,
+    scope === "released" ? select(released, finalDigest) : select(ofSpace, scope),
+  );
+}
+
+function forgetAll(rows: Rows, ended: readonly Row[]): SweptBlobs {
   for (const row of ended) forget(rows, row);
   const copies = ended.map(copyIn).filter((copy) => copy !== undefined);
   return { count: ended.length, copies };

@@ -86,6 +86,12 @@ const tableOf = (thread: StoreThread): BlobTable => ({
   drop: (space, ids, untilMs) =>
     thread.call("dropBlobs", [bytesOfId(space), ids.map(bytesOfId), untilMs]),
   sweep: (nowMs, countMax) => thread.call("sweepBlobs", [nowMs, countMax]),
+  reclaim: (scope, endedByMs, countMax) =>
+    thread.call("reclaimBlobs", [
+      scope === "released" ? "released" : bytesOfId(scope),
+      endedByMs,
+      countMax,
+    ]),
   lose: (copies) => thread.call("loseCopies", [copies]),
   copies: (countMax, after) => thread.call("namedCopies", [countMax, after]),
 });

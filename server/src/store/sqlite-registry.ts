@@ -1,5 +1,5 @@
 /** The SQL behind `Registry` in SQLite. */
-import type { StateName } from "./registry.ts";
+import type { StateKey } from "./registry.ts";
 import { blob, type Rows } from "./sqlite-rows.ts";
 
 export const blockedSpaces = (rows: Rows): Uint8Array[] =>
@@ -19,12 +19,12 @@ export function recordActivity(rows: Rows, spaces: readonly Uint8Array[], nowMs:
   }
 }
 
-export function readState(rows: Rows, name: StateName): string | undefined {
+export function readState(rows: Rows, name: StateKey): string | undefined {
   const value = rows.get(`SELECT value FROM store_state WHERE name = ?`, name)?.["value"];
   return typeof value === "string" ? value : undefined;
 }
 
-export function initState(rows: Rows, name: StateName, value: string): string {
+export function initState(rows: Rows, name: StateKey, value: string): string {
   rows.run(`INSERT OR IGNORE INTO store_state (name, value) VALUES (?, ?)`, name, value);
   return readState(rows, name) ?? value;
 }

@@ -8,7 +8,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { CopyName } from "../blobs/blob-bytes.ts";
 import type { Copy, Naming, SweptBlobs } from "../blobs/leased-blobs.ts";
 import type { HeadRow, RunRow } from "./packing.ts";
-import type { StateName } from "./registry.ts";
+import type { StateKey } from "./registry.ts";
 import { deleteWithin, readWithin, someWithin } from "./sqlite-blobs-within.ts";
 import {
   copyOfBlob,
@@ -17,6 +17,7 @@ import {
   loseCopies,
   nameBlob,
   namedCopies,
+  reclaimBlobs,
   sweepBlobs,
 } from "./sqlite-blobs.ts";
 import { readCertificate, putCertificate, rotateCertificate } from "./sqlite-certificates.ts";
@@ -176,6 +177,10 @@ export class Tables {
     return sweepBlobs(this.#rows, nowMs, countMax);
   }
 
+  reclaimBlobs(scope: Uint8Array | "released", endedByMs: number, countMax: number): SweptBlobs {
+    return reclaimBlobs(this.#rows, scope, endedByMs, countMax);
+  }
+
   loseCopies(copies: readonly CopyName[]): number {
     return loseCopies(this.#rows, copies);
   }
@@ -242,11 +247,11 @@ export class Tables {
     recordActivity(this.#rows, spaces, nowMs);
   }
 
-  state(name: StateName): string | undefined {
+  state(name: StateKey): string | undefined {
     return readState(this.#rows, name);
   }
 
-  initState(name: StateName, value: string): string {
+  initState(name: StateKey, value: string): string {
     return initState(this.#rows, name, value);
   }
 

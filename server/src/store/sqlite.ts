@@ -26,7 +26,7 @@ import type {
   VerifiedRun,
 } from "@skein/shared/log/store.ts";
 import type { Bucket } from "../blobs/bucket.ts";
-import type { LeasedBlobs } from "../blobs/leased-blobs.ts";
+import type { LeasedBlobs, ReclaimScope } from "../blobs/leased-blobs.ts";
 import type { Job } from "../base/sweeper.ts";
 import { systemEnv } from "../base/system-env.ts";
 import type { PushStore } from "./push-store.ts";
@@ -222,6 +222,10 @@ export class SqliteStore implements RelayStore {
 
   dropBlobs(space: SpaceTag, ids: readonly BlobId[], untilMs: number): Promise<number> {
     return this.#blobs.drop(space, ids, untilMs);
+  }
+
+  reclaimBlobs(scope: ReclaimScope, endedByMs: number, countMax: number): Promise<number> {
+    return this.#blobs.reclaim(scope, endedByMs, countMax);
   }
 
   sweepBlobs(nowMs: number, countMax: number): Promise<number> {

@@ -344,6 +344,46 @@ export function relayStoreContract(
         expect(await store.sweepBlobs(now, 9)).toBe(1);
       });
 
+      test("are reclaimed only in the given space, and only after their lease", async ({
+        skip,
+      }) => {
+        const store = await freshStore();
+        if (store.reclaimBlobs === undefined) return skip();
+        const blobs = [1, 2, 3].map((seed) => blob(seed, 100));
+        const ids = blobs.map(({ id }) => id);
+        for (const space of [spaceA, spaceB]) {
+          for (const [at, { id, bytes }] of blobs.entries())
+            await store.putBlob(space, id, bytes, now + at);
+        }
+        expect(await store.reclaimBlobs(spaceA, now + 1, 1)).toBe(1);
+        expect(await store.reclaimBlobs(spaceA, now + 1, 9)).toBe(1);
+        expect(await store.keepBlobs(spaceA, ids, 0)).toEqual(ids.slice(0, 2));
+        expect(await store.keepBlobs(spaceB, ids, 0)).toEqual([]);
+        expect((await store.usage(spaceA)).blobBytes).toBe(blobCost(100));
+      });
+
+      test("count as released once they are dropped or their space has ended", async ({ skip }) => {
+        const store = await freshStore();
+        if (store.reclaimBlobs === undefined) return skip();
+        const { id, bytes } = blob(1, 100);
+        const pruning = new Uint8Array(130).fill(1);
+        for (const space of [spaceA, spaceB]) await store.putBlob(space, id, bytes, now);
+        await store.putOrder(spaceA, {
+          number: 1,
+          dueMs: now,
+          bytes: pruning.slice().fill(0, 26, 58),
+        });
+        await store.putOrder(spaceB, { number: 1, dueMs: now, bytes: pruning });
+        expect(await store.reclaimBlobs("released", now, 9)).toBe(0);
+        for (const space of [spaceA, spaceB]) await store.orderDone(space, 1);
+        expect(await store.reclaimBlobs("released", now - 1, 9)).toBe(0);
+        expect(await store.reclaimBlobs("released", now, 9)).toBe(1);
+        expect(await store.blob(spaceA, id)).toBeUndefined();
+        expect(await store.dropBlobs(spaceB, [id], now)).toBe(1);
+        expect(await store.reclaimBlobs("released", now, 9)).toBe(1);
+        expect(await store.putBlob(spaceB, id, bytes, now)).toBe("kept");
+      });
+
       test("stay while they are leased, and go when the lease has ended", async () => {
         const store = await freshStore();
         const { id, bytes } = blob(1, 100);

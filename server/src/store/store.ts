@@ -1,13 +1,14 @@
 /**
  * What a relay keeps, and all that it keeps: logs and registers (the port they share with every
  * device), one access certificate, the counters and the newest order to truncate of each space,
- * blobs while they are leased, and sealed invites. Nothing about people. One process uses
+ * blobs, and sealed invites. Nothing about people. One process uses
  * `sqlite.ts`, a fleet shares `postgres.ts`; `store.contract.ts` holds every implementation to the
  * same rules.
  */
 import type { BlobId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { LogStore } from "@skein/shared/log/store.ts";
 import type { PutBlob } from "../blobs/blob-bytes.ts";
+import type { ReclaimScope } from "../blobs/leased-blobs.ts";
 
 /** @public */
 export type { PutBlob } from "../blobs/blob-bytes.ts";
@@ -198,6 +199,12 @@ export interface RelayStore extends LogStore {
    * first, and forgets what was dropped until then; how many there were.
    */
   sweepBlobs(nowMs: number, countMax: number): Promise<number>;
+
+  /**
+   * As `sweepBlobs`, but only within `scope` and in any order. With a store that lacks this method
+   * the relay uses `sweepBlobs`, so idle spaces lose their blobs.
+   */
+  reclaimBlobs?(scope: ReclaimScope, endedByMs: number, countMax: number): Promise<number>;
 
   /**
    * Keeps the order as one to be carried out if none is held, or one with a smaller number that was

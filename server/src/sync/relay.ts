@@ -57,7 +57,9 @@ export interface RelayOptions {
   readonly takesNewSpaces?: boolean;
   /** How long what an owner lets go of stays all the same; without it, thirty days. */
   readonly retentionMs?: number;
-  /** How long a blob stays that nobody speaks of; without it, thirty days. */
+  /** A device has entered the space. */
+  readonly onVisit?: (space: SpaceTag) => void;
+  /** How long an upload or renewal protects a blob from being reclaimed. Thirty days by default. */
   readonly leaseMs?: number;
   /** Counts what happened, by reason; never what was said. */
   readonly onEnded: (connection: Connection, end: Ending) => void;
@@ -112,6 +114,10 @@ export class Relay implements ConnectionHost {
 
   get connectionCount(): number {
     return this.#connections.size;
+  }
+
+  get openSpaces(): Iterable<SpaceTag> {
+    return this.#rooms.keys();
   }
 
   get roomCount(): number {
@@ -304,6 +310,7 @@ export class Relay implements ConnectionHost {
         if (this.#rooms.get(hello.tag) !== room) {
           return this.#enter(connection, hello, checked);
         }
+        this.#options.onVisit?.(hello.tag);
         room.enter({
           connection,
           hello,

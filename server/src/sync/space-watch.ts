@@ -1,5 +1,5 @@
 /**
- * The running relay's side of `skein admin`: records when spaces were written to, and disconnects
+ * The running relay's side of `skein admin`: records when spaces were last used, and disconnects
  * blocked spaces. The store refuses their writes by itself, so polling is fast enough.
  */
 import type { Clock } from "@skein/shared/env.ts";

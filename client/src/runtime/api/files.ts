@@ -4,6 +4,7 @@ import type { OrderKey } from "@skein/shared/chat/order-key.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { Standstill, Transfer } from "@skein/shared/device/file-transfers.ts";
+import type { StorageUsage } from "@skein/shared/protocol/relay-storage.ts";
 import type { Cell, Events, Observable } from "../../platform/observable.ts";
 
 export interface ListedFile {
@@ -34,6 +35,9 @@ export type FilePlace =
   | { readonly kind: "here" }
   /** Undefined unless it is on its way. */
   | { readonly kind: "away"; readonly transfer: Transfer | undefined };
+
+/** Relays up to 0.2.0 are "unsupported". */
+export type RelayUsage = StorageUsage | "unsupported" | "unreachable";
 
 export interface SpaceFiles {
   /** Counts what may have changed the lists of files. */
@@ -86,6 +90,10 @@ export interface SpaceFiles {
   here(): Promise<readonly ListedFile[]>;
   /** Those that it would have to fetch, or has in part. */
   missing(): Promise<readonly ListedFile[]>;
+  /** Largest first, whether or not they are on this device. A file sent twice is listed once. */
+  largest?(countMax: number): Promise<readonly ListedFile[]>;
+  /** Asks the relay for the space's usage, quotas and expiry policy. */
+  relayUsage?(): Promise<RelayUsage>;
   /**
    * Lets go of what a relay has as well, which is asked first: it is fetched again when somebody looks.
    * Resolves with what was let go of; undefined if no relay answers.

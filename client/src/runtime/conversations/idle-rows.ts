@@ -13,6 +13,7 @@ import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { digestedHead, LogDigest, RegisterDigest } from "@skein/shared/log/digest.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { Handover } from "@skein/shared/space/handover.ts";
+import { hasRelayBlobs } from "../files/relay-blobs-flag.ts";
 import type { ListedConversation } from "./conversations.ts";
 
 /** Raise it when the fields change, or the rules that produce them. Other versions are ignored. */
@@ -94,8 +95,8 @@ export function readBacklog(
     const range = { ...beginningWith(tag, ...key), limit: 1 };
     return (await Promise.all(scope.map((store) => tx.range(store, range)))).flat().length > 0;
   };
-  return kv.read([...unfinished, ...leased, stores.expiries], async (tx) => ({
+  return kv.read([...unfinished, ...leased, stores.expiries, stores.meta], async (tx) => ({
     hasWork: (await has(tx, unfinished)) || (await has(tx, [stores.expiries], queuedErasures)),
-    hasLeases: await has(tx, leased),
+    hasLeases: (await has(tx, leased)) || (await hasRelayBlobs(tx, tag)),
   }));
 }

@@ -83,6 +83,15 @@ export async function filesOf(
   return filesThat(core, (file) => hasAny(file, objects));
 }
 
+export async function largestFiles(
+  core: SpaceCore,
+  countMax: number,
+): Promise<readonly ListedFile[]> {
+  const all = await filesThat(core, () => true);
+  const distinct = new Map(all.map((listed) => [nameOfObject(listed.file.object), listed]));
+  return [...distinct.values()].slice(0, countMax);
+}
+
 export const hasAny = (file: AttachedFile, objects: readonly BlobId[]): boolean =>
   objectsOf(file).some((object) => objects.includes(nameOfObject(object)));
 

@@ -19,7 +19,7 @@ import type { Standstill, Transfer } from "@skein/shared/device/file-transfers.t
 import type { OrderKey } from "@skein/shared/chat/order-key.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { pieceIdOf } from "@skein/shared/log/blob.ts";
-import { changesFiles, filesIn, filesOf, filesWhere, hasAny } from "./file-lists.ts";
+import { changesFiles, filesIn, filesOf, filesWhere, hasAny, largestFiles } from "./file-lists.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import {
   Cell,
@@ -36,6 +36,7 @@ import type {
   SpaceFiles as SpaceFilesApi,
   FilePage,
   ListedFile,
+  RelayUsage,
 } from "../api/files.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
@@ -318,6 +319,15 @@ export class SpaceFiles implements SpaceFilesApi {
 
   missing(): Promise<readonly ListedFile[]> {
     return filesWhere(this.#core, this.#shelf, false);
+  }
+
+  largest(countMax: number): Promise<readonly ListedFile[]> {
+    return largestFiles(this.#core, countMax);
+  }
+
+  async relayUsage(): Promise<RelayUsage> {
+    const { relayStorage } = await import("./relay-storage.ts");
+    return (await relayStorage(this.#core)).usage();
   }
 
   async free(objects: readonly ObjectRef[]): Promise<readonly BlobId[] | undefined> {

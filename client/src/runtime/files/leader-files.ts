@@ -28,9 +28,10 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
 
 const dayMs = 24 * 3_600_000;
-/** Relays keep what nobody speaks of for thirty days: a visit that renews nothing takes this much from them. */
+/** Leases last thirty days, and relays up to 0.2.0 delete a blob as soon as its lease ends. */
 const renewEveryMs = dayMs;
 /** There is other work when a relay has just let this device in; but many a visit is short. */
 const renewAfterMs = 10_000;
@@ -40,6 +41,8 @@ const lookEveryMs = 3_600_000;
 const restoreAfterMs = 500;
 /** As many as are uploaded in parallel. */
 const checkedPieces = 4;
+/** Any write to the space cancels an attempt. */
+const reclaimAttemptsMax = 3;
 const readAtOnce = 64;
 /** Chosen, and in no draft: its tab has died. In part, and never the rest: nobody has it, or wants it. */
 const forgottenAfterMs = { chosen: dayMs, coming: 30 * dayMs } as const;
@@ -301,6 +304,8 @@ export class LeaderFiles implements Sleeper {
       await this.shelf.drop(object);
       this.#tell(object, "out");
     }
+    const { device, tag } = this.#options.core;
+    if (objects.length > 0) await setHasRelayBlobs(device.kv, tag, true);
   }
 
   async #isDeleted(channel: DocumentId, { id, lamport, file }: PlacedFile): Promise<boolean> {
@@ -317,8 +322,8 @@ export class LeaderFiles implements Sleeper {
   }
 
   /**
-   * Any device of any member does this for all files of the space, so they last as long as anybody comes by
-   * every four weeks; and who has one that a relay has lost brings it again.
+   * Any device of any member does this for all files of the space, and uploads those that the relay has
+   * lost. A synced writer then lets the relay reclaim the rest.
    */
   async #renew(): Promise<void> {
     const { core, sessions, isAtRest, renewMore, onChanged } = this.#options;
@@ -339,11 +344,35 @@ export class LeaderFiles implements Sleeper {
     }
     const isDone = !this.#closed && (await renewMore(relay)) && knowsAll;
     if (this.#closed) return;
-    if (isDone) return void (await this.#renewals.update(name, () => clock.now()));
+    if (isDone) {
+      await this.#renewals.update(name, () => clock.now());
+      await this.#reclaim(relay);
+      return;
+    }
     this.#renewWithin(this.#renewAgainMs);
     this.#renewAgainMs *= 2;
     // It wants to be called at another time now.
     onChanged();
+  }
+
+  async #reclaim(relay: Session): Promise<void> {
+    // If the module cannot be loaded, nothing is deleted today.
+    const loaded = await import("./reclaim.ts").catch(() => undefined);
+    for (let count = 0; count < reclaimAttemptsMax && !this.#closed && !relay.isClosed; count++) {
+      if (await loaded?.reclaim(this.#options.core, relay, () => this.#neededChunks())) return;
+    }
+  }
+
+  /** Undefined if this was closed before all files were read. */
+  async #neededChunks(): Promise<readonly BlobId[] | undefined> {
+    const needed: ObjectRef[] = [];
+    for await (const files of this.#allFiles()) {
+      for (const placed of files) {
+        if (!(await this.#isDeleted(placed.channel, placed)))
+          needed.push(...objectsOf(placed.file));
+      }
+    }
+    return this.#closed ? undefined : needed.flatMap(({ chunks }) => chunks);
   }
 
   /** Lets go of those that a relay has in whole; undefined if none answers. */

@@ -1,0 +1,102 @@
+/**
+ * Renews every blob that a space needs, then lets the relay delete those whose leases have ended.
+ * Any doubt about what is needed cancels the deletion.
+ */
+import { fileKind, fileOf, objectsOf } from "@skein/shared/chat/file.ts";
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import { openHeld } from "@skein/shared/device/opening.ts";
+import { namesOf, RegisterBoard } from "@skein/shared/device/register-board.ts";
+import type { BlobId } from "@skein/shared/id/id.ts";
+import { ownFirst } from "@skein/shared/log/branch.ts";
+import type { LogHead } from "@skein/shared/log/store.ts";
+import { referenceDigest } from "@skein/shared/protocol/relay-storage.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import { viewInRow } from "../catalog/catalog-row.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
+import { relayStorage } from "./relay-storage.ts";
+import { renewPublished } from "./renew-published.ts";
+
+const topics = [{ kind: "snapshot" }, { kind: "past" }] as const;
+const readBytesMax = 262_144;
+
+/**
+ * False if it was cancelled or refused.
+ * @param fileChunks lists the chunks of all applied, undeleted files; undefined if it was interrupted.
+ */
+export async function reclaim(
+  core: SpaceCore,
+  session: Session,
+  fileChunks: () => Promise<readonly BlobId[] | undefined>,
+): Promise<boolean> {
+  const { device, tag, keyring } = core;
+  const { store, models, kv } = device;
+  const startedMs = Math.floor(device.env.clock.now());
+  const relay = await relayStorage(core);
+  const usage = session.mode === "write" ? await relay.usage() : "unsupported";
+  if (usage === "unreachable") return false;
+  const hasBlobs = usage !== "unsupported" && usage.files.usedBytes > 0;
+  await setHasRelayBlobs(kv, tag, hasBlobs);
+  if (!hasBlobs) return true;
+
+  // The digest covers these two, so they are read before anything derived from them.
+  const [heads, registers] = await Promise.all([store.heads(tag), store.registers(tag)]);
+  const { version } = await store.applied(tag);
+  if ((await models.pending(tag)).length > 0) return false;
+  // Operations of a newer version may refer to blobs.
+  if ((await models.parked(tag)).length > 0) return false;
+  const [unapplied, applied] = [await unappliedChunks(core, heads), await fileChunks()];
+  if (unapplied === undefined || applied === undefined) return false;
+  const graceMs = await omittedLifetimeMs(core, heads);
+  // A snapshot or a fork may have replaced the rows while they were read.
+  if (graceMs === undefined || (await store.applied(tag)).version !== version) return false;
+
+  const names = (await namesOf(keyring, topics)).map(([name]) => name);
+  const board = new RegisterBoard(keyring);
+  await board.know(topics);
+  for (const register of registers) {
+    if (names.includes(register.name) && !(await board.take(register))) return false;
+  }
+  if (!(await renewPublished(core, board, session, relay))) return false;
+  if ((await relay.renew([...applied, ...unapplied])) === "unreachable") return false;
+  // A relay that restarted may be a backup from before these renewals.
+  if (session.isClosed) return false;
+  const digest = referenceDigest(heads, registers, names);
+  return relay.reclaim({ startedMs, graceMs, registers: names, digest });
+}
+
+/** Entries that wait for a dependency or an admission may count later. Undefined if a key is missing. */
+async function unappliedChunks(
+  { device: { store }, tag, keyring }: SpaceCore,
+  heads: readonly LogHead[],
+): Promise<BlobId[] | undefined> {
+  const { vector } = await store.applied(tag);
+  const chunks: BlobId[] = [];
+  for (const { replica, branch, to } of heads) {
+    let seq = Math.max(ownFirst(branch), (vector.get(replica) ?? 0) + 1);
+    while (seq <= to) {
+      const entries = await openHeld({ keyring, store }, replica, seq, readBytesMax);
+      if (entries.length === 0) return undefined;
+      seq += entries.length;
+      for (const operation of entries.flatMap(({ plain }) => plain?.operations ?? [])) {
+        const file = operation.kind === fileKind ? fileOf(operation) : undefined;
+        if (file !== undefined) chunks.push(...objectsOf(file).flatMap((each) => each.chunks));
+      }
+    }
+  }
+  return chunks;
+}
+
+/** Snapshots omit disappearing messages, so a device that loaded one must wait out their lifetime. */
+async function omittedLifetimeMs(
+  core: SpaceCore,
+  heads: readonly LogHead[],
+): Promise<number | undefined> {
+  if (heads.every(({ from, branch }) => from <= ownFirst(branch))) return 0;
+  const row = await core.device.models.catalog(core.tag);
+  const tails = await core.device.models.tails(core.tag);
+  const tail = tails.find(({ document }) => document === core.documents.catalog);
+  if (tail === undefined) return 0;
+  const view = row !== undefined && row.upTo >= tail.upTo ? viewInRow(row) : undefined;
+  return view && Math.max(0, ...view.channels.map(({ stays }) => stays?.days ?? 0)) * dayMs;
+}

@@ -1,0 +1,83 @@
+/**
+ * Decides when a space's blobs are deleted, and reports that policy and the usage to members.
+ *
+ * A relay cannot read which blobs are needed. An ended lease therefore deletes nothing until a
+ * device that has everything the relay has says that it renewed the needed ones.
+ */
+import type { ServerResponse } from "node:http";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import {
+  isReclaimRequest,
+  referenceDigest,
+  type StorageUsage,
+} from "@skein/shared/protocol/relay-storage.ts";
+import type { Config } from "../base/config.ts";
+import { type RelayLimits, relayLimits } from "../limits/limits.ts";
+import { answerText } from "../net/answers.ts";
+import type { RelayStore } from "../store/store.ts";
+
+const dayMs = 86_400_000;
+
+interface SpaceStorageOptions {
+  readonly store: RelayStore;
+  readonly config: Partial<Pick<Config, "spaceBytesMax" | "spaceFileBytesMax" | "idleSpaceDays">>;
+  readonly limits: RelayLimits;
+  readonly now: () => number;
+}
+
+export class SpaceStorage {
+  readonly #options: SpaceStorageOptions;
+  /** Undefined if leases end by time alone: the store cannot reclaim, or a program chose their length. */
+  readonly #reclaim: RelayStore["reclaimBlobs"];
+
+  constructor(options: SpaceStorageOptions) {
+    const { store, limits } = options;
+    this.#options = options;
+    this.#reclaim =
+      limits.leaseMs === relayLimits.leaseMs ? store.reclaimBlobs?.bind(store) : undefined;
+  }
+
+  /** Deletes what needs no device's confirmation. Returns the number of blobs. */
+  sweep(countMax: number): Promise<number> {
+    const { store, now } = this.#options;
+    return this.#reclaim?.("released", now(), countMax) ?? store.sweepBlobs(now(), countMax);
+  }
+
+  async answerUsage(space: SpaceTag, response: ServerResponse): Promise<void> {
+    const { store, config, limits } = this.#options;
+    const { bytes, blobBytes } = await store.usage(space);
+    const usage: StorageUsage = {
+      data: { usedBytes: bytes, maxBytes: config.spaceBytesMax ?? null },
+      files: { usedBytes: blobBytes, maxBytes: config.spaceFileBytesMax ?? null },
+      idleSpaceDays: config.idleSpaceDays ?? null,
+      idleFileDays: this.#reclaim ? null : Math.floor(limits.leaseMs / dayMs),
+    };
+    response.writeHead(200, { "Content-Type": "application/json" }).end(JSON.stringify(usage));
+  }
+
+  async answerReclaim(space: SpaceTag, body: Uint8Array, response: ServerResponse): Promise<void> {
+    const { store, limits, now } = this.#options;
+    const request = parseJson(body);
+    if (!isReclaimRequest(request)) return answerText(response, 400, "Not a reclaim request.");
+    const nowMs = now();
+    // A device whose clock is ahead has expired messages early, and has not renewed their files.
+    if (Math.abs(nowMs - request.startedMs) > dayMs) {
+      return answerText(response, 409, "The renewal is too old, or a clock is wrong.");
+    }
+    const [heads, registers] = await Promise.all([store.heads(space), store.registers(space)]);
+    if (referenceDigest(heads, registers, request.registers) !== request.digest) {
+      return answerText(response, 409, "The device is not in sync with the relay.");
+    }
+    const count = await this.#reclaim?.(space, nowMs - request.graceMs, limits.sweepBlobsMax);
+    response.writeHead(count === limits.sweepBlobsMax ? 202 : 204).end();
+    return undefined;
+  }
+}
+
+function parseJson(body: Uint8Array): unknown {
+  try {
+    return JSON.parse(new TextDecoder().decode(body));
+  } catch {
+    return undefined;
+  }
+}

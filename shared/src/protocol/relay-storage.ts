@@ -1,0 +1,74 @@
+/** The JSON bodies of `/blobs/<space>/usage` and `/blobs/<space>/reclaim`. */
+import { toHex } from "../bytes/bytes.ts";
+import { digestedHead, LogDigest, RegisterDigest } from "../log/digest.ts";
+import type { LogHead, StoredRegister } from "../log/store.ts";
+
+export interface Quota {
+  readonly usedBytes: number;
+  /** Null if there is no limit. */
+  readonly maxBytes: number | null;
+}
+
+export interface StorageUsage {
+  /** Notes and messages. */
+  readonly data: Quota;
+  /** Files and snapshots. */
+  readonly files: Quota;
+  /** The space is deleted after this many days without a connection. Null: never. */
+  readonly idleSpaceDays: number | null;
+  /** The same for its files and snapshots alone. */
+  readonly idleFileDays: number | null;
+}
+
+/** States that the sender has just renewed every blob that the space still needs. */
+export interface ReclaimRequest {
+  /** When it began, by its own clock. */
+  readonly startedMs: number;
+  /** Leases that ended less than this long ago are spared. */
+  readonly graceMs: number;
+  /** The names of the registers that can refer to blobs. */
+  readonly registers: readonly string[];
+  /** The `referenceDigest` of what it read. */
+  readonly digest: string;
+}
+
+const registerNamesMax = 16;
+
+/** Identifies a state of everything that can refer to a blob: all logs, and the named registers. */
+export function referenceDigest(
+  heads: readonly LogHead[],
+  registers: readonly StoredRegister[],
+  names: readonly string[],
+): string {
+  const [logs, named] = [new LogDigest(), new RegisterDigest()];
+  for (const head of heads) logs.add(digestedHead(head));
+  for (const { name, bodyHash } of registers) if (names.includes(name)) named.add(bodyHash);
+  return toHex(logs.value()) + toHex(named.value());
+}
+
+export function isReclaimRequest(value: unknown): value is ReclaimRequest {
+  const { startedMs, graceMs, registers, digest } = fieldsOf(value);
+  return (
+    isCount(startedMs) &&
+    isCount(graceMs) &&
+    typeof digest === "string" &&
+    Array.isArray(registers) &&
+    registers.length <= registerNamesMax &&
+    registers.every((name) => typeof name === "string")
+  );
+}
+
+export function isStorageUsage(value: unknown): value is StorageUsage {
+  const { data, files, idleSpaceDays, idleFileDays } = fieldsOf(value);
+  return isQuota(data) && isQuota(files) && isLimit(idleSpaceDays) && isLimit(idleFileDays);
+}
+
+function isQuota(value: unknown): boolean {
+  const { usedBytes, maxBytes } = fieldsOf(value);
+  return isCount(usedBytes) && isLimit(maxBytes);
+}
+
+const fieldsOf = (value: unknown): Record<string, unknown> =>
+  typeof value === "object" ? { ...value } : {};
+const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) >= 0;
+const isLimit = (value: unknown): boolean => value === null || isCount(value);
