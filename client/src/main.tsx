@@ -59,6 +59,8 @@ async function start(): Promise<void> {
       },
     });
     lendHandToLab(app);
+    // Browser tests read it to wait until the device is idle.
+    if (navigator.webdriver) Object.assign(globalThis, { skeinWork: () => app.workReport() });
     guardUnsaved(app.unsaved, globalThis);
     guardUnsaved(app.saving, globalThis);
     await openAhead(app, location.hash.slice(1));

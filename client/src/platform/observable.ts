@@ -190,6 +190,8 @@ export class Events<T> {
 
 /** Runs `task` once soon, however often it is asked for until then; in order, without recursion. */
 export class Soon {
+  /** Called when a run is scheduled or starts. Its result is called when that phase ends. */
+  onWork?: () => () => void;
   readonly #task: () => void;
   readonly #schedule: (run: () => void) => void;
   #scheduled = false;
@@ -214,9 +216,11 @@ export class Soon {
       isDue = isRunning;
       if (isRunning) return;
       isRunning = true;
+      const end = soon.onWork?.();
       void task().finally(() => {
         isRunning = false;
         if (isDue) soon.ask();
+        end?.();
       });
     });
     return soon;
@@ -225,7 +229,9 @@ export class Soon {
   ask(): void {
     if (this.#scheduled) return;
     this.#scheduled = true;
+    const end = this.onWork?.();
     this.#schedule(() => {
+      end?.();
       this.#scheduled = false;
       this.#task();
     });

@@ -288,6 +288,14 @@ export class RegisterDesk {
     }
   }
 
+  /** Whether a changed value is waiting for its turn or being encrypted. */
+  get isWriting(): boolean {
+    return (
+      this.#sealing ||
+      [...this.#desks.values()].some(({ dirty, topic }) => dirty && !this.#isHeld(topic))
+    );
+  }
+
   wakeAtMs(): number {
     let wake = Number.POSITIVE_INFINITY;
     for (const desk of this.#desks.values()) {

@@ -4,6 +4,7 @@
  */
 export class Effects {
   #closed = false;
+  #pending = 0;
   readonly #onBug: (error: unknown) => void;
 
   /** @param onBug a handler threw, or an effect failed that has no failure handler: a bug. */
@@ -15,16 +16,24 @@ export class Effects {
     return this.#closed;
   }
 
+  /** Effects that have started and not settled. */
+  get pending(): number {
+    return this.#pending;
+  }
+
   start<T>(
     effect: Promise<T>,
     done: (value: T) => void,
     failed: (error: unknown) => void = this.#onBug,
   ): void {
+    this.#pending++;
     effect.then(
       (value) => {
+        this.#pending--;
         if (!this.#closed) this.#guard(() => done(value));
       },
       (error: unknown) => {
+        this.#pending--;
         if (!this.#closed) this.#guard(() => failed(error));
       },
     );

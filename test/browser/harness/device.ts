@@ -8,6 +8,7 @@ import {
   type Locator,
   type Page,
 } from "@playwright/test";
+import type { WorkReport } from "@skein/client/runtime/core/pending-work.ts";
 
 /** As in playwright.config.ts, also for who drives devices without it. */
 let expect = playwrightExpect.configure({ timeout: 25_000 });
@@ -241,6 +242,20 @@ export class DeviceTab {
   }
 
   // Sync
+
+  /** For `untilIdle`: reports of this tab and the device's other tabs that run the app. */
+  async workReports(): Promise<readonly WorkReport[]> {
+    const reports = this.page
+      .context()
+      .pages()
+      .map(async (page) => {
+        const report = await page.evaluate(() =>
+          (globalThis as { skeinWork?: () => WorkReport }).skeinWork?.(),
+        );
+        return report ?? { pending: page === this.page ? ["starting"] : [], replicas: [] };
+      });
+    return Promise.all(reports);
+  }
 
   get syncPill(): Locator {
     return this.page.getByTestId("sync-pill");

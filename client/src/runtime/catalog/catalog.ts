@@ -22,6 +22,7 @@ import type { CatalogEngine, Gesture } from "./catalog-engine.ts";
 import { Cell, derived, type Observable, sameValue, Soon } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { shownMs } from "../core/shown-ms.ts";
+import { trackTask } from "../core/pending-work.ts";
 
 /** What arrives together is shown and written together. */
 const refreshEveryMs = 100;
@@ -59,6 +60,7 @@ export class SpaceCatalog {
   #closed = false;
 
   constructor(core: SpaceCore) {
+    trackTask(core.device, "catalog", this.#refresh);
     this.#core = core;
     this.#view = new Cell(emptyCatalogView(core.documents.general));
     this.changed = this.#view;

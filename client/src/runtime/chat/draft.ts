@@ -9,6 +9,7 @@ import { besideDatabase, forgetBeside } from "../core/beside-database.ts";
 import { decodeDraft, encodeDraft } from "./draft-form.ts";
 import { Cell, derived } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { scheduleWork } from "../core/pending-work.ts";
 
 /** Before these disappear: an edit that is not done has all the words of its message. */
 export async function forgetEdits(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<void> {
@@ -62,7 +63,7 @@ export class KeptDraft {
   #writing = 0;
   /** Somebody was at this tab when it changed last: then it is the newest of all tabs. */
   #isTyped = false;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #cancelSave: (() => void) | undefined;
 
   /** One for a tab, however often it opens the channel: a message may be sent when that was left, or is open anew. */
   static of(core: SpaceCore, channel: DocumentId): KeptDraft {
@@ -91,8 +92,8 @@ export class KeptDraft {
   }
 
   change(change: Partial<Draft>): void {
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.keep(), keepAfterMs);
+    this.#cancelSave?.();
+    this.#cancelSave = scheduleWork(this.#core.device, "draft", keepAfterMs, () => this.keep());
     this.#isTyped = this.#core.device.platform.page.active.get();
     this.#text.set(encodeDraft({ ...this.now.get(), ...change }));
   }
@@ -119,7 +120,7 @@ export class KeptDraft {
 
   /** What was sent stays a draft until it is committed: a crash in between loses nothing. */
   keep(): void {
-    clearTimeout(this.#timer);
+    this.#cancelSave?.();
     if (this.#text.get() !== this.#kept && !this.#isBeingSent) this.#write();
   }
 

@@ -16,6 +16,8 @@ import { TabLifecycle } from "../spaces/tab-lifecycle.ts";
 import { HeldSpaces } from "./held-spaces.ts";
 import { LiveSpace } from "./space.ts";
 import { TabRole } from "./tab-role.ts";
+import { addWorkSource } from "../core/pending-work.ts";
+import { tabWork } from "../spaces/sync-work.ts";
 
 export class AppServices {
   readonly device: Device;
@@ -30,6 +32,7 @@ export class AppServices {
   readonly backups: DeviceBackups;
   readonly role: TabRole;
   readonly lifecycle: TabLifecycle;
+  readonly #registered: { close(): void }[] = [];
 
   constructor(app: App, device: Device, lock: DeviceLock) {
     this.device = device;
@@ -69,15 +72,22 @@ export class AppServices {
         },
       },
     });
-    this.lifecycle = new TabLifecycle(this);
+    this.lifecycle = this.#register(new TabLifecycle(this));
+    addWorkSource(device, () => tabWork(device, held, link));
   }
 
+  /** Closes the registered services in reverse order, then the spaces and the database they use. */
   close(): void {
-    this.lifecycle.close();
+    for (const service of this.#registered.toReversed()) service.close();
     this.attention.close();
     this.held.close();
     this.role.close();
     this.device.tabs.close();
     this.device.kv.close();
+  }
+
+  #register<Service extends { close(): void }>(service: Service): Service {
+    this.#registered.push(service);
+    return service;
   }
 }

@@ -30,6 +30,7 @@ import { AppServices } from "./app-services.ts";
 import { holdsReplicas, warnUntilSaved } from "./database-watch.ts";
 import { openDevice } from "./open-device.ts";
 import type { LiveSpace } from "./space.ts";
+import { type WorkReport, workReportOf } from "../core/pending-work.ts";
 
 const writtenWithinMs = 3_000;
 
@@ -103,6 +104,11 @@ export class LiveApp implements App {
 
   get shown(): Promise<void> {
     return this.#services.device.shown;
+  }
+
+  /** @internal For tests, which wait until nothing is pending. */
+  workReport(): WorkReport {
+    return workReportOf(this.#services.device);
   }
 
   countTabs(): Promise<number> {

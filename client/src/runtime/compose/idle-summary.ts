@@ -13,6 +13,7 @@ import { hasUnsentPushes } from "../push/sender.ts";
 import { readTold } from "../unread/told-rows.ts";
 import type { LeaderSpace } from "./leader-space.ts";
 import type { LiveSpace } from "./space.ts";
+import { addWorkSource, namesWhere } from "../core/pending-work.ts";
 
 interface SummaryOptions {
   readonly space: LiveSpace;
@@ -36,6 +37,8 @@ export function maintainSummary(options: SummaryOptions): () => void {
   let context = contextNow();
   let timer: ReturnType<typeof setTimeout> | undefined;
   let mayBeStored = true;
+  // Later attempts can go on for as long as the device is offline, so they are not pending work.
+  let isFirstAttempt = false;
 
   const store = async (isCurrent: () => boolean): Promise<boolean> => {
     context = contextNow();
@@ -47,11 +50,13 @@ export function maintainSummary(options: SummaryOptions): () => void {
   };
   const schedule = (afterMs: number): void => {
     clearTimeout(timer);
+    isFirstAttempt = afterMs === quietMs.first;
     const own = setTimeout(() => {
       // Without a summary the conversation is simply opened, so a failure needs no report.
       void store(() => timer === own)
         .catch(() => false)
         .then((isDone) => {
+          if (timer === own) isFirstAttempt = false;
           if (!isDone && timer === own) schedule(Math.min(2 * afterMs, quietMs.max));
         });
     }, afterMs);
@@ -59,6 +64,7 @@ export function maintainSummary(options: SummaryOptions): () => void {
   };
   const changed = (): void => schedule(quietMs.first);
   const undo = [
+    addWorkSource(core.device, () => ({ pending: namesWhere({ summary: isFirstAttempt }) })),
     ...[core.vector, core.head, core.sent, core.outgoing, core.record, core.registersVersion].map(
       (source) => source.subscribe(changed),
     ),

@@ -34,6 +34,8 @@ import type { OwnRegisters } from "../spaces/own-registers.ts";
 import { PresentDevices } from "../spaces/present-devices.ts";
 import { SyncProgress } from "../spaces/sync-progress.ts";
 import type { LeaderSpaceHost, LeaderSpace } from "./leader-space.ts";
+import { addWorkSource } from "../core/pending-work.ts";
+import { leaderWork } from "../spaces/sync-work.ts";
 
 const noLogs: ReadonlyMap<ReplicaId, EpochId> = new Map();
 
@@ -277,6 +279,7 @@ export class LeaderSpaceServices extends LeaderServices {
       new LeaderSight(core),
       this.effects,
       new KeptReceipts(core, leaderEpoch),
+      { close: addWorkSource(device, () => leaderWork(this)) },
       { close: indexEarlierAnswers(core) },
       { close: core.onWritten.on(({ head, run }) => this.replica.ownAppended(head, run)) },
       { close: device.platform.page.onHide(() => this.replica.beforeLeaving()) },

@@ -39,6 +39,7 @@ import type { IdleConversation, IdleConversations } from "../conversations/idle-
 import { IdleWatches } from "../conversations/idle-watches.ts";
 import { maintainSummary } from "./idle-summary.ts";
 import type { LiveSpace } from "./space.ts";
+import { trackTask } from "../core/pending-work.ts";
 
 /** @public */
 export type { SpaceAwareness } from "../core/leader-link.ts";
@@ -119,6 +120,7 @@ export class Leader {
       () => this.#tellAll(),
       (run) => setTimeout(() => void device.typing.shortPause().then(run), tellEveryMs),
     );
+    trackTask(device, "publishing status", this.#tell);
     this.#transport = new RelayTransport({
       env: device.env,
       suite: device.suite,

@@ -14,6 +14,7 @@ import { lazyBulk } from "../crypto/bulk.ts";
 import { webSuite } from "../crypto/web-suite.ts";
 import { DeviceLock } from "../lock/device-lock.ts";
 import type { AppOptions, LiveApp } from "./app.ts";
+import { trackTransactions } from "../core/pending-work.ts";
 
 /** @param app undefined until the app has been created from the result. */
 export async function openDevice(
@@ -44,7 +45,7 @@ export async function openDevice(
     onErased: () => (options.onErased ?? options.onLocked)?.(),
     onUnsealed: (error) => troubles.storage("sealing", error),
   });
-  const { kv } = lock;
+  const kv = trackTransactions(lock.kv, () => device);
   const tabs = new TabChannel({
     channel: platform.newChannel(name),
     id: toHex(platform.env.random.bytes(8)),

@@ -21,6 +21,7 @@ import { keysToHand } from "../core/key-record.ts";
 import { type Observable, Soon } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
+import { trackTask } from "../core/pending-work.ts";
 
 export interface HandingOverHost {
   readonly device: Device;
@@ -58,6 +59,7 @@ export class HandingOver {
   #closed = false;
 
   constructor(host: HandingOverHost) {
+    trackTask(host.device, "conversation keys", this.#look);
     this.#host = host;
     this.#unfollow = host.cores.subscribe(() => this.#follow());
     this.#follow();

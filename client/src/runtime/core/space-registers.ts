@@ -8,6 +8,7 @@ import type { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import { Soon } from "../../platform/observable.ts";
 import { SpaceReceipts } from "./space-receipts.ts";
 import type { SpaceCore } from "./space-core.ts";
+import { trackTask } from "./pending-work.ts";
 
 const drawnAfterMs = 50;
 
@@ -35,6 +36,7 @@ export class SpaceRegisters {
   #knowing: Promise<void> = Promise.resolve();
 
   constructor(core: SpaceCore, members: MembershipGate) {
+    trackTask(core.device, "showing receipts", this.#receiptsHeard);
     this.#core = core;
     this.#members = members;
     this.receipts = new SpaceReceipts(core, () => this.#topics.values());

@@ -31,6 +31,7 @@ import { signOut } from "./signing-out.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
+import { trackTask } from "../core/pending-work.ts";
 
 /** How the person is called, on all their devices. */
 const nameKey = "name";
@@ -63,6 +64,7 @@ export class OwnSpaces {
   #closed = false;
 
   constructor(device: Device, cores: Observable<readonly SpaceCore[]>, host: OwnSpacesHost) {
+    trackTask(device, "listing own spaces", this.#look);
     this.#device = device;
     this.#cores = cores;
     this.#host = host;

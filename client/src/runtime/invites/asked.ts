@@ -27,6 +27,7 @@ import type { OwnIdentity } from "../core/identity.ts";
 import { entranceOf, type Entrance, type FoundInvite, findInvite, refusal } from "./invites.ts";
 import { type Observable, Soon } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
+import { trackTask } from "../core/pending-work.ts";
 
 /** Writes down that this person asks; the tab that leads does the rest. */
 export async function ask(
@@ -78,6 +79,7 @@ export class Asking {
   #closed = false;
 
   constructor(options: AskingOptions) {
+    trackTask(options.device, "own join requests", this.#look);
     this.#options = options;
     const again = setInterval(() => {
       if (this.#waiting.size > 0) this.#look.ask();

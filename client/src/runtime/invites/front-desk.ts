@@ -30,6 +30,7 @@ import { codeOfGiven } from "./invite-rows.ts";
 import { type Observable, Soon } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { AskerFact, DeskFact } from "../core/status.ts";
+import { trackTask } from "../core/pending-work.ts";
 
 /** @public */
 export type { AskerFact, DeskFact } from "../core/status.ts";
@@ -67,6 +68,7 @@ export class FrontDesk {
   #closed = false;
 
   constructor(options: FrontDeskOptions) {
+    trackTask(options.device, "join requests", this.#look);
     this.#options = options;
     this.#undo = options.cores.subscribe(() => this.#follow());
     this.#follow();

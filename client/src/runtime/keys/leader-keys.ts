@@ -40,6 +40,7 @@ import {
 import { KeyIntake } from "./key-intake.ts";
 import { KeyDelivery } from "./key-delivery.ts";
 import { RelayReentry } from "./relay-reentry.ts";
+import { trackTask, trackWork } from "../core/pending-work.ts";
 
 /** @public */
 export type { LeaderKeysOptions } from "./key-options.ts";
@@ -99,9 +100,10 @@ export class LeaderKeys {
     this.#allowance = new Allowance(core.device.env, changes);
     this.#closings = new Allowance(core.device.env, changes);
     this.#look = new Soon(
-      () => void this.#run(),
+      () => void trackWork(core.device, "keys", this.#run()),
       options.soon ?? ((run) => setTimeout(run, lookEveryMs)),
     );
+    trackTask(core.device, "keys", this.#look);
     const look = () => this.#look.ask();
     let contentKeys = countOfKeys(core.record.get());
     let shown = this.#entry.shown;

@@ -5,6 +5,7 @@
  */
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { addWorkSource, namesWhere } from "../core/pending-work.ts";
 
 const waitMsMin = 500;
 const waitMsForEachDevice = 50;
@@ -17,7 +18,13 @@ export class LeaderSight {
   constructor(core: SpaceCore) {
     this.#core = core;
     const look = () => this.#look();
-    this.#undo = [core.membership.subscribe(look), core.vector.subscribe(look)];
+    this.#undo = [
+      core.membership.subscribe(look),
+      core.vector.subscribe(look),
+      addWorkSource(core.device, () => ({
+        pending: namesWhere({ "confirming a removal": this.#waiting !== undefined }),
+      })),
+    ];
     look();
   }
 

@@ -26,6 +26,7 @@ import type { NotePeer, NotePeers } from "./note-peers.ts";
 import { isCutOff } from "../receipts/cut-off.ts";
 import { plainTextOf } from "../../model/content/plain-text.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { scheduleWork } from "../core/pending-work.ts";
 
 /** Entries of this very device are applied within moments while any tab leads. */
 const ownWithinMs = 1_500;
@@ -72,7 +73,7 @@ export class LiveNote {
   #pullAgain = false;
   #isHeld = false;
   #wake: ReturnType<typeof setTimeout> | undefined;
-  #seen: ReturnType<typeof setTimeout> | undefined;
+  #cancelSeen: (() => void) | undefined;
   #persisting: Promise<void> = Promise.resolve();
   #closing: Promise<void> | undefined;
   #ended = false;
@@ -236,7 +237,7 @@ export class LiveNote {
 
   async #close(): Promise<void> {
     const { peers } = this.#options;
-    clearTimeout(this.#seen);
+    this.#cancelSeen?.();
     for (const undo of this.#undo) undo();
     this.#cursors.close();
     if (this.doc !== this.#session.doc) this.doc.destroy();
@@ -362,11 +363,13 @@ export class LiveNote {
 
   /** Somebody is there: what stands in the note counts as seen after a moment. */
   #look(): void {
-    clearTimeout(this.#seen);
+    this.#cancelSeen?.();
     const { core, onSeen } = this.#options;
     const isSeen = this.#viewers > 0 && core.device.platform.page.active.get();
     if (this.#closing !== undefined || !isSeen) return;
-    this.#seen = setTimeout(() => onSeen(new Map(this.#vector)), seenAfterMs);
+    this.#cancelSeen = scheduleWork(core.device, "marking a note as read", seenAfterMs, () =>
+      onSeen(new Map(this.#vector)),
+    );
   }
 
   #levels(): Observable<NoteLevel> {

@@ -21,6 +21,7 @@ import { updateKind } from "../core/operation-kinds.ts";
 import { type Cell, Soon } from "../../platform/observable.ts";
 import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { trackTask } from "../core/pending-work.ts";
 
 /** The newest are looked at, at every start: hours of writing in notes. The count beside it is always whole. */
 const itemsMax = 2_000;
@@ -58,6 +59,7 @@ export class Outbox {
     this.#core = core;
     this.#waiting = waiting;
     this.#look = Soon.after(lookAfterMs, () => this.#read());
+    trackTask(core.device, "outbox", this.#look);
     const ask = () => {
       this.#drop();
       this.#look.ask();

@@ -20,6 +20,7 @@ import { preferencesOf, subscribedSpaceOf } from "./recipients.ts";
 import { isTemporary, requestPush } from "./relay-request.ts";
 import { RetryingTask } from "./retrying-task.ts";
 import { PushSender } from "./sender.ts";
+import { trackTask } from "../core/pending-work.ts";
 
 interface LeaderPushOptions {
   readonly device: Device;
@@ -50,6 +51,8 @@ export class LeaderPush {
     const { app, spaces, personal, status, device } = options;
     const { request } = this.#publishing;
     this.#options = options;
+    trackTask(device, "push preferences", this.#publishing);
+    trackTask(device, "push subscription", this.#subscribing);
     this.#undo = [
       spaces.subscribe(() => this.#watch()),
       nested(personal, (settings) => settings?.changed).subscribe(request),

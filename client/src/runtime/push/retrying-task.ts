@@ -3,6 +3,8 @@ const retryMsMax = 300_000;
 
 /** Runs `work` on request, one run at a time, and again with backoff for as long as it fails or returns false. */
 export class RetryingTask {
+  /** Called when a run starts. Its result is called when the run ends. */
+  onWork?: () => () => void;
   readonly #work: () => Promise<boolean>;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #retryMs = firstRetryMs;
@@ -31,12 +33,14 @@ export class RetryingTask {
   async #run(): Promise<void> {
     clearTimeout(this.#timer);
     this.#isRunning = true;
+    const end = this.onWork?.();
     let isDone = true;
     while (this.#isRequested && !this.#isClosed) {
       this.#isRequested = false;
       isDone = await this.#work().catch(() => false);
     }
     this.#isRunning = false;
+    end?.();
     if (!isDone && !this.#isClosed) this.#timer = setTimeout(this.request, this.#retryMs);
     this.#retryMs = isDone ? firstRetryMs : Math.min(retryMsMax, 2 * this.#retryMs);
   }

@@ -18,6 +18,7 @@ import { type PlannedPush, planPushes } from "./previews.ts";
 import { type Recipient, recipientsIn, subscribedSpaceOf } from "./recipients.ts";
 import { isTemporary, requestPush } from "./relay-request.ts";
 import { RetryingTask } from "./retrying-task.ts";
+import { trackTask } from "../core/pending-work.ts";
 
 /** A device that is in use gets a push only if it does not confirm the message within this time. */
 const confirmWithinMs = 4_000;
@@ -56,6 +57,7 @@ export class PushSender {
   #awaitedTo = 0;
 
   constructor(space: OpenSpace, status: Observable<LeaderStatus>) {
+    trackTask(space.core.device, "sending pushes", this.#task);
     const { core } = space;
     this.#space = space;
     this.#status = () => status.get().spaces.get(core.tag);

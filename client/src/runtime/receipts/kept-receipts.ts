@@ -2,6 +2,7 @@
 import { Soon } from "../../platform/observable.ts";
 import { putReceiptRow } from "../core/receipt-rows.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { trackTask } from "../core/pending-work.ts";
 
 /** It is written at most so often. */
 const keepEveryMs = 250;
@@ -21,6 +22,7 @@ export class KeptReceipts {
       () => this.#put(),
       (run) => setTimeout(() => void typing.shortPause().then(run), keepEveryMs),
     );
+    trackTask(core.device, "storing receipts", soon);
     this.#undo = [
       platform.page.onHide(() => this.#put()),
       core.sent.subscribe(() => soon.ask()),

@@ -1,0 +1,61 @@
+/** Reports the unfinished saving and sync work of a tab (see core/pending-work.ts). */
+import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { Replica } from "@skein/shared/replica.ts";
+import type { Effects } from "@skein/shared/sync/effects.ts";
+import type { Device } from "../core/device.ts";
+import type { LeaderLink } from "../core/leader-link.ts";
+import { namesWhere, type ReplicaReport, type WorkReport } from "../core/pending-work.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceDirectory } from "../core/space-directory.ts";
+
+interface LedSpace {
+  readonly core: SpaceCore;
+  readonly replica: Replica;
+  readonly desk: RegisterDesk;
+  readonly effects: Effects;
+}
+
+/** What any tab knows, whether it leads or not. */
+export function tabWork(
+  device: Device,
+  held: SpaceDirectory,
+  link: LeaderLink,
+): Partial<WorkReport> {
+  const ofSpaces = held.cores.get().flatMap((core) => {
+    const status = link.status.get().spaces.get(core.tag);
+    return namesWhere({
+      "waiting for a leader": status === undefined,
+      connecting: status?.network.kind === "connecting",
+      "applying own entries": (core.vector.get().get(core.log) ?? 0) < core.head.get(),
+    });
+  });
+  return { pending: [...namesWhere({ saving: device.troubles.saving.get() }), ...ofSpaces] };
+}
+
+/** Data that cannot be sent for lack of a connection is not pending. */
+export function leaderWork({ core, replica, desk, effects }: LedSpace): WorkReport {
+  const sessions = [...replica.exchange.sessions];
+  const hasRelay = sessions.some(({ withRelay }) => withRelay);
+  return {
+    pending: namesWhere({
+      "applying entries": !replica.isAtRest,
+      "handling sync events": effects.pending > 0,
+      "writing registers": desk.isWriting,
+      "exchanging entries": sessions.some(({ equal }) => !equal),
+      "awaiting acknowledgement": hasRelay && core.sent.get().storedTo < core.head.get(),
+      "uploading files": hasRelay && core.outgoing.get().size > 0,
+    }),
+    replicas: hasRelay ? [versionsOf(core, replica)] : [],
+  };
+}
+
+function versionsOf(core: SpaceCore, { exchange: { holdings } }: Replica): ReplicaReport {
+  const written: Record<string, number> = { [core.log]: core.head.get() };
+  const held: Record<string, number> = {};
+  for (const [log, { to }] of holdings.logs) held[log] = to;
+  for (const { replica, name, number } of holdings.registers) {
+    held[`${replica}/${name}`] = number;
+    if (replica === core.replica) written[`${replica}/${name}`] = number;
+  }
+  return { room: `${core.tag} ${core.record.get().relays.join()}`, written, held };
+}
