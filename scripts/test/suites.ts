@@ -49,7 +49,7 @@ export const suites: readonly Suite[] = [
     name: "cluster",
     needs: ["postgres", "redis", "haproxy", "nginx", "caddy", "pgbouncer"],
     // Without it the S3 tests fail, and the others still run.
-    prefers: ["seaweedfs"],
+    prefers: ["seaweedfs", "compose"],
     limitMinutes: 24,
     // Runs alone: its clients write for as long as a trial takes, so any slowdown makes more work.
     run: vitest(["cluster"]),

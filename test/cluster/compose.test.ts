@@ -1,9 +1,8 @@
 /** The settings that Compose resolves for the shipped files. This needs no container engine. */
 import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { readConfig } from "@skein/server/base/config.ts";
-import { provide } from "../../scripts/test/tools.ts";
 import { tempFolder } from "../support/admin.ts";
 import { UserCommand } from "../support/command.ts";
 
@@ -12,10 +11,6 @@ interface Project {
 }
 
 const spaceToken = "0123456789abcdef";
-
-beforeAll(() => {
-  if (!provide("compose")) throw new Error("Install docker-compose 2.24 or newer, or micromamba.");
-}, 600_000);
 
 async function resolve(lines: string[], shell: NodeJS.ProcessEnv = {}, file = ".env") {
   const folder = tempFolder();
