@@ -14,6 +14,7 @@ import { blob, integer, Rows } from "../store/sqlite-rows.ts";
 import { blobCost, entryCost, registerCost } from "../store/store.ts";
 import { addressOfRoom } from "../store/yjs-address.ts";
 import type { Access, AdminStore, SpaceSize, StoreState } from "./admin-store.ts";
+import { openForReading } from "./sqlite-source.ts";
 import {
   type Cell,
   certificates,
@@ -34,15 +35,16 @@ export class SqliteAdmin implements AdminStore {
   readonly #close: () => void;
 
   constructor(folder: string, access: Access, bucket?: Bucket) {
-    const file = access === "exclusive" ? openFile(folder) : undefined;
-    const database = file?.database ?? openExisting(folder, access === "read");
+    const file =
+      access === "live" ? undefined : (access === "read" ? openForReading : openFile)(folder);
+    const database = file?.database ?? openExisting(folder, false);
     this.location = folder;
     this.#database = database;
     this.#close = file?.close ?? (() => database.close());
     this.#rows = new Rows(database);
     database.function("room_address", (name) => bytesOfId(addressOfRoom(String(name))));
     database.exec(access === "read" ? "BEGIN" : "PRAGMA secure_delete = ON");
-    const files = new BlobFiles(join(folder, "blobs"), { isShared: file === undefined });
+    const files = new BlobFiles(join(folder, "blobs"), { isShared: access !== "exclusive" });
     const { bytes } = withBucket(files, bucket);
     this.blobBytes = {
       put: (name, content) => bytes.put(name, content),
