@@ -86,14 +86,39 @@ export function parseHost(text: string): string | Wrong {
   return new Wrong("is neither an IP address nor a host name (no scheme, no port)");
 }
 
+/** Rewrites the forms that `psql` accepts but `URL` or `pg` does not. */
 export function parseDatabaseUrl(text: string): string | Wrong {
-  const url = URL.parse(text);
-  if (url === null || !/^postgres(ql)?:$/.test(url.protocol) || url.pathname.length < 2) {
+  const parts = /^(postgres(?:ql)?:\/\/(?:[^/?]*@)?)([^/?]*)([^?]*)(.*)$/is.exec(text);
+  const [, start = "", address = "", path = "", query = ""] = parts ?? [];
+  const parameters = new URLSearchParams(query);
+  const host = parameters.get("host");
+  if ((host ?? address).includes(",") && !path.includes("@")) {
     return new Wrong(
-      "is not a PostgreSQL URL (in a password, write @ : / ? # % as %40 %3A " + "%2F %3F %23 %25)",
+      "lists several hosts, which is not supported (give one name or proxy that leads to the primary)",
     );
   }
-  return text;
+  const lacksHost = address.startsWith(":") || (address === "" && start.endsWith("@"));
+  if (lacksHost && !host) {
+    return new Wrong(
+      "has no host (for a Unix socket, append its folder: ?host=/var/run/postgresql)",
+    );
+  }
+  // `pg` prefers the `host` parameter to this name.
+  const name = host?.startsWith("/") ? "localhost" : encodeURIComponent(host ?? "");
+  const complete = lacksHost ? start + name + address + path + query : text;
+  if (!/^postgres(ql)?:/i.test(text))
+    return new Wrong("is not a PostgreSQL URL, which begins with postgresql://");
+  const url = URL.parse(complete);
+  if (url === null) {
+    return new Wrong(
+      "is not a PostgreSQL URL (in a password, write @ : / ? # % as %40 %3A %2F %3F %23 %25)",
+    );
+  }
+  if (url.pathname.length > 1) return complete;
+  url.pathname = `/${parameters.get("dbname") ?? ""}`;
+  return url.pathname.length > 1
+    ? url.href
+    : new Wrong("is not a PostgreSQL URL with a database name");
 }
 
 export function parseRedisUrl(text: string): string | Wrong {
