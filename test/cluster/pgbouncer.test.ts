@@ -1,7 +1,4 @@
 /** The PostgreSQL store through PgBouncer in transaction mode. */
-import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { systemEnv } from "@skein/server/base/system-env.ts";
 import { PostgresStore } from "@skein/server/store/postgres.ts";
@@ -9,47 +6,30 @@ import { relayStoreContract } from "@skein/server/store/store.contract.ts";
 import { StoreRefused } from "@skein/server/store/store.ts";
 import { admin, tempFolder } from "../support/admin.ts";
 import { contentOf, fillFolder, team } from "../support/filled-store.ts";
-import { freePort } from "../support/free-port.ts";
-import { findProgram, isListening, LocalServer } from "../support/local-server.ts";
-import { PostgresServer, serverUser } from "../support/postgres.ts";
+import { type PgBouncer, startPgBouncer } from "../support/pgbouncer.ts";
+import { PostgresServer } from "../support/postgres.ts";
 import { SpareDatabases } from "../support/spare-databases.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "skein-pgbouncer-"));
-const port = await freePort();
 let postgres: PostgresServer;
 let spare: SpareDatabases;
-let pgbouncer: LocalServer;
+let pgbouncer: PgBouncer;
 
 beforeAll(async () => {
   postgres = await PostgresServer.start();
   spare = new SpareDatabases(postgres);
-  const path = join(folder, "pgbouncer.ini");
-  const lines = [
-    ...["[databases]", `* = host=127.0.0.1 port=${postgres.port} user=skein`, "[pgbouncer]"],
-    ...["listen_addr = 127.0.0.1", `listen_port = ${port}`, "unix_socket_dir =", "auth_type = any"],
+  pgbouncer = await startPgBouncer(postgres, [
     ...["pool_mode = transaction", "default_pool_size = 3"],
     // Discards session state after every transaction, so that relying on it always fails.
     "server_reset_query_always = 1",
-  ];
-  writeFileSync(path, `${lines.join("\n")}\n`);
-  chmodSync(folder, 0o755);
-  const { ids } = serverUser();
-  pgbouncer = new LocalServer({
-    command: findProgram("pgbouncer") ?? "pgbouncer",
-    args: [path],
-    ...(ids && { user: ids }),
-    isReady: () => isListening(port),
-  });
-  await pgbouncer.start();
+  ]);
 });
 afterAll(async () => {
-  await pgbouncer.stop("SIGKILL");
+  await pgbouncer.stop();
   await spare.close();
   await postgres.dispose();
-  rmSync(folder, { recursive: true });
 });
 
-const pooled = (url: string) => url.replace(`:${postgres.port}`, `:${port}`);
+const pooled = (url: string) => pgbouncer.pooled(url);
 
 relayStoreContract("PgBouncer", { durable: false, orders: 1 }, async (bounds) => {
   const url = await spare.take();

@@ -1,15 +1,12 @@
-/**
- * `AdminStore` on PostgreSQL. Its statements have no deadline and leave no session state, so they
- * also work through a transaction pooler.
- */
+/** `AdminStore` on PostgreSQL. It also works through a transaction pooler. */
 import { bytesOfId, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
 import { systemEnv } from "../base/system-env.ts";
 import type { CopyName } from "../blobs/blob-bytes.ts";
 import { type Bucket, withBucket } from "../blobs/bucket.ts";
-import { relayLimits } from "../limits/limits.ts";
 import { postgresBlobBytes } from "../store/postgres-blob-bytes.ts";
 import type { BytesClient } from "../store/postgres-client.ts";
 import { Database } from "../store/postgres-database.ts";
+import { heartbeatSeconds } from "../store/postgres-heartbeat.ts";
 import { blockingLock, connectExisting, prepareDatabase } from "../store/postgres-schema.ts";
 import { readUsage } from "../store/postgres-usage.ts";
 import { texts } from "../store/postgres-values.ts";
@@ -21,15 +18,14 @@ import {
   type SpaceSize,
   type StoreState,
 } from "./admin-store.ts";
+import { AdminConnection } from "./postgres-connection.ts";
+import { hasHeartbeat, hasRelayActivity } from "./running-relays.ts";
 import { type Cell, spaceTables, type Table, type TableRow, tables } from "./tables.ts";
-
-/** A running relay queries its database at least twice in this time. */
-const relaySilentSeconds = (2 * relayLimits.sweepBlockedEveryMs) / 1_000;
 
 export class PostgresAdmin implements AdminStore {
   readonly location: string;
   readonly blobBytes: AdminStore["blobBytes"];
-  readonly #client: BytesClient;
+  readonly #connection: AdminConnection;
   readonly #database: Database;
   readonly #isSnapshot: boolean;
   readonly #tableNames = new Set<string>();
@@ -38,8 +34,15 @@ export class PostgresAdmin implements AdminStore {
     if (access === "exclusive") await prepareDatabase(url, 0);
     const store = new PostgresAdmin(url, await connectExisting(url), access, bucket);
     try {
-      if (access === "read") await store.#query(`BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY`);
-      if (access === "exclusive") await store.#refuseRunningRelays();
+      const connection = store.#connection;
+      // Live changes take locks that relays wait for, so they stay single statements with timeouts.
+      if (access !== "live") await connection.liftTimeouts();
+      if (access === "read") await connection.begin(`ISOLATION LEVEL REPEATABLE READ READ ONLY`);
+      if (
+        access === "exclusive" &&
+        ((await hasHeartbeat(connection)) || (await hasRelayActivity(connection, url)))
+      )
+        throw store.#inUse();
       const names = await store.#query<[string]>(
         `SELECT tablename FROM pg_tables WHERE schemaname = 'skein'`,
       );
@@ -54,7 +57,7 @@ export class PostgresAdmin implements AdminStore {
   private constructor(url: string, client: BytesClient, access: Access, bucket?: Bucket) {
     const { host, pathname } = new URL(url);
     this.location = `PostgreSQL at ${host}${pathname}`;
-    this.#client = client;
+    this.#connection = new AdminConnection(client);
     this.#isSnapshot = access === "read";
     const { clock } = systemEnv;
     this.#database = new Database({ url, clock, deadlineMs: 120_000, name: "skein admin" });
@@ -68,7 +71,7 @@ export class PostgresAdmin implements AdminStore {
   async *read(table: Table): AsyncIterable<readonly TableRow[]> {
     const sql = this.#select(table);
     if (sql === undefined) return;
-    if (!this.#isSnapshot) await this.#query(`BEGIN`);
+    if (!this.#isSnapshot) await this.#connection.begin();
     await this.#query(`DECLARE reading NO SCROLL CURSOR FOR ${sql}`);
     const fetch = `FETCH ${table.hasLargeRows ? 8 : 250} FROM reading`;
     for (;;) {
@@ -76,7 +79,7 @@ export class PostgresAdmin implements AdminStore {
       if (rows.length === 0) break;
       yield rows.map((row) => row.map((cell) => (typeof cell === "boolean" ? Number(cell) : cell)));
     }
-    await this.#query(this.#isSnapshot ? `CLOSE reading` : `COMMIT`);
+    await (this.#isSnapshot ? this.#query(`CLOSE reading`) : this.#connection.commit());
   }
 
   async count(table: Table): Promise<number> {
@@ -100,14 +103,18 @@ export class PostgresAdmin implements AdminStore {
 
   beginImport(fingerprint: string): Promise<void> {
     const names = [...tables.map(({ name }) => name), "blob_bytes"];
-    return this.#transact(async () => {
+    return this.#connection.transact(async () => {
+      // A relay may have started since `open`. One that starts now waits here, and then sees the import.
+      await this.#query(`LOCK skein.store_state IN EXCLUSIVE MODE`);
+      if ((await this.state("import")) === undefined && (await hasHeartbeat(this.#connection)))
+        throw this.#inUse();
       await this.#query(`TRUNCATE ${names.map((name) => `skein.${name}`).join()}`);
       await this.#replaceState({ import: fingerprint });
     });
   }
 
   finishImport(lost: readonly CopyName[], state: StoreState): Promise<void> {
-    return this.#transact(async () => {
+    return this.#connection.transact(async () => {
       await this.#query(`DELETE FROM skein.blobs WHERE copy = ANY ($1::text[])`, [texts(lost)]);
       await this.#replaceState(state);
     });
@@ -147,19 +154,12 @@ export class PostgresAdmin implements AdminStore {
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.#client.end(), this.#database.close()]);
+    await Promise.all([this.#connection.close(), this.#database.close()]);
   }
 
-  /** A pooler keeps a stopped relay's connections open, so only recent activity counts. */
-  async #refuseRunningRelays(): Promise<void> {
-    const relays = await this.#query(
-      `SELECT pid FROM pg_stat_activity
-       WHERE datname = current_database() AND application_name = 'skein'
-         AND pid <> pg_backend_pid() AND state_change > now() - interval '${relaySilentSeconds} s'`,
-    );
-    if (relays.length === 0) return;
-    throw new AdminError(
-      `A relay is using ${this.location}. Stop all relays, wait ${relaySilentSeconds} seconds ` +
+  #inUse(): AdminError {
+    return new AdminError(
+      `A relay is using ${this.location}. Stop all relays, wait ${heartbeatSeconds} seconds ` +
         `and try again.`,
     );
   }
@@ -176,16 +176,7 @@ export class PostgresAdmin implements AdminStore {
     }
   }
 
-  /** Any failure ends the command, and closing the connection rolls back. */
-  async #transact(work: () => Promise<void>): Promise<void> {
-    await this.#query(`BEGIN`);
-    await work();
-    await this.#query(`COMMIT`);
-  }
-
-  async #query<Row extends unknown[]>(text: string, values: Cell[] = []): Promise<Row[]> {
-    // Only the extended protocol returns binary values.
-    const config = { text, values, rowMode: "array", queryMode: "extended" } as const;
-    return (await this.#client.query<Row>(config)).rows;
+  #query<Row extends unknown[]>(text: string, values?: Cell[]): Promise<Row[]> {
+    return this.#connection.query(text, values);
   }
 }

@@ -23,6 +23,12 @@ export class BytesClient extends Client {
   }
 }
 
+/** A pooler announces a process id that is not the server's. */
+export async function isPooled(client: BytesClient): Promise<boolean> {
+  const { rows } = await client.query<{ pid: string }>("SELECT pg_backend_pid() AS pid");
+  return !("processID" in client && client.processID === Number(rows[0]?.pid));
+}
+
 /** Of a message: its kind, and its length without that. */
 const headBytes = 5;
 const dataRow = 0x44;

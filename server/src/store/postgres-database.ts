@@ -10,7 +10,7 @@ import { DatabaseError, Pool, type PoolClient } from "pg";
 import { Gauge, type Metric } from "prom-client";
 import type { Clock } from "@skein/shared/env.ts";
 import { CircuitBreaker, CircuitOpen } from "../limits/circuit-breaker.ts";
-import { BytesClient } from "./postgres-client.ts";
+import { BytesClient, isPooled } from "./postgres-client.ts";
 import { StoreUnavailable } from "./store.ts";
 
 /** SQL with `$1`, `$2` …, whose types it says itself (`$1::uuid`). `Row`: the columns, in order. */
@@ -129,7 +129,7 @@ export class Database {
     try {
       return await this.#breaker.run(async () => {
         const client = await this.#pools[lane].connect().catch((error: unknown) => {
-          throw failed(error);
+          throw error instanceof StoreUnavailable ? error : failed(error);
         });
         let error: unknown;
         try {
@@ -160,7 +160,8 @@ const breakerGauge = (breaker: CircuitBreaker): Metric =>
 
 const askRole = statement<readonly [isStandby: boolean]>(`SELECT pg_is_in_recovery() FROM version`);
 const tryWriting = statement<readonly [isStandby: boolean]>(`
-  UPDATE version SET number = number RETURNING false`);
+  INSERT INTO store_state (name, value) VALUES ('write probe', '')
+  ON CONFLICT (name) DO UPDATE SET value = '' RETURNING false`);
 
 /** The statements of one transaction, which reach the database in the order they were given. */
 export class Session {
@@ -268,6 +269,7 @@ async function withDeadline<T>(
   client: Pick<PoolClient, "connection">,
   deadlineMs: number,
   work: () => Promise<T>,
+  hint = "",
 ): Promise<T> {
   let isLate = false;
   const timer = setTimeout(() => {
@@ -277,7 +279,7 @@ async function withDeadline<T>(
   try {
     return await work();
   } catch (error) {
-    throw isLate ? failed(new Error(`no answer within ${deadlineMs} ms`)) : error;
+    throw isLate ? failed(new Error(`no answer within ${deadlineMs} ms${hint}`)) : error;
   } finally {
     clearTimeout(timer);
   }
@@ -295,8 +297,11 @@ function newPool(url: string, name: string, max: number, deadlineMs: number): Po
     idleTimeoutMillis: idleMs,
     // It is waited for, though the types do not say so; and for ever, whatever the time for connecting.
     onConnect: (client) =>
-      withDeadline(client as BytesClient, deadlineMs, () =>
-        configure(client as BytesClient, deadlineMs),
+      withDeadline(
+        client as BytesClient,
+        deadlineMs,
+        () => configure(client as BytesClient, deadlineMs),
+        fullPoolHint,
       ) as unknown as undefined,
   });
   // Whoever uses a connection hears that it broke from its own call; nobody else needs to.
@@ -308,14 +313,16 @@ function newPool(url: string, name: string, max: number, deadlineMs: number): Po
 /** For connections to a pooler: the settings that begin each transaction. */
 const pooledSettings = new WeakMap<object, string>();
 
-/** A pooler shows in the process id that it announces, which is not the server's. */
 async function configure(client: BytesClient, deadlineMs: number): Promise<void> {
-  const { rows } = await client.query<{ pid: string }>("SELECT pg_backend_pid() AS pid");
   const settings = sessionSettings(deadlineMs);
-  if ("processID" in client && client.processID === Number(rows[0]?.pid)) {
-    await client.query(`${settings}; SET plan_cache_mode = force_generic_plan`);
-  } else pooledSettings.set(client, settings.replaceAll("SET ", "SET LOCAL "));
+  if (await isPooled(client)) pooledSettings.set(client, settings.replaceAll("SET ", "SET LOCAL "));
+  else await client.query(`${settings}; SET plan_cache_mode = force_generic_plan`);
 }
+
+/** A pooler without a free server connection accepts the login and queues the first statement. */
+const fullPoolHint =
+  ` after login. If this is PgBouncer, its pool may be full: in session mode, each relay needs ` +
+  `${connectionsMaxStandard + 1} server connections`;
 
 /**
  * Our statements are few and find their rows by keys: planned once, and never by reading whole tables.

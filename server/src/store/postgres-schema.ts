@@ -8,6 +8,7 @@
  * while a fleet is updated one by one: a script adds, and what nobody uses any longer goes one version
  * later. Statements name their columns, because a plan for `SELECT *` breaks when one is added.
  */
+import { unescape } from "node:querystring";
 import { DatabaseError } from "pg";
 import { BytesClient } from "./postgres-client.ts";
 import { StoreRefused } from "./store.ts";
@@ -151,7 +152,8 @@ export async function prepareDatabase(url: string, startingWithinMs: number): Pr
       return await migrate(client);
     } catch (error) {
       if (error instanceof StoreRefused) throw error;
-      const isStarting = !(error instanceof DatabaseError) || error.code === sqlStates.starting;
+      const isStarting =
+        error instanceof DatabaseError ? error.code === sqlStates.starting : !lacksTls(error);
       // Adding triggers locks tables that running relays write to.
       if (!(isStarting || codeOf(error) === sqlStates.deadlock) || performance.now() > deadlineMs)
         throw new StoreRefused(explain(error, url));
@@ -189,6 +191,8 @@ async function migrate(client: BytesClient): Promise<void> {
     await client.query("INSERT INTO version VALUES (0)");
   }
   for (const script of migrations.slice(version)) await client.query(script);
+  // PostgreSQL refuses to update a published table that has no key or replica identity.
+  await client.query("ALTER TABLE version REPLICA IDENTITY FULL");
   await client.query(`UPDATE version SET number = ${migrations.length}`);
   await client.query("COMMIT");
 }
@@ -233,10 +237,16 @@ const sqlStates = {
 /** Without the address, in which a password may stand. */
 function explain(error: unknown, url: string): string {
   const what = error instanceof Error ? error.message || codeOf(error) : String(error);
-  const { hostname, port, username, pathname } = new URL(url);
-  const server = `${hostname}:${port || 5432}`;
+  const { hostname, port, username, pathname, searchParams } = new URL(url);
+  const server = `${searchParams.get("host") ?? unescape(hostname)}:${searchParams.get("port") ?? (port || 5432)}`;
   const database = decodeURIComponent(pathname.slice(1));
-  const user = decodeURIComponent(username);
+  const user = searchParams.get("user") ?? decodeURIComponent(username);
+  if (lacksTls(error)) {
+    return (
+      `PostgreSQL at ${server} does not offer TLS. Skein never falls back to plaintext, even with ` +
+      `sslmode=prefer or allow. Enable TLS on the server, or put sslmode=disable in SKEIN_DATABASE_URL.`
+    );
+  }
   switch (codeOf(error)) {
     case sqlStates.wrongPassword:
     case sqlStates.notAllowed:
@@ -257,6 +267,10 @@ function explain(error: unknown, url: string): string {
       );
   }
 }
+
+/** `pg` gives this error no code. */
+const lacksTls = (error: unknown): boolean =>
+  error instanceof Error && error.message.includes("does not support SSL");
 
 const codeOf = (error: unknown): string | undefined =>
   error instanceof Error && "code" in error && typeof error.code === "string"

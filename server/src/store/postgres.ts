@@ -68,6 +68,7 @@ import {
   type Usage,
   type Sponsoring,
 } from "./store.ts";
+import { Heartbeat } from "./postgres-heartbeat.ts";
 import { clearSponsor, sponsorSpace } from "./postgres-sponsors.ts";
 
 export interface PostgresOptions extends DatabaseOptions {
@@ -104,6 +105,7 @@ export class PostgresStore implements RelayStore {
   readonly upkeep: readonly Job[];
   readonly registry: Registry;
   readonly #database: Database;
+  readonly #heartbeat: Heartbeat;
   readonly #blobs: LeasedBlobs;
   readonly #bounds: SpaceBounds;
   readonly #usages: KnownUsages;
@@ -123,6 +125,7 @@ export class PostgresStore implements RelayStore {
     try {
       await prepareDatabase(options.url, options.startingWithinMs ?? startingWithinMsStandard);
       const store = new PostgresStore(options);
+      await store.#heartbeat.start();
       const refused = await checkStore(store.registry, options.bucket);
       if (refused !== undefined) await store.close();
       return refused ?? store;
@@ -135,6 +138,7 @@ export class PostgresStore implements RelayStore {
   private constructor(options: PostgresOptions) {
     const { clock, random = systemEnv.random, bounds = noBounds, onBlobsLost: onLost } = options;
     this.#database = new Database(options);
+    this.#heartbeat = new Heartbeat(this.#database);
     this.push = postgresPushStore(this.#database);
     this.yjs = new PostgresYjsStore(this.#database);
     this.registry = postgresRegistry(this.#database);
@@ -354,6 +358,7 @@ export class PostgresStore implements RelayStore {
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#onIdle = resolve;
     if (this.#waitingCalls > 0) await promise;
+    await this.#heartbeat.stop();
     await this.#database.close();
   }
 
