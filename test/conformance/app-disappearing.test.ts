@@ -440,12 +440,19 @@ async function twoTimes(early: readonly string[], late: readonly string[], isBen
   const [ana, ben] = await talking(world, "Ana", "Ben");
   ben.tab.active.set(isBenLooking);
   await setStays(ana, 7, [ben]);
-  await Promise.all(early.map((words) => ana.channel.post(words)));
+  // In batches, because a busy machine cannot sign and store hundreds of entries within one wait.
+  const post = async (texts: readonly string[]) => {
+    for (let at = 0; at < texts.length; at += 50) {
+      await Promise.all(texts.slice(at, at + 50).map((words) => ana.channel.post(words)));
+      await untilKept(ben.space, ana.space);
+    }
+  };
+  await post(early);
   await shows(ben, early);
   await untilKept(ben.space, ana.space);
   world.aheadMs += 3 * dayMs;
   for (const { space } of [ana, ben]) space.syncNow();
-  await Promise.all(late.map((words) => ana.channel.post(words)));
+  await post(late);
   await shows(ben, [...early, ...late]);
   await untilKept(ben.space, ana.space);
   return [ana, ben] as const;

@@ -27,6 +27,7 @@ import {
 } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 import { alsoOn } from "../support/second-device.ts";
+import { untilIdle } from "../support/idle.ts";
 
 let world: AppWorld;
 let ana: Talker;
@@ -74,7 +75,7 @@ beforeEach(async () => {
   await ben.tab.app.setSetting(pushKey(deviceOf(ben)), "1");
   await anaKnows({});
   // Subscribing is independent of publishing, and a late request would consume a test's refusal.
-  await vi.waitUntil(() => endpoints.includes("first"), eventually);
+  await untilIdle(ben.browser);
 });
 afterEach(() => world.end());
 

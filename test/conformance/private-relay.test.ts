@@ -26,6 +26,7 @@ import {
   wipe,
 } from "../support/hosting.ts";
 import { linked } from "../support/second-device.ts";
+import { untilIdle } from "../support/idle.ts";
 
 let world: AppWorld;
 let relay: RelayHost;
@@ -37,7 +38,7 @@ beforeEach(async () => {
   const tag = await tab.app.createSpace("Garden");
   await vi.waitUntil(async () => (await tab.app.enterToken(tag, token)) === "taken", eventually);
   ana = { browser, tab, space: spaceOf(tab, tag) };
-  await untilMembers(ana.space, 1);
+  await untilIdle(browser);
 });
 afterEach(() => world.end());
 

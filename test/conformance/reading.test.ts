@@ -15,6 +15,7 @@ import {
   untilKept,
 } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
+import { untilIdle } from "../support/idle.ts";
 
 let world: AppWorld;
 beforeEach(() => {
@@ -306,8 +307,8 @@ it("a message that is marked unread elsewhere stays so where the channel is open
   await untilThere(here, "two");
   here.markRead(keyOf(here, "two"));
   await untilNone(ana.space);
+  await untilIdle(ana.browser);
   const elsewhere = await openGeneral(ana.space);
-  await untilThere(elsewhere, "one");
   await elsewhere.markUnread(keyOf(elsewhere, "one"));
   await there.post("three");
   await untilThere(here, "three");

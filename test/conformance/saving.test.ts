@@ -1,7 +1,6 @@
 /** `app.saving` makes the browser ask before closing, so it must end with the write. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
-import { ownSpaceKey } from "@skein/shared/space/own-space.ts";
 import { eventually, talking } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 
@@ -12,16 +11,8 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-/** The app adds a new space to the personal settings on a timer, and that write also sets `saving`. */
-async function idleFounder() {
-  const [ana] = await talking(world, "Ana");
-  const listed = ana.tab.app.setting(ownSpaceKey(ana.space.tag));
-  await expect.poll(() => listed.get(), eventually).toBeDefined();
-  return ana;
-}
-
 it("ends when a message edit is refused", async () => {
-  const { tab, space, channel } = await idleFounder();
+  const [{ tab, space, channel }] = await talking(world, "Ana");
   const posted = await channel.post("Plums");
   if (posted.kind !== "posted") throw new Error(posted.kind);
   await expect.poll(() => tab.app.saving.get(), eventually).toBe(false);
@@ -31,7 +22,7 @@ it("ends when a message edit is refused", async () => {
 });
 
 it("ends when a note is closed with edits in progress", async () => {
-  const { tab, space } = await idleFounder();
+  const [{ tab, space }] = await talking(world, "Ana");
   const note = await space.openNote(await space.createNote("Seeds"));
   for (let count = 0; count < 3; count++) {
     note.doc.getXmlFragment(note.fragment).push([new Y.XmlElement("paragraph")]);
@@ -42,7 +33,7 @@ it("ends when a note is closed with edits in progress", async () => {
 });
 
 it("lasts until a reaction or a change to the note tree is committed", async () => {
-  const { tab, space, channel } = await idleFounder();
+  const [{ tab, space, channel }] = await talking(world, "Ana");
   const note = await space.createNote("Seeds");
   const posted = await channel.post("Plums");
   if (posted.kind !== "posted") throw new Error(posted.kind);

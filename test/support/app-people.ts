@@ -10,6 +10,7 @@ import type { Comparison } from "@skein/client/runtime/api/sync.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { textQuery } from "@skein/client/model/search/text-query.ts";
 import type { AppWorld, Browser, Tab } from "./app-world.ts";
+import { untilIdle } from "./idle.ts";
 
 export const eventually = { timeout: 30_000, interval: 10 };
 
@@ -26,7 +27,7 @@ export interface Talker extends Person {
 
 type Each<Names extends readonly string[], Who> = { readonly [Index in keyof Names]: Who };
 
-/** The first of them founds a space, the others join it, and all of them know of all. */
+/** The first of them founds a space, the others join it, and all devices are in sync and idle. */
 export async function together<const Names extends readonly string[]>(
   world: AppWorld,
   ...names: Names
@@ -43,6 +44,7 @@ export async function together<const Names extends readonly string[]>(
     if (names.length > 1) link ??= await inviteFrom(space);
   }
   for (const { space } of people) await untilMembers(space, names.length);
+  await untilIdle(...people.map(({ browser }) => browser));
   return people as Each<Names, Person>;
 }
 
@@ -51,7 +53,9 @@ export async function talking<const Names extends readonly string[]>(
   ...names: Names
 ): Promise<Each<Names, Talker>> {
   const people: readonly Person[] = await together(world, ...names);
-  return (await Promise.all(people.map(talker))) as Each<Names, Talker>;
+  const talkers = await Promise.all(people.map(talker));
+  await untilIdle(...people.map(({ browser }) => browser));
+  return talkers as Each<Names, Talker>;
 }
 
 /** The same person in another tab of their browser, or in the first one after a reload. */

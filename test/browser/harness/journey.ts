@@ -4,7 +4,8 @@ import { type Pair, pairUp } from "./people.ts";
 
 /** Two browser profiles share a chat and a note, which both have open at the end. */
 export async function shareChatAndNote(browser: Browser, origin: string): Promise<Pair> {
-  const pair = await pairUp(browser, { origin });
+  // Like a real user, this journey continues while background work is still running.
+  const pair = await pairUp(browser, { origin }, { waitsForIdle: false });
   const [ana, ben] = [pair.ana.tab, pair.ben.tab];
   await ana.openChannel();
   await ben.openChannel();

@@ -7,6 +7,7 @@ import {
 } from "@playwright/test";
 import { type DeviceTab, keepToRelays, openTab } from "./device.ts";
 import type { RelayProcess } from "./relay-process.ts";
+import { untilIdle } from "../../support/idle.ts";
 
 export interface Person {
   readonly context: BrowserContext;
@@ -65,11 +66,13 @@ export async function pairUp(
   relay: Pick<RelayProcess, "origin">,
   {
     space = "Garden",
+    waitsForIdle = true,
     ofAna,
     ofBen,
     ...options
   }: BrowserContextOptions & {
     readonly space?: string;
+    readonly waitsForIdle?: boolean;
     readonly ofAna?: BrowserContextOptions;
     readonly ofBen?: BrowserContextOptions;
   } = {},
@@ -82,5 +85,6 @@ export async function pairUp(
   // What she writes from then on is for him, too. On a phone nobody sees the list beside a note.
   const isPhone = (options.viewport?.width ?? widthOfPhonesMax) < widthOfPhonesMax;
   if (!isPhone) await expect(ana.tab.members).toContainText("Ben");
+  if (waitsForIdle) await untilIdle(ana.tab, ben.tab);
   return { ana, ben, link };
 }

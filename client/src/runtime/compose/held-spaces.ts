@@ -395,5 +395,8 @@ const isShown = ({ left }: SpaceRecord): boolean => left === undefined || left =
 const conversationsMax = 256;
 const ofOneMemberMax = 64;
 
-/** Also offline: the service worker has it. */
+/**
+ * Also offline: the service worker has it.
+ * @public
+ */
 export const loadBeginnings = () => import("../devices/beginnings.ts");

@@ -36,6 +36,7 @@ import type { OpenSpace } from "../core/open-space.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { putTold, readTold, type Told } from "./told-rows.ts";
 import type { NotificationPort, SystemNotification } from "../../platform/ports.ts";
+import { addWorkSource, namesWhere } from "../core/pending-work.ts";
 
 /** What comes together is told together. */
 const gatherMs = 1_000;
@@ -97,6 +98,9 @@ export class Notifier {
         for (const space of spaces.get()) this.#ask(space, 0);
       }),
       onlookers.onCome.on(lookAtAll),
+      addWorkSource(options.device, () => ({
+        pending: namesWhere({ notifications: this.#timer !== undefined || this.#isLooking }),
+      })),
     ];
     this.#watch();
     this.#count();
