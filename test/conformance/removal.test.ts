@@ -27,6 +27,7 @@ import {
   together,
   untilKept,
   untilMembers,
+  untilNewKeys,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 
@@ -425,6 +426,7 @@ it("who is given other keys than everybody else takes none of them, and has the 
     ownersGone.promise.then(admission),
   );
   await ana.space.removeMember(idOf(dora));
+  await untilNewKeys(ana.space, 2);
   await untilKeys(cleo, 2);
   await cleo.channel.post("Without Dora");
   await untilStored(cleo);

@@ -1,8 +1,9 @@
 /** Sends rotated keys to the relay, and holds back own entries until it has them. */
 import type { Epochs } from "@skein/shared/space/epochs.ts";
-import { contentKeyOf, sealRotation } from "@skein/shared/space/rotation.ts";
+import { contentKeyOf, sealGrants, sealRotation } from "@skein/shared/space/rotation.ts";
 import { hashOf, withDelivered } from "../core/key-record.ts";
 import { type LeaderKeysOptions, turnMs, soonMs, never } from "./key-options.ts";
+import { recoveryRecipients } from "./recovery-grants.ts";
 
 const deliverAgainMs = 10_000;
 /** Whoever has made new keys tells the relay within moments, or may never come back to do so. */
@@ -116,7 +117,12 @@ export class KeyDelivery {
       hasLeft ? [id] : [],
     );
     const by = { certificates: coming, admin: seeds.admin };
-    const handed = { grants: epoch.grants, gone, older: [] };
+    const contentKey = contentKeyOf(suite, epoch.certificate, contentKeys);
+    const members = recoveryRecipients(core.membership.get(), epoch);
+    const forRecovery = contentKey
+      ? await sealGrants(suite, core.tag, { seeds, contentKey }, members)
+      : [];
+    const handed = { grants: [...epoch.grants, ...forRecovery], gone, older: [] };
     for (const order of await sealRotation(suite, env.random, core.tag, before, by, handed)) {
       if ((await request({ type: "truncate", order })).kind !== "refused") continue;
       // It may be back before anybody has said that it was away, and entries wait for it only so long.

@@ -24,6 +24,7 @@ import {
   withKeysToRead,
 } from "../core/key-record.ts";
 import { unheardWords } from "./pleas.ts";
+import { recoveryKeys } from "./recovery-grants.ts";
 import type { SignedEpochs } from "./signed-epochs.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
@@ -149,7 +150,9 @@ export class KeyIntake {
     if (judged.kind === "refused" || handed === undefined) return;
     const own = this.#own;
     const last = certificates.at(-1) ?? new Uint8Array();
-    const grant = await openGrants(suite, core.tag, own, last, handed.grants);
+    let grant = await openGrants(suite, core.tag, own, last, handed.grants);
+    const recovery = grant === "none" ? await recoveryKeys(core, own.firstKey) : undefined;
+    if (recovery) grant = await openGrants(suite, core.tag, recovery, last, handed.grants);
     if (typeof grant === "string") {
       if (!handed.gone.includes(core.me)) return;
       // Whoever made these keys may not have heard what this device has said of them. With the answer to its plea
