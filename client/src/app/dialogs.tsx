@@ -32,6 +32,10 @@ const StorageDialog = later(
   async () => (await import("../features/files/storage-dialog.tsx")).StorageDialog,
 );
 
+const RelayStorageDialog = later(
+  async () => (await import("../features/files/relay-storage-dialog.tsx")).RelayStorageDialog,
+);
+
 const loadCompare = () => import("../features/safety/compare-dialog.tsx");
 const CompareDialog = later(async () => (await loadCompare()).CompareDialog);
 const ComparedDialog = later(async () => (await loadCompare()).ComparedDialog);
@@ -92,6 +96,8 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
       );
     case "storage":
       return <StorageDialog onClose={onClose} />;
+    case "relay storage":
+      return <RelayStorageDialog tag={overlay.space} onClose={onClose} />;
     case "export":
       return <ExportDialog onClose={onClose} />;
     case "part":

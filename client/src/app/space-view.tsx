@@ -70,7 +70,7 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
           <Sidebar>{!isAlone && <SidebarContent place={place} />}</Sidebar>
         )}
         <main className={phone ? "phone-main" : "main"} data-region="content">
-          <TroublesBar isTalking={place.kind === "channel"} />
+          <TroublesBar open={open} isTalking={place.kind === "channel"} />
           {phone && place.kind === "space" && !isPage(place.list) ? (
             <PhoneList place={place} />
           ) : (

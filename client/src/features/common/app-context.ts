@@ -13,6 +13,8 @@ export type Overlay =
   | { readonly kind: "member history" }
   | { readonly kind: "settings"; readonly section?: SettingsSection }
   | { readonly kind: "storage" }
+  /** `space`: that of the conversation, if one is open. */
+  | { readonly kind: "relay storage"; readonly space: SpaceTag }
   | { readonly kind: "export" }
   /** The space itself. */
   | { readonly kind: "part" }

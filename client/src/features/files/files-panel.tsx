@@ -21,6 +21,7 @@ export function FilesPanel({ channel }: { readonly channel: DocumentId }) {
   const files = useSpaceFiles(space);
   const mayWrite = useMayWrite();
   const lead = useLead();
+  const { show } = useWays();
   const { listed, hasMore, more } = useFiles(files, channel);
   const name = useObservable(space.channels).find(({ id }) => id === channel)?.name ?? "channel";
   const pictures = listed?.filter(({ file }) => file.preview !== undefined) ?? [];
@@ -74,6 +75,11 @@ export function FilesPanel({ channel }: { readonly channel: DocumentId }) {
             Older files
           </Button>
         )}
+        <section className="panel-section">
+          <Button size="small" onPress={() => show({ kind: "relay storage", space: space.tag })}>
+            Storage on the relay
+          </Button>
+        </section>
       </div>
     </>
   );

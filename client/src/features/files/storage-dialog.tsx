@@ -13,6 +13,7 @@ import { tell } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import { type SpaceFiles, type ListedFile, roomOf } from "../../runtime/api/files.ts";
+import { placeOfFile } from "./file-place.ts";
 import "./storage-dialog.css";
 
 /** The largest: who wants room begins there. */
@@ -78,7 +79,7 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
         <p>
           {here === undefined || here.length === 0
             ? `Files you send or view are stored on this device.${here ? " There are none at the moment." : ""}`
-            : `${counted(here.length, "file")} in ${name}, using ${bytesInWords(roomOf(here))}. You can remove files that are on the relay; they download again when you open them. The relay keeps a file as long as someone with access connects every four weeks.`}
+            : `${counted(here.length, "file")} in ${name}, using ${bytesInWords(roomOf(here))}. You can remove files that are on the relay; they download again when you open them. “Storage on the relay” in the sync panel says how long it keeps them.`}
         </p>
         <ul className="kept" aria-label="Files on this device">
           {here?.slice(0, listedMax).map((listed) => (
@@ -110,15 +111,8 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
 
 async function listOf(space: Space) {
   const files = await space.files();
-  const placeOf = ({ channel, message }: ListedFile): string => {
-    if (message === "") {
-      return space.notes.get().find(({ id }) => id === channel)?.title || "Untitled";
-    }
-    const name = space.channels.get().find(({ id }) => id === channel)?.name;
-    return space.within === undefined ? `#${name ?? "channel"}` : (name ?? "a conversation");
-  };
   const read = async (): Promise<readonly KeptFile[]> =>
-    (await files.here()).map((listed) => ({ ...listed, files, place: placeOf(listed) }));
+    (await files.here()).map((listed) => ({ ...listed, files, place: placeOfFile(space, listed) }));
   return { files, read };
 }
 

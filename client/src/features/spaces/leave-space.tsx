@@ -68,9 +68,8 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
               {losesUnsent
                 ? `You now have read-only access, so ${counted(lost, "change")} cannot be sent and will be lost.`
                 : "Unsent changes are sent before it is deleted."}{" "}
-              You can reopen it from the list of spaces while a relay or another device has it. If
-              no device with this space connects for four weeks, the relay deletes its files and,
-              for a large space, its history.
+              You can reopen it from the list of spaces while a relay or another device has it.
+              “Storage on the relay” in the sync panel says how long the relay keeps it.
             </p>
           </div>
           <Button

@@ -2,6 +2,7 @@
 import { useEffect, useState, type ReactNode } from "react";
 import { MonitorSmartphone, X } from "lucide-react";
 import type { Trouble } from "../../runtime/api/app.ts";
+import type { Space } from "../../runtime/api/space.ts";
 import { Cell } from "../../platform/observable.ts";
 import { useApp, useSpace, useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -25,7 +26,14 @@ import "./troubles-bar.css";
 const shownMax = 2;
 
 /** In a space, where the side can show details. */
-export function TroublesBar({ isTalking }: { readonly isTalking: boolean }) {
+export function TroublesBar({
+  isTalking,
+  open,
+}: {
+  readonly isTalking: boolean;
+  /** The space, or the conversation that is open in it. */
+  readonly open?: Space;
+}) {
   const waiting = useObservable(useSpace().waitingForFirst);
   return (
     <Troubles hasDetails>
@@ -43,6 +51,7 @@ export function TroublesBar({ isTalking }: { readonly isTalking: boolean }) {
       <MissedLine />
       <Meanwhile>
         <DataLossWarning />
+        {open && <QuotaWarning space={open} />}
       </Meanwhile>
     </Troubles>
   );
@@ -87,6 +96,14 @@ function ElsewhereLine(): ReactNode {
   );
 }
 
+const QuotaWarning = later<{ readonly space: Space }>(() =>
+  afterFrames(2)
+    .then(() => import("../files/quota-warning.tsx"))
+    .then(
+      (part) => part.QuotaWarning,
+      () => () => null,
+    ),
+);
 const hasMissed = new Cell(false);
 
 /** It comes while the person is elsewhere, so nothing moves under their hand. */

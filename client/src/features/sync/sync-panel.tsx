@@ -29,6 +29,7 @@ export function SyncPanel() {
         <Outbox />
         <Devices />
         <Storage />
+        <RelayStorage />
         <Diagnostics />
       </div>
     </>
@@ -82,6 +83,19 @@ function useTabs(): number {
     app.countTabs().then(setTabs, () => {});
   }, [app, nowMs]);
   return tabs;
+}
+
+function RelayStorage() {
+  const { show } = useWays();
+  const { tag } = useSpace();
+  return (
+    <section className="panel-section" aria-label="Relay limits">
+      <h3 className="panel-heading">Relay limits</h3>
+      <Button size="small" onPress={() => show({ kind: "relay storage", space: tag })}>
+        Storage on the relay
+      </Button>
+    </section>
+  );
 }
 
 function Storage() {

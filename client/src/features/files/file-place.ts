@@ -1,0 +1,11 @@
+import type { ListedFile } from "../../runtime/api/files.ts";
+import type { Space } from "../../runtime/api/space.ts";
+
+/** The name of the note, channel or conversation that contains the file. */
+export function placeOfFile(space: Space, { channel, message }: ListedFile): string {
+  if (message === "") {
+    return space.notes.get().find(({ id }) => id === channel)?.title || "Untitled";
+  }
+  const name = space.channels.get().find(({ id }) => id === channel)?.name;
+  return space.within === undefined ? `#${name ?? "channel"}` : (name ?? "a conversation");
+}

@@ -1,0 +1,43 @@
+/** Warns above the open note or channel before a quota at the relay is full. */
+import { type ReactNode, useState } from "react";
+import { X } from "lucide-react";
+import { percentUsed, quotaKinds, warningLevel } from "../../model/files/quota.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { Shape } from "../../ui/shape.tsx";
+import { useWays } from "../common/app-context.ts";
+import { BarLine } from "../common/bar-line.tsx";
+import { useRelayUsage } from "./use-relay-usage.ts";
+
+/** Keeps the request out of the way of opening a space. */
+const delayMs = 2_000;
+const subjects = { files: "files", data: "notes and messages" } as const;
+
+export function QuotaWarning({ space }: { readonly space: Space }): ReactNode {
+  const { show } = useWays();
+  const usage = useRelayUsage(space, delayMs);
+  const [dismissed, setDismissed] = useState<readonly string[]>([]);
+  if (typeof usage !== "object") return null;
+  return quotaKinds.map((kind) => {
+    const level = warningLevel(usage[kind]);
+    const key = `${space.tag} ${kind} ${level}`;
+    if (level === undefined || dismissed.includes(key)) return null;
+    return (
+      <BarLine key={key} weight="serious">
+        <Shape of="alert" />
+        <span className="trouble-words">
+          <b>
+            Relay storage for {subjects[kind]} is {percentUsed(usage[kind])}% full.
+          </b>{" "}
+          When it fills up, new ones cannot be sent.
+        </span>
+        <Button size="small" onPress={() => show({ kind: "relay storage", space: space.tag })}>
+          View storage
+        </Button>
+        <IconButton label="Close" onPress={() => setDismissed([...dismissed, key])}>
+          <X aria-hidden />
+        </IconButton>
+      </BarLine>
+    );
+  });
+}

@@ -1,0 +1,132 @@
+/** Shows what a space or conversation stores at its relay, and for how long. */
+import { type ReactNode, useEffect, useState } from "react";
+import { nameOfObject } from "@skein/shared/chat/file.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { plainName } from "../../model/files/file-words.ts";
+import {
+  percentUsed,
+  policyText,
+  quotaKinds,
+  quotaLabels,
+  quotaText,
+} from "../../model/files/quota.ts";
+import { bytesInWords } from "../../model/text/list-words.ts";
+import type { ListedFile } from "../../runtime/api/files.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { useApp, useWays } from "../common/app-context.ts";
+import { soughtMessage } from "../common/sought-message.ts";
+import { placeOfFile } from "./file-place.ts";
+import { useRelayUsage } from "./use-relay-usage.ts";
+import { useSpaceFiles } from "./use-space-files.ts";
+import "./relay-storage-dialog.css";
+
+const listedMax = 20;
+
+export function RelayStorageDialog({
+  tag,
+  onClose,
+}: {
+  readonly tag: SpaceTag;
+  readonly onClose: () => void;
+}): ReactNode {
+  const space = useApp().space(tag);
+  if (space === undefined) return null;
+  return (
+    <Dialog title="Storage on the relay" size="wide" onClose={onClose}>
+      <div className="dialog-content relay-storage">
+        <Usage space={space} />
+        <LargestFiles space={space} onClose={onClose} />
+      </div>
+    </Dialog>
+  );
+}
+
+function Usage({ space }: { readonly space: Space }): ReactNode {
+  const usage = useRelayUsage(space);
+  if (usage === undefined) return <p>Asking the relay…</p>;
+  if (usage === "unreachable")
+    return <p>The relay cannot be reached, so its usage and limits are unknown.</p>;
+  if (usage === "unsupported") {
+    return (
+      <p>
+        This relay does not report its usage. Older relays delete files and snapshots when no member
+        connects for 30 days. Ask its operator to upgrade it.
+      </p>
+    );
+  }
+  return (
+    <>
+      <p>{policyText(usage)}</p>
+      {quotaKinds.map((kind) => (
+        <div key={kind} className="quota">
+          <b>{quotaLabels[kind]}</b>
+          <span>{quotaText(usage[kind])}</span>
+          {usage[kind].maxBytes !== null && (
+            <meter
+              aria-label={quotaLabels[kind]}
+              max={100}
+              high={79}
+              value={percentUsed(usage[kind])}
+            />
+          )}
+        </div>
+      ))}
+      <p className="quota-hint">
+        {space.within === undefined
+          ? "Each private channel and direct conversation has its own quotas."
+          : "These quotas are for this conversation alone."}{" "}
+        The relay’s operator can raise them. Deleting a message frees its files after about 30 days.
+        Files in notes stay with the note’s history.
+      </p>
+    </>
+  );
+}
+
+function LargestFiles({
+  space,
+  onClose,
+}: {
+  readonly space: Space;
+  readonly onClose: () => void;
+}): ReactNode {
+  const { go, setSide } = useWays();
+  const files = useSpaceFiles(space);
+  const changes = useObservable(files.changes);
+  const [largest, setLargest] = useState<readonly ListedFile[]>([]);
+  useEffect(() => {
+    if (files.largest)
+      attempt(files.largest(listedMax).then(setLargest), "The file list could not be loaded.");
+  }, [files, changes]);
+  const open = ({ channel, message }: ListedFile): void => {
+    onClose();
+    setSide(undefined);
+    if (message === "") return go({ kind: "note", space: space.tag, note: channel });
+    soughtMessage.set({ channel, message });
+    return go({ kind: "channel", space: space.tag, channel });
+  };
+  if (largest.length === 0) return null;
+  return (
+    <section>
+      <h3>Largest files</h3>
+      <ul aria-label="Largest files">
+        {largest.map((listed) => (
+          <li key={nameOfObject(listed.file.object)}>
+            <div>
+              <bdi>{plainName(listed.file.name)}</bdi>
+              <p className="quota-hint">
+                {bytesInWords(listed.file.object.size)}, <bdi>{placeOfFile(space, listed)}</bdi>
+              </p>
+            </div>
+            <Button size="small" onPress={() => open(listed)}>
+              Show<span className="visually-hidden"> {plainName(listed.file.name)}</span>
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

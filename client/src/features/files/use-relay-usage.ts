@@ -1,0 +1,34 @@
+/** Follows a space's storage usage at its relay. */
+import { useEffect, useState } from "react";
+import type { RelayUsage } from "../../runtime/api/files.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { useNow, useShown } from "../../ui/observable.ts";
+
+const refreshMs = 600_000;
+
+/** Asks on connecting, when uploads end or stall, and every ten minutes. Undefined at first. */
+export function useRelayUsage(space: Space, delayMs = 0): RelayUsage | undefined {
+  const isConnected = useShown(space.sync, ({ network }) => network.kind === "connected");
+  const uploads = useShown(space.sync, ({ sendsFiles, filesStand }) => filesStand ?? sendsFiles);
+  const period = Math.floor(useNow(refreshMs) / refreshMs);
+  const [known, setKnown] = useState<{ space: Space; usage: RelayUsage }>();
+  useEffect(() => {
+    if (!isConnected) return undefined;
+    let isCurrent = true;
+    const show = (usage: RelayUsage = "unsupported"): void => {
+      if (isCurrent) setKnown({ space, usage });
+    };
+    const timer = setTimeout(() => {
+      space
+        .files()
+        .then((files) => files.relayUsage?.())
+        .then(show, () => show("unreachable"));
+    }, delayMs);
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [space, isConnected, uploads, period, delayMs]);
+  if (!isConnected) return "unreachable";
+  return known?.space === space ? known.usage : undefined;
+}
