@@ -46,6 +46,9 @@ export class Comparison {
   /** They asked too soon, or a fork may be seen by now: we begin a round then. */
   #dueAtMs = Number.POSITIVE_INFINITY;
   #sentHeads = false;
+  #listsWanted = 0;
+  #listAtMs = Number.POSITIVE_INFINITY;
+  #hasAskedAgain = false;
   /** Ours are due, and held back. */
   #owesHeads = false;
   #hearsRegisters = false;
@@ -63,7 +66,7 @@ export class Comparison {
 
   /** When to begin a round. */
   get dueAtMs(): number {
-    return this.#dueAtMs;
+    return Math.min(this.#dueAtMs, this.#listAtMs);
   }
 
   /** Their registers were compared with ours, or are about to be. */
@@ -82,6 +85,17 @@ export class Comparison {
     this.#beginRound(Number.NEGATIVE_INFINITY);
     const [logs, registers] = [holdings.logDigest(), holdings.registerDigest()];
     session.connection.send({ type: "digest", space: session.mySpace, logs, registers });
+    if (this.#listsWanted === 0) return;
+    // An equal digest gets no reply, but a list does.
+    this.#sendHeads();
+    this.#listsWanted--;
+    this.#listAtMs = this.#listsWanted > 0 ? this.#nowMs() + 2 * roundMs : Number.POSITIVE_INFINITY;
+  }
+
+  /** Makes them list their logs in the next rounds, even if they hold the same as we do. */
+  askForLists(rounds: number): void {
+    this.#listsWanted = Math.max(this.#listsWanted, rounds);
+    this.#listAtMs = Math.min(this.#listAtMs, this.#nowMs() + roundMs);
   }
 
   /** Begins a round as soon as they answer one. */
@@ -222,6 +236,12 @@ export class Comparison {
     const row = this.#unchecked.get(replica);
     if (row === undefined || row.to > owner.holdings.to(replica)) return;
     const { to, hash } = row;
+    // A snapshot has replaced the entry that they listed, so only a newer list can be checked.
+    if (to < (owner.holdings.head(replica)?.from ?? 1) - 1) {
+      if (!this.#hasAskedAgain) this.askForLists(1);
+      this.#hasAskedAgain = true;
+      return;
+    }
     const compared = ([ours]: readonly Uint8Array[]): void => {
       // They may have said something else since.
       if (ours === undefined || this.#unchecked.get(replica) !== row) return;

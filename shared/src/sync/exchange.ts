@@ -258,7 +258,7 @@ export class Exchange implements SessionOwner, IntakeHost {
       this.holdings.setHead({ ...held, from, ...(branch && { branch }) });
     }
     this.#intake.reset(head.replica);
-    for (const session of this.sessions) session.offerFromStore(head.replica);
+    for (const session of this.sessions) session.mended(head.replica);
   }
 
   /** The store holds these logs otherwise now, less of them perhaps: all parties compare anew. */

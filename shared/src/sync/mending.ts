@@ -27,6 +27,8 @@ export interface Holder {
   mayLend(replica: ReplicaId, seq: number): boolean;
   lend(replica: ReplicaId, first: number, last: number): void;
   isLending(replica: ReplicaId): boolean;
+  /** Finds out whether it holds more by now. Nobody announces entries to a party that has listed them. */
+  refresh?(): void;
 }
 
 export interface MendingOptions {
@@ -61,6 +63,7 @@ export interface Hole {
 
 interface Known extends Hole {
   readonly asked: WeakSet<Holder>;
+  readonly refreshed: WeakSet<Holder>;
   /** Done: the store has no other copy, or none that fits what can be read before it. */
   readonly look: "due" | "underway" | "done";
 }
@@ -95,7 +98,8 @@ export class Mending {
     const known = this.#holes.get(replica) ?? [];
     if (!known.some((hole) => hole.first === first && hole.last === last)) {
       const others = known.filter((hole) => hole.last < first || hole.first > last);
-      this.#holes.set(replica, [...others, { first, last, asked: new WeakSet(), look: "due" }]);
+      const [asked, refreshed] = [new WeakSet<Holder>(), new WeakSet<Holder>()];
+      this.#holes.set(replica, [...others, { first, last, asked, refreshed, look: "due" }]);
       this.#options.onHole(replica);
     }
     this.ask();
@@ -121,7 +125,13 @@ export class Mending {
       }
       const able = holders.filter((holder) => holder.mayLend(replica, first));
       const next = able.find((holder) => !asked.has(holder)) ?? able[0];
-      if (next === undefined) continue;
+      if (next === undefined) {
+        for (const holder of holders) {
+          if (!hole.refreshed.has(holder)) holder.refresh?.();
+          hole.refreshed.add(holder);
+        }
+        continue;
+      }
       if (asked.has(next)) for (const holder of able) asked.delete(holder);
       asked.add(next);
       this.#holes.set(replica, [...holes.filter((other) => other !== hole), hole]);

@@ -466,6 +466,10 @@ export class Session implements RunSource, Suspect {
     this.#ask(replica, first, last, "entries");
   }
 
+  refresh(): void {
+    this.#comparison.askForLists(refreshRounds);
+  }
+
   isLending(replica: ReplicaId): boolean {
     return this.#questions.isBorrowed(replica);
   }
@@ -891,5 +895,7 @@ export class Session implements RunSource, Suspect {
 /** The search for a fork gives up when either log changes under it, and only a comparison restarts it. */
 const forkRetryMs = 10_000;
 const forkRetriesMax = 3;
+/** After these, the periodic comparison finds a party that can repair corrupted entries. */
+const refreshRounds = 3;
 /** Logs one session may speak of: those of a full space, those it never had, and a page of rows. */
 const cursorsMax = 3 * limits.logsMax;
