@@ -44,6 +44,7 @@ import { Effects } from "./sync/effects.ts";
 import { Exchange, type ExchangeHost, type LogsSplit } from "./sync/exchange.ts";
 import type { Listed } from "./sync/comparison.ts";
 import type { Session } from "./sync/session.ts";
+import { ReceiptScope, type ScopeFacts, spansOf } from "./receipt/scope.ts";
 
 /** Of a run with more people do not see each entry come. */
 const arrivingMax = 8;
@@ -151,6 +152,7 @@ export class Replica implements ExchangeHost {
   /** Another one after every installation. */
   #opener: LogOpener;
   #ownLog: ReplicaId;
+  readonly #scope = new ReceiptScope();
   #sparesDroppedTo = 0;
   /** When everything was applied anew last. */
   #anewAtMs = Number.NEGATIVE_INFINITY;
@@ -231,6 +233,22 @@ export class Replica implements ExchangeHost {
   /** Where this device's own entries go: its replica's log, or the branch of it that it wrote. */
   get ownLog(): ReplicaId {
     return this.#ownLog;
+  }
+
+  /** What receipts need to tell this device's entries from those of its copies. */
+  get scopeFacts(): ScopeFacts {
+    const { sessions, holdings } = this.exchange;
+    const branches = spansOf(holdings.logs.values());
+    let matchedTo = 0;
+    for (const session of sessions) {
+      matchedTo = Math.max(matchedTo, session.storedTo(this.#ownLog));
+      // An acknowledgement arrives before the entries of a competing branch.
+      for (const [log, { signer, seq: first }] of session.branches()) {
+        if (signer !== this.#options.self) continue;
+        branches.push({ log, signer, first, last: Math.max(first, session.holdsTo(log)) });
+      }
+    }
+    return { ownLog: this.#ownLog, matchedTo, branches };
   }
 
   get applied(): AppliedState {
@@ -563,7 +581,10 @@ export class Replica implements ExchangeHost {
   }
 
   #tellClock(): void {
-    if (!this.#isPartial) this.#options.registers.clockMoved(this.#applied.vector);
+    if (this.#isPartial) return;
+    const { vector } = this.#applied;
+    this.#scope.learnBranches(spansOf(this.exchange.holdings.logs.values()));
+    this.#options.registers.clockMoved(this.#scope.qualify(vector, vector));
   }
 
   // Snapshots
@@ -595,9 +616,10 @@ export class Replica implements ExchangeHost {
     const now = this.#options.env.clock.now();
     await this.install(async (before) => {
       const isAnew = (before.vector.get(split.replica) ?? 0) >= split.branch.seq;
-      // The next comparison comes by again.
-      if (isAnew && now < this.#anewAtMs + anewEveryMs && now >= this.#anewAtMs) return "moved";
       const isOwn = split.replica === this.#ownLog;
+      // The next comparison comes by again. The own log cannot wait: nothing is sent until it is split.
+      const isTooSoon = now < this.#anewAtMs + anewEveryMs && now >= this.#anewAtMs;
+      if (isAnew && isTooSoon && !isOwn) return "moved";
       const takeApart = (foundation?: Installation) =>
         store.takeApart(tag, leaderEpoch, before, split, isOwn, foundation);
       let taken = await takeApart();

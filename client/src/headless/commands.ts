@@ -164,7 +164,7 @@ async function put(note: string, file: string | undefined, flags: PutFlags): Pro
 
 async function inSpace(flags: Flags, task: (space: SkeinSpace) => Promise<void>): Promise<void> {
   const { data, name, link } = flags;
-  const skein = await openSkein({ data, name });
+  const skein = await openSkein({ data, name, catchUpMs: flags.timeout * 1_000 });
   try {
     if (link === undefined && skein.spaces().length === 0) {
       throw new SkeinError(
@@ -189,7 +189,7 @@ const confirm = (wait: Promise<void>, level: ReceiptLevel): Promise<void> =>
   wait.catch((error: unknown) => {
     if (!isTimeout(error)) throw error;
     warn(
-      `Saved, but not ${level} yet. Do not repeat it: unsent changes sync the next time this folder is used.`,
+      `Saved, but not ${level} yet. Do not repeat it unless you discard this folder: unsent changes sync the next time it is used.`,
       exitCodes.unconfirmed,
     );
   });

@@ -23,13 +23,13 @@ import { SkeinError } from "./errors.ts";
 import { type Lifetime, when } from "./lifetime.ts";
 import { pick } from "./names.ts";
 import type { SkeinSpace } from "./types.ts";
+import { untilReceipt } from "./receipts.ts";
+import { inTurn, unlessOverBranchLimit } from "./turns.ts";
 
 type Chat = Pick<
   SkeinSpace,
   "channels" | "send" | "messages" | "waitFor" | "markRead" | "download"
 >;
-
-const levels: readonly string[] = ["sent", "delivered", "read"];
 
 export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat {
   const inChannel = async <Result>(
@@ -52,12 +52,16 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
           checkWritable(home);
           checkMessage(text, files);
           if (replyTo !== undefined) await requireRow(open, replyTo);
-          await open.toNewest();
-          const posted = await open.post(text, replyTo, await attach(home, files, signal));
-          if (posted.kind !== "posted")
-            throw new SkeinError("storage", "The message was not stored.");
-          await when(open.messages, () => open.nameOf(posted.message) !== undefined, signal);
-          const message = messageOf(open, await requireRow(open, posted.message));
+          const attached = await attach(home, files, signal);
+          const message = await inTurn(home, life, async () => {
+            checkWritable(home);
+            await open.toNewest();
+            const posted = await open.post(text, replyTo, attached);
+            if (posted.kind !== "posted")
+              throw new SkeinError("storage", "The message was not stored.");
+            await when(open.messages, () => open.nameOf(posted.message) !== undefined, signal);
+            return messageOf(open, await requireRow(open, posted.message));
+          });
           await home.core.untilApplied(home.core.head.get());
           return message;
         }),
@@ -65,28 +69,9 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
     waitFor: ({ id, channel }, level, { signal } = {}) =>
       life.run(
         (ended) =>
-          inChannel(channel, async (open) => {
-            const { key, isMine } = await requireRow(open, id);
-            if (!isMine || !levels.includes(level)) {
-              throw new SkeinError(
-                "invalid-input",
-                `waitFor takes an own message and one of: ${levels.join(", ")}.`,
-              );
-            }
-            const settled = ["failed", ...levels.slice(levels.indexOf(level))];
-            let receipt = open.receipt(key).get();
-            while (!settled.includes(receipt.level)) {
-              // A message that newer ones push out of the window reads as "saving" until it is reached again.
-              const row = await requireRow(open, id);
-              receipt = await when(
-                open.receipt(row.key),
-                (now) => now.level === "saving" || settled.includes(now.level),
-                ended,
-              );
-            }
-            if (receipt.level !== "failed") return;
-            throw new SkeinError("refused", `The message cannot be sent: ${receipt.reason?.kind}.`);
-          }),
+          inChannel(channel, (open, home) =>
+            unlessOverBranchLimit(home, untilReceipt(home.core, open, id, level, ended)),
+          ),
         signal,
       ),
     markRead: ({ id, channel }) =>

@@ -12,6 +12,7 @@ import { SpaceRecords } from "../runtime/core/space-records.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import { SkeinError } from "./errors.ts";
 import type { SkeinOptions } from "./types.ts";
+import { CopyTurns } from "../node/copy-turns.ts";
 
 /** Time for sockets to close cleanly, so that others see at once that this device is gone. */
 const goodbyeMs = 200;
@@ -40,7 +41,11 @@ export class NodeDevice {
     const newPeerSocket = isReader ? undefined : await nodePeerSockets();
     // Locks and broadcast channels are named after it. Two folders in one process must not share them.
     const replica = randomBytes(8).toString("hex");
-    this.#platform = { ...nodePlatform({ kv, relay, newPeerSocket, isReader }), replica };
+    this.#platform = {
+      ...nodePlatform({ kv, relay, newPeerSocket, isReader }),
+      replica,
+      newCopyCoordinator: (...space) => new CopyTurns(...space),
+    };
     if (!isReader && relayOnly !== undefined)
       await new DeviceSettingsRecord(kv).change({ relayOnly });
     const onBug = (error: unknown): void => {
@@ -52,6 +57,8 @@ export class NodeDevice {
 
   async close(): Promise<void> {
     const [started] = await Promise.allSettled([this.#starting]);
+    const spaces = started.status === "fulfilled" && started.value ? spacesOf(started.value) : [];
+    for (const { core } of spaces) await CopyTurns.of(core)?.flush();
     this.#isClosed = true;
     this.#platform?.leave();
     if (started.status === "fulfilled") started.value?.close();

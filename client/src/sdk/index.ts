@@ -20,6 +20,9 @@ export type * from "./types.ts";
 export async function openSkein(options: SkeinOptions): Promise<Skein> {
   const { name } = options;
   if (name !== undefined) checkName(name);
+  if (!((options.catchUpMs ?? 0) >= 0)) {
+    throw new SkeinError("invalid-input", "catchUpMs must be zero or a positive number.");
+  }
   const given = relayOrigin(options.relay ?? "");
   if (options.relay !== undefined && given === undefined) {
     throw new SkeinError(
@@ -31,6 +34,7 @@ export async function openSkein(options: SkeinOptions): Promise<Skein> {
   const device = new NodeDevice(folder, options);
   const links = new UsedLinks(folder.kv);
   const life = new Lifetime();
+  life.catchUpMs = options.catchUpMs ?? life.catchUpMs;
   // A new folder has no runtime until an option or an invite link names its relay.
   let app: LiveApp | undefined;
   let closing: Promise<void> | undefined;

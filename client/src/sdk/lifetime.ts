@@ -12,6 +12,8 @@ export class Lifetime {
   readonly signal: AbortSignal = this.#ending.signal;
   /** True while the disk refuses writes, which the runtime retries without end. */
   unsaved: Observable<boolean> = new Cell(false);
+  /** See `SkeinOptions`. */
+  catchUpMs = 10_000;
   #writes: Promise<unknown> = Promise.resolve();
   /** Set once closing has begun. */
   #stalled: NodeJS.Timeout | undefined;

@@ -14,6 +14,7 @@ import type { Lifetime } from "./lifetime.ts";
 import { checkName, pick } from "./names.ts";
 import type { SkeinSpace } from "./types.ts";
 import { applyEdit } from "../model/content/apply-edit.ts";
+import { inTurn } from "./turns.ts";
 
 type Notes = Pick<SkeinSpace, "notes" | "createNote" | "readNote" | "updateNote">;
 
@@ -42,12 +43,14 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
     }
   };
   const find = async (note: string): Promise<DocumentId> => pick("note", await rows(), note).id;
+  const write = <Result>(task: () => Promise<Result>): Promise<Result> =>
+    life.write(() => inTurn(space, life, task));
   return {
     notes: () => life.run(async () => (await rows()).map(({ id, name }) => ({ id, title: name }))),
     readNote: (note) =>
       life.run(async () => withNote(await find(note), ({ content }) => markdownOf(content))),
     createNote: (title, markdown = "") =>
-      life.write(async () => {
+      write(async () => {
         checkWritable(space);
         checkName(title);
         const content = parse(markdown, []);
@@ -56,7 +59,7 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
         return { id, title };
       }),
     updateNote: (note, markdown, { base } = {}) =>
-      life.write(async () => {
+      write(async () => {
         checkWritable(space);
         await withNote(await find(note), (live, isReadOnly) => {
           if (isReadOnly) throw new SkeinError("read-only", "Update Skein to edit this note.");

@@ -9,6 +9,7 @@ import { type Lifetime, when } from "./lifetime.ts";
 import { notesFacade } from "./notes.ts";
 import { subscribe } from "./subscribe.ts";
 import type { SkeinSpace } from "./types.ts";
+import { unlessOverBranchLimit } from "./turns.ts";
 
 const inviteLifeMs = 7 * 86_400_000;
 
@@ -62,7 +63,7 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Ske
         await core.ready;
         // The status lags behind a commit, so the log position is checked as well.
         const head = core.head.get();
-        await untilState(
+        const inSync = untilState(
           ({ equal, waiting, missing, coming }) =>
             equal &&
             waiting + missing + coming === 0 &&
@@ -70,6 +71,7 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Ske
             !space.waitingForFirst.get(),
           ended,
         );
+        await unlessOverBranchLimit(space, inSync);
         await space.catalog.untilCurrent();
       }, signal),
   };

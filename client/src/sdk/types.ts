@@ -9,6 +9,11 @@ export interface SkeinOptions {
   readonly relay?: string | undefined;
   /** Disables direct connections, which show members this machine's address. Stored in the folder. */
   readonly relayOnly?: boolean | undefined;
+  /**
+   * How long a write waits for changes from other copies of this folder, in milliseconds. It does not
+   * wait while the relay is unreachable. Default: 10,000.
+   */
+  readonly catchUpMs?: number | undefined;
   /** Receives errors from background work. Default: `process.emitWarning`. */
   readonly onError?: ((error: unknown) => void) | undefined;
 }

@@ -4,6 +4,9 @@
  * with an old clock, and the record of members may turn out to hold one more. (What is *waiting* now
  * is another question: the outbox asks the parties' present vectors.)
  *
+ * Clocks and marks name entries by seq alone. They are stored as claimed, and cut down when read to what
+ * cannot mean the entries of a copy of this device (scope.ts).
+ *
  * It holds numbers about logs of mine alone, a few for each device of the space and document, none
  * for messages. One tab keeps it up and saves it; it is as good as its last save.
  */
@@ -21,6 +24,7 @@ import {
   type Roster,
 } from "./receipt.ts";
 import { extendDayTrail, extendTrail, knownByMs, reachedBy, type Trail } from "./trail.ts";
+import type { ReceiptScope } from "./scope.ts";
 
 /** By the log of mine that they are about. */
 export type Trails = ReadonlyMap<ReplicaId, Trail>;
@@ -59,6 +63,10 @@ export interface LedgerOwner {
   signerOf(log: ReplicaId): ReplicaId;
   /** Whether a replica is a device of this person, this one included. */
   isMine(replica: ReplicaId): boolean;
+  /** Without it, every clock and mark is taken to be about this copy of the device. */
+  readonly scope?: ReceiptScope;
+  /** A device's whole read mark for a document, or without a document its clock. */
+  vectorOf?(replica: ReplicaId, document: DocumentId | undefined): VersionVector;
 }
 
 export class ReceiptLedger implements Evidence {
@@ -127,7 +135,10 @@ export class ReceiptLedger implements Evidence {
   // Evidence
 
   storedTo(author: ReplicaId): number {
-    return reachedBy(this.#stored.get(author));
+    const own = this.#owner.log();
+    // Another copy's entries came from elsewhere. Just after a split, views still show own ones under that id.
+    const isOfCopy = author !== own && this.#isOwnKey(author) && this.#stored.has(own);
+    return isOfCopy ? Number.MAX_SAFE_INTEGER : reachedBy(this.#stored.get(author));
   }
 
   storedByMs(author: ReplicaId, seq: number): number | undefined {
@@ -135,15 +146,16 @@ export class ReceiptLedger implements Evidence {
   }
 
   deliveredTo(replica: ReplicaId, author: ReplicaId): number {
-    return reachedBy(this.#clocks.get(replica)?.get(author));
+    return this.#certainTo(this.#clocks.get(replica), replica, author, undefined);
   }
 
   deliveredByMs(replica: ReplicaId, author: ReplicaId, seq: number): number | undefined {
+    if (seq > this.deliveredTo(replica, author)) return undefined;
     return knownByMs(this.#clocks.get(replica)?.get(author), seq);
   }
 
   readTo(document: DocumentId, replica: ReplicaId, author: ReplicaId): number {
-    return reachedBy(this.#marks.get(document)?.get(replica)?.get(author));
+    return this.#certainTo(this.#marks.get(document)?.get(replica), replica, author, document);
   }
 
   readByMs(
@@ -155,6 +167,31 @@ export class ReceiptLedger implements Evidence {
     return knownByMs(this.#marks.get(document)?.get(replica)?.get(author), seq);
   }
 
+  #certainTo(
+    trails: Trails | undefined,
+    replica: ReplicaId,
+    author: ReplicaId,
+    document: DocumentId | undefined,
+  ): number {
+    const claimed = reachedBy(trails?.get(author));
+    const { scope } = this.#owner;
+    if (scope === undefined || claimed === 0) return claimed;
+    const vector = this.#owner.vectorOf?.(replica, document) ?? new Map<ReplicaId, number>();
+    const certain = scope.certainTo(author, claimed, vector, document ? "mark" : "clock");
+    return Math.min(certain, this.#matchedTo(author));
+  }
+
+  /** Nobody can have an entry of this device that no party has confirmed by its hash. */
+  #matchedTo(author: ReplicaId): number {
+    if (!this.#isOwnKey(author)) return Number.MAX_SAFE_INTEGER;
+    return Math.max(this.storedTo(author), this.#owner.scope?.matchedTo(author) ?? 0);
+  }
+
+  #isOwnKey(author: ReplicaId): boolean {
+    const owner = this.#owner;
+    return owner.scope !== undefined && owner.signerOf(author) === owner.signerOf(owner.log());
+  }
+
   #extendAll(
     trailsByReplica: Map<ReplicaId, Map<ReplicaId, Trail>>,
     replica: ReplicaId,
@@ -162,12 +199,15 @@ export class ReceiptLedger implements Evidence {
     atMs: number,
   ): void {
     const trails = trailsByReplica.get(replica) ?? new Map<ReplicaId, Trail>();
-    for (const [author, seq] of vector) {
+    for (const [row, seq] of vector) {
+      // The plain row may be stuck above the head, at the length of a branch that has left the log.
+      const author = this.#owner.scope?.logOf(row) ?? row;
       // Not cut down to what there is: a register is read at every start, and would cover more each time.
       if (author === this.#owner.log() && seq > this.#owner.head()) continue;
       this.#extend(trails, author, seq, atMs);
       // Whose clock or mark covers it has committed it, and goes on having it when they leave.
-      if (this.#owner.signerOf(author) !== replica) this.#extend(this.#stored, author, seq, atMs);
+      if (this.#owner.signerOf(author) === replica) continue;
+      this.#extend(this.#stored, author, Math.min(seq, this.#matchedTo(author)), atMs);
     }
     if (trails.size > 0) trailsByReplica.set(replica, trails);
   }
@@ -196,6 +236,8 @@ export class ReceiptLedger implements Evidence {
   }
 
   #shownLevel({ document, author, seq }: Inquiry, derived: Receipt): Level {
+    // What was shown before the fork was known may have been about the other branch.
+    if (this.#owner.scope?.isContested(author, seq) === true) return "saving";
     const shown = this.#shown.get(document) ?? nothingShown;
     const was = (level: Complete) =>
       seq <= seqOf(shown[level], author) &&

@@ -33,6 +33,7 @@ import { peerSpaceOf } from "../spaces/peer-space.ts";
 import { replayParked } from "../spaces/replay-parked.ts";
 import { spaceAccess } from "../spaces/space-access.ts";
 import { type LeaderSpaceStart, LeaderSpaceServices } from "./leader-space-services.ts";
+import type { CopyCoordinator } from "../core/copy-coordinator.ts";
 
 export interface LeaderSpaceHost {
   /** The status may be another. */
@@ -73,6 +74,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   readonly onStoredRegister: Events<void>;
   readonly #host: LeaderSpaceHost;
   readonly #services: LeaderSpaceServices;
+  readonly #copies: CopyCoordinator | undefined;
 
   /** Reads what the database holds of the space. */
   static async begin(
@@ -103,6 +105,8 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.carried = services.carried;
     this.keys = services.keys;
     this.onStoredRegister = services.broadcast.onRegister;
+    this.#copies = this.core.device.platform.newCopyCoordinator?.(this.core, this.replica);
+    services.register(this.#copies ?? {});
   }
 
   /** What opens the space at a relay. */
@@ -142,6 +146,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
 
   /** A relay let this device in: `present` are there to talk to. */
   metAtRelay(present: readonly ReplicaId[]): void {
+    this.#copies?.onWelcome(present);
     this.#services.met(present, true);
   }
 
@@ -251,6 +256,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void {
     const { exchange } = this.replica;
     if (this.#services.passingOn.take(exchange.sessions, session, publicKey, whisper)) return;
+    this.#copies?.onWhisper(publicKey, whisper);
     this.presence.hear(session, publicKey, whisper);
   }
 
@@ -262,6 +268,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
 
   onOwnStored(): void {
     this.#services.outbox.onOwnStored();
+    this.#copies?.onOwnStored();
   }
 
   onFork(replica: ReplicaId): void {

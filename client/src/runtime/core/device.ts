@@ -14,6 +14,9 @@ import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { Opening, OpeningOptions } from "../../storage/idb-kv.ts";
 import type { NewPeerSocket } from "../../transport/peer-socket.ts";
 import type { Marks, Page, StoragePort, NotificationPort } from "../../platform/ports.ts";
+import type { Replica } from "@skein/shared/replica.ts";
+import type { CopyCoordinator } from "./copy-coordinator.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 export interface Device {
   /** Of the database; locks and the tabs' channel are named after it. */
@@ -37,6 +40,7 @@ export interface Device {
 }
 
 export interface Platform {
+  readonly newCopyCoordinator?: (core: SpaceCore, replica: Replica) => CopyCoordinator;
   /** The page's origin: its relay, unless a space names others. */
   readonly origin: string;
   /** `?replica=b` in the page's address: a whole device of its own in this browser. */

@@ -6,6 +6,7 @@ import { readReceiptRow } from "./receipt-rows.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { SpaceMembers } from "./space-members.ts";
 import type { SpaceRegisters } from "./space-registers.ts";
+import { spansOf } from "@skein/shared/receipt/scope.ts";
 
 /** Resolves to the head of this device's log, or undefined if the log is empty. */
 export async function loadSpace(
@@ -28,6 +29,7 @@ export async function loadSpace(
   for (const { replica, branch } of heads) {
     if (branch !== undefined) members.knowBranch(replica, branch.signer);
   }
+  core.scope.learnBranches(spansOf(heads));
   const head = heads.find(({ replica }) => replica === log);
   if (head !== undefined) core.appendedElsewhere(head);
   entries.restore(applied);

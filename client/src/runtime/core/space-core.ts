@@ -49,6 +49,7 @@ import { SpaceRegisters } from "./space-registers.ts";
 import { untilApplied, untilFilled } from "./space-waits.ts";
 import type { SentMarks } from "./status.ts";
 import { UnsentFiles } from "./unsent-files.ts";
+import { ReceiptScope, type ScopeFacts } from "@skein/shared/receipt/scope.ts";
 
 export { deviceTopics } from "./space-registers.ts";
 
@@ -84,6 +85,7 @@ export class SpaceCore {
   /** The same for every tab: what the replica asks before it lets an entry through. */
   readonly gate: Gate;
   readonly board: RegisterBoard;
+  readonly scope = new ReceiptScope();
 
   readonly record: Cell<SpaceRecord>;
   readonly membership: Cell<Membership>;
@@ -317,6 +319,11 @@ export class SpaceCore {
 
   appendedElsewhere(head: LogHead): void {
     this.#ownLog.appendedElsewhere(head);
+  }
+
+  /** Call it before `sentUpTo`, so that ticks are never drawn without the competing branches. */
+  learnScope(facts: ScopeFacts, sentTo = this.sent.get().sentTo): void {
+    if (this.#registers.receipts.learnScope(facts, sentTo)) this.#registers.changed();
   }
 
   sentUpTo(marks: SentMarks): void {

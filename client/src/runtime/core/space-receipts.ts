@@ -5,6 +5,7 @@ import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { type LedgerState, ReceiptLedger } from "@skein/shared/receipt/ledger.ts";
 import type { SpaceCore } from "./space-core.ts";
+import type { ScopeFacts } from "@skein/shared/receipt/scope.ts";
 
 export class SpaceReceipts {
   readonly #core: SpaceCore;
@@ -46,6 +47,16 @@ export class SpaceReceipts {
     }
   }
 
+  /** Returns whether ticks may change, beyond what a sent mark of `sentTo` changes anyway. */
+  learnScope(facts: ScopeFacts, sentTo: number): boolean {
+    const { scope } = this.#core;
+    const isMatched = facts.matchedTo > Math.max(sentTo, scope.matchedTo(facts.ownLog));
+    const { branchCount } = scope;
+    const isNew = scope.learn(facts);
+    if (scope.branchCount > branchCount) for (const topic of this.#topics()) this.noteAll(topic);
+    return isNew || isMatched;
+  }
+
   noteAll(topic: RegisterTopic): void {
     const { board, membership } = this.#core;
     const tellers =
@@ -69,7 +80,8 @@ export class SpaceReceipts {
   takeParts(from: ReplicaId, parts: readonly ReceiptPart[]): boolean {
     const core = this.#core;
     // Of made-up logs a register holds so many and no more; whispers come without end.
-    const isKnown = (log: ReplicaId) => core.memberOf(core.signerOf(log)) !== undefined;
+    const isKnown = (log: ReplicaId) =>
+      core.memberOf(core.signerOf(core.scope.logOf(log))) !== undefined;
     let isNews = false;
     for (const { document, vector: told } of parts) {
       const vector = new Map([...told].filter(([log]) => isKnown(log)));
@@ -94,6 +106,9 @@ export class SpaceReceipts {
       log: () => core.log,
       signerOf: (log: ReplicaId) => core.signerOf(log),
       head: () => core.head.get(),
+      scope: core.scope,
+      vectorOf: (replica: ReplicaId, document: DocumentId | undefined) =>
+        document ? core.board.readMark(document, replica) : core.board.clock(replica),
       isMine: (replica: ReplicaId) => core.memberOf(replica) === core.me,
     };
     return new ReceiptLedger(owner, state);

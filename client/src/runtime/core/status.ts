@@ -10,6 +10,7 @@ import type { Comparison, DeviceConnections, Network } from "../api/sync.ts";
 import type { Role } from "@skein/shared/crypto/access-keys.ts";
 import type { InviteId } from "@skein/shared/space/membership-operation.ts";
 import type { DevicePresence } from "@skein/shared/presence/presence.ts";
+import type { ScopeFacts } from "@skein/shared/receipt/scope.ts";
 
 export interface LeaderStatus {
   readonly network: Network;
@@ -35,6 +36,8 @@ export interface SpaceStatus {
   readonly forks: readonly ForkFact[];
   /** Where this device's own entries go on. */
   readonly ownLog: ReplicaId;
+  /** Absent if the leader runs an older version. */
+  readonly scope?: ScopeFacts;
   /** Entries that this device's disk has spoilt and nobody has brought again yet. */
   readonly holes: readonly HoleFact[];
   readonly snapshots: SnapshotFacts;

@@ -30,8 +30,9 @@ export class LeaderOutbox {
     const durable = [...replica.exchange.sessions].filter(
       (session) => session.keeps && session.isFollowing,
     );
+    const storedTo = Math.max(0, ...durable.map((session) => session.storedTo(core.log)));
+    core.learnScope(replica.scopeFacts, storedTo);
     if (durable.length === 0) return;
-    const storedTo = Math.max(...durable.map((session) => session.storedTo(core.log)));
     core.sentUpTo({ sentTo: storedTo, storedTo });
     onChanged();
   }

@@ -93,7 +93,7 @@ export class LeaderReceipts {
       here: this.#presence.here(),
       me: core.me,
       memberOf: (log) => {
-        const signer = core.signerOf(log);
+        const signer = core.signerOf(core.scope.logOf(log));
         return signer === core.replica ? undefined : core.memberOf(signer);
       },
     }));

@@ -62,6 +62,7 @@ export function statusOf(space: StatusSources, network: Network, peers: PeerFact
     unknownDevices,
     ...space.damage.facts,
     ownLog: space.replica.ownLog,
+    scope: space.replica.scopeFacts,
     snapshots: space.snapshots.facts,
     presence: space.presence.facts(),
     ignored: space.presence.ignored,

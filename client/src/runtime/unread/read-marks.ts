@@ -76,7 +76,8 @@ export class ReadMarks {
       }),
       core.membership.subscribe(recount),
       core.device.tabs.on("wish", ({ wish }) => {
-        if (wish.kind === "read" && wish.space === core.tag) this.saw(wish.document, wish.vector);
+        if (wish.kind === "read" && wish.space === core.tag)
+          this.#merge(wish.document, wish.vector);
       }),
       () => this.#flags.close(),
     ];
@@ -85,7 +86,9 @@ export class ReadMarks {
 
   /** The union of all own devices' marks. */
   mark(document: DocumentId): VersionVector {
-    return mergeVectors(this.#seen.get(document) ?? none, this.#kept(document));
+    const { scope, vector } = this.#core;
+    const mark = mergeVectors(this.#seen.get(document) ?? none, this.#kept(document));
+    return scope.narrow(mark, vector.get());
   }
 
   /** Whether `news` is up to date, and follows from stored marks alone. */
@@ -111,6 +114,11 @@ export class ReadMarks {
 
   /** A tab of this device has shown so much. False if it was known. */
   saw(document: DocumentId, vector: VersionVector): boolean {
+    const core = this.#core;
+    return this.#merge(document, core.scope.qualify(vector, core.vector.get()));
+  }
+
+  #merge(document: DocumentId, vector: VersionVector): boolean {
     const before = this.mark(document);
     const after = mergeVectors(before, vector);
     if (after === before) return false;
@@ -163,7 +171,8 @@ export class ReadMarks {
   #compareRegisters(): void {
     if (this.#core.nameOf(this.#core.me) !== this.#name) return this.#recount();
     for (const [channel, counted] of this.#counted) {
-      if (!dominates(counted, this.mark(channel))) this.#recount(channel);
+      const mark = this.mark(channel);
+      if (!dominates(counted, mark) || !dominates(mark, counted)) this.#recount(channel);
     }
   }
 

@@ -1,0 +1,10 @@
+import type { ReplicaId } from "@skein/shared/id/id.ts";
+import type { LeaderService } from "./leader-service.ts";
+
+/** Coordinates one space with running copies of this device. Only Node provides one. */
+export interface CopyCoordinator extends LeaderService {
+  /** @param present a sample of the replicas that were connected to the relay before this one. */
+  onWelcome(present: readonly ReplicaId[]): void;
+  onWhisper(publicKey: Uint8Array, whisper: Uint8Array): void;
+  onOwnStored(): void;
+}

@@ -1,0 +1,59 @@
+/** Waits for a message's receipt. */
+import { derived } from "../platform/observable.ts";
+import { type OpenChannel, stampOfName } from "../runtime/api/chat.ts";
+import type { SpaceCore } from "../runtime/core/space-core.ts";
+import { requireRow } from "./channels.ts";
+import { SkeinError } from "./errors.ts";
+import { when } from "./lifetime.ts";
+
+const levels: readonly string[] = ["sent", "delivered", "read"];
+/** Own entries that are corrupted are never applied, and their receipt says so. */
+const rebuildMsMax = 30_000;
+
+export async function untilReceipt(
+  core: SpaceCore,
+  open: OpenChannel,
+  id: string,
+  level: string,
+  signal: AbortSignal,
+): Promise<void> {
+  const reached = levels.slice(levels.indexOf(level));
+  const place = stampOfName(id)?.id;
+  const ownSeq = place?.replica === core.replica && place.seq <= core.head.get() ? place.seq : 0;
+  for (;;) {
+    signal.throwIfAborted();
+    // Healing a fork empties the channel and applies its messages again.
+    await core.untilApplied(ownSeq, rebuildMsMax);
+    const applied = core.vector.get();
+    const row = await requireRow(open, id).catch(async (error: unknown) => {
+      const { vector } = await core.device.store.applied(core.tag);
+      const isRebuilding = (vector.get(core.log) ?? 0) < (applied.get(core.log) ?? 0);
+      if (ownSeq === 0 || !(isRebuilding || core.vector.get() !== applied)) throw error;
+    });
+    if (row === undefined) continue;
+    if (!row.isMine || !levels.includes(level)) {
+      throw new SkeinError(
+        "invalid-input",
+        `waitFor takes an own message and one of: ${levels.join(", ")}.`,
+      );
+    }
+    // Copies that wrote offline can give two messages one id. Neither may stand in for the other.
+    const receipts = open.messages
+      .get()
+      .filter(({ key }) => key === row.key || open.nameOf(key) === id)
+      .map(({ key }) => open.receipt(key));
+    const outcome = derived([core.sent, ...receipts], () => {
+      const all = receipts.map((receipt) => receipt.get());
+      const failed = all.find((each) => each.level === "failed");
+      if (failed !== undefined) return failed;
+      // A message that has left the window reads as "saving" until it is reached again.
+      if (all.length === 0 || all.some((each) => each.level === "saving")) return "moved";
+      const isStored = core.ledger.storedTo(core.log) >= ownSeq;
+      return isStored && all.every((each) => reached.includes(each.level)) ? "reached" : "pending";
+    });
+    const result = await when(outcome, (now) => now !== "pending", signal);
+    if (result === "reached") return;
+    if (typeof result === "string") continue;
+    throw new SkeinError("refused", `The message cannot be sent: ${result.reason?.kind}.`);
+  }
+}

@@ -1,0 +1,51 @@
+import { expect, it } from "vitest";
+import { isMalformed } from "../bytes/malformed.ts";
+import { Prng } from "../simulated/prng.ts";
+import { decodeTurn, encodeTurn, TurnQueue } from "./turn-queue.ts";
+
+it("gives every copy one turn, and never two at once, under any delays and clocks", () => {
+  for (let seed = 1; seed <= 100; seed++) {
+    const random = new Prng(seed);
+    const copies = ["a", "b", "c", "d"].map((id) => {
+      const [up, down]: [(() => void)[], (() => void)[]] = [[], []];
+      return { id, queue: new TurnQueue(id), up, down, isDone: false };
+    });
+    for (let step = 0; step < 2_000; step++) {
+      const copy = random.pick(copies);
+      const { id, queue, up, down } = copy;
+      const before = queue.state;
+      if (random.chance(0.7)) random.pick([up, down]).shift()?.();
+      else if (before.phase === "writing") {
+        copy.isDone = true;
+        queue.leave();
+      } else if (before.phase !== "idle") queue.claim(0);
+      else if (!copy.isDone) queue.join(random.between(0, 3));
+      const { state } = queue;
+      if (state === before) continue;
+      up.push(() => {
+        for (const other of copies) {
+          if (other !== copy) other.down.push(() => void other.queue.hear(id, state, 0));
+        }
+        if (state.phase === "claiming") down.push(() => queue.confirm());
+      });
+      expect(copies.filter((each) => each.queue.state.phase === "writing").length).toBeLessThan(2);
+    }
+    expect(copies.filter(({ isDone }) => !isDone)).toEqual([]);
+  }
+});
+
+it("passes over a copy that died in its turn", () => {
+  const queue = new TurnQueue("a");
+  queue.hear("b", { phase: "writing", ticket: 9 }, 0);
+  queue.join(1);
+  expect([queue.claim(8_000), queue.claim(8_001)]).toEqual([false, true]);
+});
+
+it("has a fixed encoding, and rejects other whispers", () => {
+  const state = { phase: "claiming", ticket: 5 } as const;
+  expect([...encodeTurn(state)]).toEqual([13, 2, 5]);
+  expect(decodeTurn(Uint8Array.of(13, 2, 5))).toEqual(state);
+  for (const bytes of [[], [12, 2, 5], [13, 4, 5], [13, 2], [13, 2, 5, 1]]) {
+    expect(isMalformed(decodeTurn(Uint8Array.from(bytes)))).toBe(true);
+  }
+});
