@@ -180,6 +180,7 @@ async function cloneProfile(world: World, device: SimDevice): Promise<boolean> {
   const copy = await device.disk.copy();
   const clone = world.clone(device);
   await clone.disk.restore(copy);
+  for (const hash of device.entriesEver) clone.entriesEver.add(hash);
   ground.schedule.after(ground.dice.between(10, 500), () => {
     if (clone.tabs.length === 0) clone.openTab();
     for (const each of [clone, device])

@@ -43,6 +43,7 @@ import { type Mix, optionsOf, usualMix } from "./options.ts";
 import type { Prng } from "@skein/shared/simulated/prng.ts";
 import { type Outcome, run } from "./run.ts";
 import type { SimDocuments } from "./sim-documents.ts";
+import { ReceiptScope } from "@skein/shared/receipt/scope.ts";
 
 export interface Mutant {
   readonly name: string;
@@ -75,6 +76,24 @@ export const mutants: readonly Mutant[] = [
         return runs.map(asHeld);
       },
     }),
+  },
+  {
+    name: "a clock proves storage by seq",
+    breaks: "a message is sent only when another party has that very entry",
+    mix: { copies: 1 },
+    plant: () => replacingScope({ matchedTo: () => Number.MAX_SAFE_INTEGER }),
+  },
+  {
+    name: "a clock counts for both branches",
+    breaks: "a message is delivered only to devices that have that very entry",
+    mix: { copies: 1 },
+    plant: () => replacingScope({ certainTo: (_log, seq) => seq }),
+  },
+  {
+    name: "clocks do not name their branch",
+    breaks: "messages on both branches are shown as delivered in the end",
+    mix: { copies: 1 },
+    plant: () => replacingScope({ qualify: (vector) => vector }),
   },
   {
     name: "acknowledge what was dropped",
@@ -902,3 +921,9 @@ const relaxed = (kv: Kv, isMeant: (names: readonly string[]) => boolean): Kv => 
   write: (names, durability, body) =>
     kv.write(names, isMeant(names) ? "relaxed" : durability, body),
 });
+
+function replacingScope(methods: Partial<ReceiptScope>): () => void {
+  const before = Object.getOwnPropertyDescriptors(ReceiptScope.prototype);
+  Object.assign(ReceiptScope.prototype, methods);
+  return () => void Object.defineProperties(ReceiptScope.prototype, before);
+}

@@ -37,6 +37,8 @@ export interface Options {
   readonly lonelyDamage: boolean;
   /** A restored device writes before it has heard of its own later entries: its log forks. */
   readonly forks: boolean;
+  /** So many copies of one old backup of a device start, and all keep running. */
+  readonly copies?: number;
   /** Devices make, confirm and take in snapshots, one of them comes late, and relays let go of entries. */
   readonly snapshots: boolean;
   /** Devices also speak to each other directly. */
@@ -118,6 +120,8 @@ export interface Mix {
   readonly lonelyDamage: number;
   /** In how many a restored device may fork its log. */
   readonly forks: number;
+  /** In how many several copies of one device run. */
+  readonly copies: number;
   /** In how many there are snapshots: one costs as much as thirty others. */
   readonly snapshots: number;
   /** In how many a member signs other entries for one seq on purpose. */
@@ -149,6 +153,7 @@ export const usualMix: Mix = {
   busForgets: 0.7,
   lonelyDamage: 0.02,
   forks: 0.02,
+  copies: 0.01,
   snapshots: 0.008,
   equivocators: 0.02,
   twoVersions: 0.02,
@@ -164,6 +169,7 @@ export const usualMix: Mix = {
 export const longerMix: Mix = {
   ...usualMix,
   pace: 1,
+  copies: 0,
   bulky: 0.2,
   snapshots: 0.02,
   peers: 0,
@@ -187,10 +193,29 @@ export const earlyMix: Mix = {
 const haste = 4;
 
 export function optionsOf(seed: number, mix: Mix = usualMix): Options {
-  const options = withDisappearing(withJourney(withAmendments(seed, mix), mix), mix);
+  const options = withCopies(
+    withDisappearing(withJourney(withAmendments(seed, mix), mix), mix),
+    mix,
+  );
   return new Prng(seed ^ 0x1a49e).chance(mix.largeSpace)
     ? { ...options, largeSpace: true }
     : options;
+}
+
+/** Only in worlds whose checks allow for forks and that have none yet. */
+function withCopies(options: Options, mix: Mix): Options {
+  const { seed, faults, forks, snapshots, lonelyDamage, twoVersions } = options;
+  const { amendments, disappearing, journey } = options;
+  if (forks || snapshots || lonelyDamage || twoVersions || faults.equivocation > 0) return options;
+  const random = new Prng(seed ^ 0xc0b1e5);
+  if (amendments || disappearing || journey || !random.chance(mix.copies)) return options;
+  return {
+    ...options,
+    forks: true,
+    copies: random.between(2, 3),
+    faultySeconds: Math.max(3, options.faultySeconds),
+    faults: { ...faults, "flipped bits": 0, "profile restored": 0 },
+  };
 }
 
 /** Beside nothing that tells entries by what is in them. */

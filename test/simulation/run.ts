@@ -24,6 +24,7 @@ import type { SimDevice } from "./sim-device.ts";
 import { checkGone, letSomeGo } from "./sim-expiry.ts";
 import { loadEngines, readAnew } from "./sim-documents.ts";
 import { World } from "./world.ts";
+import { startCopies } from "./copies.ts";
 
 export interface Outcome {
   readonly options: Options;
@@ -76,6 +77,7 @@ const journeyMs = 2_500;
 async function play(world: World): Promise<void> {
   const { options } = world.ground;
   if (options.journey && !(await journey(world))) return;
+  startCopies(world);
   await activity(world, options.faultySeconds * 1_000, true);
   heal(world);
   if (!(await converges(world, "after healing"))) return;
@@ -239,6 +241,8 @@ async function forkedDisagreement(world: World): Promise<string | undefined> {
       const clock = seqOf(tab.board.clock(other.replica), replica.ownLog);
       if (clock < head) return `${who} sees ${other.index}'s clock at ${clock}, not ${head}`;
     }
+    const untold = device.leader?.ticks?.missing();
+    if (untold !== undefined) return `${who} ${untold}`;
   }
   return differentLogs(world, () => true);
 }

@@ -74,6 +74,7 @@ const reductions: readonly Reduction[] = [
   to("sharedStore", () => false),
   to("busMsMax", () => 0),
   to("lonelyDamage", () => false),
+  to("copies", () => 0),
   to("forks", () => false),
   to("twoVersions", () => false),
   to("amendments", () => false),

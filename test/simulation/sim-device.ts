@@ -30,6 +30,10 @@ export class SimDevice {
   readonly devices: readonly SimDevice[];
   /** What its person has read of the channel. */
   readonly readTo = new Map<ReplicaId, number>();
+  /** Hashes of the entries that its store was ever given, in worlds with forks. */
+  readonly entriesEver = new Set<string>();
+  /** Hashes of the entries that it ever applied under each log id. */
+  readonly appliedAs = new Map<ReplicaId, Set<string>>();
   logLock: SimLock;
   tabs: SimTab[] = [];
   leader: SimTab | undefined;

@@ -15,6 +15,7 @@ import { Prng } from "@skein/shared/simulated/prng.ts";
 import { leaseMs, retentionMs } from "./sim-snapshots.ts";
 import type { SimStore } from "./sim-store.ts";
 import type { SimWire } from "./wire.ts";
+import { noteEntries } from "./sim-ticks.ts";
 
 /** The shipped relay looks at its clock a few times a second; nothing here depends on which. */
 const tickMs = 1_000;
@@ -165,6 +166,7 @@ export class SimRelay {
             const replica = runs[index]?.replica;
             if (outcome.kind !== "held" || replica === undefined) return;
             durable.set(replica, outcome.head.to);
+            if (ground.options.forks) noteEntries(this.store.entriesEver, runs[index]);
           });
           return outcomes;
         }, true),
@@ -183,6 +185,7 @@ export class SimRelay {
           const outcome = await disk.split(space, split);
           if (outcome.kind === "split") {
             ground.fire("log taken apart at a relay");
+            if (outcome.proven) noteEntries(this.store.entriesEver, split.proof);
             durable.set(split.into, outcome.branch.to);
             const left = outcome.proven ?? outcome.rest;
             if (left === undefined) durable.delete(split.replica);

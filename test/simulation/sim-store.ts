@@ -21,6 +21,8 @@ export class SimStore {
     times: 0,
     before: new Map(),
   };
+  /** Hashes of the entries that were ever on its disk, in worlds with forks. */
+  readonly entriesEver = new Set<string>();
   /** Blobs that were ever on its disk. */
   readonly blobsEver = new Set<BlobId>();
   readonly #ground: Ground;

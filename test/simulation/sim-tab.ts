@@ -29,6 +29,7 @@ import type { SimRelay } from "./sim-relay.ts";
 import { SimDocuments } from "./sim-documents.ts";
 import { signedOrder, snapshotsOf } from "./sim-snapshots.ts";
 import { SimWire } from "./wire.ts";
+import { SimTicks } from "./sim-ticks.ts";
 
 const topics: readonly RegisterTopic[] = [{ kind: "clock" }, { kind: "read", document: channel }];
 
@@ -57,6 +58,8 @@ export class SimTab {
   readonly peers = new Set<PeerLink>();
   /** What it has open, where documents are real. */
   readonly documents: SimDocuments | undefined;
+  /** Where logs can fork. Snapshots bring entries without their hashes. */
+  readonly ticks: SimTicks | undefined;
   /** It runs an app that knows nothing of notes. */
   readonly isOlder: boolean;
   // What the books remember of this tab.
@@ -103,6 +106,8 @@ export class SimTab {
     });
     ground.mutant?.tab?.(this.tab, kv);
     this.#listen();
+    const { forks, snapshots } = ground.options;
+    if (forks && !snapshots) this.ticks = new SimTicks(ground, device, this.tab);
     if (ground.options.documents) {
       const append: Tab["writer"]["append"] = (...what) => this.#append(...what);
       const { actor, tab } = this;
@@ -301,11 +306,15 @@ export class SimTab {
         this.#books.applied(this, entries, before);
         this.device.applied(this);
       },
-      onStoredBy: (session, seq) => this.#books.stored(this, session, seq),
+      onStoredBy: (session, seq) => {
+        this.#books.stored(this, session, seq);
+        this.ticks?.stored(seq);
+      },
       onOwnHead: (head) => this.device.broadcast(this, head),
       onChange: () => this.look(),
       onBoard: (replica) => {
         this.#books.receipts(this, replica);
+        this.ticks?.check();
         const verdicts = tab.board.notices.get(replica)?.verdicts ?? [];
         if (verdicts.some(({ agrees }) => agrees)) this.#ground.fire("snapshot confirmed");
         if (verdicts.some(({ agrees }) => !agrees)) {

@@ -50,6 +50,10 @@ const pinned: readonly (readonly [number, string, Mix])[] = [
   [1_000_492, "a register that a relay failed to store was resent only a minute later", usualMix],
   [809, "a repeated run that a relay could not check was confirmed a minute later", usualMix],
   [1_200_128, "an abandoned fork search resumed a minute later", { ...usualMix, forks: 1 }],
+  [410_004_560, "an own log that came with a snapshot was confirmed a minute later", usualMix],
+  [323_128_330, "a relay that got an entry after listing was not asked to repair it", usualMix],
+  [208, "a clock lowered for one branch was counted for another", { ...usualMix, copies: 1 }],
+  [333, "a second fork of the own log healed a minute later", { ...usualMix, copies: 1 }],
 ];
 
 async function expectGreen(seed: number, mix: Mix = usualMix): Promise<void> {
@@ -76,6 +80,7 @@ describe("devices, tabs and relays under faults", () => {
     ["where the bus forgets", { busForgets: 1 }],
     ["where profiles are put back", { often: ["profile restored"] }],
     ["where logs fork", { forks: 1 }],
+    ["where several copies of a device run", { copies: 1 }],
     ["where a member equivocates", { equivocators: 1, twoVersions: 0 }],
     ["where tabs run two versions of the app", { twoVersions: 1 }],
     ["where snapshots are made and taken in", { snapshots: 1 }],
