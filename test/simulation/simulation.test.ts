@@ -52,6 +52,9 @@ const pinned: readonly (readonly [number, string, Mix])[] = [
   [1_200_128, "an abandoned fork search resumed a minute later", { ...usualMix, forks: 1 }],
   [410_004_560, "an own log that came with a snapshot was confirmed a minute later", usualMix],
   [323_128_330, "a relay that got an entry after listing was not asked to repair it", usualMix],
+  [771_007_057, "a relay did not fetch back what it had forwarded and failed to store", usualMix],
+  [771_014_656, "only an author that could not read its entry was asked for it", usualMix],
+  [771_033_804, "during a split, the other branch's hash confirmed an own entry", usualMix],
   [208, "a clock lowered for one branch was counted for another", { ...usualMix, copies: 1 }],
   [333, "a second fork of the own log healed a minute later", { ...usualMix, copies: 1 }],
 ];

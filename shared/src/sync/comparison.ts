@@ -89,7 +89,7 @@ export class Comparison {
     // An equal digest gets no reply, but a list does.
     this.#sendHeads();
     this.#listsWanted--;
-    this.#listAtMs = this.#listsWanted > 0 ? this.#nowMs() + 2 * roundMs : Number.POSITIVE_INFINITY;
+    this.#listAtMs = this.#listsWanted > 0 ? this.#nowMs() + 4 * roundMs : Number.POSITIVE_INFINITY;
   }
 
   /** Makes them list their logs in the next rounds, even if they hold the same as we do. */

@@ -11,7 +11,7 @@
  *  3. A register is kept and passed on only if its signature holds and it is newer.
  *  4. Another party is asked for a log only while no other session is being asked.
  */
-import { SparseMap } from "../bytes/sparse.ts";
+import { SparseMap, SparseSet } from "../bytes/sparse.ts";
 import { zeroHash } from "../log/chain.ts";
 import {
   beginsAfter,
@@ -127,6 +127,7 @@ export class Exchange implements SessionOwner, IntakeHost {
   readonly sessions = new Set<Session>();
   /** Logs that are pushed unasked where not all are: own ones, and branches of them that were written here. */
   readonly ownLogs = new Set<ReplicaId>();
+  readonly #splitting = new SparseSet<ReplicaId>();
   #holdsBack = false;
   /** What was taken back here though others have it: up to where it is asked for, by log. */
   readonly #hollow = new SparseMap<ReplicaId, number>();
@@ -335,6 +336,10 @@ export class Exchange implements SessionOwner, IntakeHost {
     return this.ownLogs.has(replica);
   }
 
+  isSplitting(replica: ReplicaId): boolean {
+    return this.#splitting.has(replica);
+  }
+
   publicKeyOf(replica: ReplicaId): Uint8Array | undefined {
     return this.holdings.head(replica)?.publicKey ?? this.#publicKeys.get(replica);
   }
@@ -537,6 +542,7 @@ export class Exchange implements SessionOwner, IntakeHost {
   #takeApart(split: Split, proof: VerifiedRun | undefined): void {
     const { store } = this.#options;
     this.#intake.pause(split.replica, async () => {
+      if (this.isOwn(split.replica)) this.#splitting.add(split.replica);
       try {
         const reaching = proof && (await this.#reachingBack(proof));
         const taking = store.split?.({ ...split, ...(reaching && { proof: reaching }) });
@@ -548,8 +554,17 @@ export class Exchange implements SessionOwner, IntakeHost {
       } catch (error) {
         // Damage is known and asked for; another comparison looks again.
         if (!(error instanceof DamagedEntries)) this.#options.host.onStoreFailed(error);
+      } finally {
+        this.#endSplitting(split.replica);
       }
     });
+  }
+
+  /** Reports the acknowledgements that were withheld, which still hold if the log was not split. */
+  #endSplitting(replica: ReplicaId): void {
+    if (!this.#splitting.has(replica) || this.effects.closed) return;
+    this.#splitting.delete(replica);
+    for (const session of this.sessions) this.onStored(session, replica, session.storedTo(replica));
   }
 
   /** Another party of the same store has taken logs of that key apart, and says so, perhaps again. */
@@ -710,9 +725,13 @@ export class Exchange implements SessionOwner, IntakeHost {
     // Who has given up leading closes all sessions, one after the other.
     if (this.effects.closed) return;
     this.#mending.ask();
+    this.onNotSent(session);
+  }
+
+  onNotSent(session: Session): void {
     // What was asked of it may be held by another: compare, who has it will say so.
     for (const other of this.sessions) {
-      if (!other.withRelay && other.missing > 0) other.compare();
+      if (other !== session && !other.withRelay && other.missing > 0) other.compare();
     }
   }
 

@@ -85,6 +85,10 @@ export interface SessionOwner {
   onTheyHoldMore(session: Session, rows: readonly HeadRow[]): void;
   /** What both hold was asked of the other party, to mend or to compare it, and did not come. */
   onNotLent(session: Session): void;
+  /** Entries that are missing here were asked of the other party, and did not come. */
+  onNotSent?(session: Session): void;
+  /** Whether the store may already hold another branch under this own log's id. */
+  isSplitting?(replica: ReplicaId): boolean;
   /** Another entry stands at `seq` there. `theirHash` is theirs. */
   onFork(session: Session, replica: ReplicaId, seq: number, theirHash: Uint8Array): void;
   /** What of theirs is listed, before it comes. `isComplete`: it was all, and all of it is known. */
@@ -300,6 +304,7 @@ export class Session implements RunSource, Suspect {
 
   /** Greatest seq of a log that the other party has committed, the very entries that are held here. */
   storedTo(replica: ReplicaId): number {
+    if (this.#owner.isSplitting?.(replica) === true) return 0;
     return this.#cursors.known(replica)?.stored ?? 0;
   }
 
@@ -571,6 +576,7 @@ export class Session implements RunSource, Suspect {
     }
     const unanswered = this.#questions.expire(now);
     if (unanswered.borrows > 0) this.#owner.onNotLent(this);
+    if (unanswered.wants > 0) this.#owner.onNotSent?.(this);
     // An unanswered question, or long silence: compare anew rather than guess.
     const silent = now >= this.#compareAtMs;
     if (silent && this.#forkRetries) this.#forkRetries--;
@@ -695,6 +701,10 @@ export class Session implements RunSource, Suspect {
       this.#cursors.of(replica).sent = this.#owner.holdings.to(replica);
     }
     this.#received.forget();
+    // They may now have the only copy of what was forwarded before the commit.
+    for (const [replica, { sent }] of this.#cursors.entries) {
+      if (sent > this.#owner.holdings.to(replica)) this.#comparison.beginLater();
+    }
   }
 
   /** Whose branch that is, by their word; undefined if they did not speak of it. */
@@ -896,6 +906,6 @@ export class Session implements RunSource, Suspect {
 const forkRetryMs = 10_000;
 const forkRetriesMax = 3;
 /** After these, the periodic comparison finds a party that can repair corrupted entries. */
-const refreshRounds = 3;
+const refreshRounds = 2;
 /** Logs one session may speak of: those of a full space, those it never had, and a page of rows. */
 const cursorsMax = 3 * limits.logsMax;
