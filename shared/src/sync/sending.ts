@@ -145,7 +145,8 @@ export class Sending {
   /** What they hold is known now, or known anew. */
   offerAll(): void {
     for (const replica of this.#owner.holdings.logs.keys()) {
-      if (this.#pushesLog(replica)) this.#behind.add(replica);
+      // A log that could not be read is retried by its timer.
+      if (this.#pushesLog(replica) && !this.#unread.has(replica)) this.#behind.add(replica);
     }
     this.pump();
   }
