@@ -219,6 +219,7 @@ export class Sending {
   #notRead(replica: ReplicaId): void {
     this.#reading = false;
     if (this.#closed) return;
+    this.#behind.delete(replica);
     this.#unread.add(replica);
     this.#readAgainAtMs = Math.min(
       this.#readAgainAtMs,
