@@ -29,6 +29,8 @@ x-relay:
     SKEIN_HOST: ${SKEIN_HOST:-0.0.0.0}
     SKEIN_DATA: ${SKEIN_DATA:-/data}
     SKEIN_ORIGIN: ${SKEIN_ORIGIN:-http://localhost:8787}
+    # To use the _FILE form of one of these two, also set the URL itself to " ". An empty value keeps
+    # the default, so that a blank line from a template cannot split the cluster.
     SKEIN_DATABASE_URL: ${SKEIN_DATABASE_URL:-postgresql://skein:${SKEIN_DATABASE_PASSWORD}@172.30.87.5/skein}
     SKEIN_REDIS_URL: ${SKEIN_REDIS_URL:-redis://172.30.87.6}
     SKEIN_PROXIES: 172.30.87.10${SKEIN_PROXIES:+,}${SKEIN_PROXIES:-}

@@ -67,3 +67,10 @@ test("the IPv6 file keeps the IPv4 subnet", async () => {
     networks: { fleet: { enable_ipv6: true, ipam: { config: [{ subnet: "172.30.87.0/24" }] } } },
   });
 });
+
+test("a URL of one space makes way for its file", async () => {
+  const [file, databaseUrl] = [join(tempFolder(), "url"), "postgresql://skein@127.0.0.1/other"];
+  writeFileSync(file, databaseUrl);
+  const { relay } = await resolve(['SKEIN_DATABASE_URL=" "', `SKEIN_DATABASE_URL_FILE=${file}`]);
+  expect(relay).toMatchObject({ config: { databaseUrl } });
+});
