@@ -39,7 +39,14 @@ export const subcommands: Readonly<Record<string, Subcommand>> = {
 function onDevice(name: string, summary: string): Subcommand {
   return {
     summary,
-    run: async (args) =>
-      (await import("../../client/src/headless/commands.ts")).deviceCommand([name, ...args]),
+    run: async (args) => {
+      const { deviceCommand } = await import("../../client/src/headless/commands.ts");
+      await deviceCommand([name, ...args]);
+      for (const stream of [process.stdout, process.stderr]) {
+        await new Promise((flushed) => stream.write("", flushed));
+      }
+      // The folder is closed. A connection to a silent relay would keep the process for minutes.
+      setTimeout(() => process.exit(), 1_000).unref();
+    },
   };
 }

@@ -1,7 +1,10 @@
 /** The `skein` command under the systemd unit's arguments, and with a private certificate authority. */
+import { once } from "node:events";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { openSkein } from "@skein/client/sdk/index.ts";
 import { tempFolder } from "../support/admin.ts";
 import { UserCommand } from "../support/command.ts";
 import { certificateFiles } from "../support/proxies.ts";
@@ -77,3 +80,15 @@ test.runIf(process.platform === "linux")(
   },
   120_000,
 );
+
+test("send exits after its timeout when the relay never answers", async () => {
+  const silent = createServer((socket) => socket.on("error", () => {}).resume());
+  await once(silent.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void silent.close());
+  const folder = tempFolder();
+  const relay = `http://127.0.0.1:${(silent.address() as AddressInfo).port}`;
+  const device = await openSkein({ data: join(folder, "peer"), relay, catchUpMs: 0 });
+  await device.createSpace("Garden");
+  await device.close();
+  expect(await skein(folder, ["send", "hello", "--timeout", "1"]).closed).toBe(3);
+});
