@@ -30,11 +30,22 @@ if (!isSupported(process.version)) {
     () => (text: string, base?: string) => (URL.canParse(text, base) ? new URL(text, base) : null),
   );
   provide(AbortSignal, "any", () => anySignal);
+  retainTimeouts();
   provide(globalThis, "navigator", () => ({}));
   provide(navigator, "locks", () => new Locks());
   provide(globalThis, "WebSocket", webSocket);
   provide(KeyObject.prototype, "toCryptoKey", toCryptoKey);
   provide(process, "getBuiltinModule", () => getBuiltinModule);
+}
+
+/** Without a listener, a timeout inside `AbortSignal.any` is garbage-collected and never fires. */
+function retainTimeouts(): void {
+  const timeout = AbortSignal.timeout.bind(AbortSignal);
+  AbortSignal.timeout = (ms) => {
+    const signal = timeout(ms);
+    signal.addEventListener("abort", () => {}, { once: true });
+    return signal;
+  };
 }
 
 function anySignal(signals: readonly AbortSignal[]): AbortSignal {

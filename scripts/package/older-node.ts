@@ -1,5 +1,5 @@
 /** Adapts compiled modules to Node 20 and 22, using the stand-ins in scripts/node20. */
-import { released, specifierOf } from "./layout.ts";
+import { compiledPath, released, specifierOf } from "./layout.ts";
 
 export function adaptToOlderNode(file: string, code: string): string {
   if (file.startsWith("scripts/node20/")) return code;
@@ -14,6 +14,10 @@ export function adaptToOlderNode(file: string, code: string): string {
   }
   const adapted = code
     .replaceAll(/(?<=\} from )"node:(crypto|sqlite|tls|zlib)"/g, (_, name: string) => standIn(name))
+    .replaceAll(
+      "import.meta.main",
+      `(import.meta.main ?? process.argv[1]?.replaceAll("\\\\", "/").endsWith("/${compiledPath(file)}"))`,
+    )
     .replaceAll(
       "import.meta.dirname",
       'process.getBuiltinModule("node:url").fileURLToPath(new URL(".", import.meta.url))',

@@ -212,6 +212,31 @@ test("a program uses the SDK and its types, in a folder that any supported Node 
   expect(await run(24, "node", toolPath("tsc"), ...options, "bot.js").output()).toBe("");
 });
 
+test("on each Node, a combined timeout survives garbage collection", async () => {
+  const program = `
+    import "skein/server/src/push/queue.ts";
+    const signal = AbortSignal.any([AbortSignal.timeout(500)]);
+    setImmediate(gc);
+    setTimeout(() => console.log(signal.aborted), 600);`;
+  writeFileSync(join(folder, "timeout.js"), program);
+  for (const node of nodeVersions) {
+    expect(await run(node, "node", "--expose-gc", "timeout.js").output()).toBe("true\n");
+  }
+});
+
+test("on each Node, the relay's own entry point says that it ignores .env", async () => {
+  const cwd = mkdtempSync(join(base, "env"));
+  writeFileSync(join(cwd, ".env"), "SKEIN_SPACE_TOKEN=0123456789abcdef");
+  const words = ["node", join(folder, "node_modules/skein/dist/server/src/main.js")];
+  for (const node of nodeVersions) {
+    const relay = new UserCommand(cwd, words, { PATH: pathWithNode(node), SKEIN_PORT: "0" });
+    started.push(relay);
+    await relay.address();
+    await relay.stop();
+    expect(relay.stderr).toContain("ignores .env");
+  }
+});
+
 test("the SDK's types accept every program written for 0.2.0", async () => {
   writeFileSync(join(folder, "old.d.ts"), readFileSync(join(root, "test/upgrade/sdk-0.2.0.txt")));
   const program = `

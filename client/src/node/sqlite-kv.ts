@@ -236,7 +236,9 @@ const full = 13;
 
 /** SQLite's errors as the port tells them; others are of whoever used it. */
 function failureOf(error: unknown): unknown {
-  if (!(error instanceof Error) || !("errcode" in error)) return error;
-  const isFull = typeof error.errcode === "number" && (error.errcode & 0xff) === full;
+  if (!(error instanceof Error) || !("code" in error) || error.code !== "ERR_SQLITE_ERROR")
+    return error;
+  // The library for Node 20 gives some errors no number.
+  const isFull = "errcode" in error && (Number(error.errcode) & 0xff) === full;
   return new KvFailure(isFull ? "quota" : "failed", error.message);
 }
