@@ -19,6 +19,8 @@ kvContract("SQLite for Node 20", async () => {
 test("a failed range read is a storage failure", async () => {
   const { database, disk } = open();
   const overflow = database.prepare("SELECT abs(-9223372036854775808)");
-  await expect(disk.open().read(contractStores, () => overflow.all())).rejects.toThrow(KvFailure);
+  await expect(disk.open().read(contractStores, async () => overflow.all().length)).rejects.toThrow(
+    KvFailure,
+  );
   await disk.close();
 });
