@@ -13,6 +13,7 @@ import type { ChannelNews } from "../api/chat.ts";
 import { Cell, sameValue, Soon } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { type Settings, UnreadFlags } from "./unread-flags.ts";
+import { trackTask } from "../core/pending-work.ts";
 
 /** Counted at most; views say "more than". */
 const newsMax = 999;
@@ -58,6 +59,7 @@ export class ReadMarks {
         setTimeout(run, Math.max(countAfterMs, restMs));
       },
     );
+    trackTask(core.device, "unread counts", this.#count);
     const recount = () => this.#recount();
     this.#undo = [
       core.onApplied.on((entries) => this.#applied(entries)),
