@@ -48,8 +48,9 @@ test("a warning leads to the usage, the expiry policy and the largest files", as
     .click();
   await expect(ben.page.getByText(warning)).toBeHidden();
 
-  await relay.down();
   await ben.syncPill.click();
   await ben.page.getByRole("button", { name: "Storage on the relay" }).click();
+  await expect(dialog).toContainText("85%");
+  await relay.down();
   await expect(dialog).toContainText("The relay cannot be reached");
 });

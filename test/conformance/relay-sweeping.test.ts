@@ -1,4 +1,4 @@
-/** A running relay lets go of blobs whose lease has ended, of none before, and of nothing once it leaves. */
+/** The relay's periodic sweep of blobs. archive.test.ts covers what devices reclaim. */
 import { expect, test, vi } from "vitest";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { blobCost } from "@skein/server/store/store.ts";
@@ -8,9 +8,10 @@ import { MovableClock, startRelay } from "../support/relay.ts";
 const space = spaceTag(new Uint8Array(16).fill(0xa0));
 const limits = { sweepFirstMs: 1, sweepEveryMs: 1, sweepPauseMs: 1, sweepBlobsMax: 2 };
 
-test("a relay sweeps blobs when their lease has ended, slice by slice", async () => {
+test("a store without reclaimBlobs is swept when leases end, slice by slice", async () => {
   const clock = new MovableClock();
   const store = new MemoryRelayStore();
+  Object.assign(store, { reclaimBlobs: undefined });
   const asked = vi.spyOn(store, "sweepBlobs");
   const now = clock.env.clock.now();
   for (let index = 0; index < 7; index++) {
@@ -32,7 +33,7 @@ test("a relay sweeps blobs when their lease has ended, slice by slice", async ()
 
 test("a relay whose store fails a sweep says so and sweeps again", async () => {
   const store = new MemoryRelayStore();
-  const asked = vi.spyOn(store, "sweepBlobs").mockRejectedValueOnce(new Error("no disk"));
+  const asked = vi.spyOn(store, "reclaimBlobs").mockRejectedValueOnce(new Error("no disk"));
   const relay = await startRelay({ store, limits });
   await vi.waitFor(() => expect(asked.mock.calls.length).toBeGreaterThan(2), 10_000);
   await relay.close();
