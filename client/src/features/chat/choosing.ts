@@ -3,9 +3,12 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChosenFiles } from "../files/chosen-files.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
-import { Cell, derived } from "../../platform/observable.ts";
+import { Cell } from "../../platform/observable.ts";
 import { attempt } from "../../ui/attempt.ts";
-import { guardUnsaved } from "../common/unsaved.ts";
+import type { Work } from "../../runtime/api/work.ts";
+import { namesInWords } from "../../model/text/list-words.ts";
+import { openChannels } from "../common/open-channels.ts";
+import { beginWork } from "../common/work.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 /** They outlive a composer: somebody looks something up in another channel, or edits a message. */
@@ -24,31 +27,59 @@ export async function choose(
   // The browser empties the list as soon as it has told of it.
   const list = [...files];
   if (list.length === 0) return;
-  const isLoading = new Cell(true);
-  guardUnsaved(isLoading, window);
+  const title = channelTitle(space, channel);
+  const notAttached = (left: readonly File[]): string =>
+    `Not attached in ${title}: ${namesInWords(
+      left.map(({ name }) => `“${name}”`),
+      10,
+    )}.`;
+  const work = beginWork(app, space, notAttached(list));
   const [{ ChosenFiles: Opened }, { largestOf, largestSetting }, { photoLocationSetting }, opened] =
     await Promise.all([
       import("../files/chosen-files.ts"),
       import("../files/sizes.ts"),
       import("../../model/files/photo-location.ts"),
       space.files(),
-    ]).finally(() => isLoading.set(false));
+    ]).catch((error: unknown) => {
+      work.end(notAttached(list));
+      throw error;
+    });
   const chosen = chosenFor(channel, () => new Opened(opened, channel));
   chosen.keepsLocation = app.setting(photoLocationSetting).get() === "keep";
-  chosen.add(list, largestOf(app.setting(largestSetting).get()) * 1e6);
+  const left = new Set(list);
+  const unseen: string[] = [];
+  chosen.add(list, largestOf(app.setting(largestSetting).get()) * 1e6, (file, problem) => {
+    left.delete(file);
+    if (problem !== undefined && !isShown(channel)) unseen.push(problem);
+    if (left.size > 0) work.update([notAttached([...left]), ...unseen].join(" "));
+    else work.end(unseen.length > 0 ? `Not attached in ${title}: ${unseen.join(" ")}` : undefined);
+  });
+}
+
+const isShown = (channel: DocumentId): boolean =>
+  openChannels.get().some(({ id }) => id === channel);
+
+const channelTitle = (space: Space, channel: DocumentId): string =>
+  `“${space.channels.get().find(({ id }) => id === channel)?.name ?? "a channel"}”`;
+
+export const beginRecording = (app: App, space: Space, channel: DocumentId): Work =>
+  beginWork(app, space, `Your voice recording in ${channelTitle(space, channel)} was not saved.`);
+
+/** Tracks a message that waits for its files. Call the result when the wait is over. */
+export function beginSending(
+  app: App,
+  space: Space,
+  channel: DocumentId,
+): (isPosted: boolean) => void {
+  const message = `Your message with files in ${channelTitle(space, channel)} was not sent. Check the draft there.`;
+  const work = beginWork(app, space, message);
+  return (isPosted) => work.end(isPosted || isShown(channel) ? undefined : message);
 }
 
 function chosenFor(channel: DocumentId, open: () => ChosenFiles): ChosenFiles {
   const cell = chosenIn(channel);
   const chosen = cell.get() ?? open();
-  if (cell.get() === undefined) {
-    cell.set(chosen);
-    // What is still being read would be gone with the page.
-    const isReading = derived([chosen.all], (all) =>
-      all.some(({ state }) => state.kind !== "ready"),
-    );
-    guardUnsaved(isReading, window);
-  }
+  cell.set(chosen);
   return chosen;
 }
 

@@ -22,6 +22,8 @@ import { later, Meanwhile } from "../../ui/later.tsx";
 import { useLate, useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { troubleWords } from "../../runtime/api/trouble-words.ts";
 import {
+  beginRecording,
+  beginSending,
   followChosen,
   unreadableWords,
   choose as chooseFiles,
@@ -164,12 +166,18 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
     const drafted = said.trim() === "" ? undefined : draftPost(said, 0);
     if (drafted?.kind === "refused") return drafted;
     setWaiting(channel.id, true);
-    const files = await attached?.say().finally(() => setWaiting(channel.id, false));
-    // One of them could not be kept, which it says itself.
-    if (files === undefined) return undefined;
-    const result = await channel.post(said, answered, files);
-    if (result.kind === "posted") attached?.sent(files);
-    return result;
+    const end = beginSending(app, space, channel.id);
+    let result: PostResult | undefined;
+    try {
+      const files = await attached?.say().finally(() => setWaiting(channel.id, false));
+      // One of them could not be kept, which it says itself.
+      if (files === undefined) return undefined;
+      result = await channel.post(said, answered, files);
+      if (result.kind === "posted") attached?.sent(files);
+      return result;
+    } finally {
+      end(result?.kind === "posted");
+    }
   };
 
   const send = () => {
@@ -360,7 +368,11 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
       {isRecording && (
         <Failure what="The recorder" onClose={() => setRecording(false)}>
           <Meanwhile>
-            <VoiceDialog onRecorded={take} onClose={() => setRecording(false)} />
+            <VoiceDialog
+              onStarted={() => beginRecording(app, space, channel.id)}
+              onRecorded={take}
+              onClose={() => setRecording(false)}
+            />
           </Meanwhile>
         </Failure>
       )}

@@ -91,7 +91,12 @@ export class ChosenFiles {
     }
   }
 
-  add(chosen: readonly File[], bytesMax: number): void {
+  /** @param onSettled called once for each file, when it is in the draft, removed or refused. */
+  add(
+    chosen: readonly File[],
+    bytesMax: number,
+    onSettled?: (file: File, problem?: string) => void,
+  ): void {
     // Some are refused at once, others when they are read: the first reason of either kind is told.
     const whys: { atOnce?: string; later?: string } = {};
     const refused: string[] = [];
@@ -99,16 +104,20 @@ export class ChosenFiles {
       const { name } = file;
       const isOnlyCopy = file instanceof Recording;
       if (isOnlyCopy) saveBlob(file, name);
-      whys[when] ??= isOnlyCopy ? `${why} The recording is in your downloads.` : why;
+      const reason = isOnlyCopy ? `${why} The recording is in your downloads.` : why;
+      whys[when] ??= reason;
       refused.push(`“${plainName(name)}”`);
       const all = refused.length > 1 ? ` Not attached: ${namesInWords(refused)}.` : "";
       this.problem.set(Object.values(whys).join(" ") + all);
+      onSettled?.(file, reason);
     };
     this.problem.set(undefined);
     for (const file of chosen) {
       const problem = this.#problemWith(file, bytesMax);
-      if (problem === undefined) this.#begin(file, (why) => refuse("later", file, why));
-      else refuse("atOnce", file, problem);
+      if (problem === undefined) {
+        const keeping = this.#begin(file, (why) => refuse("later", file, why));
+        void keeping.then((isKept) => isKept && onSettled?.(file));
+      } else refuse("atOnce", file, problem);
     }
   }
 
@@ -166,7 +175,7 @@ export class ChosenFiles {
       : undefined;
   }
 
-  #begin(file: File, onFailed: (why: string) => void): void {
+  #begin(file: File, onFailed: (why: string) => void): Promise<boolean> {
     const id = this.#next++;
     // Behind those that were chosen before the page was loaded, and before those that are chosen later.
     const place = Date.now() + id;
@@ -189,6 +198,7 @@ export class ChosenFiles {
     };
     const isKept = this.#keep({ id, place, name }, file, quit.signal).then(() => true, fail);
     this.#work.set(id, { quit, isKept });
+    return isKept;
   }
 
   async #keep(

@@ -1,20 +1,21 @@
 /** Records a voice message. Any way of leaving but Discard attaches it to the draft. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
-import { Cell } from "../../platform/observable.ts";
-import { guardUnsaved } from "../common/unsaved.ts";
+import type { Work } from "../../runtime/api/work.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { recordingMinutesMax, recordVoice } from "./record-voice.ts";
 import { FormError } from "../../ui/form.tsx";
 
 interface VoiceDialogProps {
+  /** There is audio to lose from now on. */
+  readonly onStarted?: () => Work;
   readonly onRecorded: (files: readonly File[]) => void;
   readonly onClose: () => void;
 }
 
 export function VoiceDialog(props: VoiceDialogProps): ReactNode {
   // A recording belongs to the channel in which it began.
-  const [{ onRecorded, onClose }] = useState(props);
+  const [{ onStarted, onRecorded, onClose }] = useState(props);
   const [seconds, setSeconds] = useState<number>();
   const [problem, setProblem] = useState<string>();
   const isDiscarded = useRef(false);
@@ -22,10 +23,9 @@ export function VoiceDialog(props: VoiceDialogProps): ReactNode {
     const stop = new AbortController();
     const { signal } = stop;
     // Outlives the dialog: locking unmounts it before the recorder delivers the file.
-    const hasAudio = new Cell(false);
-    guardUnsaved(hasAudio, window);
+    let work: Work | undefined;
     const onSecond = (elapsed: number): void => {
-      hasAudio.set(true);
+      work ??= onStarted?.();
       setSeconds(elapsed);
     };
     const recorded = recordVoice(signal, onSecond).then(
@@ -40,9 +40,9 @@ export function VoiceDialog(props: VoiceDialogProps): ReactNode {
             : "Recording could not start. Check that a microphone is connected and not in use.",
         ),
     );
-    void recorded.finally(() => hasAudio.set(false));
+    void recorded.finally(() => work?.end());
     return () => stop.abort();
-  }, [onRecorded, onClose]);
+  }, [onStarted, onRecorded, onClose]);
   const discard = (): void => {
     isDiscarded.current = true;
     onClose();

@@ -31,7 +31,11 @@ beforeEach(async () => {
   const app = { storage: new Cell({}), setting: () => new Cell(undefined) } as unknown as App;
   root.render(
     <WaysContext value={{ app } as Ways}>
-      <SpaceContext value={{ tag: "garden" as SpaceTag, importNotes } as unknown as Space}>
+      <SpaceContext
+        value={
+          { tag: "garden" as SpaceTag, name: new Cell("Garden"), importNotes } as unknown as Space
+        }
+      >
         <ImportDialog onClose={() => {}} />
       </SpaceContext>
     </WaysContext>,

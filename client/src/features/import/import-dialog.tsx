@@ -1,79 +1,30 @@
 /** Notes of other programs, from a folder or an archive on the person's own disk. */
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useState } from "react";
 import { FileArchive, Folder } from "lucide-react";
-import { largestOf, largestSetting } from "../files/sizes.ts";
-import { setOpen } from "../notes/tree/open-folders.ts";
 import { useApp, useSpace, useWays } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { bytesInWords, counted } from "../../model/text/list-words.ts";
-import { tell } from "../../ui/notices.tsx";
-import { detectSource } from "../../model/import/detect-source.ts";
-import type { Vault } from "../../model/import/vault-file.ts";
+import { counted } from "../../model/text/list-words.ts";
+import { useObservable } from "../../ui/observable.ts";
 import { ChatChoice, Warnings } from "./chat-choice.tsx";
-import { type ChatReport, findChats, type FoundChats, importChats } from "./import-chats.ts";
-import { NoArchive, readChosen } from "./read-archive.ts";
+import { ImportJob } from "./import-job.ts";
 import { type Remark, remarkTitles } from "../../model/import/remarks.ts";
-import type { ImportOptions, ImportProgress, ImportReport } from "../../runtime/api/transfer.ts";
+import type { ImportProgress, ImportReport } from "../../runtime/api/transfer.ts";
 import { FormError } from "../../ui/form.tsx";
 import { DoneAction } from "../../ui/dialog-actions.tsx";
 import { pickFiles } from "../../ui/pick-files.ts";
 import "./import-dialog.css";
 
-type State =
-  | { readonly kind: "asking"; readonly problem?: string }
-  | { readonly kind: "reading"; readonly progress: ImportProgress | undefined }
-  | { readonly kind: "chats"; readonly found: FoundChats }
-  | { readonly kind: "chats done"; readonly report: ChatReport }
-  | { readonly kind: "done"; readonly report: ImportReport };
-
-const notesStopped = "The notes imported so far are in the trash.";
-
 export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
   const app = useApp();
   const space = useSpace();
   const { go } = useWays();
-  const [state, setState] = useState<State>({ kind: "asking" });
-  const quit = useRef<AbortController>(undefined);
-  // Whoever opens something else over it has not waited for the end.
-  useEffect(() => () => quit.current?.abort(), []);
+  // The browser's Back button can change the space behind the dialog.
+  const [job] = useState(() => ImportJob.of(app, space));
+  useEffect(() => job.show(), [job]);
+  const state = useObservable(job.state);
   const isReading = state.kind === "reading";
-
-  const step = async (stopped: string, work: (options: ImportOptions) => Promise<State>) => {
-    quit.current = new AbortController();
-    const { signal } = quit.current;
-    const onProgress = (progress?: ImportProgress) => setState({ kind: "reading", progress });
-    const fileBytesMax = largestOf(app.setting(largestSetting).get()) * 1e6;
-    onProgress();
-    try {
-      setState(await work({ signal, onProgress, fileBytesMax }));
-    } catch (error) {
-      if (signal.aborted) tell(`The import was stopped. ${stopped}`);
-      setState({ kind: "asking", ...(!signal.aborted && { problem: problemWords(error) }) });
-    }
-  };
-  const importNotes = async (vault: Vault, options: ImportOptions): Promise<State> => {
-    const report = await space.importNotes(vault, options);
-    if (report.top !== undefined) setOpen(space.tag, report.top, true);
-    return { kind: "done", report };
-  };
-  const run = (chosen: readonly File[]) =>
-    step(notesStopped, async (options) => {
-      const vault = await readChosen(chosen);
-      const bytes = vault.files.reduce((sum, { size }) => sum + size, 0);
-      const { usedBytes = 0, quotaBytes = Number.POSITIVE_INFINITY } = app.storage.get();
-      if (bytes > quotaBytes - usedBytes) {
-        const free = bytesInWords(Math.max(0, quotaBytes - usedBytes));
-        const problem = `It needs ${bytesInWords(bytes)}, and there is room for ${free} on this device.`;
-        return { kind: "asking", problem };
-      }
-      const found = await findChats(vault, options.signal);
-      if (found.chats.length > 0) return { kind: "chats", found };
-      const source = detectSource(vault);
-      return source.kind === "refused"
-        ? { kind: "asking", problem: source.message }
-        : importNotes(vault, options);
-    });
+  const run = (chosen: readonly File[]): Promise<void> => job.read(chosen);
 
   return (
     <Dialog
@@ -88,8 +39,8 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
           <>
             <p>
               Import notes from Obsidian, Notion, Logseq or Evernote, or Markdown, TextBundle, HTML
-              and CSV files. Everybody in this space will see them. You can also choose a Slack or
-              WhatsApp export.
+              and CSV files. Everybody in <bdi>{job.space.name.get()}</bdi> will see them. You can
+              also choose a Slack or WhatsApp export.
             </p>
             <FormError>{state.problem}</FormError>
             <div className="dialog-actions">
@@ -111,15 +62,8 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
         {state.kind === "chats" && (
           <ChatChoice
             found={state.found}
-            onNotes={() =>
-              void step(notesStopped, (options) => importNotes(state.found.vault, options))
-            }
-            onImport={(order) =>
-              void step("The messages imported so far stay.", async (options) => ({
-                kind: "chats done",
-                report: await importChats(app, space, state.found, { ...options, order }),
-              }))
-            }
+            onNotes={() => void job.importAsNotes(state.found)}
+            onImport={(order) => void job.importAsChats(state.found, order)}
           />
         )}
         {state.kind === "chats done" && (
@@ -133,7 +77,7 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
           <>
             <Progress progress={state.progress} />
             <div className="dialog-actions">
-              <Button onPress={() => quit.current?.abort()}>Stop</Button>
+              <Button onPress={() => job.stop()}>Stop</Button>
             </div>
           </>
         )}
@@ -146,7 +90,7 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
                   onPress={() => {
                     const note = state.report.remarksNote;
                     onClose();
-                    if (note !== undefined) go({ kind: "note", space: space.tag, note });
+                    if (note !== undefined) go({ kind: "note", space: job.space.tag, note });
                   }}
                 >
                   Open the report
@@ -198,12 +142,4 @@ function Result({ report: { notes, files, remarks } }: { readonly report: Import
       )}
     </>
   );
-}
-
-function problemWords(error: unknown): string {
-  if (error instanceof NoArchive) return error.message;
-  const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
-  return isFull
-    ? "There is no more room on this device. What was imported so far stays."
-    : "It could not be read to the end. What was imported so far stays.";
 }

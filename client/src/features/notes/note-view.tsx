@@ -37,6 +37,8 @@ import { later, Meanwhile } from "../../ui/later.tsx";
 import { Shape } from "../../ui/shape.tsx";
 import { useOpen } from "../../ui/use-open.ts";
 import { levelRules, levelWords } from "./level-words.ts";
+import { tasksIn } from "./note-tasks.ts";
+import { until } from "../../platform/observable.ts";
 import { publishingWords, trashedWords } from "./publish-words.ts";
 import { authorsShownIn, justRead, readOnlyHere } from "./reading.ts";
 import { Title, unsavedTitle } from "./note-title.tsx";
@@ -93,7 +95,12 @@ function OnItsWay() {
 const trashFailed = "The note could not be moved. Please try again.";
 
 function close(note: OpenNote): void {
-  attempt(note.close(), "Your last change to a note is not saved yet. Retrying.");
+  const tasks = tasksIn(note);
+  const isIdle = (): boolean => tasks.get() === 0;
+  // Changes that arrive while it stays open are not read.
+  note.cover();
+  const closing = isIdle() ? note.close() : until(tasks, isIdle).then(() => note.close());
+  attempt(closing, "Your last change to a note is not saved yet. Retrying.");
 }
 
 interface NoteBarProps {
@@ -299,7 +306,9 @@ function LevelLine({ note, mayWrite }: { readonly note: OpenNote; readonly mayWr
   const members = useMembers();
   const textLevel = useObservable(useMemo(() => heldSteady(note.level, levelRules), [note]));
   const isTitleUnsaved = useObservable(unsavedTitle)?.note === note.id;
-  const level: NoteLevel = isTitleUnsaved ? { ...textLevel, level: "saving" } : textLevel;
+  const isAdding = useObservable(tasksIn(note)) > 0;
+  const level: NoteLevel =
+    isTitleUnsaved || isAdding ? { ...textLevel, level: "saving" } : textLevel;
   if (!mayWrite && level.level !== "does not count") {
     return <p className="note-level">You have read-only access to this note.</p>;
   }

@@ -48,6 +48,9 @@ export function TroublesBar({
           </span>
         </p>
       )}
+      <Meanwhile>
+        <UnfinishedWorkLines />
+      </Meanwhile>
       <MissedLine />
       <Meanwhile>
         <DataLossWarning />
@@ -77,6 +80,14 @@ const DataLossWarning = later(() =>
     .then(() => import("../devices/data-loss-warning.tsx"))
     .then(
       (part) => part.DataLossWarning,
+      () => () => null,
+    ),
+);
+const UnfinishedWorkLines = later(() =>
+  afterFrames(2)
+    .then(() => import("./unfinished-work.tsx"))
+    .then(
+      (part) => part.UnfinishedWorkLines,
       () => () => null,
     ),
 );

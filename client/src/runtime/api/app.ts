@@ -12,6 +12,7 @@ import type { Network } from "./sync.ts";
 import type { NotifyPermission } from "../../platform/ports.ts";
 import type { Backup, BackupOptions } from "./transfer.ts";
 import type { OwnDevice, Linking, LinkingRefusal, Arrival } from "./devices.ts";
+import type { WorkJournal } from "./work.ts";
 
 /** The tab's whole app. Made once, before the first paint, from what IndexedDB holds. */
 export interface App {
@@ -33,6 +34,8 @@ export interface App {
 
   /** The notes, messages and drafts whose latest changes are not stored yet, as plain text. */
   unsavedText(): string;
+  /** The same object each time. */
+  workJournal(): Promise<WorkJournal>;
   /** After "storage evicted": stores this tab's keys again. Content syncs back once the app is opened anew. */
   restoreErased(): Promise<void>;
 

@@ -288,7 +288,8 @@ export class LiveChannel implements OpenChannel {
       this.#views.sending.delete(key);
       this.#changed();
       // Until now the draft was the only copy that would have survived.
-      this.#draft.keep();
+      if (this.#closed && files.length > 0) this.#draft.sentLate();
+      else this.#draft.keep();
       // After the message: others see it take the place of "is typing", and nothing is in its way.
       onTyping(false);
       if (files.length > 0) this.#options.onFilesSent(files);

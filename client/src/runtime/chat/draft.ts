@@ -124,14 +124,21 @@ export class KeptDraft {
     if (this.#text.get() !== this.#kept && !this.#isBeingSent) this.#write();
   }
 
+  /** Its message was committed after the channel was closed. Nothing calls `keep` or `leave` after that. */
+  sentLate(): void {
+    if (this.#text.get() === this.#kept) return;
+    this.#write();
+    this.#writeBeside();
+  }
+
   /** The page is out of sight, and may never be seen again. */
   leave(): void {
     this.keep();
-    if (this.#writing > 0 && !this.#isBeingSent) {
-      besideDatabase(this.#core, this.#channel, (marks, key) =>
-        marks.setItem(key, this.#text.get()),
-      );
-    }
+    if (this.#writing > 0 && !this.#isBeingSent) this.#writeBeside();
+  }
+
+  #writeBeside(): void {
+    besideDatabase(this.#core, this.#channel, (marks, key) => marks.setItem(key, this.#text.get()));
   }
 
   get #isBeingSent(): boolean {

@@ -52,7 +52,11 @@ export async function openChannel(
     onFilesSent: (sent) => {
       const { troubles } = core.device;
       const leaving = space.files().then((files) => files.sent(channel, sent));
-      leaving.catch((error: unknown) => troubles.storage("drafts", error));
+      // A lock that waited for this message must not leave its files in the draft.
+      troubles.startSaving(leaving);
+      leaving
+        .catch((error: unknown) => troubles.storage("drafts", error))
+        .finally(() => troubles.finishSaving(leaving));
     },
     takeBack: async ({ replica, seq }) => {
       const taken = await space.takeBack(`${replica}:${seq}`);

@@ -18,6 +18,7 @@ import type { LockedDoor, OwnDevice, Linking, LinkingRefusal, Arrival } from "..
 import type { AskedRow, InvitePreview, InviteRefusal } from "../api/invites.ts";
 import type { Network } from "../api/sync.ts";
 import type { Backup, BackupOptions } from "../api/transfer.ts";
+import type { WorkJournal } from "../api/work.ts";
 import { startConversation } from "../conversations/start-conversation.ts";
 import { assertName } from "../core/assert-name.ts";
 import type { Device, Platform } from "../core/device.ts";
@@ -78,6 +79,7 @@ export class LiveApp implements App {
   readonly saving: Observable<boolean>;
   readonly isWhole: Observable<boolean>;
   readonly #services: AppServices;
+  #workJournal: Promise<WorkJournal> | undefined;
 
   constructor(device: Device, lock: DeviceLock) {
     const services = new AppServices(this, device, lock);
@@ -113,6 +115,11 @@ export class LiveApp implements App {
 
   countTabs(): Promise<number> {
     return this.#services.role.countTabs();
+  }
+
+  async workJournal(): Promise<WorkJournal> {
+    const { openWorkJournal } = await import("../devices/work-journal.ts");
+    return (this.#workJournal ??= openWorkJournal(this.#services.device));
   }
 
   async diagnostics(): Promise<string> {

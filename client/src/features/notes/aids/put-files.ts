@@ -18,22 +18,25 @@ export interface PuttingFiles {
   readonly editor: Editor;
   /** What there is to say about it; undefined when it is done. */
   readonly onWords: (words: string | undefined) => void;
+  readonly onAdded?: (file: File) => void;
 }
 
 /** @param at where they were dropped; else they come where the caret is. */
 export async function putFiles(
-  { app, space, note, editor, onWords }: PuttingFiles,
+  { app, space, note, editor, onWords, onAdded }: PuttingFiles,
   chosen: readonly File[],
   at: number = editor.state.selection.to,
 ): Promise<void> {
   const bytesMax = largestOf(app.setting(largestSetting).get()) * 1e6;
   const place = new Place(editor, at, 1);
-  let refused: string | undefined;
+  const refused: string[] = [];
   try {
     for (const file of chosen) {
       const name = fileNameOf(file.name);
       if (file.size > bytesMax) {
-        refused = `“${name}” is ${bytesOverInWords(file.size, bytesMax)}; the maximum file size is ${bytesInWords(bytesMax)}.`;
+        refused.push(
+          `“${name}” is ${bytesOverInWords(file.size, bytesMax)}; the maximum file size is ${bytesInWords(bytesMax)}.`,
+        );
         continue;
       }
       try {
@@ -43,16 +46,19 @@ export async function putFiles(
         await note.files.attach([kept]);
         if (editor.isDestroyed) return;
         put(editor, place.now, attributesOf(kept));
+        onAdded?.(file);
       } catch (error) {
         const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
-        refused = isFull
-          ? `There is not enough storage for “${name}” on this device.`
-          : `“${name}” could not be read. Folders cannot be added to a note.`;
+        refused.push(
+          isFull
+            ? `There is not enough storage for “${name}” on this device.`
+            : `“${name}” could not be read. Folders cannot be added to a note.`,
+        );
       }
     }
   } finally {
     place.leave();
-    onWords(refused);
+    onWords(refused.join(" ") || undefined);
   }
 }
 
@@ -92,7 +98,11 @@ const attributesOf = ({ name, object, preview }: AttachedFile): Partial<FileAttr
   ...{ pictureWidth: preview?.width ?? 0, pictureHeight: preview?.height ?? 0 },
 });
 
-function put(editor: Editor, at: number, attrs: Partial<FileAttributes>): void {
+function put(editor: Editor, wanted: number, attrs: Partial<FileAttributes>): void {
+  const { content, lastChild } = editor.state.doc;
+  // The empty line that follows the previous file is replaced, so that none stays between two files.
+  const endsEmpty = lastChild?.type.name === "paragraph" && lastChild.childCount === 0;
+  const at = endsEmpty && wanted === content.size ? wanted - 1 : wanted;
   const $at = editor.state.doc.resolve(at);
   // The first line of what is folded away cannot be parted.
   const isFirstLine = $at.parent.type.name === "detailsSummary";

@@ -1,17 +1,15 @@
 /** The editor on the screen. A part of the app of its own, loaded with the first note that is opened. */
 import { useEffect, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
-import { firstEdit } from "../../common/first-edit.ts";
 import type { Me } from "../../../runtime/api/app.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import { useApp, useSpace } from "../../common/app-context.ts";
-import { attempt } from "../../../ui/attempt.ts";
+import { useMaybeObservable } from "../../../ui/observable.ts";
 import { Failure } from "../../../ui/failure.tsx";
 import { later, Meanwhile } from "../../../ui/later.tsx";
 import { plainTextOf } from "./bindable.ts";
 import { nameCaret } from "./carets.ts";
-import { noteEditor } from "./note-editor.ts";
-import type { PasteNews } from "./paste.ts";
+import { EditorSession } from "./editor-session.ts";
 import { Tools } from "./tools.tsx";
 import "./editor.css";
 
@@ -36,31 +34,13 @@ export function EditorView({ note, me, readOnly, onStranger, onReady, onUp }: Ed
   const host = useRef<HTMLDivElement>(null);
   const [editor, setEditor] = useState<Editor>();
   const [plain, setPlain] = useState<string>();
-  const [paste, setPaste] = useState<PasteNews>();
-  const [fileWords, setFileWords] = useState<string>();
+  const [session, setSession] = useState<EditorSession>();
+  const paste = useMaybeObservable(session?.paste);
+  const fileWords = useMaybeObservable(session?.fileStatus);
   const [isFinding, setFinding] = useState(false);
   const [linking, setLinking] = useState(false);
   // The editor lives as long as the note is open; what changes meanwhile reaches it through this.
-  const putFiles = (files: readonly File[], at: number | undefined) => {
-    if (editor === undefined) return;
-    const putting = { app, space, note, editor, onWords: setFileWords };
-    const put = import("../aids/put-files.ts").then((part) => part.putFiles(putting, files, at));
-    attempt(put, "The file could not be added to the note. Please try again.");
-  };
-  const keepPictures = async (html: string) => {
-    if (editor === undefined) return html;
-    const putting = { app, space, note, editor, onWords: setFileWords };
-    return (await import("../aids/paste-pictures.ts")).keepPictures(putting, html);
-  };
-  const now = {
-    readOnly,
-    onStranger,
-    onReady,
-    putFiles,
-    keepPictures,
-    name: me.name,
-    member: me.member,
-  };
+  const now = { readOnly, onStranger, onReady, name: me.name, member: me.member };
   const latest = useRef(now);
   useEffect(() => {
     latest.current = now;
@@ -74,35 +54,45 @@ export function EditorView({ note, me, readOnly, onStranger, onReady, onUp }: Ed
       setPlain(plainTextOf(note.doc.getXmlFragment(note.fragment)));
     };
     const { readOnly: isReadOnly, member, name } = latest.current;
-    const made = noteEditor({
-      element,
-      note,
-      user: { member, name },
-      editable: !isReadOnly,
-      onStranger: () => latest.current.onStranger(),
-      onUnbindable: showPlain,
-      onPaste: setPaste,
-      onFiles: (files, at) => latest.current.putFiles(files, at),
-      onPictures: (html) => latest.current.keepPictures(html),
-      onEdit: () => firstEdit(app),
-      onLink: () => setLinking(true),
-    });
+    const attached = EditorSession.attach(
+      { app, space, note },
+      {
+        element,
+        user: { member, name },
+        editable: !isReadOnly,
+        onStranger: () => latest.current.onStranger(),
+        onUnbindable: showPlain,
+        onLink: () => setLinking(true),
+      },
+    );
+    const made = attached.editor;
     if (made === undefined) {
       showPlain();
       return;
     }
-    setEditor(made.editor);
-    latest.current.onReady(() => made.editor.commands.focus());
-    return () => made.destroy();
-  }, [note, app]);
+    setSession(attached);
+    setEditor(made);
+    latest.current.onReady(() => made.commands.focus());
+    return () => attached.detach();
+  }, [note, app, space]);
 
   useEffect(() => {
     if (editor !== undefined) nameCaret(note.awareness, { member: me.member, name: me.name });
   }, [editor, note, me.member, me.name]);
 
   const pasting = paste?.kind === "pasting";
+  const hadFocus = useRef(false);
   useEffect(() => {
-    editor?.setEditable(!readOnly && !pasting, false);
+    if (editor === undefined || editor.isDestroyed) return;
+    // The browser takes the focus from text that cannot be edited.
+    if (pasting) hadFocus.current ||= editor.view.hasFocus();
+    editor.setEditable(!readOnly && !pasting, false);
+    if (pasting || !hadFocus.current) return;
+    hadFocus.current = false;
+    const { activeElement, body } = document;
+    if (activeElement !== body && activeElement !== editor.view.dom) return;
+    editor.view.focus();
+    editor.commands.scrollIntoView();
   }, [editor, readOnly, pasting]);
 
   return (
@@ -117,7 +107,7 @@ export function EditorView({ note, me, readOnly, onStranger, onReady, onUp }: Ed
       {fileWords !== undefined && <output className="editor-news">{fileWords}</output>}
       {paste !== undefined && (
         <Meanwhile>
-          <PasteLine news={paste} onClose={() => setPaste(undefined)} />
+          <PasteLine news={paste} onClose={() => session?.paste.set(undefined)} />
         </Meanwhile>
       )}
       {editor !== undefined && (

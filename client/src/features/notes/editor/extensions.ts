@@ -23,6 +23,7 @@ export interface NoteParts {
   readonly onPaste: (news: PasteNews) => void;
   readonly onFiles: PasteOptions["onFiles"];
   readonly onPictures: PasteOptions["onPictures"];
+  readonly onLatePaste?: PasteOptions["onLatePaste"];
   readonly onLink: () => void;
 }
 
@@ -33,6 +34,7 @@ export function noteExtensions({
   onPaste,
   onFiles,
   onPictures,
+  onLatePaste,
   onLink,
 }: NoteParts): Extensions {
   return [
@@ -45,7 +47,7 @@ export function noteExtensions({
     StrangerMark,
     Enter,
     LinkKeys.configure({ onLink }),
-    LargePastes.configure({ onNews: onPaste, onFiles, onPictures }),
+    LargePastes.configure({ onNews: onPaste, onFiles, onPictures, onLatePaste }),
     Collaboration.configure({ fragment }),
     Carets.configure({ awareness, user }),
     QuietBinding,

@@ -26,6 +26,7 @@ export interface NoteEditorOptions {
   readonly onPaste: (news: PasteNews) => void;
   readonly onFiles: PasteOptions["onFiles"];
   readonly onPictures?: PasteOptions["onPictures"];
+  readonly onLatePaste?: PasteOptions["onLatePaste"];
   /** The shortcut for links was pressed. */
   readonly onLink: () => void;
   /** This person changed something. */
@@ -66,6 +67,7 @@ export function noteEditor(options: NoteEditorOptions): NoteEditor | undefined {
       onPaste: options.onPaste,
       onFiles: options.onFiles,
       onPictures: options.onPictures,
+      onLatePaste: options.onLatePaste,
       onLink: options.onLink,
     }),
     editorProps: {

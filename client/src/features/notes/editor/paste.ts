@@ -41,6 +41,8 @@ export interface PasteOptions {
   readonly onFiles: (files: readonly File[], at: number | undefined) => void;
   /** HTML with pictures was pasted or dropped; answers what to put in for it. Without it they are left out. */
   readonly onPictures?: ((html: string) => Promise<string>) | undefined;
+  /** A paste goes on after its event. The editor is needed until it settles, and the listener reports a failure. */
+  readonly onLatePaste?: ((pasting: Promise<void>) => void) | undefined;
 }
 
 declare module "@tiptap/core" {
@@ -107,7 +109,7 @@ export const LargePastes = Extension.create<PasteOptions>({
           },
           handlePaste: (view, _event, slice) => {
             if (!view.editable || slice.content.size <= pasteCharsDirect) return false;
-            attempt(pasteLate(editor, { blocks: slice.content }, options), pasteFailed);
+            track(pasteLate(editor, { blocks: slice.content }, options), options);
             return true;
           },
         },
@@ -225,9 +227,10 @@ function takeMarkdown(editor: Editor, event: ClipboardEvent, options: PasteOptio
   }
   event.preventDefault();
   // Without a connection it comes as it stands there.
-  pasteLate(editor, { markdown: text }, options).catch(
+  const pasting = pasteLate(editor, { markdown: text }, options).catch(
     () => void (!view.isDestroyed && view.pasteText(text)),
   );
+  track(pasting, options);
   return true;
 }
 
@@ -239,7 +242,10 @@ async function pasteLate(editor: Editor, pasted: Pasted, options: PasteOptions):
   await (await import("./late-paste.ts")).putPasted(editor, meant, pasted, options);
 }
 
-const pasteFailed = "That could not be pasted. Please try again.";
+function track(pasting: Promise<void>, { onLatePaste }: PasteOptions): void {
+  if (onLatePaste === undefined) attempt(pasting, "That could not be pasted. Please try again.");
+  else onLatePaste(pasting);
+}
 
 /** Whether it was taken care of, before ProseMirror would have parsed it. */
 function take(
@@ -281,7 +287,7 @@ function take(
   event.preventDefault();
   selectPlace(view, at);
   const pasted = { text, html, hasPictures: isRich && !inCode, isDropped: at !== undefined };
-  attempt(pasteLate(editor, pasted, options), pasteFailed);
+  track(pasteLate(editor, pasted, options), options);
   return true;
 }
 

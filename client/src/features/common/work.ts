@@ -1,0 +1,25 @@
+/** Tasks that outlive their view. Locking waits for them, closing asks first, and the next page reports a loss. */
+import { Cell } from "../../platform/observable.ts";
+import type { App } from "../../runtime/api/app.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import type { Work } from "../../runtime/api/work.ts";
+import { tell } from "../../ui/notices.tsx";
+import { guardUnsaved } from "./unsaved.ts";
+
+/** @param message what the user reads if the tab ends first. */
+export function beginWork(app: App, { tag }: Space, message: string): Work {
+  const isRunning = new Cell(true);
+  guardUnsaved(isRunning, globalThis);
+  const record = async (): Promise<Work> => (await app.workJournal()).begin(tag, message);
+  // The journal's code may be unavailable offline.
+  const recorded = record().catch(() => undefined);
+  return {
+    update: (text) => void recorded.then((work) => work?.update(text)),
+    end: (problem) =>
+      void recorded.then((work) => {
+        if (work !== undefined) work.end(problem);
+        else if (problem !== undefined) tell(problem);
+        isRunning.set(false);
+      }),
+  };
+}

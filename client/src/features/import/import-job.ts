@@ -1,0 +1,150 @@
+/** The import of one space. It continues without its dialog, and the next dialog shows how far it is. */
+import { detectSource } from "../../model/import/detect-source.ts";
+import type { DateOrder } from "../../model/import/chats/chat-export.ts";
+import type { Vault } from "../../model/import/vault-file.ts";
+import { bytesInWords } from "../../model/text/list-words.ts";
+import { Cell } from "../../platform/observable.ts";
+import type { App } from "../../runtime/api/app.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import type { ImportOptions, ImportProgress, ImportReport } from "../../runtime/api/transfer.ts";
+import { tell } from "../../ui/notices.tsx";
+import { beginWork } from "../common/work.ts";
+import { largestOf, largestSetting } from "../files/sizes.ts";
+import { setOpen } from "../notes/tree/open-folders.ts";
+import { type ChatReport, findChats, type FoundChats, importChats } from "./import-chats.ts";
+import { NoArchive, readChosen } from "./read-archive.ts";
+
+type State =
+  | { readonly kind: "asking"; readonly problem?: string }
+  | { readonly kind: "reading"; readonly progress: ImportProgress | undefined }
+  | { readonly kind: "chats"; readonly found: FoundChats }
+  | { readonly kind: "chats done"; readonly report: ChatReport }
+  | { readonly kind: "done"; readonly report: ImportReport };
+
+const notesStopped = "The notes imported so far are in the trash.";
+
+const jobs = new WeakMap<Space, ImportJob>();
+
+export class ImportJob {
+  readonly state = new Cell<State>({ kind: "asking" });
+  readonly space: Space;
+  readonly #app: App;
+  #quit: AbortController | undefined;
+  #isShown = false;
+
+  static of(app: App, space: Space): ImportJob {
+    const job = jobs.get(space) ?? new ImportJob(app, space);
+    jobs.set(space, job);
+    return job;
+  }
+
+  private constructor(app: App, space: Space) {
+    this.#app = app;
+    this.space = space;
+  }
+
+  /** A dialog shows the state until the result is called. */
+  show(): () => void {
+    this.#isShown = true;
+    return () => {
+      this.#isShown = false;
+      if (this.state.get().kind === "reading") tell("The import continues. Keep this tab open.");
+      else this.state.set({ kind: "asking" });
+    };
+  }
+
+  stop(): void {
+    this.#quit?.abort();
+  }
+
+  /** Imports notes at once. Chats wait for the user's choice. */
+  read(chosen: readonly File[]): Promise<void> {
+    return this.#step(notesStopped, async (options) => {
+      const vault = await readChosen(chosen);
+      const bytes = vault.files.reduce((sum, { size }) => sum + size, 0);
+      const { usedBytes = 0, quotaBytes = Number.POSITIVE_INFINITY } = this.#app.storage.get();
+      if (bytes > quotaBytes - usedBytes) {
+        const free = bytesInWords(Math.max(0, quotaBytes - usedBytes));
+        const problem = `It needs ${bytesInWords(bytes)}, and there is room for ${free} on this device.`;
+        return { kind: "asking", problem };
+      }
+      const found = await findChats(vault, options.signal);
+      if (found.chats.length > 0) return { kind: "chats", found };
+      const source = detectSource(vault);
+      return source.kind === "refused"
+        ? { kind: "asking", problem: source.message }
+        : this.#importNotes(vault, options);
+    });
+  }
+
+  importAsNotes({ vault }: FoundChats): Promise<void> {
+    return this.#step(notesStopped, (options) => this.#importNotes(vault, options));
+  }
+
+  importAsChats(found: FoundChats, order: DateOrder): Promise<void> {
+    return this.#step("The messages imported so far stay.", async (options) => ({
+      kind: "chats done",
+      report: await importChats(this.#app, this.space, found, { ...options, order }),
+    }));
+  }
+
+  async #importNotes(vault: Vault, options: ImportOptions): Promise<State> {
+    const report = await this.space.importNotes(vault, options);
+    if (report.top !== undefined) setOpen(this.space.tag, report.top, true);
+    return { kind: "done", report };
+  }
+
+  async #step(stopped: string, run: (options: ImportOptions) => Promise<State>): Promise<void> {
+    const { signal } = (this.#quit = new AbortController());
+    const subject = `The import into “${this.space.name.get()}”`;
+    const work = beginWork(
+      this.#app,
+      this.space,
+      `${subject} was interrupted. What was imported so far stays; remove it before you import the same files again.`,
+    );
+    let isRunning = true;
+    const onProgress = (progress?: ImportProgress): void => {
+      if (isRunning) this.state.set({ kind: "reading", progress });
+    };
+    const fileBytesMax = largestOf(this.#app.setting(largestSetting).get()) * 1e6;
+    onProgress();
+    const state = await run({ signal, onProgress, fileBytesMax }).catch((error: unknown): State => {
+      if (signal.aborted) tell(`The import was stopped. ${stopped}`);
+      return { kind: "asking", ...(!signal.aborted && { problem: problemWords(error) }) };
+    });
+    isRunning = false;
+    this.state.set(state);
+    if (this.#isShown || signal.aborted) return work.end();
+    const missing = missingAfter(state);
+    work.end(missing && `${subject} is incomplete. ${missing}`);
+    if (missing === undefined) tell(`${subject} is finished.`);
+  }
+}
+
+/** What a user who did not see the dialog has to know. */
+function missingAfter(state: State): string | undefined {
+  switch (state.kind) {
+    case "asking":
+      return state.problem;
+    case "chats":
+      return "Chats need your confirmation. Open “Import notes” again.";
+    case "chats done": {
+      const [first, ...others] = state.report.warnings;
+      return others.length > 0 ? `${others.length + 1} files were left out. ${first}` : first;
+    }
+    case "done":
+      return state.report.remarks.some(({ kind }) => kind === "left out")
+        ? "The note “Import report” lists the files that were left out."
+        : undefined;
+    case "reading":
+      return undefined;
+  }
+}
+
+function problemWords(error: unknown): string {
+  if (error instanceof NoArchive) return error.message;
+  const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
+  return isFull
+    ? "There is no more room on this device. What was imported so far stays."
+    : "It could not be read to the end. What was imported so far stays.";
+}

@@ -1,0 +1,29 @@
+/** Says which pastes, files, recordings and imports were not saved, until the user dismisses each. */
+import { type ReactNode, useEffect, useState } from "react";
+import { X } from "lucide-react";
+import type { WorkJournal } from "../../runtime/api/work.ts";
+import { IconButton } from "../../ui/button.tsx";
+import { useMaybeObservable } from "../../ui/observable.ts";
+import { Shape } from "../../ui/shape.tsx";
+import { useApp } from "../common/app-context.ts";
+import { BarLine } from "../common/bar-line.tsx";
+
+/** The others follow as these are dismissed. */
+const shownMax = 3;
+
+export function UnfinishedWorkLines(): ReactNode {
+  const app = useApp();
+  const [journal, setJournal] = useState<WorkJournal>();
+  // If it cannot be loaded, the messages stay stored for the next page.
+  useEffect(() => void app.workJournal().then(setJournal, () => {}), [app]);
+  const unfinished = useMaybeObservable(journal?.unfinished) ?? [];
+  return unfinished.slice(0, shownMax).map(({ id, message }) => (
+    <BarLine key={id} weight="serious">
+      <Shape of="alert" />
+      <span className="trouble-words">{message}</span>
+      <IconButton label="Dismiss" onPress={() => journal?.dismiss(id)}>
+        <X aria-hidden />
+      </IconButton>
+    </BarLine>
+  ));
+}
