@@ -248,6 +248,45 @@ test("joins by a link, survives kill -9, catches up, and its export comes back t
   expect(filesIn(copy)).toEqual(filesIn(folder));
 });
 
+test("exports private conversations only on request, and does not import them", async () => {
+  const { origin } = await startRelay();
+  const { app, space, link } = await found(origin);
+  const [data, target, copy] = [newFolder(), newFolder(), newFolder()];
+  startPeer("--link", link, "--data", data);
+  const { id } = await vi.waitUntil(
+    () => space.members.get().find(({ isMe }) => !isMe),
+    eventually,
+  );
+  for (const kind of ["private", "direct"] as const) {
+    const inner = app.space(await app.converse(space.tag, { kind, name: "board", others: [id] }));
+    const channel = await inner?.openChannel(inner.core.documents.general);
+    await channel?.post(`A ${kind} secret`);
+    await expect
+      .poll(() => channel?.receipt(channel.messages.get()[0]?.key ?? "").get().level, eventually)
+      .toBe("delivered");
+  }
+  const secretsIn = (folder: string): string[] =>
+    readdirSync(folder, { recursive: true, encoding: "utf8" })
+      .filter((path) => /\.(md|json)$/.test(path))
+      .filter((path) => readFileSync(join(folder, path), "utf8").includes(" secret"))
+      .toSorted();
+
+  await run("--export", target, "--data", data);
+  expect(secretsIn(target)).toEqual([]);
+  await run("--export", target, "--private", "--data", data);
+  expect(secretsIn(target)).toEqual([
+    "Garden ours/private/Ana/channels/Ana.md",
+    "Garden ours/private/Ana/skein-conversation.json",
+    "Garden ours/private/board/channels/board.md",
+    "Garden ours/private/board/skein-conversation.json",
+  ]);
+  expect(await run("--import", target, "--relay", origin, "--data", copy)).toContain(
+    "Its private conversations were not imported.",
+  );
+  await run("--export", target, "--private", "--data", copy);
+  expect(secretsIn(target)).toEqual([]);
+});
+
 test("waits for a relay that is away, and says so", async () => {
   const { relay, port, data, origin } = await startRelay();
   const { link } = await found(origin);

@@ -99,7 +99,7 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
     case "relay storage":
       return <RelayStorageDialog tag={overlay.space} onClose={onClose} />;
     case "export":
-      return <ExportDialog onClose={onClose} />;
+      return <ExportDialog conversation={overlay.conversation} onClose={onClose} />;
     case "part":
       return <LeaveSpaceDialog onClose={onClose} />;
     case "import":

@@ -5,6 +5,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { privateFolder } from "../model/export/private-layout.ts";
 import { readSpaceFile, type SpaceFile, spaceFileName } from "../model/export/space-file.ts";
 import { ExportRefused, type ExportTarget } from "../runtime/api/transfer.ts";
 
@@ -51,6 +52,9 @@ export interface FoundExport {
   readonly folder: string;
   readonly file: SpaceFile;
 }
+
+export const hasConversations = ({ folder }: FoundExport): boolean =>
+  existsSync(join(folder, privateFolder));
 
 /** The exports in a folder, or in the folders directly below it. */
 export async function readExports(folder: string): Promise<FoundExport[]> {

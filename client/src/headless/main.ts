@@ -6,13 +6,15 @@ import type { Kv } from "@skein/shared/device/kv.ts";
 import { nameFault } from "@skein/shared/space/name.ts";
 import { parseInviteLink } from "@skein/shared/space/invite-link.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
+import type { LiveSpace } from "../runtime/compose/space.ts";
 import { untilFilesAreSent } from "../runtime/spaces/forget-space.ts";
 import { relayOrigin } from "../transport/address.ts";
 import { counted } from "../model/text/list-words.ts";
 import { bringer } from "../runtime/api/bring-file.ts";
+import { type ExportedWithPrivate, exportWithPrivate } from "../runtime/api/export-private.ts";
 import { exportSpace } from "../runtime/export/export-space.ts";
 import { fileNames } from "../model/export/file-names.ts";
-import { readExports, writeExport } from "./export-folder.ts";
+import { hasConversations, readExports, writeExport } from "./export-folder.ts";
 import { importSpace } from "./import-space.ts";
 import { moveSpaces } from "./move-spaces.ts";
 import { join, UsedLinks } from "../node/joining.ts";
@@ -73,7 +75,7 @@ function run(options: PeerOptions): Promise<void> {
     case "stay":
       return stay(options, task.link);
     case "export":
-      return exportAll(options, task.folder);
+      return exportAll(options, task.folder, task.withPrivate === true);
     case "import":
       return importAll(options, task);
     case "move":
@@ -111,10 +113,14 @@ async function stay(options: PeerOptions, link: string | undefined): Promise<voi
   });
 }
 
-async function exportAll(options: PeerOptions, target: string): Promise<void> {
+async function exportAll(
+  options: PeerOptions,
+  target: string,
+  withPrivate: boolean,
+): Promise<void> {
   let lacks = false;
   await withDevice(options, readFolder, undefined, async ({ app }) => {
-    for (const space of spacesOf(app)) {
+    for (const space of [...spacesOf(app), ...(withPrivate ? await conversationsOf(app) : [])]) {
       await space.core.ready;
       lacks ||= (await (await space.files()).missing()).length > 0;
     }
@@ -122,6 +128,8 @@ async function exportAll(options: PeerOptions, target: string): Promise<void> {
   // A peer that is at work there has everything fetched that is to be had.
   const open = lacks ? openOrRead : readFolder;
   await withDevice(options, open, undefined, async ({ app, isReader }) => {
+    const conversations = withPrivate ? await conversationsOf(app) : [];
+    if (isReader) for (const { catalog } of conversations) catalog.lead(async () => true);
     const nameFor = fileNames();
     // One that is refused, perhaps for good, keeps none of the others from being written.
     const refusals: string[] = [];
@@ -129,8 +137,11 @@ async function exportAll(options: PeerOptions, target: string): Promise<void> {
       const name = space.name.get();
       // The list of notes may lie behind the log, where a peer ended in the middle: here it is only looked at.
       if (isReader) space.catalog.lead(async () => true);
-      const done = await writeExport(target, nameFor(name), (to) =>
-        exportSpace(space, to, isReader ? {} : { bring: bringer() }),
+      const fetching = isReader ? {} : { bring: bringer() };
+      const done = await writeExport<ExportedWithPrivate>(target, nameFor(name), (to) =>
+        withPrivate
+          ? exportWithPrivate(app, space, to, fetching)
+          : exportSpace(space, to, fetching),
       ).catch((error: unknown) => {
         if (!(error instanceof ExportRefused)) throw error;
         refusals.push(error.message);
@@ -140,7 +151,8 @@ async function exportAll(options: PeerOptions, target: string): Promise<void> {
         throw new Refused(`${options.data} cannot be read: ${trouble.detail}`);
       }
       if (done === undefined) continue;
-      const { missing, isBehind } = done.written;
+      const { missing, isBehind, skipped = [] } = done.written;
+      refusals.push(...skipped.map((each) => `“${each}” is still syncing and is not included.`));
       const but =
         missing === 0 ? "" : `, without ${counted(missing, "file")} missing from this peer`;
       say(`Wrote “${name}” to ${done.folder}${but}`);
@@ -148,6 +160,14 @@ async function exportAll(options: PeerOptions, target: string): Promise<void> {
     }
     if (refusals.length > 0) throw new ExportRefused(refusals.join("\n"));
   });
+}
+
+/** Resolves once they are listed: a direct conversation is not before its messages have been looked at. */
+async function conversationsOf(app: LiveApp): Promise<LiveSpace[]> {
+  const inner = spacesOf(app).flatMap((space) => space.inner.all.get());
+  const conversations = inner.flatMap(({ tag }) => app.space(tag) ?? []);
+  for (const each of conversations) (await each.openChannel(each.core.documents.general)).close();
+  return conversations;
 }
 
 function openOrRead(folder: string): PeerFolder {
@@ -172,6 +192,7 @@ async function importAll(
       const { file } = found;
       const space = await importSpace(app, found, { namesAuthors });
       say(`Imported “${file.name}”; uploading it to the relay`);
+      if (hasConversations(found)) say("Its private conversations were not imported.");
       await untilAccepted(app, space, process.env["SKEIN_SPACE_TOKEN"] ?? "");
       await space.core.untilSent(space.core.head.get());
       await untilFilesAreSent(kv, space.tag);

@@ -5,6 +5,7 @@ test.each([
   [["--link", "a", "--export", "b"], /Use only one of/],
   [["--authors"], /require --import/],
   [["--import", "a", "--relay", "b"], /not a relay address/],
+  [["--import", "a", "--private"], /requires --export/],
   [["here"], /Unexpected argument/],
 ])("arguments that make no sense are refused: %j", (args, reason) => {
   expect(readOptions(args)).toMatch(reason);

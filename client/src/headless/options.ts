@@ -16,7 +16,7 @@ export interface PeerOptions {
 export type PeerTask =
   | { readonly kind: "stay"; readonly link: string | undefined }
   | { readonly kind: "move"; readonly to: RelayOrigin; readonly from: RelayOrigin | undefined }
-  | { readonly kind: "export"; readonly folder: string }
+  | { readonly kind: "export"; readonly folder: string; readonly withPrivate?: boolean }
   | {
       readonly kind: "import";
       readonly folder: string;
@@ -36,6 +36,7 @@ export const help = `A device without a screen: keeps a whole copy of your space
   --name NAME       how others see it (the name of this machine)
   --relay-only      connects through relays alone, so that no member learns its address;
                     it stays so for this folder, until a start with --no-relay-only
+  --private         with --export: includes this peer's private channels and direct conversations
   --relay ADDRESS   with --import: the relay of the new spaces, if this peer knows none
   --authors         with --import: writes before each message who said it
   --move-from ADDRESS  with --move-to: the old address, if this peer uses several relays
@@ -62,6 +63,7 @@ export function readOptions(args: readonly string[]): PeerOptions | string {
         relay: { type: "string" },
         "move-to": { type: "string" },
         "move-from": { type: "string" },
+        private: { type: "boolean", default: false },
         authors: { type: "boolean", default: false },
         "relay-only": { type: "boolean" },
         help: { type: "boolean", short: "h", default: false },
@@ -78,13 +80,22 @@ export function readOptions(args: readonly string[]): PeerOptions | string {
   if (source === undefined && (relay !== undefined || authors)) {
     return "--relay and --authors require --import.";
   }
+  if (target === undefined && values.private) return "--private requires --export.";
   const common = { data: resolve(values.data), name, relayOnly: values["relay-only"] };
   if (values["move-to"] !== undefined || values["move-from"] !== undefined) {
     if (tasks.length > 0) return "--move-to cannot be combined with --link, --export or --import.";
     const task = moveTask(values["move-to"], values["move-from"]);
     return typeof task === "string" ? task : { ...common, task };
   }
-  if (target !== undefined) return { ...common, task: { kind: "export", folder: resolve(target) } };
+  if (target !== undefined)
+    return {
+      ...common,
+      task: {
+        kind: "export",
+        folder: resolve(target),
+        ...(values.private && { withPrivate: true }),
+      },
+    };
   if (source === undefined) return { ...common, task: { kind: "stay", link } };
   const origin = relay === undefined ? undefined : relayOrigin(relay);
   if (relay !== undefined && origin === undefined) {

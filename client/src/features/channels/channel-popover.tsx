@@ -4,6 +4,7 @@ import {
   CheckCheck,
   Archive,
   ArchiveRestore,
+  Download,
   LogOut,
   MessageSquareDot,
   Paperclip,
@@ -108,6 +109,9 @@ function Entries({
           ...(conversation === undefined
             ? []
             : [
+                entry("Export", <Download aria-hidden />, () =>
+                  show({ kind: "export", conversation: space.tag }),
+                ),
                 {
                   ...entry("Leave", <LogOut aria-hidden />, () =>
                     show({ kind: "leave", conversation: space.tag }),

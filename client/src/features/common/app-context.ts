@@ -15,7 +15,8 @@ export type Overlay =
   | { readonly kind: "storage" }
   /** `space`: that of the conversation, if one is open. */
   | { readonly kind: "relay storage"; readonly space: SpaceTag }
-  | { readonly kind: "export" }
+  /** The space, or one of its conversations. */
+  | { readonly kind: "export"; readonly conversation?: SpaceTag }
   /** The space itself. */
   | { readonly kind: "part" }
   | { readonly kind: "import" }

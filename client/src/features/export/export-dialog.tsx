@@ -1,25 +1,51 @@
 /** A space as an archive on the person's own disk. */
 import { useEffect, useRef, useState } from "react";
-import { useSpace } from "../common/app-context.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { useApp, useSpace } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { counted } from "../../model/text/list-words.ts";
+import { counted, namesInWords } from "../../model/text/list-words.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { saveBlob } from "../files/save-file.ts";
 import { bringer } from "../../runtime/api/bring-file.ts";
 import { exportArchive } from "./export-archive.ts";
 import { fileNames } from "../../model/export/file-names.ts";
-import { type Exported, ExportRefused } from "../../runtime/api/transfer.ts";
+import { Switch } from "../../ui/field.tsx";
+import {
+  exportConversation,
+  type ExportedWithPrivate,
+  exportWithPrivate,
+} from "../../runtime/api/export-private.ts";
+import {
+  type ExportOptions,
+  ExportRefused,
+  type ExportTarget,
+} from "../../runtime/api/transfer.ts";
 import { FormError } from "../../ui/form.tsx";
 
 type State =
   | { readonly kind: "asking"; readonly problem?: string }
   | { readonly kind: "writing"; readonly what: string }
-  | { readonly kind: "done"; readonly exported: Exported };
+  | { readonly kind: "done"; readonly exported: ExportedWithPrivate };
 
-export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
-  const space = useSpace();
-  const name = useObservable(space.name);
+interface ExportDialogProps {
+  /** Exports only this conversation of the space. */
+  readonly conversation?: SpaceTag | undefined;
+  readonly onClose: () => void;
+}
+
+export function ExportDialog({ conversation, onClose }: ExportDialogProps) {
+  const app = useApp();
+  const shown = useSpace();
+  const [space] = useState(() => (conversation && app.space(conversation)) ?? shown);
+  const spaceName = useObservable(space.name);
+  const name = useObservable(space.conversation)?.name ?? spaceName;
+  const isConversation = space.within !== undefined;
+  const [withPrivate, setWithPrivate] = useState(false);
+  const write = (to: ExportTarget, options: ExportOptions): Promise<ExportedWithPrivate> => {
+    if (isConversation) return exportConversation(space, to, options);
+    return withPrivate ? exportWithPrivate(app, space, to, options) : space.exportTo(to, options);
+  };
   const [state, setState] = useState<State>({ kind: "asking" });
   const quit = useRef(new AbortController());
   useEffect(() => () => quit.current.abort(), []);
@@ -28,7 +54,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
     setState({ kind: "writing", what: "" });
     const folder = fileNames()(name);
     const { archive, exported } = await exportArchive(folder, (to) =>
-      space.exportTo(
+      write(
         {
           write(path, bytes) {
             signal.throwIfAborted();
@@ -47,6 +73,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
     saveBlob(archive, `${folder}.zip`);
     setState({ kind: "done", exported });
   };
+  const { skipped = [] } = state.kind === "done" ? state.exported : {};
   return (
     <Dialog title={`Export ${name}`} onClose={onClose}>
       <div className="dialog-content">
@@ -56,13 +83,20 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
             {state.exported.missing > 0 &&
               ` ${counted(state.exported.missing, "file")} could not be downloaded. The archive lists what is missing.`}
             {state.exported.isBehind && " Some changes were still syncing and are not included."}
+            {skipped.length > 0 &&
+              ` Still syncing, and not included: ${namesInWords(skipped, 10)}.`}
           </output>
         ) : (
           <p>
-            Download all notes and channels as Markdown, with attachments and{" "}
-            <code>space.json</code> for other programs. The archive is not encrypted. It does not
-            include private channels or direct conversations.
+            Download {isConversation ? "this conversation" : "all notes and open channels"} as
+            Markdown, with attachments, and as JSON for other programs. The archive is not
+            encrypted.
           </p>
+        )}
+        {state.kind === "asking" && !isConversation && (
+          <Switch isOn={withPrivate} onChange={setWithPrivate}>
+            Include my private channels and direct conversations
+          </Switch>
         )}
         {state.kind === "writing" && (
           <output className="field-hint">

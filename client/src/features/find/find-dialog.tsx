@@ -340,7 +340,7 @@ function useEntries(): Entry[] {
       "Export this space",
       Download,
       { kind: "export" },
-      "save archive zip markdown backup download",
+      "save archive zip markdown backup download private direct conversations",
     ),
     ...(locks ? [command("Lock Skein", Lock, () => void app.lock.lockNow(), "passphrase")] : []),
     command("Leave or delete this space", LogOut, { kind: "part" }, "remove part quit storage"),

@@ -1,7 +1,7 @@
 /** Archives that mean harm. What honest ones hold is tested where they come in (test/conformance/import.test.ts). */
 import { BlobReader, BlobWriter, ZipWriter } from "@zip.js/zip.js/lib/zip-core-native.js";
 import { expect, it } from "vitest";
-import { readArchive } from "./read-archive.ts";
+import { readArchive, readChosen } from "./read-archive.ts";
 
 const { signal } = new AbortController();
 
@@ -35,4 +35,43 @@ it("a file that is larger than the archive says is not unpacked", async () => {
   const [bomb] = (await readArchive(new Blob([bytes]), "x")).files;
   expect(bomb?.size).toBe(1_000);
   await expect(bomb?.open(signal)).rejects.toThrow("is damaged");
+});
+
+const text = new Blob(["text"]);
+const conversation = (folder: string): Record<string, Blob> => ({
+  [`${folder}/skein-conversation.json`]: text,
+  [`${folder}/channels/Ben.md`]: text,
+  [`${folder}/files/Ben/WhatsApp Chat.txt`]: text,
+});
+const zip = async (name: string, files: Record<string, Blob>): Promise<File> =>
+  new File([await archiveOf(files)], name);
+const folder = (files: Record<string, Blob>): File[] =>
+  Object.entries(files).map(([path, blob]) =>
+    Object.assign(new File([blob], "file"), { webkitRelativePath: `Chosen/${path}` }),
+  );
+const garden = {
+  "Garden/space.json": text,
+  "Garden/notes/private/Bees.md": text,
+  ...conversation("Garden/private/Ben"),
+};
+
+it.each<[string, () => Promise<File[]>]>([
+  ["an archive", async () => [await zip("Garden.zip", garden)]],
+  ["the folder above an export", async () => folder(garden)],
+  [
+    "one of several archives",
+    async () => [
+      await zip("Ben.zip", conversation("Ben")),
+      await zip("a.zip", { "Bees.md": text }),
+    ],
+  ],
+  [
+    "an archive among notes",
+    async () => folder({ "Bees.md": text, "Ben.zip": await archiveOf(conversation("Ben")) }),
+  ],
+])("private conversations in %s are neither imported nor named", async (_, choose) => {
+  const vault = await readChosen(await choose());
+  expect(JSON.stringify(vault)).not.toContain("Ben");
+  expect(vault.files.filter(({ path }) => path.endsWith("Bees.md"))).toHaveLength(1);
+  expect(vault.leftOut).toMatchObject([{ path: "Private conversations" }]);
 });

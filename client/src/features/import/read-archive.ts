@@ -22,6 +22,11 @@ import {
   withoutRoot,
 } from "../../model/import/vault-file.ts";
 import { fileNames } from "../../model/export/file-names.ts";
+import {
+  marksConversation,
+  privateLeftOut,
+  withoutConversations,
+} from "../../model/import/private-exports.ts";
 import { strictly } from "../../model/import/text-of-file.ts";
 import { guessNameEncoding } from "../../model/import/zip-names.ts";
 
@@ -42,13 +47,13 @@ export class NoArchive extends Error {
 
 /** What somebody chose: a folder, files, or archives, which are opened. Rejects with `NoArchive`. */
 export async function readChosen(chosen: readonly File[]): Promise<Vault> {
-  const { files, leftOut, name } = chosenVault(chosen);
+  const { files, leftOut, name } = withoutConversations(chosenVault(chosen));
   const archives = files.filter(({ path }) => isArchive(path));
   // In a folder of notes, an archive is an attachment.
   if (archives.length === 0 || (name !== "" && archives.length < files.length)) {
-    return notesOfSpace({ name, files, leftOut });
+    return withoutPrivateArchives(await notesOfSpace({ name, files, leftOut }));
   }
-  const vault = await joined(archives, name, leftOut, 0);
+  const vault = await withoutPrivateArchives(await joined(archives, name, leftOut, 0));
   return { ...vault, files: [...vault.files, ...files.filter(({ path }) => !isArchive(path))] };
 }
 
@@ -59,7 +64,27 @@ const nestingMax = 2;
 
 /** Rejects with `NoArchive`, in words. */
 export async function readArchive(archive: Blob, name: string): Promise<Vault> {
-  return notesOfSpace(withoutRoot(await listed(archive, name, 0)));
+  return withoutPrivateArchives(await notesOfSpace(withoutRoot(await listed(archive, name, 0))));
+}
+
+/** An archive among notes would become an attachment that every member can download. */
+async function withoutPrivateArchives(vault: Vault): Promise<Vault> {
+  const found = new Set<VaultFile>();
+  for (const file of vault.files.filter(({ path }) => isArchive(path))) {
+    // One that cannot be listed is treated like any other file.
+    const entries = await file
+      .open(new AbortController().signal)
+      .then(entriesOf)
+      .catch(() => []);
+    if (entries.some(({ filename }) => marksConversation(filename))) found.add(file);
+  }
+  if (found.size === 0) return vault;
+  const reason = `${privateLeftOut.reason}. So are the archives that contain them`;
+  return {
+    ...vault,
+    files: vault.files.filter((file) => !found.has(file)),
+    leftOut: [...vault.leftOut, { ...privateLeftOut, reason }],
+  };
 }
 
 async function listed(archive: Blob, name: string, depth: number): Promise<Vault> {
@@ -93,7 +118,9 @@ async function listed(archive: Blob, name: string, depth: number): Promise<Vault
   }
   // Notion puts archives into the one that it sends.
   const isWrapper = inner.length > 0 && inner.length === files.length && depth < nestingMax;
-  return isWrapper ? joined(inner, name, leftOut, depth + 1) : { name, files, leftOut };
+  return isWrapper
+    ? joined(inner, name, leftOut, depth + 1)
+    : withoutConversations({ name, files, leftOut });
 }
 
 /** Of an export of a whole space: what was said in channels is no note, and what was said about notes comes with them. */
@@ -183,7 +210,8 @@ function inFolder({ name, files, leftOut, notes = [] }: Vault, root: string): Va
   return {
     name,
     files: files.map((file) => moved(isOneNote ? file : { ...file, root })),
-    leftOut: leftOut.map(moved),
+    // The archive of a single conversation is named after it.
+    leftOut: leftOut.map((each) => (each === privateLeftOut ? each : moved(each))),
     notes: notes.map(moved),
   };
 }

@@ -1,0 +1,27 @@
+/** Keeps exported private conversations out of imported notes, which everyone in the space can read. */
+import { conversationFileName } from "../export/private-layout.ts";
+import type { LeftOut, Vault } from "./vault-file.ts";
+
+export const marksConversation = (path: string): boolean =>
+  `/${path}`.endsWith(`/${conversationFileName}`);
+
+/** The import report is a note too, so it names no conversation. */
+export const privateLeftOut: LeftOut = {
+  path: "Private conversations",
+  reason: "are left out, because everyone in the space could read them",
+};
+
+/** At any depth: an export may lie in a folder with other things. */
+export function withoutConversations(vault: Vault): Vault {
+  const folders = [...vault.files, ...vault.leftOut]
+    .filter(({ path }) => marksConversation(path))
+    .map(({ path }) => path.slice(0, -conversationFileName.length));
+  if (folders.length === 0) return vault;
+  const isOpen = ({ path }: { readonly path: string }): boolean =>
+    !folders.some((folder) => path.replace(/^__MACOSX\//u, "").startsWith(folder));
+  return {
+    ...vault,
+    files: vault.files.filter(isOpen),
+    leftOut: [privateLeftOut, ...vault.leftOut.filter(isOpen)],
+  };
+}

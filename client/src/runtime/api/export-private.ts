@@ -1,0 +1,63 @@
+/** Exports private channels and direct conversations, each of which is a space of its own. */
+import { fileNames } from "../../model/export/file-names.ts";
+import { conversationFileName, privateFolder } from "../../model/export/private-layout.ts";
+import { spaceFileName } from "../../model/export/space-file.ts";
+import { until } from "../../platform/observable.ts";
+import type { App } from "./app.ts";
+import type { Space } from "./space.ts";
+import { type Exported, type ExportOptions, ExportRefused, type ExportTarget } from "./transfer.ts";
+
+export interface ExportedWithPrivate extends Exported {
+  /** The names of conversations that have not finished syncing, and were left out. */
+  readonly skipped?: readonly string[];
+}
+
+/** The space, and the conversations that this member has in it. */
+export async function exportWithPrivate(
+  app: App,
+  space: Space,
+  target: ExportTarget,
+  options: ExportOptions,
+): Promise<ExportedWithPrivate> {
+  const own = await space.exportTo(target, options);
+  // Skein 0.2 and earlier import every file as a note unless the export has this folder.
+  if (space.tree.get().notes.every(({ kind }) => kind === "folder"))
+    await target.write("notes/.keep", "");
+  await until(app.isWhole, () => app.isWhole.get());
+  const nameFor = fileNames();
+  const parts = [own];
+  const skipped: string[] = [];
+  for (const { space: tag, name } of space.conversations.get()) {
+    const conversation = app.space(tag);
+    if (conversation === undefined) continue;
+    const folder = `${privateFolder}/${nameFor(name)}`;
+    const inFolder: ExportTarget = {
+      write: (path, bytes) => target.write(`${folder}/${path}`, bytes),
+    };
+    try {
+      parts.push(await exportConversation(conversation, inFolder, options));
+    } catch (error) {
+      if (!(error instanceof ExportRefused)) throw error;
+      skipped.push(name);
+    }
+  }
+  return {
+    name: own.name,
+    missing: parts.reduce((sum, { missing }) => sum + missing, 0),
+    isBehind: parts.some(({ isBehind }) => isBehind),
+    skipped,
+  };
+}
+
+export const exportConversation = (
+  conversation: Space,
+  target: ExportTarget,
+  options: ExportOptions,
+): Promise<Exported> =>
+  conversation.exportTo(
+    {
+      write: (path, bytes) =>
+        target.write(path === spaceFileName ? conversationFileName : path, bytes),
+    },
+    options,
+  );
