@@ -81,6 +81,23 @@ it("twenty copies at once take turns", async () => {
   expect(await arrived()).toEqual(numbered(20));
 });
 
+it("a copy whose first connections are dropped still catches up", async () => {
+  const { inCopy, branches } = await setUp();
+  await inCopy(send("first"));
+  let drops = 3;
+  class Dropped extends WebSocket {
+    constructor(address: string) {
+      super(address);
+      if (drops-- > 0) this.addEventListener("open", () => this.close());
+    }
+  }
+  vi.stubGlobal("WebSocket", Dropped);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  await inCopy(send("second"));
+  expect(drops).toBeLessThan(0);
+  expect(await branches()).toBe(0);
+});
+
 it("copies that predate a key change continue one log", async () => {
   const { owner, asMember, inCopy, arrived, branches } = await setUp();
   await asMember("Guest", send("run 0"));

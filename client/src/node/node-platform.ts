@@ -9,6 +9,7 @@ import type { NewPeerSocket } from "../transport/peer-socket.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import { storableCrypto } from "./value-bytes.ts";
 import type { Platform } from "../runtime/core/device.ts";
+import { newTrackedSocket } from "./relay-sockets.ts";
 
 export interface NodePlatformOptions {
   readonly kv: Kv;
@@ -48,7 +49,7 @@ export function nodePlatform(options: NodePlatformOptions): NodePlatform {
     },
     openKv: async () => ({ kind: "open", kv }),
     newChannel: (name) => new BroadcastChannel(name),
-    newSocket: (address) => new WebSocket(address),
+    newSocket: newTrackedSocket,
     newPeerSocket,
     fetch: (address, init) => fetch(address, init).catch(explain),
     loadAutomerge,

@@ -2,6 +2,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { CopyTurns } from "../node/copy-turns.ts";
+import { isReachable } from "../node/relay-sockets.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { SkeinError } from "./errors.ts";
 import type { Lifetime } from "./lifetime.ts";
@@ -37,7 +38,12 @@ async function untilTurn(space: LiveSpace, { signal, catchUpMs }: Lifetime): Pro
   while (core.mayWrite) {
     const turns = CopyTurns.of(core);
     if (turns?.request() === true) return void isStalled.delete(space);
-    const isConnecting = space.sync.get().network.kind.startsWith("connect");
+    const { network } = space.sync.get();
+    // Parallel jobs can overload a machine until handshakes time out, and would then all fork.
+    const isConnecting =
+      network.kind === "waiting"
+        ? core.record.get().relays.some(isReachable)
+        : network.kind.startsWith("connect");
     if (turns?.isConnected !== true && (hasWaited.has(space) || !isConnecting)) return;
     if (clock.now() >= Math.max(startMs, turns?.advancedAtMs ?? 0) + catchUpMs)
       isStalled.add(space);
