@@ -5,6 +5,7 @@
  *   node server/src/main.ts [--help]
  */
 import { existsSync } from "node:fs";
+import { recordPolicy } from "./admin/expiry-policy.ts";
 import { join } from "node:path";
 import type { Metric } from "prom-client";
 import { readAppFiles } from "./http/app-files.ts";
@@ -136,7 +137,12 @@ async function openStore(
 
 async function expiryJobs(config: Config, registry: Registry, log: Log): Promise<readonly Job[]> {
   const { idleSpaceDays: days, dataFolder, databaseUrl, s3 } = config;
-  if (days === undefined) return [];
+  if (days === undefined) {
+    await recordPolicy(registry, 0, systemEnv.clock.now()).catch((error: unknown) => {
+      log.warn({ error }, "could not record that idle spaces do not expire");
+    });
+    return [];
+  }
   const { idleExpiry } = await import("./admin/idle-expiry.ts");
   const bucket = s3 && new (await import("./blobs/s3-bucket.ts")).S3Bucket(s3);
   const address = { dataFolder, databaseUrl, bucket };

@@ -12,6 +12,7 @@ import { relayLimits } from "../limits/limits.ts";
 import type { Registry } from "../store/registry.ts";
 import type { AdminStore } from "./admin-store.ts";
 import { openStore, type StoreAddress, withStore } from "./context.ts";
+import { currentPolicy, recordPolicy } from "./expiry-policy.ts";
 import { readPairs } from "./spaces.ts";
 import { blockedSpaces, certificates, spaceActivity } from "./tables.ts";
 
@@ -28,15 +29,20 @@ interface IdleExpiryOptions {
   readonly log: Log;
 }
 
-export const idleExpiry = (options: IdleExpiryOptions): Job => ({
-  name: "idle spaces",
-  everyMs: relayLimits.sweepEveryMs,
-  countMax: 1,
-  async slice() {
-    await withStore(openStore(options.address, "live"), (store) => expire(store, options));
-    return 0;
-  },
-});
+export function idleExpiry(options: IdleExpiryOptions): Job {
+  let isRecorded = false;
+  return {
+    name: "idle spaces",
+    everyMs: relayLimits.sweepEveryMs,
+    countMax: 1,
+    async slice() {
+      if (!isRecorded) await recordPolicy(options.registry, options.days, options.clock.now());
+      isRecorded = true;
+      await withStore(openStore(options.address, "live"), (store) => expire(store, options));
+      return 0;
+    },
+  };
+}
 
 async function expire(store: AdminStore, options: IdleExpiryOptions): Promise<void> {
   const { registry, log, days } = options;
@@ -64,7 +70,8 @@ async function idleSpaces(
   const nowMs = clock.now();
   const cutoffMs = nowMs - days * dayMs;
   // Members get one full period in which to see a new limit.
-  if (Number(await registry.initState(`idle-expiry/${days}`, String(nowMs))) > cutoffMs) return [];
+  const policy = await currentPolicy(registry);
+  if (policy.days !== days || policy.sinceMs > cutoffMs) return [];
   const spaces = [...(await readPairs(store, certificates)).keys()];
   const activity = await readPairs(store, spaceActivity);
   // A space without a record may have been created a moment ago.

@@ -11,14 +11,14 @@ export type StateName =
   /** Present once blobs are stored in S3. */
   | "bucket";
 
-/** `idle-expiry/N` is when a relay first ran with `SKEIN_IDLE_SPACE_DAYS=N`. */
+/** `idle-expiry/N` is the Nth change of `SKEIN_IDLE_SPACE_DAYS`. */
 export type StateKey = StateName | `idle-expiry/${number}`;
 
 export interface Registry {
   blockedSpaces(): Promise<readonly SpaceTag[]>;
   /** Ignores blocked spaces, and never moves a time backwards. */
   recordActivity(spaces: readonly SpaceTag[], nowMs: number): Promise<void>;
-  state(name: StateName): Promise<string | undefined>;
+  state(name: StateKey): Promise<string | undefined>;
   /** Sets the value unless there is one. Returns the stored value. */
   initState(name: StateKey, value: string): Promise<string>;
 }
