@@ -12,7 +12,10 @@ const inChromiumAlone = {
     /blind\.spec/,
     /one socket|frozen leader|replica=b|forges nothing/,
   ],
-  "they wait for a download": [/messages\.spec/, /a backup brings/],
+  "they wait for a download": [
+    /(messages|private-export)\.spec/,
+    /a backup brings|restored at another address/,
+  ],
   "a double click arrives as two single ones": [/every screen/],
   "they type in two windows of one browser at once": [/hour-apart\.spec/],
 };
