@@ -18,6 +18,8 @@ import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type Identity, publicKeysOf } from "@skein/shared/crypto/identity.ts";
 import { deviceIdOf } from "@skein/shared/crypto/identity.ts";
 import type { SigningPair, Suite } from "@skein/shared/crypto/suite.ts";
+import { Prng } from "@skein/shared/simulated/prng.ts";
+import { toySuite } from "@skein/shared/simulated/toy-suite.ts";
 import type { DeliveredEntry, OpenedEntry } from "@skein/shared/device/delivery.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
@@ -56,6 +58,8 @@ export type HeldKeys = Pick<SpaceRecord, "certificates" | "contentKeys" | "seeds
 /** Time, dice and what happens in a moment, for all devices of one simulated space. */
 export class KeyStage {
   readonly suite: Suite;
+  /** Draws nothing from the world's random stream, on which pinned seeds depend. */
+  readonly recoverySuite: Suite = toySuite(new Prng(0));
   readonly space: SpaceTag;
   readonly env: Env;
   nowMs = 1_000_000;
@@ -356,6 +360,7 @@ export class SimKeys {
   #start(): LeaderKeys {
     return new LeaderKeys({
       core: this.#core,
+      recoverySuite: this.#stage.recoverySuite,
       parent: undefined,
       onAccess: () => (this.asks = true),
       reconsider: () => this.holder.reconsider(),

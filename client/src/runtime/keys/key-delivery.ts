@@ -104,6 +104,7 @@ export class KeyDelivery {
   async deliver(epochs: Epochs): Promise<void> {
     const { core, request } = this.#options;
     const { suite, env } = core.device;
+    const { recoverySuite = suite } = this.#options;
     const { certificates, undelivered, seeds, contentKeys } = core.record.get();
     if (undelivered === undefined || !this.#isAtRelay() || this.#now < this.#deliverAtMs) return;
     this.#deliverAtMs = this.#now + soonMs;
@@ -120,7 +121,7 @@ export class KeyDelivery {
     const contentKey = contentKeyOf(suite, epoch.certificate, contentKeys);
     const members = recoveryRecipients(core.membership.get(), epoch);
     const forRecovery = contentKey
-      ? await sealGrants(suite, core.tag, { seeds, contentKey }, members)
+      ? await sealGrants(recoverySuite, core.tag, { seeds, contentKey }, members)
       : [];
     const handed = { grants: [...epoch.grants, ...forRecovery], gone, older: [] };
     for (const order of await sealRotation(suite, env.random, core.tag, before, by, handed)) {

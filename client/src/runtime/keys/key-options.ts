@@ -1,4 +1,5 @@
 /** Options and timings shared by the parts of the key service (leader-keys.ts). */
+import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { LackingKeysOptions } from "./lacking-keys.ts";
@@ -26,6 +27,8 @@ export interface LeaderKeysOptions extends LackingKeysOptions {
   readonly onDue: () => void;
   /** Calls back in a moment, where time is not the browser's. */
   readonly soon?: (run: () => void) => void;
+  /** Seals recovery grants. Default: the device's suite. The simulator gives it its own random stream. */
+  readonly recoverySuite?: Suite;
 }
 
 /** Whoever is first among the owners' devices has so long before the next one sees to it. */
