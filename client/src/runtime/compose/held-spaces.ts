@@ -188,6 +188,11 @@ export class HeldSpaces {
   }
 
   async enterHandedOver(tag: SpaceTag, entrance: Entrance): Promise<void> {
+    // An offer outlasts the membership while its author is offline, and a new device has no record of leaving.
+    const personal = this.personal.get();
+    const [{ listedIn }] = await Promise.all([import("../devices/own-spaces.ts"), personal?.ready]);
+    const listed = personal && listedIn(personal, tag);
+    if (listed !== "unknown" && listed?.state === "left") return;
     const held = await this.#records.all();
     // It is in already, or this person has left it.
     if (held.some(({ key }) => key === tag)) return;

@@ -3,6 +3,7 @@
  * in yet are handed them, and what others hand over to this device is entered. Both follow from what there is, so
  * nothing of it is lost with a tab, and a member's further device gets the keys like the first one.
  */
+import { memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
 import type { HeldHandovers } from "@skein/shared/device/register-board.ts";
 import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { verifyCertificateChain } from "@skein/shared/protocol/access.ts";
@@ -125,10 +126,14 @@ export class HandingOver {
     for (const [from, held] of [...core.board.handovers]) {
       const by = core.memberOf(from);
       if (by === undefined || this.#isSeen(core, from, held) || !this.#mayLook(core, by)) continue;
+      const { device, seed } = core.identity();
+      const member =
+        seed && held.handovers.length > 0 ? await memberOfSeed(suite, seed) : undefined;
       for (const handover of held.handovers) {
         const place = { space: core.tag, from };
-        const { agreement } = core.identity().device;
-        const handed = await openHandover(suite, place, agreement, handover);
+        const handed =
+          (await openHandover(suite, place, device.agreement, handover)) ??
+          (member && (await openHandover(suite, place, member.agreement, handover)));
         if (handed !== undefined) await this.#enter(core, by, handed);
       }
       this.#seen.set(`${core.tag} ${from}`, held.number);
@@ -184,7 +189,7 @@ export class HandingOver {
 
   async handoverOf(core: SpaceCore, conversation: SpaceCore): Promise<Handover | undefined> {
     const { suite, env } = this.#host.device;
-    const outside = devicesOutside(core, conversation);
+    const outside = recipientsOutside(core, conversation);
     const record = conversation.record.get();
     // After its keys have changed they are handed over anew.
     const devices = [countOfKeys(record), ...[...outside.keys()].toSorted()].join();
@@ -212,9 +217,17 @@ export class HandingOver {
   }
 }
 
-/** Agreement keys of devices that this one is to bring in: their members are in the conversation. */
-function devicesOutside(core: SpaceCore, conversation: SpaceCore): Map<DeviceId, Uint8Array> {
+/**
+ * Agreement keys of the devices that this one is to bring in: their members are in the conversation.
+ * Then those of members who have not joined on any device, which their recovery words derive. These come
+ * last so that `boxesMax` never drops a device for them: apps up to 0.2.0 try only their device key.
+ */
+function recipientsOutside(
+  core: SpaceCore,
+  conversation: SpaceCore,
+): Map<DeviceId | MemberId, Uint8Array> {
   const outside = new Map<DeviceId, Uint8Array>();
+  const absent = new Map<MemberId, Uint8Array>();
   const { members } = core.membership.get();
   const inside = conversation.membership.get().members;
   const isFounder = conversation.record.get().admission.kind === "founder";
@@ -224,11 +237,15 @@ function devicesOutside(core: SpaceCore, conversation: SpaceCore): Map<DeviceId,
     const isLost = namedBy !== undefined && inside.get(namedBy)?.hasLeft === true;
     const isOurs = isFounder || namedBy === core.me || (isLost && conversation.head.get() > 1);
     if (hasLeft || !isOurs) continue;
-    for (const { device, deviceKeys } of members.get(id)?.replicas ?? []) {
+    const member = members.get(id);
+    if (replicas.length === 0 && member?.keys !== undefined && !member.hasLeft) {
+      absent.set(id, member.keys.agreement);
+    }
+    for (const { device, deviceKeys } of member?.replicas ?? []) {
       const isIn = replicas.some((each) => each.device === device);
       const isThis = device === core.identity().deviceId;
       if (!isIn && !isThis) outside.set(device, deviceKeys.agreement);
     }
   }
-  return outside;
+  return new Map<DeviceId | MemberId, Uint8Array>([...outside, ...absent]);
 }
