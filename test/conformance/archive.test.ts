@@ -1,10 +1,12 @@
 /** A relay on SQLite stores what was sent for years, and reclaims only what nobody needs. */
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { HeldSpaces } from "@skein/client/runtime/compose/held-spaces.ts";
 import { readBacklog } from "@skein/client/runtime/conversations/idle-rows.ts";
+import { SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
 import { reclaim } from "@skein/client/runtime/files/reclaim.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { tempFolder } from "../support/admin.ts";
-import { another, talking, untilNewKeys } from "../support/app-people.ts";
+import { another, openGeneral, spaceOf, talking, untilNewKeys } from "../support/app-people.ts";
 import {
   allTexts,
   archiveSuite,
@@ -21,6 +23,7 @@ import {
   untilSpace,
   upload,
 } from "../support/archive-world.ts";
+import { untilIdle } from "../support/idle.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -45,6 +48,54 @@ it("recovers a member who was away when the keys changed", async () => {
   expect(await intactFiles(space)).toEqual(["after.txt", "before.txt"]);
 });
 
+it("recovers conversations that a member was added to while away, for that member only", async () => {
+  const world = await ArchiveWorld.start(newStore());
+  const [ana, ben, cem] = await talking(world, "Ana", "Ben", "Cem");
+  const [words, otherWords] = await Promise.all(
+    [ben, cem].map(({ tab }) => tab.app.recoveryWords()),
+  );
+  await world.settle(ana.space, ben.space, cem.space);
+  ben.tab.close();
+  const { tag, core } = ana.space;
+  const others = [ben.space.core.me];
+  const direct = spaceOf(ana.tab, await ana.tab.app.converse(tag, { kind: "direct", others }));
+  const plans = spaceOf(
+    ana.tab,
+    await ana.tab.app.converse(tag, { kind: "private", name: "plans", others: [] }),
+  );
+  for (const space of [direct, plans])
+    await sendFile({ space, channel: await openGeneral(space) }, `${space.tag}.txt`);
+  await plans.admit(others);
+  await world.settle(direct, plans);
+  await expect
+    .poll(() => cem.space.core.board.handovers.get(core.replica)?.handovers, patiently)
+    .toHaveLength(2);
+  world.eraseDevices();
+  await world.idle(400);
+
+  const outsider = await world.recover(otherWords);
+  await world.settle(await untilSpace(outsider, tag));
+  const tab = await world.recover(words);
+  for (const each of [direct, plans]) {
+    const space = await untilSpace(tab, each.tag);
+    await world.settle(space);
+    expect(await allTexts(space)).toEqual([`${each.tag}.txt`]);
+    expect(await intactFiles(space)).toEqual([`${each.tag}.txt`]);
+  }
+  expect(spaceOf(outsider, tag).inner.all.get()).toHaveLength(0);
+
+  // Ana's register still offers both.
+  await tab.app.leave(plans.tag);
+  await expect.poll(() => spaceOf(tab, tag).inner.all.get().length, patiently).toBe(1);
+  await untilIdle({ apps: [tab.app] });
+  const offers = vi.spyOn(HeldSpaces.prototype, "enterHandedOver");
+  onTestFinished(() => offers.mockRestore());
+  const again = await world.recover(words);
+  await vi.waitFor(() => expect(offers).toHaveResolvedTimes(2), patiently);
+  const records = await new SpaceRecords(spaceOf(again, tag).core.device.kv).all();
+  expect(records.map(({ key }) => key)).not.toContain(plans.tag);
+});
+
 it("stores a removed member's snapshot while it is the only copy of pruned entries", async () => {
   const world = await ArchiveWorld.start(newStore());
   world.snapshots = onlyConfirming;
@@ -66,25 +117,30 @@ it("stores a removed member's snapshot while it is the only copy of pruned entri
   expect(await allTexts(space)).toEqual(texts);
 });
 
-it("stores a disappearing message's file for its lifetime, although snapshots omit it", async () => {
-  const world = await ArchiveWorld.start(newStore());
-  world.snapshots = eagerSnapshots;
-  const [ana] = await talking(world, "Ana");
-  world.snapshots = onlyConfirming;
-  await world.join("Ben", ana.space);
-  await ana.space.setStays(ana.channel.id, 90);
-  const { chunks } = (await sendFile(ana, "brief.txt")).object;
-  await chatUntilPruneOrder(world, ana, "Ana");
-  const cem = await world.join("Cem", ana.space);
-  for (const [days, gone] of [
-    [45, []],
-    [80, chunks],
-  ] as const) {
-    await world.idle(days);
-    await world.untilReclaimed((await another(cem)).space);
-    expect(await world.lacking(ana.space.tag, chunks)).toEqual(gone);
-  }
-});
+it.each([1, 0])(
+  "stores a 90-day message's file that snapshots omit, with the channel then set to %i days",
+  async (laterDays) => {
+    const world = await ArchiveWorld.start(newStore());
+    world.snapshots = eagerSnapshots;
+    const [ana] = await talking(world, "Ana");
+    world.snapshots = onlyConfirming;
+    await world.join("Ben", ana.space);
+    await ana.space.setStays(ana.channel.id, 90);
+    const { chunks } = (await sendFile(ana, "brief.txt")).object;
+    await ana.space.setStays(ana.channel.id, laterDays);
+    await chatUntilPruneOrder(world, ana, "Ana");
+    const cem = await world.join("Cem", ana.space);
+    expect(await allTexts(cem.space)).not.toContain("brief.txt");
+    for (const [days, gone] of [
+      [45, []],
+      [80, chunks],
+    ] as const) {
+      await world.idle(days);
+      await world.untilReclaimed((await another(cem)).space);
+      expect(await world.lacking(ana.space.tag, chunks)).toEqual(gone);
+    }
+  },
+);
 
 it("reclaims nothing for a device that is behind or cannot read an entry, and spares unapplied entries", async () => {
   const world = await ArchiveWorld.start(newStore());

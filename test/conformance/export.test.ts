@@ -9,6 +9,7 @@ import {
   type SpaceFile,
 } from "@skein/client/model/export/space-file.ts";
 import { importSpace } from "@skein/client/headless/import-space.ts";
+import { longestLifetimeDays } from "@skein/client/runtime/catalog/longest-lifetime.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import {
   arrive,
@@ -95,6 +96,16 @@ it("threads, pins and how long a message stays come through an export", async ()
       { ...said, text: "Ana: The code is 1234", disappearsAfterDays: 7 },
     ]);
   }, eventually);
+});
+
+it("records the lifetime of imported messages whose channel no longer has one", async () => {
+  const [{ tab, space }] = await talking(world, "Ana");
+  const at = new Date(world.env.clock.now()).toISOString();
+  const messages = [{ at, author: "Ana", text: "Brief", disappearsAfterDays: 90 }];
+  const file = { ...(await exported(space)), channels: [{ name: "general", messages }] };
+  const again = await importSpace(tab.app, { file, folder: tmpdir() }, { namesAuthors: false });
+  await expect.poll(() => longestLifetimeDays(again.core), eventually).toBe(90);
+  expect(again.channels.get()[0]?.stays?.days).toBe(0);
 });
 
 it("two channels of the first one's name stay two", async () => {

@@ -78,14 +78,21 @@ export async function importSpace(
     file.channels.find((each) => each.first === true) ??
     file.channels.find(({ name, archived }) => name === first?.name && archived !== true);
   for (const saved of file.channels) {
-    const { name, topic, archived, pinned, disappearAfterDays, messages } = saved;
+    const { name, topic, archived, pinned, disappearAfterDays = 0, messages } = saved;
     const known = saved === savedFirst ? first?.id : undefined;
     const channel = known ?? (await space.createChannel(name, topic));
     if (known !== undefined) await space.describeChannel(known, { name, ...(topic && { topic }) });
     if (archived === true) await space.archiveChannel(channel, true);
     if (pinned === true) await space.pinChannel(channel, true);
+    // Devices that load a snapshot learn from the channel's past settings how long to spare files.
+    const longestDays = messages.reduce(
+      (days, each) => Math.max(days, each.disappearsAfterDays ?? 0),
+      0,
+    );
+    if (longestDays > disappearAfterDays) await space.setStays(channel, longestDays);
+    if (longestDays > 0 || disappearAfterDays > 0)
+      await space.setStays(channel, disappearAfterDays);
     await sayMessages(space.core, channel, { messages, notes, keep, ...options });
-    if (disappearAfterDays !== undefined) await space.setStays(channel, disappearAfterDays);
   }
   return space;
 }

@@ -180,7 +180,7 @@ export const channelOf = (id: DocumentId, fields: CatalogFields): CatalogChannel
 export const staysField = ({ days, setBy, setMs }: ChannelStays): string =>
   `1 ${days} ${setBy} ${Math.floor(setMs)}`;
 
-function staysOf(value: unknown): ChannelStays | undefined {
+export function staysOf(value: unknown): ChannelStays | undefined {
   const form = /^1 (\d{1,4}) ([0-9a-f]{32}) (\d{1,16})$/;
   const [, days, member, ms] = form.exec(textOf(value) ?? "") ?? [];
   const [setBy, setMs] = [hexOf<MemberId>(member, idBytes.member), Number(ms)];

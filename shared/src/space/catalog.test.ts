@@ -641,3 +641,14 @@ opBasedLaws<AuthoredChange, Command, Replica>("A catalog", {
   commands: fc.record({ what: fc.nat(7), note: fc.nat(3), other: fc.nat(3) }),
   runs: 30,
 });
+
+it("finds the longest message lifetime in a snapshot, even one that lost a conflict", () => {
+  const [one, other] = [writing(ana), writing(ben)];
+  expect(one.longestLifetimeDays()).toBe(0);
+  const set = (catalog: Catalog, days: number): AuthoredChange =>
+    logged(catalog.setStays(general, { days, setBy: member, setMs: nowMs }));
+  other.apply([set(other, 7), set(other, 0), set(one, 90)]);
+  const loaded = new Catalog({ general, snapshot: other.snapshot() });
+  expect(loaded.view.channels[0]?.stays?.days).toBe(0);
+  expect(loaded.longestLifetimeDays()).toBe(90);
+});

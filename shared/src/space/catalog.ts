@@ -8,6 +8,7 @@
  * time wins, then the greater actor, for everybody. Archiving and trashing are flags, not removals:
  * nothing that somebody else writes meanwhile is lost.
  */
+import { decodeChange } from "@automerge/automerge/slim";
 import type { Applied } from "../crdt/engine/applied.ts";
 import {
   type AuthoredChange,
@@ -43,6 +44,7 @@ import {
   noteOf,
   type Published,
   staysField,
+  staysOf,
   tagField,
 } from "./catalog-view.ts";
 import { isOrderKey, keyBetween } from "./fractional-index.ts";
@@ -377,6 +379,21 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
   /** What people did to the notes, newest first. */
   history(countMax: number): readonly NoteGesture[] {
     return noteGestures(this.#document.handle, [...this.#notes.keys()], countMax);
+  }
+
+  /**
+   * The longest message lifetime ever set in a channel, including settings that were replaced or lost
+   * a conflict. Reads the whole history. Undefined if the catalog is damaged.
+   */
+  longestLifetimeDays(): number | undefined {
+    if (this.damage !== undefined) return undefined;
+    let days = 0;
+    for (const change of this.#document.handle.getChanges([])) {
+      for (const { key, value } of decodeChange(change).ops) {
+        if (key === "stays") days = Math.max(days, staysOf(value)?.days ?? 0);
+      }
+    }
+    return days;
   }
 
   /** Takes back what one change did to notes, as far as it still stands as that left it. */

@@ -26,6 +26,25 @@ export type Gesture = (
   timeMs: number,
 ) => CatalogEdit<CatalogActor> | undefined;
 
+/** A read-only copy of the stored catalog. The caller closes it. */
+export async function readCatalog(
+  core: SpaceCore,
+): Promise<{ readonly catalog: Catalog<CatalogActor>; readonly upTo: number }> {
+  const { device, tag, documents } = core;
+  await device.platform.loadAutomerge();
+  const [state, kept] = await Promise.all([
+    device.models.document(tag, documents.catalog),
+    device.models.catalog(tag),
+  ]);
+  const catalog = new Catalog<CatalogActor>({
+    general: documents.general,
+    snapshot: state.snapshot?.bytes,
+    tail: authored(core, state.updates),
+    view: viewInRow(kept),
+  });
+  return { catalog, upTo: state.upTo };
+}
+
 export class CatalogEngine {
   readonly #core: SpaceCore;
   readonly #catalog: Catalog<CatalogActor>;
@@ -33,24 +52,13 @@ export class CatalogEngine {
   #closed = false;
 
   static async load(core: SpaceCore, nextCounter: () => number): Promise<CatalogEngine> {
-    const { device, tag, documents } = core;
-    await device.platform.loadAutomerge();
-    const [state, kept] = await Promise.all([
-      device.models.document(tag, documents.catalog),
-      device.models.catalog(tag),
-    ]);
-    const catalog = new Catalog<CatalogActor>({
-      general: documents.general,
-      snapshot: state.snapshot?.bytes,
-      tail: authored(core, state.updates),
-      view: viewInRow(kept),
-    });
+    const { catalog, upTo } = await readCatalog(core);
     catalog.write(() => {
       const counter = nextCounter();
       const seed = seedOf(core, core.replica, core.nonce, counter);
       return { actor: automergeActor(seed), seq: 0, counter };
     });
-    return new CatalogEngine(core, catalog, state.upTo);
+    return new CatalogEngine(core, catalog, upTo);
   }
 
   private constructor(core: SpaceCore, catalog: Catalog<CatalogActor>, upTo: number) {

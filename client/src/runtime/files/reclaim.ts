@@ -11,7 +11,7 @@ import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import { referenceDigest } from "@skein/shared/protocol/relay-storage.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import { viewInRow } from "../catalog/catalog-row.ts";
+import { longestLifetimeDays } from "../catalog/longest-lifetime.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
 import { relayStorage } from "./relay-storage.ts";
@@ -93,10 +93,6 @@ async function omittedLifetimeMs(
   heads: readonly LogHead[],
 ): Promise<number | undefined> {
   if (heads.every(({ from, branch }) => from <= ownFirst(branch))) return 0;
-  const row = await core.device.models.catalog(core.tag);
-  const tails = await core.device.models.tails(core.tag);
-  const tail = tails.find(({ document }) => document === core.documents.catalog);
-  if (tail === undefined) return 0;
-  const view = row !== undefined && row.upTo >= tail.upTo ? viewInRow(row) : undefined;
-  return view && Math.max(0, ...view.channels.map(({ stays }) => stays?.days ?? 0)) * dayMs;
+  const days = await longestLifetimeDays(core);
+  return days === undefined ? undefined : days * dayMs;
 }
