@@ -128,6 +128,7 @@ export class Sending {
     if (run.branch !== undefined && this.#owner.holdings.head(replica) === undefined) return;
     const cursor = this.#cursors.of(replica);
     if (cursor.forked || seq <= cursor.sent) return;
+    this.#skipSnapshotted(replica, cursor);
     if (cursor.sent === run.first - 1 && this.#windowOpen()) this.#send(cursor, parcel);
     else this.offerFromStore(replica);
   }
@@ -187,6 +188,7 @@ export class Sending {
       const { from, to, branch } = this.#owner.holdings.head(replica) ?? nothing;
       // A branch begins anywhere before its own first entry.
       if (branch !== undefined && from <= branch.seq) cursor.sent = Math.max(cursor.sent, from - 1);
+      this.#skipSnapshotted(replica, cursor);
       // What lies below where the log begins here they get from a snapshot.
       const isBehind = cursor.sent < to && cursor.sent + 1 >= from;
       if (cursor.forked || !this.#pushesLog(replica) || !isBehind) continue;
@@ -199,6 +201,13 @@ export class Sending {
       );
       return;
     }
+  }
+
+  /** A snapshot can move the start of a log past the cursor, over entries that they already have. */
+  #skipSnapshotted(replica: ReplicaId, cursor: Cursor): void {
+    if (cursor.forked || cursor.sent >= cursor.theirs) return;
+    const { from } = this.#owner.holdings.head(replica) ?? nothing;
+    cursor.sent = Math.max(cursor.sent, Math.min(cursor.theirs, from - 1));
   }
 
   #onRead(replica: ReplicaId, first: number, run: Run | undefined): void {
