@@ -136,7 +136,7 @@ test("every released path resolves, and no later file does", async () => {
 
 test("each Node compacts, backs up and restores a Yjs room that the next one reads", async () => {
   let expected = "";
-  for (const [step, node] of ([24, 20, 22, 20] as const).entries()) {
+  for (const [step, node] of ([20, 24, 20, 22] as const).entries()) {
     const [data, backup] = [`rooms-${step}`, `backup-${step}`];
     writeFileSync(join(folder, "rooms.env"), `SKEIN_YJS=open\nSKEIN_PORT=0\nSKEIN_DATA=${data}`);
     const command = (...words: string[]) => skein(node, ...words, "--env-file", "rooms.env");
