@@ -1,5 +1,5 @@
 /** A space as an archive on the person's own disk. */
-import { useEffect, useRef, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
@@ -31,10 +31,12 @@ type State =
 interface ExportDialogProps {
   /** Exports only this conversation of the space. */
   readonly conversation?: SpaceTag | undefined;
+  /** A next step, shown once the archive is downloading. */
+  readonly afterwards?: ReactNode;
   readonly onClose: () => void;
 }
 
-export function ExportDialog({ conversation, onClose }: ExportDialogProps) {
+export function ExportDialog({ conversation, afterwards, onClose }: ExportDialogProps) {
   const app = useApp();
   const shown = useSpace();
   const [space] = useState(() => (conversation && app.space(conversation)) ?? shown);
@@ -93,6 +95,7 @@ export function ExportDialog({ conversation, onClose }: ExportDialogProps) {
             encrypted.
           </p>
         )}
+        {state.kind === "done" && afterwards}
         {state.kind === "asking" && !isConversation && (
           <Switch isOn={withPrivate} onChange={setWithPrivate}>
             Include my private channels and direct conversations

@@ -73,6 +73,7 @@ const StorageActions = later<{ readonly isErased: boolean }>(() =>
     () => () => null,
   ),
 );
+const StrandedActions = later(async () => (await import("./stranded-actions.tsx")).StrandedActions);
 const stopsSaving = ({ kind }: Trouble): boolean =>
   kind.startsWith("storage") || kind === "update needed";
 const DataLossWarning = later(() =>
@@ -213,6 +214,12 @@ export function Troubles({ hasDetails, children }: TroublesProps) {
 
   const newestByKind = new Map<string, Trouble>();
   for (const trouble of troubles) newestByKind.set(trouble.kind, trouble);
+  // No other fork may hide one that the user has to repair.
+  const stranded = troubles.find(
+    (each) =>
+      each.kind === "fork" && each.isStranded === true && app.space(each.space) !== undefined,
+  );
+  if (stranded !== undefined) newestByKind.set("fork", stranded);
   newestByKind.delete("relay elsewhere");
   if (update !== undefined) newestByKind.set(update.kind, update);
   const shown = [...newestByKind.values()]
@@ -270,6 +277,11 @@ function TroubleLine({
       {stopsSaving(trouble) && (
         <Meanwhile>
           <StorageActions isErased={trouble.kind === "storage evicted"} />
+        </Meanwhile>
+      )}
+      {trouble.kind === "fork" && trouble.isStranded === true && (
+        <Meanwhile>
+          <StrandedActions tag={trouble.space} />
         </Meanwhile>
       )}
       {action !== undefined && (hasDetails || action.does !== "open sync") && (

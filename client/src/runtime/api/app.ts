@@ -217,6 +217,8 @@ export type Trouble =
       readonly author: string | undefined;
       /** Both branches are held here, and reach everybody. */
       readonly healed: boolean;
+      /** The relay has pruned the entries needed to heal this device's own fork. */
+      readonly isStranded?: boolean;
     }
   /** Somebody's device has published a snapshot that does not say what the entries here say. */
   | {

@@ -213,7 +213,7 @@ export interface Space {
   search(query: TextQuery): Promise<FoundTexts | undefined>;
   /** Takes back what waits in the outbox, by its key: it is never sent. */
   takeBack(item: string): Promise<TakenBack>;
-  /** Of who may only read: putting the space away, in this tab, does not wait for what they cannot send. */
+  /** On a read-only or stranded device, `putAway` in this tab stops waiting for unsent changes. */
   giveUpUnsent(): void;
   /** For all devices of this person. Resolves once it is kept; honoured before anything else is told. */
   setSharesReads(shares: boolean): Promise<void>;

@@ -159,9 +159,18 @@ const capital = (words: string): string => words.charAt(0).toUpperCase() + words
 
 /** What a restored or copied browser profile leads to. Both branches are kept, and most forks heal. */
 function forkWords(
-  { author, healed }: Extract<Trouble, { kind: "fork" }>,
+  { author, healed, isStranded }: Extract<Trouble, { kind: "fork" }>,
   space: string,
 ): TroubleWords {
+  if (isStranded === true) {
+    return {
+      title: `This device cannot sync ${space}`,
+      advice:
+        "It was restored from a copy that is too old to merge. Export your unsent changes, then delete the outdated copy from this device.",
+      weight: "serious",
+      action: undefined,
+    };
+  }
   const title =
     author === undefined
       ? `Two copies of this device are active in ${space}`

@@ -137,7 +137,7 @@ export class LeaderSpaceServices extends LeaderServices {
       replica: this.replica,
       isPartial: base.isPartial,
       onChanged: () => host.onChanged(),
-      onOwnAtStake: () => space.onFork(core.replica),
+      onOwnAtStake: () => this.damage.sawSnapshotRefused(),
       beforeInstalling: (vector) => this.expiry.beforeInstalling(vector),
       request: (request) => host.request(request),
     });

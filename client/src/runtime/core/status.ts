@@ -126,4 +126,6 @@ export interface ForkFact {
   readonly replica: ReplicaId;
   /** Both branches are held here, and reach everybody. */
   readonly healed: boolean;
+  /** The relay has pruned the entries needed to heal this device's own fork. */
+  readonly isStranded?: boolean;
 }

@@ -62,7 +62,12 @@ async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
   const { status } = around;
   const isLeaving = core.record.get().left === "leaving";
   const { untilFilesAreSent } = await import("./forget-space.ts");
-  const isUnsentGivenUp = () => core.givesUp.get() && core.mayOnlyRead;
+  const isStranded = (): boolean =>
+    status
+      .get()
+      .spaces.get(core.tag)
+      ?.forks.some((fork) => fork.isStranded) === true;
+  const isUnsentGivenUp = () => core.givesUp.get() && (core.mayOnlyRead || isStranded());
   // Who puts it away still sees the space, and what stands in the way. Who has left does not, and would wait for ever.
   const isGivenUp = (file: BlobId): boolean => {
     if (isUnsentGivenUp()) return true;
@@ -80,7 +85,7 @@ async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
         until(core.record, isRemoved),
         untilLeftAsReader(core, around),
       ]).then(() => true)
-    : until(derived([core.givesUp, core.record], isUnsentGivenUp), isUnsentGivenUp).then(
+    : until(derived([core.givesUp, core.record, status], isUnsentGivenUp), isUnsentGivenUp).then(
         () => true,
       );
   // Who may only read says so in a register, which the leading tab writes.

@@ -14,6 +14,8 @@ export class LogDamage implements LeaderService {
   readonly #replica: Replica;
   readonly #onChanged: () => void;
   #lookedAtMs = Number.NEGATIVE_INFINITY;
+  #hasRefusedSnapshot = false;
+  #wasStranded = false;
 
   constructor(core: SpaceCore, replica: Replica, onChanged: () => void) {
     this.#core = core;
@@ -24,10 +26,38 @@ export class LogDamage implements LeaderService {
   get facts(): Pick<SpaceStatus, "forks" | "holes"> {
     const { exchange, applied } = this.#replica;
     const logs = exchange.holdings.logs.values();
+    const forks = this.#forks.facts(logs, (log) => exchange.isForked(log), this.#now);
+    const { replica } = this.#core;
+    this.#wasStranded = this.#isStranded();
     return {
-      forks: this.#forks.facts(logs, (log) => exchange.isForked(log), this.#now),
+      forks: this.#wasStranded
+        ? [
+            ...forks.filter((fork) => fork.replica !== replica),
+            { replica, healed: false, isStranded: true },
+          ]
+        : forks,
       holes: this.#holes.facts(exchange.holes, applied.vector),
     };
+  }
+
+  /** Whether the relay has pruned the position of this device's first unsent entry. */
+  #isStranded(): boolean {
+    const { exchange, ownLog } = this.#replica;
+    const head = exchange.holdings.head(ownLog);
+    const relays = [...exchange.sessions].filter((each) => each.withRelay && each.isFollowing);
+    if (head === undefined || relays.length === 0) return this.#wasStranded;
+    return relays.every((relay) => {
+      const prunedTo = relay.holdsFrom(ownLog) - 1;
+      if (prunedTo > head.to) return this.#hasRefusedSnapshot;
+      const sentTo = Math.max(this.#core.sent.get().sentTo, head.from - 1);
+      return relay.isForked(ownLog) && prunedTo > sentTo;
+    });
+  }
+
+  /** A snapshot was not installed because it would have replaced unsent entries. */
+  sawSnapshotRefused(): void {
+    this.#hasRefusedSnapshot = true;
+    this.sawFork(this.#core.replica);
   }
 
   sawFork(log: ReplicaId): void {

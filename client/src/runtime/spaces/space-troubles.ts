@@ -9,9 +9,14 @@ import type { HoleFact, SpaceStatus } from "../core/status.ts";
 export function tellTroubles(core: SpaceCore, status: SpaceStatus, isSeen: boolean): void {
   const { troubles, env } = core.device;
   const { tag: space } = core;
-  for (const { replica, healed } of status.forks) {
-    const author = othersName(core, replica);
-    troubles.raise({ kind: "fork", atMs: env.clock.now(), space, replica, author, healed });
+  if (!status.forks.some(({ isStranded }) => isStranded)) {
+    troubles.over(
+      (each) => each.kind === "fork" && each.space === space && each.isStranded === true,
+    );
+  }
+  for (const fork of status.forks) {
+    const author = othersName(core, fork.replica);
+    troubles.raise({ kind: "fork", atMs: env.clock.now(), space, author, ...fork });
   }
   for (const replica of status.snapshots.disputed) {
     const author = othersName(core, replica);

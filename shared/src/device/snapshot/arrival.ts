@@ -32,6 +32,7 @@ import { type MemberOf, type Offer, offerKey, offersOf } from "./notice.ts";
 import type { SnapshotPolicy } from "./policy.ts";
 import type { SnapshotSource } from "./source.ts";
 import { isBranchOf, unplaced } from "./unplaced.ts";
+import { replacesUnsent } from "./unsent.ts";
 import { getOrInsert } from "../../bytes/maps.ts";
 
 export interface ArrivalHost {
@@ -43,6 +44,8 @@ export interface ArrivalHost {
    * listed anything: who claims to have more may have another log.
    */
   readonly ownStoredTo: number;
+  /** The log that this device writes to, which is a branch after some forks. */
+  readonly ownLog?: ReplicaId;
   /**
    * Reads of it who is a member, and takes it in if, as these have it, it is the `best` to come in by.
    * `unusable`: a part of it that is needed at once is nowhere, or is void.
@@ -327,7 +330,16 @@ export class Arrival {
     }
     if (!this.#isProgress(manifest)) return false;
     const best = () => this.#best(host.memberOf);
-    return (await host.install(offer, manifest, best)) === "applied";
+    if ((await host.install(offer, manifest, best)) === "applied") return true;
+    // The user may have written during the download.
+    if (this.#replacesUnsent(manifest)) host.onOwnAtStake();
+    return false;
+  }
+
+  #replacesUnsent(manifest: Manifest): boolean {
+    const { host, self } = this.#options;
+    const own = { replica: host.ownLog ?? self, storedTo: host.ownStoredTo };
+    return replacesUnsent(manifest, [...host.heads], own);
   }
 
   /**
@@ -350,8 +362,7 @@ export class Arrival {
           Math.max(seqOf(vector, replica), held.get(replica) ?? 0) >= from - 1,
       );
     if (![...this.#lists.values()].some(reaches)) return false;
-    const own = held.get(self) ?? 0;
-    if (seqOf(vector, self) > own && own > host.ownStoredTo) {
+    if (this.#replacesUnsent(manifest)) {
       host.onOwnAtStake();
       return false;
     }

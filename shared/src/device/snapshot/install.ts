@@ -55,6 +55,7 @@ import {
 import { putTaken, type Taken } from "./shelf.ts";
 import { beginBehindSnapshot, putSnapshot, restartTails } from "./tail-beginnings.ts";
 import { isBranchOf, unplaced } from "./unplaced.ts";
+import { type OwnLogState, replacesUnsent } from "./unsent.ts";
 
 /** Comes with what else few devices ever need. */
 export { readSpares } from "../spare-reading.ts";
@@ -74,6 +75,8 @@ export interface Installation {
   readonly root: readonly BlobId[];
   /** Nobody but its author stands for it. */
   readonly unconfirmed: Taken | undefined;
+  /** The installation fails if it would replace unsent entries of this log. */
+  readonly own?: OwnLogState;
 }
 
 /**
@@ -210,10 +213,11 @@ export async function beginLogs(
   tx: Writing,
   suite: VerifyingSuite,
   space: SpaceTag,
-  { manifest }: Installation,
+  { manifest, own }: Installation,
 ): Promise<void> {
   const rows = await tx.range(stores.heads, beginningWith(space));
   const heads = rows.map(({ key, value }) => headOf(partOf<ReplicaId>(key, 1), value as HeadRow));
+  if (own !== undefined && replacesUnsent(manifest, heads, own)) throw new Forked();
   const moved = unplaced(manifest, heads);
   for (const head of heads.filter(({ replica }) => moved.has(replica))) {
     const { replica } = head;

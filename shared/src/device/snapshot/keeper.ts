@@ -45,6 +45,7 @@ import { Upkeep, type UpkeepHost, type UpkeepTrouble } from "./upkeep.ts";
 /** What the keeper takes of the replica beside it. */
 export interface KeptReplica {
   readonly exchange: Exchange;
+  readonly ownLog?: ReplicaId;
   readonly applied: AppliedState;
   /** Entries that are held and not applied. */
   readonly unapplied: number;
@@ -228,6 +229,10 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     return this.#options.host.erasures?.() ?? Promise.resolve([]);
   }
 
+  get ownLog(): ReplicaId {
+    return this.#options.replica.ownLog ?? this.#options.self;
+  }
+
   get ownStoredTo(): number {
     return this.#options.ownStoredTo;
   }
@@ -349,7 +354,8 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     const before = [...this.heads];
     const outcome = await replica.install(async (applied) => {
       const appliedAtMs = env.clock.now();
-      const installation = { manifest, given, appliedAtMs, root: root.chunks, unconfirmed };
+      const own = { replica: this.ownLog, storedTo: this.ownStoredTo };
+      const installation = { manifest, given, appliedAtMs, root: root.chunks, unconfirmed, own };
       const installing = await store.install(space, leaderEpoch, applied, installation);
       return installing === "refused" || installing === "forked" ? "moved" : installing;
     });

@@ -1,0 +1,42 @@
+/** Recovery from a fork that cannot heal: export the space, and only then delete the local copy. */
+import { type ReactNode, useState } from "react";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import { SpaceContext, useApp } from "../common/app-context.ts";
+import { ExportDialog } from "../export/export-dialog.tsx";
+
+export function StrandedActions({ tag }: { readonly tag: SpaceTag }): ReactNode {
+  const app = useApp();
+  const [isOpen, setOpen] = useState(false);
+  const space = app.space(tag);
+  if (space === undefined) return null;
+  const deleteCopy = (): void => {
+    space.giveUpUnsent();
+    attempt(app.putAway(tag), "It could not be deleted. Try again.");
+    setOpen(false);
+  };
+  const afterwards = (
+    <>
+      <p>
+        Check that the archive has your unsent messages and note edits, and copy any drafts.
+        Deleting removes them from this device.{" "}
+        {space.within === undefined
+          ? "Then reopen the space from the list of spaces"
+          : "Then wait for the conversation to return"}{" "}
+        and add them again.
+      </p>
+      <Button look="danger" onPress={deleteCopy}>
+        Delete from this device
+      </Button>
+    </>
+  );
+  return (
+    <SpaceContext value={space}>
+      <Button size="small" onPress={() => setOpen(true)}>
+        Export and repair
+      </Button>
+      {isOpen && <ExportDialog afterwards={afterwards} onClose={() => setOpen(false)} />}
+    </SpaceContext>
+  );
+}
