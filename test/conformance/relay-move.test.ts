@@ -114,6 +114,21 @@ it("recovery words work at the address that the data was moved to", async () => 
   expect((await space.relay()).previousAddress()).toBe(old.origin);
 });
 
+it("a waiting device follows a move that reaches the user's list of spaces later", async () => {
+  const [ana] = await talking(world, "Ana");
+  await ana.channel.post("Before");
+  const witness = await recoverAt(world, ana.tab, old);
+  await untilSays(await untilHas(witness, ana.space), ["Before"]);
+  witness.close();
+  old.stop();
+  restart(next, { store: old.store });
+  const space = await untilHas(await recoverAt(world, ana.tab, next), ana.space);
+  await untilAsked(space, old);
+  await confirmMove(await untilHas(await recoverAt(world, ana.tab, next), ana.space), old);
+  await untilAt(space, next);
+  await untilSays(space, ["Before"]);
+});
+
 it.each([
   ["recovery words", (from: Person) => recoverAt(world, from.tab, next)],
   ["a backup", async (from: Person) => (await restoreAt(world, from, next)).tab],

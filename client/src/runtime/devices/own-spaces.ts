@@ -24,6 +24,7 @@ import type { OwnIdentity } from "../core/identity.ts";
 import { copySeeds } from "../invites/invites.ts";
 import { addressesToHand, keysToHand, shownKeys, withKeysOfRelay } from "../core/key-record.ts";
 import { type Observable, sameValue, Soon } from "../../platform/observable.ts";
+import { awaitsAddress, movedRecord } from "../relays/moved-record.ts";
 import { tellOfDevice } from "./own-devices.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { isSignedOut } from "./signed-out.ts";
@@ -163,6 +164,13 @@ export class OwnSpaces {
       if (hasMoved && !sameValue(addresses, there.keys.addresses))
         await this.#list(personal, tag, { ...there, keys: { ...there.keys, addresses } });
       await this.#take(tag, there.keys);
+      // A new device can enter a space from the list before the rest of the list has arrived.
+      const { relay } = this.#device;
+      if (there.keys.addresses.includes(relay) && awaitsAddress(record, relay)) {
+        await core?.changeRecord((held) =>
+          awaitsAddress(held, relay) ? movedRecord(held, relay) : held,
+        );
+      }
     }
     if (hasMoved) {
       await core.changeRecord((held) =>

@@ -10,6 +10,13 @@ export function movedRecord(record: SpaceRecord, to: RelayOrigin): SpaceRecord {
   return { ...record, relays: [to], movedFrom, links, isMoveUnlisted: true };
 }
 
+/** A restored space that names another relay, and has neither connected nor been moved on this device. */
+export function awaitsAddress(record: SpaceRecord, own: RelayOrigin): boolean {
+  const { kind, admission, entered, movedFrom, relays } = record;
+  const isRestored = kind === "shared" && admission.kind === "named";
+  return isRestored && entered === undefined && movedFrom === undefined && !relays.includes(own);
+}
+
 function movedLink(link: OwnLink, to: RelayOrigin): OwnLink {
   const token = parseInviteLink(link.url);
   if (token.kind === "refusal") return link;
