@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { type Browser, expect } from "@playwright/test";
 import { freePort } from "../support/free-port.ts";
+import { untilIdle } from "../support/idle.ts";
 import { PostgresServer } from "../support/postgres.ts";
 import { faultsOf } from "./harness/accessibility.ts";
 import { type DeviceTab, keepToRelays, openTab } from "./harness/device.ts";
@@ -197,12 +198,13 @@ test("a private relay is wiped, restored, migrated and moved, and everyone keeps
     await press(ben.tab, "Continue there");
     await expect(ben.tab.page.getByRole("dialog")).toContainText("Make a backup");
     expect(await faultsOf(ben.tab.page)).toEqual([]);
-    await restore(ben, origin, await backUp(ben.tab, origin));
+    const bens = await restore(ben, origin, await backUp(ben.tab, origin));
     await expect(cem.message("Written in between")).toContainText("Ben");
     const anas = await restore(ana, origin, anasBackup);
     await expect(anas.tick("second.txt")).toBeVisible();
     await anas.openChannel("Ben");
     await anas.say("Still between us");
+    await untilIdle(bens);
     await ben.context.close();
   });
   await test.step("recovery words work at the new address", async () => {

@@ -124,7 +124,9 @@ it("a waiting device follows a move that reaches the user's list of spaces later
   restart(next, { store: old.store });
   const space = await untilHas(await recoverAt(world, ana.tab, next), ana.space);
   await untilAsked(space, old);
-  await confirmMove(await untilHas(await recoverAt(world, ana.tab, next), ana.space), old);
+  const other = await world.browser("Ana's tablet", next.origin).tab();
+  await other.app.link(await ana.tab.app.recoveryWords());
+  await confirmMove(await untilHas(other, ana.space), old);
   await untilAt(space, next);
   await untilSays(space, ["Before"]);
 });
