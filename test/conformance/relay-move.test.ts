@@ -127,8 +127,8 @@ it("a waiting device follows a move that reaches the user's list of spaces later
   const other = await world.browser("Ana's tablet", next.origin).tab();
   await other.app.link(await ana.tab.app.recoveryWords());
   await confirmMove(await untilHas(other, ana.space), old);
-  await untilAt(space, next);
   await untilSays(space, ["Before"]);
+  expect(space.core.record.get().relays).toEqual([next.origin]);
 });
 
 it.each([
