@@ -234,6 +234,11 @@ export class Room implements ExchangeHost {
     this.#publish({ kind: "register", register });
   }
 
+  /** The other relays have not heard of it. */
+  onRegisterReadEarly(register: StoredRegister): void {
+    this.onRegister(register);
+  }
+
   onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void {
     const parts = parseWhisper(whisper);
     if (isMalformed(parts)) {

@@ -78,6 +78,8 @@ export interface ExchangeHost {
   onHeld(run: VerifiedRun): void;
   /** Durable here now, newer than what was held. */
   onRegister(register: StoredRegister): void;
+  /** In place of `onRegister` when it was read from the store before its own write had returned. */
+  onRegisterReadEarly?(register: StoredRegister): void;
   onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void;
   onStored(session: Session, replica: ReplicaId, seq: number): void;
   onCompared(session: Session): void;
@@ -812,7 +814,6 @@ export class Exchange implements SessionOwner, IntakeHost {
   }
 
   #registerHeld(register: StoredRegister, source: Session): void {
-    if (!this.#isNewRegister(register, source)) return;
     this.holdings.setRegister(register);
     this.#options.host.onRegister(register);
     for (const session of this.sessions) {
@@ -835,11 +836,14 @@ export class Exchange implements SessionOwner, IntakeHost {
     this.#registerBatch = [];
     this.effects.start(
       this.#options.store.putRegisters(batch.map(({ register }) => register)),
-      () => {
+      (wereNew) => {
         this.#puttingRegisters = false;
         // One that was not news to the store is there already, or a newer one is: another tab or
         // relay has put it. Either way it is held, and may be news here.
-        for (const { register, source } of batch) this.#registerHeld(register, source);
+        for (const [index, { register, source }] of batch.entries()) {
+          if (this.#isNewRegister(register, source)) this.#registerHeld(register, source);
+          else if (wereNew[index]) this.#options.host.onRegisterReadEarly?.(register);
+        }
         this.#flushRegisters();
         this.onIdle();
       },
