@@ -21,7 +21,7 @@ import { updateKind } from "../core/operation-kinds.ts";
 import { type Cell, Soon } from "../../platform/observable.ts";
 import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { trackTask } from "../core/pending-work.ts";
+import { trackTask, trackWork } from "../core/pending-work.ts";
 
 /** The newest are looked at, at every start: hours of writing in notes. The count beside it is always whole. */
 const itemsMax = 2_000;
@@ -115,7 +115,7 @@ export class Outbox {
   #read(): void {
     if (this.#looking || this.#closed) return;
     this.#looking = true;
-    this.#readMissing()
+    trackWork(this.#core.device, "outbox", this.#readMissing())
       .catch((error: unknown) => this.#core.device.troubles.storage("outbox", error))
       .finally(() => {
         this.#looking = false;

@@ -3,6 +3,7 @@ import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { OutboxItem, TakenBack } from "../api/sync.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
+import { trackWork } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { Waiting } from "./outbox.ts";
 
@@ -17,7 +18,9 @@ export class SpaceOutbox {
     const { tag, device } = core;
     const { within } = core.record.get();
     this.#core = core;
-    void Promise.all([core.ready, device.shown]).then(() => this.#watchOutbox());
+    void Promise.all([core.ready, device.shown]).then(() =>
+      trackWork(device, "outbox", this.#watchOutbox()),
+    );
     const readOutgoing = () => {
       core.readOutgoing().then(
         () => device.troubles.storage(`files ${tag}`, undefined),
