@@ -232,6 +232,7 @@ async function forkedDisagreement(world: World): Promise<string | undefined> {
     const replica = tab?.replica;
     if (tab === undefined || replica === undefined) return `${who} has no leader`;
     if (device.tabs.some((each) => each.tab.writer.pending > 0)) return `${who} writes`;
+    if (device.tabs.some((each) => each.documents?.isPulling)) return `${who} reads its note`;
     if (replica.unapplied > 0) return `${who} has not applied ${replica.unapplied}`;
     const { phase = "settled" } = tab.keeper ?? {};
     if (phase !== "settled") return `${who} is still ${phase}`;

@@ -199,6 +199,11 @@ export class SimDocuments {
     this.#open?.catalog.close();
   }
 
+  /** A read of applied updates is under way. */
+  get isPulling(): boolean {
+    return this.#pulling;
+  }
+
   /** Why this tab does not show all of the first `updates` and `changes` of its device yet. */
   behind(updates: number, changes: number): string | undefined {
     const open = this.#open;
