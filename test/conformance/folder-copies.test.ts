@@ -18,6 +18,17 @@ const numbered = (count: number) => Array.from({ length: count }, (_, at) => `ru
 const send = (text: string) => async (space: SkeinSpace) =>
   space.waitFor(await space.send("general", text), "sent");
 
+function dropConnections(isDropped: () => boolean) {
+  class Dropped extends WebSocket {
+    constructor(address: string) {
+      super(address);
+      if (isDropped()) this.addEventListener("open", () => this.close());
+    }
+  }
+  vi.stubGlobal("WebSocket", Dropped);
+  onTestFinished(() => void vi.unstubAllGlobals());
+}
+
 async function setUp() {
   const root = mkdtempSync(join(tmpdir(), "skein-copies-"));
   const store = new MemoryRelayStore();
@@ -85,14 +96,7 @@ it("a copy whose first connections are dropped still catches up", async () => {
   const { inCopy, branches } = await setUp();
   await inCopy(send("first"));
   let drops = 3;
-  class Dropped extends WebSocket {
-    constructor(address: string) {
-      super(address);
-      if (drops-- > 0) this.addEventListener("open", () => this.close());
-    }
-  }
-  vi.stubGlobal("WebSocket", Dropped);
-  onTestFinished(() => void vi.unstubAllGlobals());
+  dropConnections(() => drops-- > 0);
   await inCopy(send("second"));
   expect(drops).toBeLessThan(0);
   expect(await branches()).toBe(0);
@@ -132,7 +136,15 @@ it("copies that write before they connect are sent as branches, or refused over 
     await inCopy(send(text), { catchUpMs: 0 });
     sent.push(text);
   }
-  await expect(inCopy(send("too many"), { catchUpMs: 0 })).rejects.toMatchObject({
+  // A copy that caught up before its write would not fork.
+  let isWritten = false;
+  dropConnections(() => !isWritten);
+  const sendOffline = async (space: SkeinSpace) => {
+    const message = await space.send("general", "too many");
+    isWritten = true;
+    await space.waitFor(message, "sent");
+  };
+  await expect(inCopy(sendOffline, { catchUpMs: 0 })).rejects.toMatchObject({
     code: "refused",
   });
   await inCopy(send("waited"));
