@@ -22,6 +22,7 @@ import {
   untilMembers,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
+import { untilIdle } from "../support/idle.ts";
 import { alsoOn } from "../support/second-device.ts";
 
 let world: AppWorld;
@@ -151,6 +152,7 @@ it("what ticks rest on is written when it has changed, or could not be, and else
   await vi.waitFor(() => expect(one.get().level).toBe("sent"), eventually);
   await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
   await ana.tab.app.setOffline(true);
+  await untilIdle(ana.browser);
   const write = vi.spyOn(kv, "write");
   /** A tab that is hidden writes at once what it has to. */
   const writes = async () => {
