@@ -1,4 +1,5 @@
 /** Records the microphone into a file. */
+import { keepScreenOn } from "../../ui/wake-lock.ts";
 
 export const recordingMinutesMax = 30;
 
@@ -19,6 +20,8 @@ export async function recordVoice(
 ): Promise<File | undefined> {
   const stream = await navigator.mediaDevices.getUserMedia({ audio: true });
   let timer: ReturnType<typeof setInterval> | undefined;
+  // A phone may stop recording when its screen locks.
+  const releaseScreen = keepScreenOn();
   try {
     if (stop.aborted) return undefined;
     const mimeType = formats.find((type) => MediaRecorder.isTypeSupported(type)) ?? "";
@@ -39,6 +42,7 @@ export async function recordVoice(
     const file = new Recording(parts, `Voice message.${mimeType.includes("mp4") ? "m4a" : "weba"}`);
     return file.size > 0 ? file : undefined;
   } finally {
+    releaseScreen();
     clearInterval(timer);
     for (const track of stream.getTracks()) track.stop();
   }
