@@ -73,12 +73,17 @@ async function subscribe(
   if (!isValid) await current?.unsubscribe();
   const subscription = isValid
     ? current
-    : await manager.subscribe({ userVisibleOnly: true, applicationServerKey });
+    : await manager.subscribe({ userVisibleOnly: true, applicationServerKey }).catch(failureOf);
+  if (typeof subscription === "string") return subscription;
   if (isAllowedEndpoint(services, subscription.endpoint))
     return subscription.toJSON() as WebPushSubscription;
   await subscription.unsubscribe();
   return "service not allowed";
 }
+
+/** The relay has just answered, so the device is online. Brave gives `AbortError` while its push service is off. */
+const failureOf = ({ name }: Error): PushFailure =>
+  name === "NetworkError" ? "unreachable" : "refused";
 
 const tellRelay = (
   method: "PATCH" | "DELETE",

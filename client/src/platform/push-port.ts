@@ -21,7 +21,12 @@ export interface PushDevice {
   readonly spaces: Readonly<Record<string, PushKeys>>;
 }
 
-export type PushFailure = "unsupported" | "relay off" | "service not allowed" | "unreachable";
+export type PushFailure =
+  | "unsupported"
+  | "relay off"
+  | "service not allowed"
+  | "refused"
+  | "unreachable";
 
 export interface PushPort {
   /** Reuses the current subscription, unless its endpoint is `expired` or the relay has another key. */

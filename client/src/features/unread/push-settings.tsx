@@ -15,6 +15,8 @@ const problems: Readonly<Record<PushFailure, string>> = {
   "relay off": "The relay’s operator has turned push notifications off.",
   "service not allowed":
     "The relay does not allow this browser’s push service. Ask its operator to add it.",
+  refused:
+    "Your browser refused to set up push notifications. Check its privacy and notification settings. In Brave, turn on “Use Google services for push messaging”. A firewall or VPN can also block the service.",
   unreachable:
     "The relay or your browser’s push service could not be reached. Check your connection and try again.",
 };

@@ -187,7 +187,9 @@ export class LeaderPush {
     });
     if (due.length === 0) return true;
     const subscription = await (await this.#port())?.subscribe(this.#expiredEndpoint);
-    if (typeof subscription !== "object") return subscription !== "unreachable";
+    // Browsers also refuse during an outage of their push service.
+    if (typeof subscription !== "object")
+      return subscription !== "unreachable" && subscription !== "refused";
     let isDone = true;
     for (const { core, secret } of due) {
       const response = await requestPush(core, "PUT", { secret, subscription });
