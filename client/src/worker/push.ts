@@ -7,7 +7,7 @@ import { renewSubscription } from "../platform/browser-push.ts";
 import type { NotificationData } from "../platform/messages.ts";
 import { claimMessages, withPushDatabase } from "../platform/push-database.ts";
 import {
-  closeNotifications,
+  currentNotifications,
   type NotificationContent,
   showNotification,
 } from "../platform/show-notification.ts";
@@ -48,16 +48,14 @@ async function announce(payload: string): Promise<void> {
   const tabs = await self.clients.matchAll({ type: "window" });
   const isInFront = tabs.some(({ focused, url }) => focused && new URL(url).search === search);
   if (!isRepeat) return showNotification(registration, content, !isInFront);
-  const shown = (await registration.getNotifications()).find((each) => each.tag === tag);
+  const shown = (await currentNotifications(registration)).find((each) => each.tag === tag);
   const same = shown && {
     tag,
     title: shown.title,
     body: shown.body,
     ...(shown.data as NotificationData),
   };
-  await showNotification(registration, same ?? content, false);
-  // The user has already dismissed it.
-  if (shown === undefined) await closeNotifications(registration, tag);
+  await showNotification(registration, same ?? { ...content, isDismissed: true }, false);
 }
 
 /** The payload is the tag of the subscribed space, followed by the sealed preview in base64url. */

@@ -4,7 +4,11 @@
  */
 import { browserPush } from "../../platform/browser-push.ts";
 import { claimMessages } from "../../platform/push-database.ts";
-import { showNotification } from "../../platform/show-notification.ts";
+import {
+  closeNotifications,
+  currentNotifications,
+  showNotification,
+} from "../../platform/show-notification.ts";
 import type { NotificationData } from "../../platform/messages.ts";
 import type {
   NotificationPort,
@@ -27,9 +31,11 @@ export function browserNotifications(): NotificationPort {
     if (Notification.permission !== "granted") return Notification.permission;
     return (await worker()) === undefined ? "missing" : "granted";
   };
-  const all = async (tag?: string) => {
-    if (!isThere || Notification.permission !== "granted") return [];
-    return (await worker())?.getNotifications(tag === undefined ? {} : { tag }) ?? [];
+  const permitted = async () =>
+    isThere && Notification.permission === "granted" ? worker() : undefined;
+  const all = async () => {
+    const registration = await permitted();
+    return registration === undefined ? [] : currentNotifications(registration);
   };
   return {
     permission,
@@ -50,14 +56,15 @@ export function browserNotifications(): NotificationPort {
       const show = async () => {
         const isPushed =
           (await claimMessages("tab", notification.tag, messages).catch(() => {})) === "push";
-        if (isPushed && (await all(notification.tag)).length === 0) return;
+        if (isPushed && !(await all()).some(({ tag }) => tag === notification.tag)) return;
         await showNotification(registration, notification, isNews && !isPushed);
       };
       // Refused where the permission was taken away a moment ago: then nobody wants to be told.
       await navigator.locks.request("skein.push", show).catch(() => {});
     },
     async close(tag) {
-      for (const notification of await all(tag)) notification.close();
+      const registration = await permitted();
+      if (registration !== undefined) await closeNotifications(registration, tag);
     },
     badge(count) {
       if (!("setAppBadge" in navigator)) return;
