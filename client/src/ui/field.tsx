@@ -23,6 +23,7 @@ export interface TextFieldProps {
   readonly autoComplete?: string;
   readonly maxLength?: number;
   readonly isReadOnly?: boolean;
+  /** Follows the user's spell check setting. Other fields, and secret ones, are never checked. */
   readonly spellCheck?: boolean;
   /** Nobody is to read it over a shoulder. */
   readonly isSecret?: boolean;
@@ -30,6 +31,8 @@ export interface TextFieldProps {
   readonly after?: ReactNode;
   readonly hidesLabel?: boolean;
 }
+
+const unchecked = { spellCheck: false, autoCorrect: "off", writingsuggestions: "false" } as const;
 
 export function TextField({
   label,
@@ -66,7 +69,7 @@ export function TextField({
       <div className="field-line">
         <Input
           className="input"
-          spellCheck={spellCheck}
+          {...((isSecret || !spellCheck) && unchecked)}
           dir="auto"
           {...(placeholder !== undefined && { placeholder })}
           {...(inputRef !== undefined && { ref: inputRef })}

@@ -1,15 +1,17 @@
-/** Read receipts, direct connections and the device lock. */
+/** Read receipts, direct connections, spell checking and the device lock. */
 import { LockSettings } from "../lock/lock-settings.tsx";
 import { useApp } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Switch } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
+import { checksSpelling, setSpellCheck } from "../../ui/spell-check.ts";
 import { ReadReceipts } from "./read-receipts.tsx";
 import { PhotoLocation } from "./photo-location.tsx";
 
 export function PrivacySettings() {
   const app = useApp();
   const relayOnly = useObservable(app.relayOnly);
+  const isChecking = useObservable(checksSpelling);
   return (
     <>
       <ReadReceipts />
@@ -24,6 +26,18 @@ export function PrivacySettings() {
         <p className="field-hint">
           Connect only through relays. Direct connections are faster and work when the relay is
           down, but reveal your IP address to other members.
+        </p>
+      </div>
+      <div className="field">
+        <Switch
+          isOn={isChecking}
+          onChange={(on) => attempt(setSpellCheck(on), "The setting could not be saved.")}
+        >
+          Check spelling on this device
+        </Switch>
+        <p className="field-hint">
+          Some browsers send what you type to their maker for spell checking or writing suggestions.
+          Passphrases and recovery words are never checked.
         </p>
       </div>
       <LockSettings />
