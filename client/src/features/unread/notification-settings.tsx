@@ -11,6 +11,7 @@ import {
   quietValue,
 } from "../../model/settings/notify-settings.ts";
 import { useApp } from "../common/app-context.ts";
+import { askToPersistAfter } from "../common/persistence.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Switch } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
@@ -123,6 +124,7 @@ function usePermission() {
   const ask = async () => {
     const answer = await app.notifyPermission(true);
     setPermission(answer === "default" ? "asked" : answer);
+    if (answer === "granted") askToPersistAfter(app, "notifications");
     return answer;
   };
   return { permission, ask };

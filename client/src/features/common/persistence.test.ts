@@ -1,0 +1,36 @@
+import { afterEach, expect, it, vi } from "vitest";
+import { askToPersistAfter, watchPersistence } from "./persistence.ts";
+
+afterEach(() => void vi.unstubAllGlobals());
+
+function start(stored: Map<string, string>, { isInstalled = false, permission = "default" } = {}) {
+  const page = new EventTarget();
+  vi.stubGlobal("addEventListener", page.addEventListener.bind(page));
+  vi.stubGlobal("matchMedia", () => ({ matches: isInstalled }));
+  vi.stubGlobal("Notification", { permission });
+  vi.stubGlobal("localStorage", {
+    getItem: (key: string) => stored.get(key) ?? null,
+    setItem: stored.set.bind(stored),
+  });
+  const askToPersist = vi.fn<() => Promise<boolean>>(async () => false);
+  watchPersistence({ askToPersist });
+  return { page, askToPersist };
+}
+
+it("asks after installation, and again after notifications are allowed", () => {
+  const { page, askToPersist } = start(new Map());
+  expect(askToPersist).not.toHaveBeenCalled();
+  page.dispatchEvent(new Event("appinstalled"));
+  expect(askToPersist).toHaveBeenCalledOnce();
+  askToPersistAfter({ askToPersist }, "notifications");
+  expect(askToPersist).toHaveBeenCalledTimes(2);
+});
+
+it.each([{ isInstalled: true }, { permission: "granted" }])(
+  "asks only at the first start with %o",
+  (state) => {
+    const stored = new Map<string, string>();
+    expect(start(stored, state).askToPersist).toHaveBeenCalledOnce();
+    expect(start(stored, state).askToPersist).not.toHaveBeenCalled();
+  },
+);
