@@ -7,6 +7,11 @@ import { AppView } from "./app/app-view.tsx";
 import { openAhead } from "./features/chat/opened-ahead.ts";
 import { CannotOpen, Gate, obstacleIn, SavingBeforeLock } from "./app/gate.tsx";
 import { watchInstall } from "./features/common/install.ts";
+import {
+  collectDestination,
+  followNotifications,
+} from "./features/common/notification-destination.ts";
+import { watchPersistence } from "./features/common/persistence.ts";
 import type { App } from "./runtime/api/app.ts";
 import { openApp } from "./runtime/compose/app.ts";
 import { browserPlatform } from "./runtime/compose/platform.ts";
@@ -15,6 +20,7 @@ import { watchAttention } from "./ui/attention.ts";
 import { afterFrames } from "./ui/frames.ts";
 import { watchPointer } from "./ui/pointer.ts";
 import { watchRareSheets } from "./ui/rare-sheets.ts";
+import { watchSpellCheck } from "./ui/spell-check.ts";
 import { discardUnsaved, guardUnsaved, hasUnsaved } from "./features/common/unsaved.ts";
 import { watchUpdates } from "./features/common/updates.ts";
 import type { LockedDoor } from "./runtime/api/devices.ts";
@@ -44,6 +50,8 @@ async function start(): Promise<void> {
   watchPointer();
   watchRareSheets();
   watchInstall();
+  watchSpellCheck();
+  followNotifications();
   refuseFilesBesideFields();
   const shown = Promise.withResolvers<void>();
   const place = placeOf(location.hash.slice(1));
@@ -59,6 +67,7 @@ async function start(): Promise<void> {
       },
     });
     lendHandToLab(app);
+    void shown.promise.then(() => watchPersistence(app));
     // Browser tests read it to wait until the device is idle.
     if (navigator.webdriver) Object.assign(globalThis, { skeinWork: () => app.workReport() });
     guardUnsaved(app.unsaved, globalThis);
@@ -72,6 +81,7 @@ async function start(): Promise<void> {
   // What stands in the page is on the screen, which takes other threads until the next frame.
   await afterFrames(2);
   shown.resolve();
+  collectDestination();
   watchUpdates();
   import("./ui/keyboard-ways.ts").then(
     ({ watchKeyboardWays }) => watchKeyboardWays(),
@@ -102,6 +112,7 @@ function reloadWhenSaved(): void {
 /** Somebody who looks at the lock is shown nothing else, and the way there stays in the address. */
 async function askForPassphrase(door: LockedDoor): Promise<void> {
   const { LockScreen } = await import("./features/lock/lock-screen.tsx");
+  collectDestination();
   return new Promise((onOpen) => {
     root.render(<LockScreen door={door} onOpen={onOpen} />);
   });

@@ -97,6 +97,30 @@ test("a message reaches a closed app once, and a muted channel does not", async 
     await opened.page.close();
   });
 
+  await test.step("a click reaches a page that is still starting, and then locked", async () => {
+    await ana.say("And the pears");
+    await deliver(await payload(2));
+    await expect.poll(shown).toMatchObject([{ body: "And the pears" }]);
+    await inWorker(
+      `registration.getNotifications().then(([shown]) => void (self.clicked = shown))`,
+    );
+    const tab = await openTab(ben.context, relay.origin);
+    await tab.openChannel("noise");
+    await tab.setPassphrase("correct horse battery");
+    await tab.lock();
+    await expect(tab.page.getByLabel("Device passphrase")).toBeVisible();
+    // A window that the worker can list, but that does not listen.
+    await tab.page.goto(`${relay.origin}/healthz`);
+    await inWorker(
+      `dispatchEvent(new NotificationEvent("notificationclick", { notification: clicked }))`,
+    );
+    await tab.page.goto(relay.origin);
+    await expect(tab.page).toHaveURL(/\/m\//);
+    await tab.unlock("correct horse battery");
+    await expect(tab.message("And the pears")).toBeFocused();
+    await tab.page.close();
+  });
+
   await deliver("unreadable");
   await expect.poll(shown).toMatchObject([{ title: "New message", body: "" }]);
 });

@@ -6,7 +6,8 @@
  */
 import { createHandlerBoundToURL, precacheAndRoute } from "workbox-precaching";
 import { NavigationRoute, registerRoute } from "workbox-routing";
-import type { FromWorker, NotificationData, ToWorker } from "../platform/messages.ts";
+import type { ToWorker } from "../platform/messages.ts";
+import { listenForNotificationClicks } from "./notification-clicks.ts";
 import { listenForPushes } from "./push.ts";
 import { routeShares } from "./share-target.ts";
 
@@ -30,6 +31,7 @@ const restPaths = files.filter(isRest).map(({ url }) => new URL(url, self.locati
 precacheAndRoute(files.filter((file) => !isRest(file)) as Kept[]);
 
 listenForPushes();
+listenForNotificationClicks();
 routeShares();
 
 // Every address of the app is the same page; what the relay itself answers is left to the network.
@@ -107,35 +109,9 @@ self.addEventListener("activate", (event) => {
 
 self.addEventListener("message", (event) => {
   const message = event.data as ToWorker;
-  switch (message.kind) {
-    case "take over":
-      event.waitUntil(self.skipWaiting());
-      return;
-    case "keep the rest":
-      event.waitUntil(keepRest());
-      return;
-  }
+  if (message.kind === "take over") event.waitUntil(self.skipWaiting());
+  if (message.kind === "keep the rest") event.waitUntil(keepRest());
 });
-
-self.addEventListener("notificationclick", (event) => {
-  event.notification.close();
-  event.waitUntil(goTo((event.notification.data as NotificationData).address));
-});
-
-/** In the tab that somebody used last, or in a new one. */
-async function goTo(address: string): Promise<void> {
-  const { search, hash: fragment } = new URL(address, self.location.href);
-  const tabs = await self.clients.matchAll({ type: "window", includeUncontrolled: true });
-  // `?replica=b` is another device.
-  const tab = tabs.find(({ url }) => new URL(url).search === search);
-  if (tab === undefined) {
-    await self.clients.openWindow(address);
-    return;
-  }
-  tab.postMessage({ kind: "go to", fragment } satisfies FromWorker);
-  // Some systems let no page come to the front by itself; it has gone there all the same.
-  await tab.focus().catch(() => {});
-}
 
 async function keepRest(): Promise<void> {
   const cache = await caches.open(restCache);

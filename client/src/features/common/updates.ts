@@ -1,13 +1,12 @@
 /**
  * Installs the service worker and notices when a newer app waits behind it. It never takes over by
  * itself: the person reloads when it suits them, and until then this tab and its parts come from the
- * version it began with. Where another tab took the update, this one offers to reload. Also goes where a
- * notification leads that somebody clicked on.
+ * version it began with. Where another tab took the update, this one offers to reload.
  */
 import type { Trouble } from "../../runtime/api/app.ts";
 import { scriptUrl } from "../../platform/trusted-types.ts";
 import { Cell } from "../../platform/observable.ts";
-import type { FromWorker, ToWorker } from "../../platform/messages.ts";
+import type { ToWorker } from "../../platform/messages.ts";
 
 /** The update that waits, for the list of troubles. */
 export const waitingUpdate = new Cell<Trouble | undefined>(undefined);
@@ -17,9 +16,6 @@ const installAgainMs = { first: 5_000, max: 5 * 60_000 };
 
 export function watchUpdates(): void {
   if (!("serviceWorker" in navigator) || !import.meta.env.PROD) return;
-  navigator.serviceWorker.addEventListener("message", ({ data }: MessageEvent<FromWorker>) => {
-    if (data.kind === "go to") location.hash = data.fragment;
-  });
   const start = () => {
     register().catch(() => {
       // Refused (a private window, a policy): the app works without, only not offline.
