@@ -15,7 +15,7 @@ const order: readonly string[] = [
     "client/src/runtime",
     `api crypto core messages search catalog invites relays devices members outbox peers files receipts
      bridge notes comments history mentions unread push chat conversations keys lock backup export
-     import spaces compose`,
+     import spaces leader compose`,
   ),
   ...within("client/src", "node sdk ui"),
   ...within(

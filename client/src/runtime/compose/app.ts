@@ -28,7 +28,7 @@ import { askedRows } from "../invites/asked-rows.ts";
 import type { DeviceLock } from "../lock/device-lock.ts";
 import { enterToken } from "../relays/enter-token.ts";
 import { AppServices } from "./app-services.ts";
-import { holdsReplicas, warnUntilSaved } from "./database-watch.ts";
+import { holdsReplicas, warnUntilSaved } from "../core/database-watch.ts";
 import { openDevice } from "./open-device.ts";
 import type { LiveSpace } from "./space.ts";
 import { type WorkReport, workReportOf } from "../core/pending-work.ts";
@@ -123,7 +123,7 @@ export class LiveApp implements App {
   }
 
   async diagnostics(): Promise<string> {
-    const { diagnose } = await import("./diagnostics.ts");
+    const { diagnose } = await import("../spaces/diagnostics.ts");
     await this.#services.storage.look();
     return diagnose({
       device: this.#services.device,

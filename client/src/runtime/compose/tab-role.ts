@@ -1,7 +1,4 @@
-/**
- * What a tab does for the whole device while it is the one that leads (leadership.ts says when): it speaks to the
- * network (leader.ts), notifies, and ends spaces whose time has come. All of that is loaded after the first paint.
- */
+/** Loads and creates the leader's services when this tab becomes the leader, and closes them afterwards. */
 import type { App } from "../api/app.ts";
 import type { AttentionDesk } from "../core/attention-desk.ts";
 import type { DeviceSettingsRecord } from "../core/device-settings.ts";
@@ -15,6 +12,7 @@ import { deviceKey, quietKey } from "../../model/settings/notify-settings.ts";
 import { type Cell, nested } from "../../platform/observable.ts";
 import type { Onlookers } from "../core/onlookers.ts";
 import type { OwnSpacesHost } from "../devices/own-spaces.ts";
+import { DueDeletions } from "../leader/due-deletions.ts";
 
 export interface TabRoleOptions {
   readonly device: Device;
@@ -33,18 +31,19 @@ export class TabRole {
   readonly #options: TabRoleOptions;
   readonly #device: Device;
   readonly #spaces: HeldSpaces;
+  readonly #deletions: DueDeletions;
   #leadership: Leadership | undefined;
   #leader: Leader | undefined;
   #notifier: Notifier | undefined;
   #push: LeaderPush | undefined;
   #epoch: number | undefined;
-  #isEnding = false;
   #closed = false;
 
   constructor(options: TabRoleOptions) {
     this.#options = options;
     this.#device = options.device;
     this.#spaces = options.spaces;
+    this.#deletions = new DueDeletions(options.device, options.spaces);
   }
 
   get isLeading(): boolean {
@@ -82,26 +81,8 @@ export class TabRole {
   }
 
   /** Of spaces that an owner deletes for everybody, when it is time. Who is not connected may not know that it was stopped. */
-  async endSpaces(): Promise<void> {
-    const { env, troubles } = this.#device;
-    const leader = this.#leader;
-    if (leader === undefined || this.#isEnding) return;
-    this.#isEnding = true;
-    try {
-      for (const { tag, within, ending, core } of this.#spaces.all.get()) {
-        const { atMs = Number.POSITIVE_INFINITY } = ending.get() ?? {};
-        const isOver = within !== undefined || core.record.get().left !== undefined;
-        if (isOver || env.clock.now() < atMs || !(await leader.isToEnd(tag))) continue;
-        const inner = this.#spaces.all.get().filter((each) => each.within === tag);
-        for (const each of inner) await leader.end(each.tag);
-        if (await leader.end(tag)) await this.#spaces.part(tag, "leave");
-      }
-      troubles.storage("deleting", undefined);
-    } catch (error) {
-      troubles.storage("deleting", error);
-    } finally {
-      this.#isEnding = false;
-    }
+  endSpaces(): Promise<void> {
+    return this.#deletions.run(this.#leader);
   }
 
   #lead(epoch: number, durable: boolean): void {

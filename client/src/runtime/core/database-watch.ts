@@ -1,9 +1,9 @@
 /** What the app does while its database is reopened: it warns, and checks that the data is still its own. */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
-import type { SpaceCore } from "../core/space-core.ts";
-import { spaceRecords } from "../core/space-records.ts";
-import type { Troubles } from "../core/troubles.ts";
+import type { SpaceCore } from "./space-core.ts";
+import { spaceRecords } from "./space-records.ts";
+import type { Troubles } from "./troubles.ts";
 
 const pollMs = 50;
 let losses = 0;

@@ -11,14 +11,14 @@ import { type IdleSummary, putSummary, readBacklog } from "../conversations/idle
 import type { PersonalSettings } from "../core/settings.ts";
 import { hasUnsentPushes } from "../push/sender.ts";
 import { readTold } from "../unread/told-rows.ts";
-import type { LeaderSpace } from "./leader-space.ts";
-import type { LiveSpace } from "./space.ts";
+import type { OpenSpace } from "../core/open-space.ts";
+import type { LedSpace } from "./led-space.ts";
 import { addWorkSource, namesWhere } from "../core/pending-work.ts";
 
 interface SummaryOptions {
-  readonly space: LiveSpace;
-  readonly parent: LiveSpace;
-  readonly led: LeaderSpace;
+  readonly space: OpenSpace & { readonly isCounted: boolean };
+  readonly parent: OpenSpace;
+  readonly led: LedSpace;
   readonly settings: PersonalSettings;
   readonly handing: HandingOver;
   readonly epoch: number;

@@ -1,0 +1,24 @@
+/** Delivers a connection signal that arrived in a space to the conversation it is meant for. */
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
+import { decodeHandCode } from "@skein/shared/sync/hand-code.ts";
+import type { IdleConversations } from "../conversations/idle-conversations.ts";
+import type { LedSpaces } from "./led-spaces.ts";
+
+export function deliverCarriedSignal(
+  spaces: LedSpaces,
+  idle: IdleConversations | undefined,
+  outer: SpaceTag,
+  from: ReplicaId,
+  bytes: Uint8Array,
+): void {
+  const code = decodeHandCode(bytes);
+  if (typeof code === "string") return;
+  const whisper = parseWhisper(code.whisper);
+  if (isMalformed(whisper)) return;
+  // The caller repeats its signal.
+  idle?.wake(whisper.space);
+  const conversation = spaces.get(whisper.space);
+  if (conversation?.core.record.get().within === outer) conversation.carried.hear(from, code);
+}

@@ -1,0 +1,46 @@
+/** Leaves the spaces that an owner has deleted for everyone, once their waiting period is over. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { Device } from "../core/device.ts";
+import type { SpaceDirectory } from "../core/space-directory.ts";
+
+interface Spaces extends Pick<SpaceDirectory, "all"> {
+  part(tag: SpaceTag, event: "leave"): Promise<void>;
+}
+
+interface Leader {
+  isToEnd(tag: SpaceTag): Promise<boolean>;
+  end(tag: SpaceTag): Promise<boolean>;
+}
+
+export class DueDeletions {
+  readonly #device: Device;
+  readonly #spaces: Spaces;
+  #isEnding = false;
+
+  constructor(device: Device, spaces: Spaces) {
+    this.#device = device;
+    this.#spaces = spaces;
+  }
+
+  /** Does nothing in a tab that does not lead. */
+  async run(leader: Leader | undefined): Promise<void> {
+    const { env, troubles } = this.#device;
+    if (leader === undefined || this.#isEnding) return;
+    this.#isEnding = true;
+    try {
+      for (const { tag, within, ending, core } of this.#spaces.all.get()) {
+        const { atMs = Number.POSITIVE_INFINITY } = ending.get() ?? {};
+        const isOver = within !== undefined || core.record.get().left !== undefined;
+        if (isOver || env.clock.now() < atMs || !(await leader.isToEnd(tag))) continue;
+        const inner = this.#spaces.all.get().filter((each) => each.within === tag);
+        for (const each of inner) await leader.end(each.tag);
+        if (await leader.end(tag)) await this.#spaces.part(tag, "leave");
+      }
+      troubles.storage("deleting", undefined);
+    } catch (error) {
+      troubles.storage("deleting", error);
+    } finally {
+      this.#isEnding = false;
+    }
+  }
+}

@@ -1,0 +1,183 @@
+/** Starts leading each space that the device has open, connects it, and stops when it closes. */
+import type { SpaceAccess } from "@skein/shared/device/link.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { Effects } from "@skein/shared/sync/effects.ts";
+import type { Observable } from "../../platform/observable.ts";
+import type { PeerSpace } from "../../transport/peer-mesh.ts";
+import type { PeerTransport } from "../../transport/peer-transport.ts";
+import type { RelayTransport } from "../../transport/relay-transport.ts";
+import type { Device } from "../core/device.ts";
+import { shownKeys } from "../core/key-record.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { LedSpace } from "./led-space.ts";
+
+const pollMs = 50;
+const arrivesWithinMs = 5_000;
+/** After the database failed while a space was opened. */
+const beginAgainMs = 3_000;
+
+interface LedSpacesOptions<Space> {
+  readonly device: Device;
+  readonly cores: Observable<readonly SpaceCore[]>;
+  readonly transport: RelayTransport;
+  readonly peers: PeerTransport;
+  begin(core: SpaceCore): Promise<Space>;
+  /** Called before the space is connected. Returns what to stop when it closes. */
+  onStarted(space: Space): () => void;
+  onChanged(): void;
+}
+
+interface Prepared<Space> {
+  readonly space: Space;
+  readonly access: SpaceAccess;
+  readonly peerSpace: PeerSpace;
+}
+
+export class LedSpaces<Space extends LedSpace = LedSpace> {
+  readonly #spaces = new Map<SpaceTag, Space>();
+  readonly all: ReadonlyMap<SpaceTag, Space> = this.#spaces;
+  readonly #options: LedSpacesOptions<Space>;
+  readonly #effects: Effects;
+  readonly #beginning = new Set<SpaceTag>();
+  readonly #stops = new Map<SpaceTag, () => void>();
+  #closed = false;
+
+  constructor(options: LedSpacesOptions<Space>) {
+    this.#options = options;
+    this.#effects = new Effects(options.device.onBug);
+  }
+
+  get(tag: SpaceTag): Space | undefined {
+    return this.#spaces.get(tag);
+  }
+
+  /** Call whenever `cores` changes. */
+  update(): void {
+    this.#closeRemoved();
+    this.#beginAdded();
+  }
+
+  /** After a key change. Direct connections stay open, because they check membership themselves. */
+  renewAccess(space: Space): void {
+    if (this.get(space.core.tag) !== space) return;
+    const { transport, peers } = this.#options;
+    this.#effects.start(space.access(), (access) => transport.renew(access));
+    this.#effects.start(space.access(true), (access) => peers.renewAccess(access));
+  }
+
+  /** Waits a few seconds for a space that is still being opened. */
+  async whenLed(tag: SpaceTag): Promise<Space | undefined> {
+    await this.#until(() => this.#spaces.has(tag), arrivesWithinMs);
+    return this.get(tag);
+  }
+
+  /** Waits a few seconds for a space that is still connecting to its relay. */
+  async whenConnected(tag: SpaceTag): Promise<Space | undefined> {
+    await this.#until(() => {
+      const isComing = this.#beginning.has(tag) && !this.#spaces.has(tag);
+      return !isComing && this.#options.transport.stateOf(tag).kind !== "connecting";
+    }, arrivesWithinMs);
+    return this.get(tag);
+  }
+
+  /** Undefined if this tab stops leading first. */
+  async whenPersonal(): Promise<Space | undefined> {
+    const find = (): Space | undefined =>
+      [...this.#spaces.values()].find(({ core }) => core.record.get().kind === "personal");
+    await this.#until(() => find() !== undefined, Infinity);
+    return find();
+  }
+
+  /** Starts nothing more. The spaces stay open, so that they can announce their departure. */
+  stop(): void {
+    this.#closed = true;
+    for (const stop of this.#stops.values()) stop();
+    this.#effects.close();
+  }
+
+  async #until(isDone: () => boolean, msMax: number): Promise<void> {
+    const { clock } = this.#options.device.env;
+    const untilMs = clock.now() + msMax;
+    while (!this.#closed && clock.now() < untilMs && !isDone()) {
+      await new Promise((done) => setTimeout(done, pollMs));
+    }
+  }
+
+  #closeRemoved(): void {
+    const { cores, transport, peers } = this.#options;
+    const tags = new Set(cores.get().map(({ tag }) => tag));
+    for (const [tag, space] of this.#spaces) {
+      if (tags.has(tag)) continue;
+      this.#spaces.delete(tag);
+      // The user may join again.
+      this.#beginning.delete(tag);
+      this.#stops.get(tag)?.();
+      transport.remove(tag);
+      peers.remove(tag);
+      space.close();
+    }
+  }
+
+  /** Conversations begin after their space. */
+  #beginAdded(): void {
+    const { cores, device } = this.#options;
+    for (const core of cores.get()) {
+      const { tag } = core;
+      const { within, left } = core.record.get();
+      // One that is left with its space may still have something to send when that is gone.
+      const isLater = within !== undefined && left === undefined && !this.#spaces.has(within);
+      if (this.#beginning.has(tag) || isLater) continue;
+      this.#beginning.add(tag);
+      this.#effects.start(
+        this.#prepare(core),
+        (prepared) => this.#start(prepared),
+        (error) => {
+          device.troubles.storage(`leading ${tag}`, error);
+          setTimeout(() => {
+            this.#beginning.delete(tag);
+            if (!this.#closed) this.#beginAdded();
+          }, beginAgainMs);
+        },
+      );
+    }
+  }
+
+  async #prepare(core: SpaceCore): Promise<Prepared<Space>> {
+    const space = await this.#options.begin(core);
+    if (this.#closed) space.close();
+    try {
+      // What nobody is to know is taken back before anybody can ask.
+      await space.marks.begin();
+    } catch (error) {
+      space.close();
+      throw error;
+    }
+    return { space, access: await space.access(), peerSpace: await space.peerSpace() };
+  }
+
+  #start({ space, access, peerSpace }: Prepared<Space>): void {
+    const { device, cores, transport, peers } = this.#options;
+    const { core } = space;
+    const { tag } = core;
+    if (!cores.get().includes(core)) return space.close();
+    this.#spaces.set(tag, space);
+    this.#stops.set(tag, this.#options.onStarted(space));
+    // The last leader may have died between applying and telling.
+    const { applied } = space.replica;
+    device.tabs.post({ kind: "applied", space: tag, entries: [], state: applied });
+    this.#effects.start(core.applied([], applied), () => this.#options.onChanged());
+    // A tab may have appended, or said files, while the database was read.
+    space.moveFiles({ kind: "send files", space: tag, files: [] });
+    this.#effects.start(device.store.writerBase(tag, core.log), ({ head }) => {
+      if (head !== undefined) space.replica.ownAppended(head);
+    });
+    transport.add(access, core.record.get().relays);
+    // Keys may have changed while the database was read.
+    const shown = shownKeys(core.record.get()).certificates;
+    if (shown.length !== access.certificates.length) this.renewAccess(space);
+    peers.add(peerSpace);
+    device.troubles.storage(`leading ${tag}`, undefined);
+    this.#options.onChanged();
+    this.#beginAdded();
+  }
+}

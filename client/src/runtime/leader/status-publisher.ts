@@ -1,0 +1,108 @@
+/** Computes the sync status of the device and publishes it to every tab. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { Cell, sameValue, Soon } from "../../platform/observable.ts";
+import { relayName } from "../../transport/address.ts";
+import type { Network } from "../api/sync.ts";
+import type { IdleWatches } from "../conversations/idle-watches.ts";
+import type { Device } from "../core/device.ts";
+import { trackTask } from "../core/pending-work.ts";
+import type { SpaceTokens } from "../core/space-tokens.ts";
+import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
+import type { FrontDesk } from "../invites/front-desk.ts";
+import type { LeaderRelays } from "../relays/leader-relays.ts";
+import type { LeaderNetwork } from "./leader-network.ts";
+import type { LedSpaces } from "./led-spaces.ts";
+
+const publishEveryMs = 50;
+
+interface StatusSources {
+  readonly device: Device;
+  readonly network: LeaderNetwork;
+  readonly spaces: LedSpaces;
+  readonly tokens: SpaceTokens;
+  readonly relays: LeaderRelays;
+  readonly frontDesk: FrontDesk;
+  readonly watches: IdleWatches | undefined;
+}
+
+export class StatusPublisher {
+  readonly status: Cell<LeaderStatus>;
+  readonly #sources: StatusSources;
+  readonly #soon: Soon;
+  #closed = false;
+
+  /** Reads only `device` and `network` at once, so the other sources may be created later. */
+  constructor(sources: StatusSources) {
+    const { device } = sources;
+    this.#sources = sources;
+    this.status = new Cell({
+      network: this.#network(new Map()),
+      spaces: new Map(),
+      desks: new Map(),
+    });
+    this.#soon = new Soon(
+      () => this.update(),
+      (run) => setTimeout(() => void device.typing.shortPause().then(run), publishEveryMs),
+    );
+    trackTask(device, "publishing status", this.#soon);
+  }
+
+  updateSoon(): void {
+    this.#soon.ask();
+  }
+
+  update(): void {
+    if (this.#closed) return;
+    const { network, relays, watches } = this.#sources;
+    network.peers.look();
+    relays.look();
+    const status = this.#compute();
+    network.stun.look(status.network);
+    watches?.look(status);
+    if (sameValue(status, this.status.get())) return;
+    this.status.set(status);
+    this.broadcast();
+  }
+
+  broadcast(): void {
+    this.#sources.device.tabs.post({ kind: "status", status: this.status.get() });
+  }
+
+  close(): void {
+    this.#closed = true;
+  }
+
+  #compute(): LeaderStatus {
+    const { spaces: led, tokens, relays, frontDesk } = this.#sources;
+    const { transport, peers } = this.#sources.network;
+    const spaces = new Map<SpaceTag, SpaceStatus>();
+    for (const [tag, space] of led.all) {
+      const mesh = peers.mesh(tag);
+      const direct = [...(mesh?.links() ?? [])].map(([replica]) => replica);
+      const network = space.keys.seen(tokens.seen(tag, transport.stateOf(tag)));
+      if (network.kind !== "connected" && network.kind !== "connecting") space.handing.look();
+      const status = space.status(tokens.needsToken(tag) ?? network, {
+        direct,
+        dropped: mesh?.dropped ?? [],
+      });
+      spaces.set(tag, {
+        ...status,
+        movedTo: relays.movedTo(tag),
+        elsewhere: relays.elsewhere(tag),
+      });
+    }
+    const desks = new Map([...led.all.keys()].map((tag) => [tag, frontDesk.facts(tag)]));
+    return { network: this.#network(spaces), spaces, desks };
+  }
+
+  /** Of the device: the best that any of its spaces has. */
+  #network(spaces: ReadonlyMap<SpaceTag, SpaceStatus>): Network {
+    if (this.#sources.network.isOffline) return { kind: "off" };
+    const networks = [...spaces.values()].map(({ network }) => network);
+    for (const kind of ["connected", "connecting", "waiting", "refused"] as const) {
+      const found = networks.find((network) => network.kind === kind);
+      if (found !== undefined) return found;
+    }
+    return { kind: "connecting", relay: relayName(this.#sources.device.relay) };
+  }
+}

@@ -1,0 +1,31 @@
+/** Passes on to presence what each tab is showing, also for spaces that are led only later. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { Attention } from "../core/tabs.ts";
+import type { LedSpace } from "./led-space.ts";
+
+export class TabAttention {
+  readonly #spaces: ReadonlyMap<SpaceTag, LedSpace>;
+  readonly #byTab = new Map<string, Map<SpaceTag, Attention>>();
+
+  constructor(spaces: ReadonlyMap<SpaceTag, LedSpace>) {
+    this.#spaces = spaces;
+  }
+
+  set(tab: string, space: SpaceTag, attention: Attention): void {
+    const ofTab = this.#byTab.get(tab) ?? new Map<SpaceTag, Attention>();
+    this.#byTab.set(tab, ofTab.set(space, attention));
+    this.#spaces.get(space)?.presence.attend(tab, attention);
+  }
+
+  forget(tab: string): void {
+    this.#byTab.delete(tab);
+    for (const { presence } of this.#spaces.values()) presence.forget(tab);
+  }
+
+  replay({ core, presence }: LedSpace): void {
+    for (const [tab, ofTab] of this.#byTab) {
+      const attention = ofTab.get(core.tag);
+      if (attention !== undefined) presence.attend(tab, attention);
+    }
+  }
+}

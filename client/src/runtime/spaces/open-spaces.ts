@@ -1,0 +1,308 @@
+/** Opens and closes a tab's spaces to match their stored records, which other tabs change too. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { isLetGo } from "@skein/shared/space/parting.ts";
+import { Cell, type Observable, sameValue } from "../../platform/observable.ts";
+import type { SpacePutAway, SpaceSummary } from "../api/app.ts";
+import type { Conversations, ListedConversation } from "../conversations/conversations.ts";
+import type { IdleConversations } from "../conversations/idle-conversations.ts";
+import type { Device } from "../core/device.ts";
+import type { OwnIdentity } from "../core/identity.ts";
+import type { OpenSpace } from "../core/open-space.ts";
+import { PersonalSettings } from "../core/settings.ts";
+import { SpaceCore } from "../core/space-core.ts";
+import { type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
+import type { LeaderStatus } from "../core/status.ts";
+import { SpaceEntry } from "./space-entry.ts";
+import { SpaceExit } from "./space-exit.ts";
+
+type Kept = Awaited<ReturnType<SpaceRecords["all"]>>;
+type Leading = { readonly epoch: number; readonly onFenced: () => void } | undefined;
+
+type ManagedSpace = OpenSpace & {
+  readonly catalog: { readonly painted: Promise<unknown> };
+  readonly inner: Conversations;
+  lead(leading: Leading): void;
+  close(): void;
+};
+
+type LoadIdle = () => Promise<{ readonly IdleConversations: typeof IdleConversations }>;
+
+export interface OpenSpacesOptions<Space> {
+  readonly device: Device;
+  /** Throws before the first name. */
+  readonly me: () => OwnIdentity;
+  readonly status: Observable<LeaderStatus>;
+  readonly newSpace: (core: SpaceCore, listed?: ListedConversation) => Space;
+  /** One more is among `all`. */
+  readonly onOpened: () => void;
+}
+
+export class OpenSpaces<Space extends ManagedSpace> {
+  /** With the personal space. */
+  readonly cores = new Cell<readonly SpaceCore[]>([]);
+  /** Spaces and conversations, in the order in which they were entered. */
+  readonly all = new Cell<readonly Space[]>([]);
+  readonly summaries = new Cell<readonly SpaceSummary[]>([]);
+  readonly away = new Cell<readonly SpacePutAway[]>([]);
+  /** Undefined before the first name. */
+  readonly personal = new Cell<PersonalSettings | undefined>(undefined);
+  readonly isWhole = new Cell(false);
+  /** Whether conversations may stay unopened. Programs without a screen open all of them. */
+  allowsIdle = false;
+  /** Those that are not among `all` and `cores` yet. */
+  idle: IdleConversations | undefined;
+  protected readonly entry: SpaceEntry;
+  protected readonly exit: SpaceExit;
+  readonly #loadIdle: LoadIdle;
+  readonly #waking = new Map<SpaceTag, Space>();
+  readonly #options: OpenSpacesOptions<Space>;
+  readonly #device: Device;
+  readonly #records: SpaceRecords;
+  readonly #opening = new Map<SpaceTag, Promise<SpaceCore>>();
+  readonly #undo: (() => void)[] = [];
+  #whole = Promise.resolve();
+  #findingIdle: Promise<void> | undefined;
+  #hasLeftAny = true;
+  #leading: Leading;
+  #closed = false;
+
+  constructor(options: OpenSpacesOptions<Space>, loadIdle: LoadIdle) {
+    this.#options = options;
+    this.#device = options.device;
+    this.#records = new SpaceRecords(options.device.kv);
+    this.#loadIdle = loadIdle;
+    const host = {
+      ...options,
+      records: this.#records,
+      personal: this.personal,
+      onRecordsChanged: async (): Promise<void> => {
+        this.#summarise();
+        this.#noteAway(await this.#records.all());
+      },
+    };
+    this.entry = new SpaceEntry({ ...host, open: (tag, record) => this.#openSpace(tag, record) });
+    this.exit = new SpaceExit({
+      ...host,
+      cores: this.cores,
+      isClosed: () => this.#closed,
+      openWithin: (tag) => this.#whole.then(() => this.idle?.wakeWithin(tag)),
+      opening: (tag) => this.#opening.get(tag),
+      close: (core) => this.#shut(core),
+    });
+  }
+
+  /** Resolves once the conversations are open or listed that the first paint did without. */
+  get whole(): Promise<void> {
+    return this.#whole;
+  }
+
+  /** Opens an idle conversation. */
+  space(tag: SpaceTag): Space | undefined {
+    this.idle?.wake(tag);
+    return this.#waking.get(tag) ?? this.all.get().find((space) => space.tag === tag);
+  }
+
+  core(tag: SpaceTag): SpaceCore | undefined {
+    return this.cores.get().find((core) => core.tag === tag);
+  }
+
+  /** For `begin` and `follow`, which need the identity first: it is read at the same time. */
+  records(): Promise<Kept> {
+    return this.#records.all();
+  }
+
+  /** Opens all spaces, and the conversations that `isFirst` names; the others follow when these are shown. */
+  async begin(records: Kept, isFirst: (conversation: SpaceTag) => boolean): Promise<void> {
+    const kept = records.filter(({ value }) => !isLetGo(value));
+    this.#noteAway(records);
+    const now = kept.filter(({ key, value }) => value.within === undefined || isFirst(key));
+    await Promise.all(now.map(({ key, value }) => this.#openKept(key, value)));
+    await this.#untilListed();
+    if (now.length === kept.length) this.isWhole.set(true);
+    else this.#whole = this.#device.shown.then(() => this.#openOthers());
+  }
+
+  /** Opens and shuts as the records say, which somebody else has written. */
+  async follow(records: Kept): Promise<void> {
+    await this.#findingIdle;
+    for (const { key, value } of records) {
+      if (this.idle?.remains(key, value) === true) continue;
+      if (isLetGo(value)) {
+        this.#device.troubles.opening(key, undefined);
+        await this.#opening.get(key)?.catch(() => {});
+        const left = this.space(key)?.core;
+        if (left !== undefined) await this.#shut(left);
+        continue;
+      }
+      const core = await this.#openKept(key, value);
+      core?.record.set(value);
+    }
+    this.#noteAway(records);
+    this.#summarise();
+  }
+
+  /** Also of those that are opened later. Undefined: another tab leads. */
+  lead(leading: Leading): void {
+    this.#leading = leading;
+    for (const space of this.all.get()) space.lead(leading);
+  }
+
+  /** Nothing more is begun: the database is gone. */
+  stop(): void {
+    this.#closed = true;
+  }
+
+  close(): void {
+    this.stop();
+    this.idle?.close();
+    for (const undo of this.#undo) undo();
+    for (const space of this.all.get()) space.close();
+    for (const core of this.cores.get()) core.close();
+  }
+
+  /** A tab may have been closed before it had deleted what it held of a conversation that was left. */
+  async forgetLeft(): Promise<void> {
+    if (!this.#hasLeftAny) return;
+    const { store } = this.#device;
+    for (const { key, value } of await this.#records.all()) {
+      if (!isLetGo(value) || (await store.heads(key)).length === 0) continue;
+      const { forgetSpace } = await import("./forget-space.ts");
+      await forgetSpace(this.#device, key);
+    }
+  }
+
+  /** By their records as they are now: another tab may have left one since. */
+  async #openOthers(): Promise<void> {
+    try {
+      const records = this.#closed ? [] : await this.#records.all();
+      const kept = records.filter(({ value }) => !isLetGo(value));
+      // Without summaries every conversation is opened.
+      await (this.#findingIdle = this.#findIdle(kept).catch(() => {}));
+      const active = kept.filter(({ key }) => !this.#closed && this.idle?.all.has(key) !== true);
+      await Promise.all(active.map(({ key, value }) => this.#openKept(key, value)));
+      await this.#untilListed();
+    } catch (error) {
+      this.#device.troubles.storage("records", error);
+    }
+    this.isWhole.set(true);
+  }
+
+  async #findIdle(records: Kept): Promise<void> {
+    const { IdleConversations: Idle } = await this.#loadIdle();
+    const settings = this.personal.get();
+    if (settings === undefined || this.#closed || !this.allowsIdle) return;
+    this.idle = new Idle({
+      ...this.#options,
+      settings,
+      spaces: this.all,
+      isOpen: (tag) => this.#opening.has(tag),
+      open: (core, listed) => {
+        this.#waking.set(core.tag, this.#options.newSpace(core, listed));
+        // A view may ask for it while it renders, when no observable may change.
+        this.#opening.set(
+          core.tag,
+          Promise.resolve().then(() => this.#opened(core)),
+        );
+      },
+    });
+    await this.idle.begin(records);
+  }
+
+  /** A conversation that cannot be opened is told of, and keeps nobody from the others. */
+  async #openKept(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore | undefined> {
+    const { troubles } = this.#device;
+    try {
+      const core = await this.#openSpace(tag, record);
+      troubles.opening(tag, undefined);
+      return core;
+    } catch (error) {
+      if (record.within === undefined) throw error;
+      troubles.opening(tag, error);
+      return undefined;
+    }
+  }
+
+  #untilListed(): Promise<unknown> {
+    return Promise.all(this.all.get().map((space) => space.catalog.painted));
+  }
+
+  async #shut(core: SpaceCore): Promise<void> {
+    const space = this.space(core.tag);
+    if (space === undefined) return;
+    this.all.set(this.all.get().filter((other) => other !== space));
+    this.cores.set(this.cores.get().filter((other) => other !== core));
+    this.#parentOf(core)?.inner.remove(space);
+    this.#opening.delete(core.tag);
+    this.#summarise();
+    space.close();
+    this.#device.troubles.over((trouble) => "space" in trouble && trouble.space === core.tag);
+    const { forgetSpace } = await import("./forget-space.ts");
+    await forgetSpace(this.#device, core.tag);
+  }
+
+  #parentOf(core: SpaceCore): Space | undefined {
+    const { within } = core.record.get();
+    return within && this.space(within);
+  }
+
+  #openSpace(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore> {
+    this.idle?.wake(tag);
+    let opening = this.#opening.get(tag);
+    if (opening === undefined) {
+      if (record.within !== undefined) this.#device.privacy.belongs(tag, record.within);
+      opening = SpaceCore.open(this.#device, tag, record, this.#options.me).then((core) =>
+        this.#opened(core),
+      );
+      this.#opening.set(tag, opening);
+      opening.catch(() => this.#opening.delete(tag));
+    }
+    return opening;
+  }
+
+  #opened(core: SpaceCore): SpaceCore {
+    this.cores.set([...this.cores.get(), core]);
+    if (core.record.get().kind === "personal") {
+      const settings = new PersonalSettings(core);
+      this.personal.set(settings);
+      this.#device.privacy.begin(core, settings);
+      return core;
+    }
+    const space = this.#waking.get(core.tag) ?? this.#options.newSpace(core);
+    this.#waking.delete(core.tag);
+    if (space.within !== undefined) core.outer = () => this.#parentOf(core)?.core;
+    const bySince = (a: Space, b: Space) =>
+      a.core.record.get().sinceMs - b.core.record.get().sinceMs;
+    this.all.set([...this.all.get(), space].sort(bySince));
+    for (const each of this.all.get()) {
+      if (each.within === core.tag) space.inner.add(each);
+    }
+    this.#parentOf(core)?.inner.add(space);
+    if (core.record.get().left !== undefined) this.exit.finish(core);
+    space.lead(this.#leading);
+    const summarise = () => this.#summarise();
+    this.#undo.push(space.summary.subscribe(summarise), core.record.subscribe(summarise));
+    this.#summarise();
+    this.#options.onOpened();
+    return core;
+  }
+
+  #noteAway(records: Kept): void {
+    this.#hasLeftAny = records.some(({ value }) => isLetGo(value));
+    const away = records.flatMap(({ key: tag, value: { left, name, within } }) =>
+      left === "away" && within === undefined ? [{ tag, name }] : [],
+    );
+    if (!sameValue(away, this.away.get())) this.away.set(away);
+  }
+
+  #summarise(): void {
+    const summaries = this.all
+      .get()
+      .flatMap(({ within, summary, core }) =>
+        within === undefined && isShown(core.record.get()) ? [summary.get()] : [],
+      );
+    if (!sameValue(summaries, this.summaries.get())) this.summaries.set(summaries);
+  }
+}
+
+/** What is put away stays in sight for as long as something of it is nowhere else. */
+const isShown = ({ left }: SpaceRecord): boolean => left === undefined || left === "putting away";

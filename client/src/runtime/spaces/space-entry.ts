@@ -1,0 +1,105 @@
+/** Adds a space to the device: by creating it, by an invite, or with keys from another device. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
+import type { Observable } from "../../platform/observable.ts";
+import type { Device } from "../core/device.ts";
+import type { OwnIdentity } from "../core/identity.ts";
+import type { PersonalSettings } from "../core/settings.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { newReplica, type SpaceRecord, type SpaceRecords } from "../core/space-records.ts";
+
+export type Entrance = Omit<SpaceRecord, "replica">;
+
+interface EntryHost {
+  readonly device: Device;
+  readonly records: SpaceRecords;
+  readonly personal: Observable<PersonalSettings | undefined>;
+  me(): OwnIdentity;
+  open(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore>;
+  onRecordsChanged(): Promise<void>;
+}
+
+export class SpaceEntry {
+  readonly #host: EntryHost;
+
+  constructor(host: EntryHost) {
+    this.#host = host;
+  }
+
+  /** By an invite. False where its keys are those of this person's personal space. */
+  async join(tag: SpaceTag, entrance: Entrance, identity: OwnIdentity): Promise<boolean> {
+    const replica = await newReplica(this.#host.device.suite, identity, tag);
+    const record = await this.#host.records.add(tag, { ...entrance, replica, isAnew: true });
+    if (record.kind === "personal") return false;
+    await this.#enter(tag, record);
+    return true;
+  }
+
+  async foundPersonal(identity: OwnIdentity): Promise<void> {
+    await this.#host.device.platform.locks.request(
+      `${this.#host.device.name}/personal`,
+      async () => {
+        const records = await this.#host.records.all();
+        const held = records.find(({ value }) => value.kind === "personal");
+        if (held !== undefined) await this.#host.open(held.key, held.value);
+        else await this.found("personal", identity.name, identity);
+      },
+    );
+  }
+
+  async found(
+    kind: SpaceKind,
+    name: string,
+    identity: OwnIdentity,
+    more: Partial<SpaceRecord> = {},
+  ): Promise<SpaceCore> {
+    const { foundSpace } = await loadBeginnings();
+    const { tag, record } = await foundSpace(this.#host.device, identity, kind, name);
+    return this.#enter(tag, await this.#host.records.add(tag, { ...record, ...more }));
+  }
+
+  async enterHandedOver(tag: SpaceTag, entrance: Entrance): Promise<void> {
+    // An offer outlasts the membership while its author is offline, and a new device has no record of leaving.
+    const personal = this.#host.personal.get();
+    const [{ listedIn }] = await Promise.all([import("../devices/own-spaces.ts"), personal?.ready]);
+    const listed = personal && listedIn(personal, tag);
+    if (listed !== "unknown" && listed?.state === "left") return;
+    const held = await this.#host.records.all();
+    // It is in already, or this person has left it.
+    if (held.some(({ key }) => key === tag)) return;
+    const entered = held.filter(
+      ({ value: { admission, left } }) => admission.kind === "named" && left !== "gone",
+    );
+    const byThem = entered.filter(({ value }) => value.handedBy === entrance.handedBy);
+    if (entered.length >= conversationsMax || byThem.length >= ofOneMemberMax) return;
+    await this.enterOwn(tag, entrance);
+  }
+
+  /** With keys that this person has already, and a replica of this device's own. */
+  async enterOwn(tag: SpaceTag, entrance: Entrance): Promise<void> {
+    const replica = await newReplica(this.#host.device.suite, this.#host.me(), tag);
+    await this.#enter(tag, await this.#host.records.add(tag, { ...entrance, replica }));
+  }
+
+  /** A space that is new to this device: open in all tabs once we have introduced ourselves. */
+  async #enter(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore> {
+    const core = await this.#host.open(tag, record);
+    await core.ready;
+    this.#host.device.tabs.post({ kind: "records" });
+    await this.#host.onRecordsChanged();
+    return core;
+  }
+}
+
+/**
+ * Others can begin so many with somebody: each costs their device a little, and a connection to a relay has
+ * room for 512 spaces. One member alone can neither fill that nor keep the others out.
+ */
+const conversationsMax = 256;
+const ofOneMemberMax = 64;
+
+/**
+ * Also offline: the service worker has it.
+ * @public
+ */
+export const loadBeginnings = () => import("../devices/beginnings.ts");

@@ -1,0 +1,82 @@
+/** Removes a space and its conversations from the device when the user leaves it or puts it away. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { after, type Parting } from "@skein/shared/space/parting.ts";
+import { type Observable, until } from "../../platform/observable.ts";
+import type { Device } from "../core/device.ts";
+import type { PersonalSettings } from "../core/settings.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { recordAfter, type SpaceRecord, type SpaceRecords } from "../core/space-records.ts";
+import type { LeaderStatus } from "../core/status.ts";
+
+interface ExitHost {
+  readonly device: Device;
+  readonly records: SpaceRecords;
+  readonly status: Observable<LeaderStatus>;
+  readonly personal: Observable<PersonalSettings | undefined>;
+  readonly cores: Observable<readonly SpaceCore[]>;
+  isClosed(): boolean;
+  /** Opens the idle conversations of a space. */
+  openWithin(tag: SpaceTag): Promise<void>;
+  opening(tag: SpaceTag): Promise<SpaceCore> | undefined;
+  close(core: SpaceCore): Promise<void>;
+  onRecordsChanged(): Promise<void>;
+}
+
+export class SpaceExit {
+  readonly #host: ExitHost;
+
+  constructor(host: ExitHost) {
+    this.#host = host;
+  }
+
+  /** With the conversations that belong to it. One that could not be opened goes as soon as it can be. */
+  async part(tag: SpaceTag, event: Exclude<Parting, "over">): Promise<void> {
+    await this.#host.openWithin(tag);
+    const records = await this.#host.records.all();
+    const itself = records.find(({ key, value }) => key === tag && value.kind !== "personal");
+    if (itself === undefined) throw new Error(`no space ${tag}`);
+    const isNews = after(itself.value, event).left !== itself.value.left;
+    const inner = isNews ? records.filter(({ value }) => value.within === tag) : [];
+    const parting: SpaceCore[] = [];
+    for (const { key, value } of [...inner, itself]) {
+      // The list has a line for each conversation, which may not say so yet.
+      const its = key !== tag && event === "listed as left" ? "leave" : event;
+      const part = (record: SpaceRecord) => recordAfter(record, its);
+      if (part(value) === value) continue;
+      const core = await this.#host.opening(key)?.catch(() => undefined);
+      await (core === undefined ? this.#host.records.change(key, part) : core.changeRecord(part));
+      if (core === undefined) this.#host.device.tabs.post({ kind: "records" });
+      else if (part(value).left !== value.left) parting.push(core);
+    }
+    // Only now: a conversation that is away while its space is here would be brought back.
+    for (const core of parting) this.finish(core);
+    await this.#host.onRecordsChanged();
+  }
+
+  finish(core: SpaceCore): void {
+    import("./leaving.ts")
+      .then(
+        async ({ finishLeaving }) => (await this.#isToGo(core)) && finishLeaving(core, this.#host),
+      )
+      .then(async (isGone) => {
+        if (!isGone) return;
+        await this.#host.onRecordsChanged();
+        await this.#host.close(core);
+      })
+      .catch((error: unknown) => this.#host.device.troubles.storage("leaving", error));
+  }
+
+  /**
+   * A conversation is put away after its space: until then the person may leave instead, which takes its keys. False
+   * if they did.
+   */
+  async #isToGo({ record }: SpaceCore): Promise<boolean> {
+    const { within, left } = record.get();
+    if (within === undefined || left !== "putting away") return true;
+    const parent = await this.#host.opening(within);
+    if (parent?.record.get().left !== undefined) {
+      await until(this.#host.cores, () => !this.#host.cores.get().includes(parent));
+    }
+    return record.get().left === left;
+  }
+}
