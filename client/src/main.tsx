@@ -14,6 +14,7 @@ import {
 import { watchPersistence } from "./features/common/persistence.ts";
 import type { App } from "./runtime/api/app.ts";
 import { openApp } from "./runtime/compose/app.ts";
+import { browserPage, revealPage } from "./platform/browser-page.ts";
 import { browserPlatform } from "./runtime/compose/platform.ts";
 import { placeOf, takeInvite } from "./model/places/place.ts";
 import { watchAttention } from "./ui/attention.ts";
@@ -45,7 +46,13 @@ if (obstacle === undefined) await start();
 else root.render(<Gate obstacle={obstacle} />);
 
 async function start(): Promise<void> {
-  const platform = browserPlatform();
+  const page = browserPage();
+  const platform = browserPlatform(page);
+  page.left.addEventListener("abort", () => (document.title = "Skein"));
+  page.onRestored.on(() => {
+    discardUnsaved();
+    location.reload();
+  });
   watchAttention(platform.page.active);
   watchPointer();
   watchRareSheets();
@@ -60,6 +67,9 @@ async function start(): Promise<void> {
       platform,
       first: { space: place.kind === "start" ? undefined : place.space, shown: shown.promise },
       unlock: askForPassphrase,
+      onHide: () => {
+        if (!isRestarting) page.conceal();
+      },
       onLocked: restart,
       onErased: () => {
         discardUnsaved();
@@ -96,6 +106,7 @@ function restart(): void {
   isRestarting = true;
   flushSync(() => root.render(null));
   document.title = "Skein";
+  revealPage();
   if (hasUnsaved()) root.render(<SavingBeforeLock onDiscard={discardUnsaved} />);
   reloadWhenSaved();
 }

@@ -159,6 +159,7 @@ export class Browser {
       readonly isUnattended?: boolean;
       readonly unlock?: AppOptions["unlock"];
       readonly onLocked?: AppOptions["onLocked"];
+      readonly onHide?: AppOptions["onHide"];
       readonly first?: AppOptions["first"];
     } = {},
   ): Promise<Tab> {
@@ -234,6 +235,7 @@ export class Browser {
     const app = await openApp({
       ...{ platform, onBug },
       ...(options.unlock && { unlock: options.unlock }),
+      ...(options.onHide && { onHide: options.onHide }),
       ...(options.first && { first: options.first }),
       ...(options.onLocked && { onLocked: options.onLocked }),
     });

@@ -1,5 +1,6 @@
 /** The page port in a browser. */
-import { Cell } from "./observable.ts";
+import { Cell, Events } from "./observable.ts";
+import { hasLeft, isSuspended, watchLifecycle } from "./page-lifecycle.ts";
 import type { Page } from "./ports.ts";
 
 /** Without a touch for so long a person counts as away. */
@@ -7,50 +8,57 @@ const idleAfterMs = 3 * 60_000;
 /** Screen readers and dictation click and write without a pointer or keys. */
 const touches = ["pointerdown", "pointermove", "keydown", "wheel", "focus", "click", "input"];
 
-export function browserPage(): Page {
-  const isVisible = () => document.visibilityState === "visible";
-  const visible = new Cell(isVisible());
-  const active = new Cell(isVisible() && document.hasFocus());
-  const hiding = new Set<() => void>();
+export interface BrowserPage extends Required<Page> {
+  /** Aborted when the page enters the back/forward cache, after `suspended` has changed. */
+  readonly left: AbortSignal;
+  /** The page is back from that cache, blank and without its database. */
+  readonly onRestored: Events<void>;
+}
+
+export function browserPage(): BrowserPage {
+  const [hiding, leaving, onRestored] = [
+    new Events<void>(),
+    new Events<void>(),
+    new Events<void>(),
+  ];
+  // Promises advance between listeners, so writes that start here can commit before the database is released.
+  addEventListener("pagehide", () => {
+    hiding.emit();
+    leaving.emit();
+  });
+  const state = watchLifecycle();
+  const visible = new Cell(state.get() === "visible");
+  const active = new Cell(false);
+  const suspended = new Cell(false);
+  const left = new AbortController();
   let idle: ReturnType<typeof setTimeout> | undefined;
 
-  const touched = () => {
+  const touched = (): void => {
     clearTimeout(idle);
-    active.set(isVisible() && document.hasFocus());
+    active.set(visible.get() && document.hasFocus());
     idle = setTimeout(() => active.set(false), idleAfterMs);
-  };
-  const hide = () => {
-    for (const listener of [...hiding]) listener();
   };
   for (const touch of touches) addEventListener(touch, touched, { passive: true, capture: true });
   addEventListener("blur", () => active.set(false));
-  document.addEventListener("visibilitychange", () => {
-    visible.set(isVisible());
-    if (isVisible()) touched();
-    else {
-      active.set(false);
-      hide();
-    }
-  });
-  // A page that is closed while in front is never told that it is hidden in some browsers.
-  addEventListener("pagehide", hide);
   touched();
 
+  state.subscribe(() => {
+    const now = state.get();
+    if (hasLeft(now)) conceal();
+    visible.set(now === "visible");
+    touched();
+    // A hidden page can be discarded without another event.
+    if (now === "hidden") hiding.emit();
+    suspended.set(isSuspended(now));
+    if (hasLeft(now)) left.abort();
+    if (now === "restored") onRestored.emit();
+  });
+
   return {
-    visible,
-    active,
-    onHide(listener) {
-      hiding.add(listener);
-      return () => hiding.delete(listener);
-    },
-    onLeave(listener) {
-      const quit = new AbortController();
-      const leave = ({ persisted }: PageTransitionEvent) => {
-        if (!persisted) listener();
-      };
-      addEventListener("pagehide", leave, { signal: quit.signal });
-      return () => quit.abort();
-    },
+    ...{ visible, active, suspended, conceal, onRestored },
+    left: left.signal,
+    onHide: (listener) => hiding.on(listener),
+    onLeave: (listener) => leaving.on(listener),
     onNetwork(listener) {
       const quit = new AbortController();
       addEventListener("online", () => listener(true), { signal: quit.signal });
@@ -58,4 +66,22 @@ export function browserPage(): Page {
       return () => quit.abort();
     },
   };
+}
+
+const concealments = new Set<() => void>();
+
+function conceal(): () => void {
+  const end = (): void => {
+    concealments.delete(end);
+    if (concealments.size === 0) revealPage();
+  };
+  concealments.add(end);
+  document.body.style.display = "none";
+  return end;
+}
+
+/** Ends every concealment. For a page that no longer renders the app. */
+export function revealPage(): void {
+  concealments.clear();
+  document.body.style.display = "";
 }

@@ -10,6 +10,10 @@ export interface Page {
   readonly visible: Observable<boolean>;
   /** Visible, in front, and somebody has touched it lately. */
   readonly active: Observable<boolean>;
+  /** Frozen or cached by the browser. It must release what other tabs need, without waiting for anything. */
+  readonly suspended?: Observable<boolean>;
+  /** Blanks the page until the result is called. */
+  conceal?(): () => void;
   /** Last call before the page is hidden or goes: what is not written yet is written now. */
   onHide(listener: () => void): () => void;
   /** The page goes for good; nothing asynchronous will be seen to its end. */

@@ -19,6 +19,7 @@ import {
   type Reading,
   type Writing,
 } from "@skein/shared/device/kv.ts";
+import type { OpenTransactions } from "./open-transactions.ts";
 import { type Migration, migrations } from "./schema.ts";
 
 /** Why an open database ended although nobody here closed it. */
@@ -51,6 +52,8 @@ export interface OpeningOptions {
   readonly onLost?: (reopened: Promise<void>) => void;
   /** Whether a reopened database is still this device's. If not, it ends as "erased" before anything is written. */
   readonly isIntact?: (kv: Kv) => Promise<boolean>;
+  /** Told of each transaction, so that a page that is being suspended can abort them. */
+  readonly transactions?: OpenTransactions;
   /** Other than the app's own only in tests. */
   readonly migrations?: readonly Migration[];
 }
@@ -88,7 +91,7 @@ export async function openIdbKv(options: OpeningOptions): Promise<Opening> {
   } catch (error) {
     return refused(migrationFailure ?? error);
   }
-  return { kind: "open", kv: new IdbKv(database) };
+  return { kind: "open", kv: new IdbKv(database, options.transactions) };
 }
 
 async function migrate(
@@ -134,14 +137,16 @@ const readsAgainMax = 3;
 
 class IdbKv implements Kv {
   readonly #database: IDBPDatabase;
+  readonly #open: OpenTransactions | undefined;
 
-  constructor(database: IDBPDatabase) {
+  constructor(database: IDBPDatabase, open: OpenTransactions | undefined) {
+    this.#open = open;
     this.#database = database;
   }
 
   async read<T>(stores: readonly string[], body: (tx: Reading) => Promise<T>): Promise<T> {
     const { value } = await run(
-      () => this.#database.transaction([...stores], "readonly"),
+      () => this.#track(this.#database.transaction([...stores], "readonly")),
       body,
       readsAgainMax,
     );
@@ -153,7 +158,8 @@ class IdbKv implements Kv {
     durability: Durability,
     body: (tx: Writing) => Promise<T>,
   ): Promise<T> {
-    const begin = () => this.#database.transaction([...stores], "readwrite", { durability });
+    const begin = () =>
+      this.#track(this.#database.transaction([...stores], "readwrite", { durability }));
     const { value, settled } = await run(begin, body);
     const failure = await settled;
     if (failure !== undefined) throw failure;
@@ -163,6 +169,11 @@ class IdbKv implements Kv {
   /** Transactions that were begun are still done. */
   close(): void {
     this.#database.close();
+  }
+
+  #track(transaction: Transaction): Transaction {
+    this.#open?.add(transaction);
+    return transaction;
   }
 }
 

@@ -422,3 +422,40 @@ describe("the way to relays", () => {
     expect(sockets).toHaveLength(1);
   });
 });
+
+describe("a connection check", () => {
+  const tag = tagOf("aa");
+  async function connected() {
+    const setUp = transportTo(new Map([["one.test", () => "welcome"]]));
+    setUp.transport.add(await spaceAccess(tag), [one]);
+    await becomes(setUp.transport, tag, { kind: "connected" });
+    return setUp;
+  }
+
+  it.each([
+    ["replaces a silent socket", false, 2],
+    ["keeps a socket that answers", true, 1],
+  ])("%s", async (_, answersPings, socketCount) => {
+    const { transport, sockets, clock, alarm } = await connected();
+    sockets[0]!.answersPings = answersPings;
+    transport.check();
+    expect(alarm.atMs).toBeLessThanOrEqual(clock.ms + 3_000);
+    // Buffered before the page was suspended.
+    sockets[0]!.answer({ type: "pong", token: 0 });
+    await Promise.resolve();
+    clock.ms += 3_000;
+    transport.tick();
+    expect(sockets).toHaveLength(socketCount);
+    await becomes(transport, tag, { kind: "connected" });
+    transport.close();
+  });
+
+  it("ends the wait before a retry", async () => {
+    const { transport, sockets } = await connected();
+    sockets[0]!.end(1006);
+    expect(transport.stateOf(tag).kind).toBe("waiting");
+    transport.check();
+    await becomes(transport, tag, { kind: "connected" });
+    transport.close();
+  });
+});

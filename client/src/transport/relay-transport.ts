@@ -93,11 +93,16 @@ type Quit = (afterMs?: number) => void;
  */
 const hangsMs = 2_000;
 
+/** How long `check` waits in silence for its answer. */
+const checkMs = 3_000;
+
 interface Relay {
   readonly origin: RelayOrigin;
   readonly retry: Retry;
   readonly pulse: Pulse;
   phase: Phase;
+  /** The deadline of a `check` of that phase. */
+  check?: { readonly phase: Phase; untilMs: number } | undefined;
 }
 
 type Refusal = Extract<RetryState, { kind: "refused" }>;
@@ -201,6 +206,20 @@ export class RelayTransport implements Sleeper {
     this.#options.host.onChanged();
   }
 
+  /** Ends retry waits, and replaces connections that do not answer: iOS cuts them without a `close` event. */
+  check(): void {
+    if (this.#closed) return;
+    const untilMs = this.#options.env.clock.now() + checkMs;
+    for (const relay of this.#relays.values()) {
+      const { phase, retry } = relay;
+      if (phase.kind !== "idle") relay.check = { phase, untilMs };
+      else if (retry.state.kind === "waiting") retry.reset();
+      linkOf(relay)?.connection.whenRead(() => (relay.check = undefined));
+    }
+    this.#decide();
+    this.#options.host.onChanged();
+  }
+
   /**
    * The system lost its network: sockets would hang for a minute. Relays on this very machine are
    * reached again by the first retry.
@@ -260,6 +279,7 @@ export class RelayTransport implements Sleeper {
     for (const relay of this.#relays.values()) {
       const link = linkOf(relay);
       const { state } = relay.retry;
+      wakeAtMs = Math.min(wakeAtMs, checkDeadlineMs(relay));
       if (link !== undefined) {
         wakeAtMs = Math.min(wakeAtMs, link.wakeAtMs(), relay.pulse.wakeAtMs());
       }
@@ -272,6 +292,10 @@ export class RelayTransport implements Sleeper {
 
   tick(): void {
     for (const relay of [...this.#relays.values()]) {
+      if (this.#options.env.clock.now() >= checkDeadlineMs(relay)) {
+        this.#drop(relay, codes.deadline, "no answer");
+        relay.retry.reset();
+      }
       linkOf(relay)?.tick();
       if (relay.phase.kind === "linked" && relay.pulse.tick()) this.#openBeside(relay, relay.phase);
     }
@@ -349,6 +373,8 @@ export class RelayTransport implements Sleeper {
   }
 
   #heard(relay: Relay, frame: Uint8Array): void {
+    // The answer may be queued behind this frame, but the frame may also predate the cut.
+    if (relay.check) relay.check.untilMs = this.#options.env.clock.now() + checkMs;
     relay.pulse.heard(frame);
     endBeside(relay);
   }
@@ -470,6 +496,9 @@ export class RelayTransport implements Sleeper {
     return relay;
   }
 }
+
+const checkDeadlineMs = ({ check, phase }: Relay): number =>
+  check?.phase === phase ? check.untilMs : Infinity;
 
 const linkOf = ({ phase }: Relay): RelayLink | undefined =>
   phase.kind === "linked" ? phase.link : undefined;

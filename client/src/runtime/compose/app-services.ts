@@ -11,6 +11,7 @@ import { NetworkSettings } from "../core/network-settings.ts";
 import { StorageWatch } from "../core/storage-state.ts";
 import { Account } from "../devices/account.ts";
 import type { DeviceLock } from "../lock/device-lock.ts";
+import { checkSignOutOnReturn } from "../lock/sign-out-check.ts";
 import { Joining } from "../spaces/joining.ts";
 import { TabLifecycle } from "../spaces/tab-lifecycle.ts";
 import { HeldSpaces } from "./held-spaces.ts";
@@ -73,6 +74,7 @@ export class AppServices {
       },
     });
     this.lifecycle = this.#register(new TabLifecycle(this));
+    this.#register(checkSignOutOnReturn(this, lock));
     addWorkSource(device, () => tabWork(device, held, link));
   }
 

@@ -50,6 +50,8 @@ export interface AppOptions {
   readonly first?: FirstSight;
   /** The device has a passphrase, and no other tab is open that knows it. */
   readonly unlock?: (door: LockedDoor) => Promise<void>;
+  /** The screen must be cleared at once. `onLocked` follows when pending writes are done. */
+  readonly onHide?: () => void;
   /** It was locked, or everything on it was erased: the page is to begin anew. */
   readonly onLocked?: () => void;
   /** If given, called instead of `onLocked` after an erase. Pending writes never finish then. */

@@ -101,6 +101,8 @@ export class Leader {
         return spaces.get(wish.space)?.markRead(wish.document, wish.vector);
       case "connect now":
         return this.#connectNow();
+      case "check connection":
+        return network.transport.check();
       case "compare":
         return spaces.get(wish.space)?.compare();
       case "watch connections":

@@ -41,6 +41,7 @@ export async function openDevice(
   const { unlock = () => Promise.reject(new Error("locked, and nobody is here")) } = options;
   const lock = await DeviceLock.open({
     ...{ platform, name, kv: opening.kv, unlock },
+    onHide: () => options.onHide?.(),
     onLocked: () => void Promise.resolve(app()?.untilWritten()).then(options.onLocked),
     onErased: () => (options.onErased ?? options.onLocked)?.(),
     onUnsealed: (error) => troubles.storage("sealing", error),

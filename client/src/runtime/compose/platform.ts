@@ -5,8 +5,9 @@
 import type { Env } from "@skein/shared/env.ts";
 import { openReopeningKv } from "../../storage/reopening-kv.ts";
 import { clock } from "../../platform/clock.ts";
-import { browserPage } from "../../platform/browser-page.ts";
+import { type BrowserPage, browserPage } from "../../platform/browser-page.ts";
 import { browserStorage } from "../../platform/browser-storage.ts";
+import { channelUntil, locksUntil } from "../../platform/page-resources.ts";
 import type { Platform } from "../core/device.ts";
 
 export { browserStorage };
@@ -32,16 +33,16 @@ export const realEnv = (crypto: Crypto): Env => ({
   },
 });
 
-export function browserPlatform(): Platform {
+export function browserPlatform(page: BrowserPage = browserPage()): Platform {
   return {
     origin: location.origin,
     replica: replicaIn(location.search),
     env: realEnv(crypto),
     crypto,
-    locks: navigator.locks,
-    page: browserPage(),
-    openKv: openReopeningKv,
-    newChannel: (name) => new BroadcastChannel(name),
+    locks: locksUntil(page.left, navigator.locks),
+    page,
+    openKv: (options) => openReopeningKv(options, page),
+    newChannel: (name) => channelUntil(page.left, name),
     newSocket: (address) => new WebSocket(address),
     newPeerSocket: "browser",
     fetch: (address, init) => fetch(address, init),

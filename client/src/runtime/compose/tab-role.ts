@@ -37,6 +37,7 @@ export class TabRole {
   #notifier: Notifier | undefined;
   #push: LeaderPush | undefined;
   #epoch: number | undefined;
+  #stopWatching: (() => void) | undefined;
   #closed = false;
 
   constructor(options: TabRoleOptions) {
@@ -52,12 +53,21 @@ export class TabRole {
 
   /** From now on it may come to lead. @param durable whether the browser keeps what this device stores. */
   begin(durable: boolean): void {
-    const { name, platform, store, tabs, troubles } = this.#device;
+    const { platform } = this.#device;
     // Who leads later needs it when the tab that led hangs, and a service worker may hang with it. What
     // cannot be had now is asked for, and missed in words, when this tab leads (`#lead`).
     loadLeader().catch(() => {});
     loadNotifier().catch(() => {});
     platform.loadNotifications?.().catch(() => {});
+    this.#stopWatching = platform.page.suspended?.subscribe(() => this.#compete(durable));
+    this.#compete(durable);
+  }
+
+  /** A suspended page neither leads nor waits to lead. */
+  #compete(durable: boolean): void {
+    const { name, platform, store, tabs, troubles } = this.#device;
+    this.#leadership?.close();
+    if (platform.page.suspended?.get()) return;
     this.#leadership = new Leadership({
       locks: platform.locks,
       lockName: `${name}/leader`,
@@ -77,6 +87,7 @@ export class TabRole {
 
   close(): void {
     this.#closed = true;
+    this.#stopWatching?.();
     this.#leadership?.close();
   }
 

@@ -145,6 +145,8 @@ export type Wish =
   /** The person has another name: for the profile in every space. */
   | { readonly kind: "name"; readonly name: string }
   | { readonly kind: "connect now" }
+  /** The user has returned to a tab. The system may have cut the connection silently. */
+  | { readonly kind: "check connection" }
   | { readonly kind: "compare"; readonly space: SpaceTag }
   /** The tab shows who is connected with whom; said again as long as it does. */
   | { readonly kind: "watch connections"; readonly space: SpaceTag }

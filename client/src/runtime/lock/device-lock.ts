@@ -19,6 +19,7 @@ import type { KeysUnderPassphrase } from "../../model/backup/passphrase.ts";
 import type { Marks } from "../../platform/ports.ts";
 import type { Platform } from "../core/device.ts";
 import type { LockedDoor } from "../api/devices.ts";
+import { LockTimer } from "./lock-timer.ts";
 
 /** @public */
 export type { LockedDoor } from "../api/devices.ts";
@@ -44,6 +45,8 @@ export interface DeviceLockOptions {
   readonly kv: Kv;
   /** Somebody has to give the passphrase. Resolves once the door is open. */
   readonly unlock: (door: LockedDoor) => Promise<void>;
+  /** The screen must be cleared at once. `onLocked` or `onErased` follows. */
+  readonly onHide?: () => void;
   /** This tab must begin anew: nothing that it has read may stay in its memory. */
   readonly onLocked: () => void;
   /** Likewise: nothing is stored here any more, and nothing can be written until then. */
@@ -76,7 +79,6 @@ const stopsWithinMs = 50;
 const clearsWithinMs = 1_000;
 /** Other tabs answer at once, if they are awake. */
 const answersWithinMs = 250;
-const lookEveryMs = 10_000;
 
 export class DeviceLock {
   readonly state = new Cell<LockState>({ hasPassphrase: false, idleMinutes: undefined });
@@ -92,8 +94,7 @@ export class DeviceLock {
   #rows: Omit<Kv, "close">;
   #keys: readonly Uint8Array[] | undefined;
   #seal: RowSeal | undefined;
-  #touchedAtMs: number;
-  #looking: ReturnType<typeof setInterval> | undefined;
+  readonly #timer: LockTimer;
   #isWaiting = false;
 
   static async open(options: DeviceLockOptions): Promise<DeviceLock> {
@@ -106,13 +107,17 @@ export class DeviceLock {
     const { kv, platform, name } = options;
     this.#options = options;
     this.#rows = kv;
-    this.#touchedAtMs = platform.env.clock.now();
+    this.#timer = new LockTimer(platform, name, {
+      onActivity: () => this.#post({ kind: "touched" }),
+      onIdle: () => void this.lockNow(),
+      onLockedElsewhere: () => this.#hear({ kind: "begin anew" }),
+    });
     this.#records = new Records(kv, "meta");
     this.kv = {
       read: (scope, body) => this.#rows.read(scope, body),
       write: (scope, durability, body) => this.#rows.write(scope, durability, body),
       close: () => {
-        clearInterval(this.#looking);
+        this.#timer.stop();
         this.#channel.close();
         kv.close();
       },
@@ -210,8 +215,20 @@ export class DeviceLock {
     if (!this.state.get().hasPassphrase) return;
     this.#post({ kind: "begin anew" });
     this.#keys = undefined;
+    this.#timer.markLocked();
+    this.#options.onHide?.();
     await this.#clearScreen();
     this.#options.onLocked();
+  }
+
+  /** Another tab is erasing the device, or has erased it. */
+  erasedElsewhere(): void {
+    if (this.#rows === silent) return;
+    this.#rows = silent;
+    this.#timer.stop();
+    this.#options.onHide?.();
+    // Also if the tab that does it dies over it: what is left is there again then.
+    void this.#options.platform.locks.request(this.#erasing, () => this.#options.onErased());
   }
 
   async #begin(): Promise<void> {
@@ -271,6 +288,7 @@ export class DeviceLock {
           }
           begin(tx);
         });
+        this.#timer.stop();
         const { marks } = platform;
         for (const key of marks === undefined ? [] : keysOf(marks)) {
           if (key.startsWith(`${name}/`) || isPlaceKey(key)) marks?.removeItem(key);
@@ -350,6 +368,7 @@ export class DeviceLock {
   #hear(message: Message): void {
     switch (message.kind) {
       case "ask":
+        this.#timer.check();
         if (this.#keys !== undefined) this.#post({ kind: "keys", keys: this.#keys });
         return;
       case "keys":
@@ -358,19 +377,17 @@ export class DeviceLock {
       case "begin anew":
         if (this.#rows === silent) return;
         this.#keys = undefined;
-        if (!this.#isWaiting) this.#options.onLocked();
-        return;
+        if (this.#isWaiting) return;
+        this.#timer.stop();
+        this.#options.onHide?.();
+        return this.#options.onLocked();
       case "erasing":
-        if (this.#rows === silent) return;
-        this.#rows = silent;
-        // Also if the tab that does it dies over it: what is left is there again then.
-        void this.#options.platform.locks.request(this.#erasing, () => this.#options.onErased());
-        return;
+        return this.erasedElsewhere();
       case "read again":
         void this.#readAgain();
         return;
       case "touched":
-        this.#touchedAtMs = this.#options.platform.env.clock.now();
+        this.#timer.noteActivity();
     }
   }
 
@@ -392,17 +409,8 @@ export class DeviceLock {
 
   #tellState(state: LockState): void {
     this.state.set(state);
-    clearInterval(this.#looking);
-    const { idleMinutes } = state;
-    if (!state.hasPassphrase || idleMinutes === undefined) return;
-    const { page, env } = this.#options.platform;
-    this.#looking = setInterval(() => {
-      const now = env.clock.now();
-      if (page.active.get()) {
-        this.#touchedAtMs = now;
-        this.#post({ kind: "touched" });
-      } else if (now - this.#touchedAtMs >= idleMinutes * 60_000) void this.lockNow();
-    }, lookEveryMs);
+    if (state.hasPassphrase && this.#keys !== undefined) this.#timer.start(state.idleMinutes);
+    else this.#timer.stop();
   }
 }
 

@@ -116,7 +116,11 @@ export class TabLifecycle {
 
   #listen(): void {
     const { device, held, link, backups, role } = this.#services;
+    const { visible } = device.platform.page;
     this.#undo.push(
+      visible.subscribe(() => {
+        if (visible.get()) link.wish({ kind: "check connection" });
+      }),
       device.tabs.on("backed up", () => backups.backedUp()),
       device.tabs.on("records", () => this.#recordsChanged()),
       link.status.subscribe(() => {

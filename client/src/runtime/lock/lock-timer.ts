@@ -1,0 +1,89 @@
+/**
+ * Decides when an unlocked tab must lock. A suspended tab runs no timers and gets its messages late, so tabs also
+ * share the time of the last activity, or "locked", in `localStorage`, which a returning tab reads before it paints.
+ */
+import type { Platform } from "../core/device.ts";
+
+const checkEveryMs = 10_000;
+const locked = "locked";
+
+interface LockTimerHost {
+  onActivity(): void;
+  onIdle(): void;
+  onLockedElsewhere(): void;
+}
+
+export class LockTimer {
+  readonly #platform: Platform;
+  readonly #key: string;
+  readonly #host: LockTimerHost;
+  #stops: (() => void)[] = [];
+  #idleMs = Infinity;
+  #activeAtMs = 0;
+
+  constructor(platform: Platform, database: string, host: LockTimerHost) {
+    this.#platform = platform;
+    this.#key = `${database}/activity`;
+    this.#host = host;
+  }
+
+  /** Counts as activity. Without `idleMinutes` it only watches for a lock by another tab. */
+  start(idleMinutes = Infinity): void {
+    const { visible, active } = this.#platform.page;
+    this.stop();
+    this.#idleMs = idleMinutes * 60_000;
+    this.#record();
+    const timer = setInterval(() => {
+      if (active.get()) this.noteActivity();
+      check();
+    }, checkEveryMs);
+    // The return itself must not count as activity until the time away has been checked.
+    const check = (): void => {
+      if (this.check() && active.get() && idleMinutes !== Infinity) this.#record();
+    };
+    this.#stops = [
+      () => clearInterval(timer),
+      ...[visible, active].map((source) => source.subscribe(() => source.get() && check())),
+    ];
+  }
+
+  noteActivity(): void {
+    this.#activeAtMs = this.#platform.env.clock.now();
+  }
+
+  /** False if it has locked the tab. */
+  check(): boolean {
+    if (this.#stops.length === 0) return true;
+    const shared = this.#platform.marks?.getItem(this.#key);
+    const activeAtMs = Math.max(this.#activeAtMs, Number(shared) || 0);
+    if (shared === locked) this.#host.onLockedElsewhere();
+    else if (this.#platform.env.clock.now() - activeAtMs >= this.#idleMs) this.#host.onIdle();
+    else return true;
+    return false;
+  }
+
+  markLocked(): void {
+    this.stop();
+    this.#share(locked);
+  }
+
+  stop(): void {
+    for (const stop of this.#stops.splice(0)) stop();
+  }
+
+  #record(): void {
+    this.noteActivity();
+    this.#share(String(this.#activeAtMs));
+    this.#host.onActivity();
+  }
+
+  #share(value: string): void {
+    const { marks } = this.#platform;
+    try {
+      marks?.setItem(this.#key, value);
+    } catch {
+      // Storage is full. Tabs still get the broadcast, but an old "locked" would lock them again.
+      marks?.removeItem(this.#key);
+    }
+  }
+}
