@@ -76,6 +76,13 @@ export const suites: readonly Suite[] = [
     run: playwright("test/browser/playwright.config.ts"),
   },
   {
+    name: "webkit",
+    needs: ["webkit", "chromium"],
+    prefers: ["headlessShell"],
+    limitMinutes: 12,
+    run: playwright("test/browser/webkit.config.ts"),
+  },
+  {
     name: "firefox",
     needs: ["firefox"],
     limitMinutes: 30,

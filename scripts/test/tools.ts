@@ -5,6 +5,7 @@ import { delimiter, join } from "node:path";
 import { findProgram } from "../../test/support/local-server.ts";
 import { findChromium, findHeadlessShell } from "../chromium.ts";
 import { findFirefox } from "../firefox.ts";
+import { findWebKit, webkitPackages } from "../webkit.ts";
 import { root, toolPath } from "../workspace.ts";
 import { say } from "./report.ts";
 
@@ -23,6 +24,7 @@ const tools = {
   chromium: { find: findChromium, apt: ["chromium"], playwright: "chromium" },
   headlessShell: { find: findHeadlessShell, apt: ["chromium-headless-shell"] },
   firefox: { find: findFirefox, apt: ["firefox-esr"] },
+  webkit: { find: findWebKit, apt: webkitPackages },
   postgres: { find: () => findProgram("postgres"), apt: ["postgresql"] },
   redis: {
     find: () => findProgram("redis-server"),

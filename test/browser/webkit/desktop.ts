@@ -1,0 +1,51 @@
+/** A private X display and sound server for one browser. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { LocalServer } from "../../support/local-server.ts";
+
+export interface Desktop extends AsyncDisposable {
+  /** The environment of programs that use it. */
+  readonly env: NodeJS.ProcessEnv;
+}
+
+export async function startDesktop(folder: string): Promise<Desktop> {
+  const socket = join(folder, "sound");
+  const env = {
+    ...process.env,
+    HOME: folder,
+    XDG_RUNTIME_DIR: folder,
+    PULSE_SERVER: `unix:${socket}`,
+    DBUS_SESSION_BUS_ADDRESS: "disabled:",
+    DBUS_SYSTEM_BUS_ADDRESS: "disabled:",
+    GDK_BACKEND: "x11",
+    // Reports a network even on a machine that has only loopback.
+    GIO_USE_NETWORK_MONITOR: "base",
+    NO_AT_BRIDGE: "1",
+    LC_ALL: "C.UTF-8",
+  };
+  const display = (): string | undefined => /^\d+$/m.exec(screen.output)?.[0];
+  const screen = new LocalServer({
+    command: "Xvfb",
+    // Without -r, a key that is released late on a busy machine repeats.
+    args: ["-displayfd", "1", "-screen", "0", "1280x800x24", "-nolisten", "tcp", "-noreset", "-r"],
+    isReady: async () => display() !== undefined,
+  });
+  const sound = new LocalServer({
+    command: "pulseaudio",
+    args: [
+      "-n",
+      "--exit-idle-time=-1",
+      "--load=module-null-sink norewinds=1",
+      `--load=module-native-protocol-unix socket=${socket}`,
+    ],
+    env,
+    isReady: async () => existsSync(socket),
+  });
+  await Promise.all([screen.start(), sound.start()]);
+  return {
+    env: { ...env, DISPLAY: `:${display()}` },
+    async [Symbol.asyncDispose]() {
+      await Promise.all([screen.stop(), sound.stop()]);
+    },
+  };
+}
