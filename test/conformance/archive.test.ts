@@ -130,7 +130,7 @@ it.each([1, 0])(
     await ana.space.setStays(ana.channel.id, laterDays);
     await chatUntilPruneOrder(world, ana, "Ana");
     const cem = await world.join("Cem", ana.space);
-    expect(await allTexts(cem.space)).not.toContain("brief.txt");
+    expect(await allTexts(cem.space)).toContain("brief.txt");
     for (const [days, gone] of [
       [45, []],
       [80, chunks],

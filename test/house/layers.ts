@@ -13,7 +13,7 @@ const order: readonly string[] = [
   ),
   ...within(
     "client/src/runtime",
-    `api crypto core messages search catalog invites relays devices members outbox peers files receipts
+    `api crypto core messages search catalog backfill invites relays devices members outbox peers files receipts
      bridge notes comments history mentions unread push chat conversations keys lock backup export
      import spaces leader compose`,
   ),

@@ -20,15 +20,15 @@ import { DamagedEntries } from "../log/damage.ts";
 import { clockKind } from "../log/plain.ts";
 import { keepAmendment, removeAmendment } from "./amendment-rows.ts";
 import { type MessageColumns, packMessages, unpackMessages } from "./columns.ts";
+import { deleteCovered } from "./covered-rows.ts";
 import type { OpenedEntry } from "./delivery.ts";
 import { queuedErasures } from "./erasure-queue.ts";
-import { disappears, type ExpiringOptions } from "./expiring.ts";
+import { disappears, type ExpiringOptions, openStored } from "./expiring.ts";
 import { keepLeft } from "./expiry-rows.ts";
 import { hollowedStores, hollowIn, undo, undoneStores } from "./hollowing.ts";
 import { beginningWith, partOf } from "./key.ts";
 import type { Key, Kv, Writing } from "./kv.ts";
 import { insertMessages, messagesAt } from "./message-rows.ts";
-import { openHeld } from "./opening.ts";
 import { ReadModels } from "./read-models.ts";
 import { stores } from "./stores.ts";
 import { forgetWords } from "./word-rows.ts";
@@ -113,7 +113,7 @@ async function collect(
     const entries: OpenedEntry[] = [];
     try {
       for (const stamp of [...stamps, ...edits]) {
-        const [entry] = await openHeld(options, stamp.id.replica, stamp.id.seq, 1);
+        const [entry] = await openStored(options, stamp.id.replica, stamp.id.seq, 1);
         if (entry?.plain?.document === channel && holdsOnly(entry, stamp, message))
           entries.push(entry);
       }
@@ -163,6 +163,7 @@ async function carryOut(
       for (const entry of erased.entries) {
         const { replica, seq, hash, plain } = entry;
         await hollowIn(tx, suite, space, replica, seq, hash);
+        deleteCovered(tx, space, entry);
         // Expiry skips hollow entries, so it would never remove the placeholder.
         if (plain !== undefined && disappears(entry)) await undo(tx, space, entry, plain);
         if (mayOrder?.(replica) === true) keepLeft(tx, space, { replica, seq, hash, dueMs: 0 });

@@ -13,6 +13,7 @@ import type { Keyring } from "../crypto/keyring.ts";
 import type { ReplicaId } from "../id/id.ts";
 import { DamagedEntries } from "../log/damage.ts";
 import { clockKind, type Plain } from "../log/plain.ts";
+import { deleteCovered, readCovered } from "./covered-rows.ts";
 import type { OpenedEntry } from "./delivery.ts";
 import { type DueEntry, dueEntries, forgetExpiry, keepLeft, putOff } from "./expiry-rows.ts";
 import { canBeHollow, hollowedStores, hollowIn, undo, undoneStores } from "./hollowing.ts";
@@ -53,7 +54,8 @@ export const disappears = (entry: Pick<OpenedEntry, "plain">): boolean =>
   entry.plain?.operations.some((operation) => expiryOf(operation) !== undefined) === true &&
   entry.plain.operations.every(({ kind }) => kind !== clockKind);
 
-const saidToGoAtMs = ({ operations }: Plain): number =>
+/** When a disappearing entry expires by its author's clock. */
+export const saidToGoAtMs = ({ operations }: Plain): number =>
   Math.max(...operations.flatMap((each) => expiryOf(each) ?? []).map(saidToExpireAtMs));
 
 /** The longest due go first. What a disk has spoilt waits until it is mended. */
@@ -97,6 +99,7 @@ export async function expire(options: ExpiringOptions, nowMs: number): Promise<E
         forgetExpiry(tx, space, each);
         if (entry?.plain === undefined || !disappears(entry)) continue;
         await hollowIn(tx, suite, space, entry.replica, entry.seq, entry.hash);
+        deleteCovered(tx, space, entry);
         await undo(tx, space, entry, entry.plain);
         if (mayOrder?.(entry.replica) === true) {
           const { replica, seq, hash } = entry;
@@ -143,13 +146,26 @@ export async function stillToGo(
 /** Looked at beyond those that are let go of, for some may lie on damaged ground. */
 const dueMax = 16 * atOnce;
 
+/** Like `openHeld`, but also finds a disappearing entry below the log's base. */
+export async function openStored(
+  options: Pick<ExpiringOptions, "kv" | "store" | "keyring">,
+  replica: ReplicaId,
+  seq: number,
+  bytesMax: number,
+): Promise<readonly OpenedEntry[]> {
+  const held = await openHeld(options, replica, seq, bytesMax);
+  if (held.length > 0) return held;
+  const covered = await readCovered(options.kv, options.keyring.space, { replica, seq });
+  return covered === undefined ? [] : [covered];
+}
+
 async function opening(
   options: ExpiringOptions,
   replica: ReplicaId,
   seq: number,
 ): Promise<readonly OpenedEntry[] | "damaged"> {
   try {
-    return await openHeld(options, replica, seq, runBytes);
+    return await openStored(options, replica, seq, runBytes);
   } catch (error) {
     if (error instanceof DamagedEntries) return "damaged";
     throw error;

@@ -141,6 +141,14 @@ export interface Backlog {
   readonly logs: number;
 }
 
+/** Receives the answers to requests for entries below a log's base. */
+interface LogReader {
+  /** Whether it asked for this run. */
+  takes?(run: Run): boolean;
+  onHashes?(frame: Of<"hashes">): void;
+  onClosed(): void;
+}
+
 export class Session implements RunSource, Suspect {
   readonly connection: Connection;
   readonly tag: SpaceTag;
@@ -158,6 +166,7 @@ export class Session implements RunSource, Suspect {
   readonly #mayAppend: boolean;
   readonly #isHeeded: SessionOptions["isHeeded"];
   #hasPassedOver = false;
+  reader?: LogReader | undefined;
   readonly #cursors = new Cursors();
   readonly #sending: Sending;
   readonly #received = new Received();
@@ -529,6 +538,7 @@ export class Session implements RunSource, Suspect {
     this.#madeDivergence?.clear();
     this.#branches.clear();
     this.theirLogNumbers.clear();
+    this.reader?.onClosed();
     this.#owner.onClosed(this);
   }
 
@@ -789,13 +799,15 @@ export class Session implements RunSource, Suspect {
     this.#framesReceived++;
     const cursor = this.#cursors.of(replica);
     cursor.theirs = Math.max(cursor.theirs, seq);
+    const isRead = this.reader?.takes?.(run) === true;
     const isLookedAt = this.#owner.looksForFork(this, publicKey, run);
-    if (isLookedAt) this.#questions.mended(replica, seq);
+    if (isLookedAt || isRead) this.#questions.mended(replica, seq);
     if (cursor.forked || isLookedAt) {
       // What both have in common may be damaged here, and be what shows where they part.
       if (!isLookedAt && this.isLending(replica)) this.#owner.mendsWith(this, publicKey, run);
       return this.#received.release(replica, seq);
     }
+    if (isRead && seq <= this.#owner.holdings.to(replica)) return this.runLookedAt(replica, seq);
     this.#owner.onRun(this, publicKey, run);
   }
 
@@ -839,6 +851,7 @@ export class Session implements RunSource, Suspect {
       case "want":
         return this.#onWant(frame);
       case "hashes":
+        this.reader?.onHashes?.(frame);
         return this.#divergence.onHashes(frame);
       case "fork":
         return this.#divergence.onFork(frame);

@@ -138,6 +138,7 @@ export class LeaderSpaceServices extends LeaderServices {
       isPartial: base.isPartial,
       onChanged: () => host.onChanged(),
       onOwnAtStake: () => this.damage.sawSnapshotRefused(),
+      onBackfilled: (entries) => space.onApplied(entries, this.replica.applied),
       beforeInstalling: (vector) => this.expiry.beforeInstalling(vector),
       request: (request) => host.request(request),
     });
@@ -261,6 +262,7 @@ export class LeaderSpaceServices extends LeaderServices {
       this.presence,
       this.snapshots,
       { wakeAtMs: () => keeper.wakeAtMs(), tick: () => keeper.tick() },
+      this.snapshots.backfill,
       this.files,
       this.expiry,
       this.keys,

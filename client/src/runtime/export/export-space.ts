@@ -73,7 +73,7 @@ export async function exportSpace(
       `“${name}” has not finished syncing. Keep this device connected and try again.`,
     );
   }
-  const isBehind = lacksOwn || space.sync.get().missing > 0;
+  const isBehind = lacksOwn || space.sync.get().missing + space.sync.get().coming > 0;
   const files = new FileWriter(await space.files(), target, options);
   const noted = await exportNotes(space, target, files);
   const channels = await exportChannels(space, target, files);

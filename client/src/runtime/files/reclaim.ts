@@ -11,6 +11,7 @@ import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
 import { referenceDigest } from "@skein/shared/protocol/relay-storage.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
+import { hasBase, hasOutlived, readBackfillState } from "../backfill/backfill-state.ts";
 import { longestLifetimeDays } from "../catalog/longest-lifetime.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
@@ -87,12 +88,16 @@ async function unappliedChunks(
   return chunks;
 }
 
-/** Snapshots omit disappearing messages, so a device that loaded one must wait out their lifetime. */
+/** A backfill can miss disappearing messages, so a device that loaded a snapshot waits out their lifetime. */
 async function omittedLifetimeMs(
   core: SpaceCore,
   heads: readonly LogHead[],
 ): Promise<number | undefined> {
-  if (heads.every(({ from, branch }) => from <= ownFirst(branch))) return 0;
+  if (!heads.some(hasBase)) return 0;
   const days = await longestLifetimeDays(core);
-  return days === undefined ? undefined : days * dayMs;
+  if (days === undefined) return undefined;
+  const state = await readBackfillState(core);
+  return state !== undefined && hasOutlived(state, days, core.device.env.clock.now())
+    ? 0
+    : days * dayMs;
 }

@@ -19,6 +19,9 @@ import {
   type TruncationRow,
   truncationStatement,
 } from "@skein/shared/log/truncation.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import { LeaderBackfill } from "../backfill/leader-backfill.ts";
+import { mayOrderDrops } from "../chat/body-drops.ts";
 import { lacksOldKeys } from "../core/key-record.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { LeaderPasts } from "../history/leader-pasts.ts";
@@ -43,12 +46,15 @@ export interface LeaderSnapshotsOptions {
   readonly onOwnAtStake: () => void;
   /** Resolves with what is to be done once a snapshot of that vector is taken in. */
   readonly beforeInstalling: (vector: VersionVector) => Promise<() => Promise<unknown>>;
+  /** Disappearing entries that a snapshot covers were added to the read models. */
+  readonly onBackfilled?: (entries: readonly ReadyEntry[]) => void;
   /** Asks every relay of the space that is connected. */
   readonly request: (request: RelayRequest) => Promise<Answer>;
 }
 
 export class LeaderSnapshots {
   readonly keeper: SnapshotKeeper;
+  readonly backfill: LeaderBackfill;
   readonly #options: LeaderSnapshotsOptions;
   readonly #pasts: LeaderPasts;
   readonly #undo: (() => void)[] = [];
@@ -69,6 +75,19 @@ export class LeaderSnapshots {
     const policy = isLacking ? { ...usual, worthEntries: 1 } : usual;
     const idleAtMs = () => this.#writtenAtMs + policy.idleAfterMs;
     let afterInstalling: (() => Promise<unknown>) | undefined;
+    this.backfill = new LeaderBackfill({
+      core,
+      exchange: replica.exchange,
+      isSettled: () => this.keeper.phase === "settled",
+      mayOrder: (log) => mayOrderDrops(core, log),
+      onApplied: (entries) => {
+        options.onBackfilled?.(entries);
+        // Open channels read the changes that were stored before these messages.
+        for (const channel of new Set(entries.flatMap(({ document }) => document ?? [])))
+          core.tellFilled(channel);
+      },
+      onChanged,
+    });
     this.keeper = new SnapshotKeeper({
       env,
       self: core.replica,
@@ -102,6 +121,7 @@ export class LeaderSnapshots {
         onArrived: (author, witnesses) => {
           this.#arrived = { author, witnesses };
           this.#pasts.arrived();
+          this.backfill.restart();
           afterInstalling?.().catch((error: unknown) =>
             device.troubles.storage(`expiry ${core.tag}`, error),
           );
@@ -158,7 +178,7 @@ export class LeaderSnapshots {
     const offers = offersOf(this.#options.core.board.notices, this.#memberOf);
     return {
       phase: this.keeper.phase,
-      coming: this.#coming.get(),
+      coming: Math.max(this.#coming.get(), this.backfill.isPending ? 1 : 0),
       arrived: this.#arrived,
       disputed: [...this.#disputed],
       offers: offers.map(({ author, entries, witnesses, refusedBy }) => ({
@@ -180,6 +200,7 @@ export class LeaderSnapshots {
   close(): void {
     for (const undo of this.#undo) undo();
     this.#pasts.close();
+    this.backfill.close();
     this.keeper.close();
   }
 
@@ -188,12 +209,20 @@ export class LeaderSnapshots {
     snapshot: Uint8Array,
     rows: readonly TruncationRow[],
   ): Promise<boolean> {
-    const { core, request } = this.#options;
+    const { core, request, replica } = this.#options;
     const { suite } = core.device;
     const { seeds } = core.record.get();
     if (seeds.role !== "owner") return false;
+    const relays = [...replica.exchange.sessions].filter(
+      (each) => each.withRelay && each.isFollowing,
+    );
+    const loaded = await import("../backfill/prune-limit.ts").catch(() => undefined);
+    const limited = await loaded?.limitPruning(core, relays, { number, rows });
+    // A closed session no longer knows what its relay holds.
+    if (limited === undefined || relays.some(({ isClosed }) => isClosed)) return false;
+    if (limited.rows.length === 0) return true;
     const { secret } = await suite.signingPairFromSeed(seeds.admin);
-    const statement = { suite: suite.id, space: core.tag, number, snapshot, rows };
+    const statement = { suite: suite.id, space: core.tag, snapshot, ...limited };
     const signature = await suite.sign(secret, truncationLabel, truncationStatement(statement));
     const order = encodeTruncation({ ...statement, signature });
     return (await request({ type: "truncate", order })).kind === "done";

@@ -47,6 +47,7 @@ export function isIdle(space: StatusSources): boolean {
     space.broadcast.pending + missing + unknownDevices + holes.length === 0 &&
     forks.every(({ healed }) => healed) &&
     space.snapshots.facts.phase === "settled" &&
+    space.snapshots.facts.coming === 0 &&
     Math.min(space.desk.wakeAtMs(), space.keys.wakeAtMs()) === Infinity
   );
 }

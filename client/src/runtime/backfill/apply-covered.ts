@@ -1,0 +1,69 @@
+/** Adds verified disappearing entries from below a snapshot to the read models. */
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import { amendmentsOf } from "@skein/shared/device/amendment-rows.ts";
+import { type CoveredEntry, coveredIn, putCovered } from "@skein/shared/device/covered-rows.ts";
+import { readyOf } from "@skein/shared/device/delivery.ts";
+import { queueErasure } from "@skein/shared/device/erasure-queue.ts";
+import { saidToGoAtMs } from "@skein/shared/device/expiring.ts";
+import { keepLeft } from "@skein/shared/device/expiry-rows.ts";
+import type { Writing } from "@skein/shared/device/kv.ts";
+import { project, projectedStores } from "@skein/shared/device/projection.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import type { ReplicaId } from "@skein/shared/id/id.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { stateIn } from "./backfill-state.ts";
+
+const batchEntries = 256;
+
+export interface ApplyOptions {
+  readonly core: SpaceCore;
+  /** Whether this device may tell the relay to erase entries of the log. */
+  readonly mayOrder: (log: ReplicaId) => boolean;
+  readonly onApplied: (entries: readonly ReadyEntry[]) => void;
+}
+
+/** Repeating it is harmless. It has no effect once the backfill with this `id` is replaced. */
+export async function applyCovered(
+  options: ApplyOptions,
+  id: number,
+  entries: readonly CoveredEntry[],
+): Promise<void> {
+  const { device, tag } = options.core;
+  const sorted = entries.toSorted((a, b) => (a.plain?.lamport ?? 0) - (b.plain?.lamport ?? 0));
+  // The newest batch goes first, so that no message is stored before its edits and deletion.
+  while (sorted.length > 0) {
+    const batch = sorted.splice(-batchEntries);
+    const applied = await device.kv.write(projectedStores, "relaxed", async (tx) =>
+      (await stateIn(tx, tag))?.id === id ? applyBatch(tx, options, batch) : [],
+    );
+    if (applied.length > 0) options.onApplied(applied);
+  }
+}
+
+async function applyBatch(
+  tx: Writing,
+  { core, mayOrder }: ApplyOptions,
+  batch: readonly CoveredEntry[],
+): Promise<ReadyEntry[]> {
+  const { device, tag } = core;
+  const nowMs = Math.floor(device.env.clock.now());
+  const ready: ReadyEntry[] = [];
+  for (const entry of batch) {
+    const { replica, seq, hash, plain } = entry;
+    if (plain === undefined || (await coveredIn(tx, tag, entry)) !== undefined) continue;
+    if (saidToGoAtMs(plain) <= nowMs) {
+      // It may have been sent late, and then others have a day to read it.
+      if (mayOrder(replica)) keepLeft(tx, tag, { replica, seq, hash, dueMs: nowMs + dayMs });
+      continue;
+    }
+    const { document, lamport } = plain;
+    putCovered(tx, tag, entry);
+    ready.push(readyOf({ entry, deps: [], named: [], lamport }, nowMs));
+    // An erasure that arrived before its message found nothing to erase.
+    for (const amendment of await amendmentsOf(tx, tag, document, lamport, lamport)) {
+      await queueErasure(tx, tag, document, amendment);
+    }
+  }
+  await project(tx, tag, ready);
+  return ready;
+}

@@ -1,0 +1,35 @@
+/** Records the backfill of the current snapshot. Installing another snapshot deletes the row. */
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import type { Reading, Writing } from "@skein/shared/device/kv.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { ownFirst } from "@skein/shared/log/branch.ts";
+import type { LogHead } from "@skein/shared/log/store.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+export interface BackfillState {
+  /** Random, so that work begun for an earlier snapshot is discarded. */
+  readonly id: number;
+  /** Every covered entry was written before this time. */
+  readonly startedMs: number;
+  readonly isComplete: boolean;
+}
+
+/** Whether a snapshot replaces the beginning of this log. */
+export const hasBase = ({ from, branch }: LogHead): boolean => from > ownFirst(branch);
+
+export const stateIn = async (tx: Reading, space: SpaceTag): Promise<BackfillState | undefined> =>
+  (await tx.get(stores.expiries, [space, "backfill"])) as BackfillState | undefined;
+
+export const readBackfillState = ({ device, tag }: SpaceCore): Promise<BackfillState | undefined> =>
+  device.kv.read([stores.expiries], (tx) => stateIn(tx, tag));
+
+export const putState = (tx: Writing, space: SpaceTag, state: BackfillState): void =>
+  tx.put(stores.expiries, [space, "backfill"], state);
+
+/** Whether every covered message has expired, allowing a day for clocks that differ. */
+export const hasOutlived = (
+  { startedMs }: BackfillState,
+  lifetimeDays: number,
+  nowMs: number,
+): boolean => nowMs > startedMs + (lifetimeDays + 1) * dayMs;

@@ -1,0 +1,102 @@
+/** Schedules the backfill of disappearing messages after a snapshot was loaded (docs/design/retention.md). */
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import type { Exchange } from "@skein/shared/sync/exchange.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import type { LeaderService } from "../core/leader-service.ts";
+import { trackWork } from "../core/pending-work.ts";
+import type { ApplyOptions } from "./apply-covered.ts";
+import { hasBase, readBackfillState } from "./backfill-state.ts";
+import type { Backfill, Outcome } from "./backfill.ts";
+
+/** Long enough for the relay to list its logs again. Doubles with each failure. */
+const retryMs = 6_000;
+/** After this many failures, an unreadable log no longer delays the others. */
+const failuresMax = 2;
+
+interface LeaderBackfillOptions extends ApplyOptions {
+  readonly exchange: Exchange;
+  /** All parts of the snapshot are stored. */
+  readonly isSettled: () => boolean;
+  readonly onChanged: () => void;
+}
+
+export class LeaderBackfill implements LeaderService {
+  readonly #options: LeaderBackfillOptions;
+  readonly #stop: () => void;
+  #backfill: Backfill | undefined;
+  /** Replaced by `restart`, so that a running attempt cannot finish the next one's work. */
+  #task = { dueMs: 0, failures: 0, isAwaited: true };
+  #isBusy = false;
+  #isClosed = false;
+
+  constructor(options: LeaderBackfillOptions) {
+    this.#options = options;
+    // A fork can also install a snapshot.
+    this.#stop = options.core.onMissed.on(() => this.restart());
+  }
+
+  /** Messages may still arrive from the connected relay. */
+  get isPending(): boolean {
+    return this.#task.isAwaited && this.#relay() !== undefined && this.#hasBase();
+  }
+
+  /** A snapshot may have been installed. */
+  restart(): void {
+    this.#task = { dueMs: 0, failures: 0, isAwaited: true };
+    this.#options.onChanged();
+  }
+
+  wakeAtMs(): number {
+    const { dueMs } = this.#task;
+    if (dueMs === Infinity || this.#isBusy || this.#isClosed) return Infinity;
+    return this.#options.isSettled() && this.#relay() !== undefined ? dueMs : Infinity;
+  }
+
+  tick(): void {
+    const { device, tag } = this.#options.core;
+    const relay = device.env.clock.now() >= this.wakeAtMs() ? this.#relay() : undefined;
+    if (relay === undefined) return;
+    const task = this.#task;
+    if (!this.#hasBase()) {
+      this.#task = { ...task, dueMs: Infinity, isAwaited: false };
+      return;
+    }
+    const end = (outcome: Outcome, error?: unknown): void => {
+      this.#isBusy = false;
+      if (this.#isClosed) return;
+      device.troubles.storage(`backfill ${tag}`, error);
+      task.isAwaited &&= outcome === "failed";
+      if (outcome === "complete") task.dueMs = Infinity;
+      else if (!relay.isClosed) {
+        task.dueMs = device.env.clock.now() + Math.min(dayMs, retryMs * 2 ** task.failures++);
+      }
+      this.#options.onChanged();
+    };
+    this.#isBusy = true;
+    const attempt = this.#attempt(relay, task.failures >= failuresMax);
+    trackWork(device, "fetching disappearing messages", attempt).then(end, (error: unknown) =>
+      end("failed", error),
+    );
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#stop();
+  }
+
+  async #attempt(relay: Session, acceptsGaps: boolean): Promise<Outcome> {
+    if ((await readBackfillState(this.#options.core))?.isComplete === true) return "complete";
+    const loaded = await import("./backfill.ts").catch(() => undefined);
+    if (loaded === undefined) return "failed";
+    this.#backfill ??= new loaded.Backfill(this.#options);
+    return this.#backfill.attempt(relay, acceptsGaps);
+  }
+
+  #hasBase(): boolean {
+    return [...this.#options.exchange.holdings.logs.values()].some(hasBase);
+  }
+
+  #relay(): Session | undefined {
+    return [...this.#options.exchange.sessions].find((each) => each.withRelay && each.isFollowing);
+  }
+}

@@ -1,0 +1,92 @@
+/**
+ * Finds the disappearing entries below one log's base. They count only if their hash chain ends in the base, which the
+ * snapshot's digest and the author's later signatures cover.
+ */
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import type { CoveredEntry } from "@skein/shared/device/covered-rows.ts";
+import { disappears } from "@skein/shared/device/expiring.ts";
+import { openEntries, type Opening } from "@skein/shared/device/opening.ts";
+import { ifBranch, ownFirst } from "@skein/shared/log/branch.ts";
+import { chainHashes, zeroHash } from "@skein/shared/log/chain.ts";
+import { lastSeq, type Run, runEntriesMax } from "@skein/shared/log/entry.ts";
+import type { LogHead } from "@skein/shared/log/store.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { fetchEntries, fetchHash } from "./relay-reads.ts";
+
+export interface ScanResult {
+  readonly entries: CoveredEntry[];
+  /** Some entries could not be decrypted. */
+  lacksKeys: boolean;
+}
+
+interface Progress extends ScanResult {
+  next: number;
+  previous: Uint8Array;
+}
+
+export class LogScan {
+  readonly #core: SpaceCore;
+  readonly #head: LogHead;
+  #progress: Progress | undefined;
+
+  constructor(core: SpaceCore, head: LogHead) {
+    this.#core = core;
+    this.#head = head;
+  }
+
+  /** Undefined if the relay did not supply the right entries. An interrupted scan resumes at the next call. */
+  async run(relay: Session): Promise<ScanResult | undefined> {
+    const { device, tag } = this.#core;
+    const { replica, branch, from } = this.#head;
+    const base = from - 1;
+    const first = Math.max(ownFirst(branch), relay.holdsFrom(replica));
+    if (first > base) return { entries: [], lacksKeys: false };
+    if (this.#progress === undefined || this.#progress.next < first) {
+      // Also asked for entry 1, because it reveals at once that the log is pruned.
+      const hash = await fetchHash(relay, replica, Math.max(1, first - 1));
+      if (hash === undefined) return undefined;
+      const previous = first === 1 ? zeroHash : hash;
+      this.#progress = { next: first, previous, entries: [], lacksKeys: false };
+    }
+    const progress = this.#progress;
+    while (progress.next <= base) {
+      const last = Math.min(base, progress.next + runEntriesMax - 1);
+      const run = await fetchEntries(relay, replica, progress.next, last);
+      if (run === undefined) return undefined;
+      await this.#read({ ...run, ...ifBranch(branch) }, progress);
+    }
+    this.#progress = undefined;
+    const [expected] = await device.store.hashes(tag, replica, base, base);
+    return expected !== undefined && equalBytes(expected, progress.previous) ? progress : undefined;
+  }
+
+  async #read(run: Run, progress: Progress): Promise<void> {
+    const { device, tag, keyring } = this.#core;
+    const hashes = chainHashes(device.suite, tag, run, progress.previous);
+    const hashBefore = (seq: number): Uint8Array =>
+      hashes[seq - run.first - 1] ?? progress.previous;
+    const opening: Opening = {
+      keyring,
+      sessionNonce: (log, seq) => device.store.sessionNonce(tag, log, seq),
+    };
+    for (let at = 0; at < run.entries.length;) {
+      const first = run.first + at;
+      const rest = { first, entries: run.entries.slice(at), hashes: hashes.slice(at) };
+      const { opened, unknownEpoch } = await openEntries(
+        opening,
+        { ...run, ...rest, previous: hashBefore(first) },
+        new Map(),
+      );
+      for (const entry of opened.filter(disappears)) {
+        progress.entries.push({ ...entry, previous: hashBefore(entry.seq) });
+      }
+      if (unknownEpoch === undefined) break;
+      progress.lacksKeys = true;
+      at += opened.length;
+      while (run.entries[at]?.epoch === unknownEpoch) at++;
+    }
+    progress.next = lastSeq(run) + 1;
+    progress.previous = hashBefore(progress.next);
+  }
+}

@@ -1,0 +1,76 @@
+/** Reads from a relay's copy of a log without storing anything, one request per session at a time. Results are unverified. */
+import { ownCopy } from "@skein/shared/device/copy.ts";
+import type { ReplicaId } from "@skein/shared/id/id.ts";
+import { type Entry, lastSeq, type Run } from "@skein/shared/log/entry.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+
+/** A relay does not answer for entries that it lacks. */
+const silenceMsMax = 10_000;
+
+/** Undefined if the relay does not know the hash or does not answer. */
+export function fetchHash(
+  session: Session,
+  replica: ReplicaId,
+  seq: number,
+): Promise<Uint8Array | undefined> {
+  if (session.isClosed) return Promise.resolve(undefined);
+  return new Promise((resolve) => {
+    const end = (hash?: Uint8Array): void => {
+      clearTimeout(timer);
+      session.reader = undefined;
+      resolve(hash && new Uint8Array(hash));
+    };
+    const timer = setTimeout(end, silenceMsMax);
+    session.reader = {
+      onClosed: end,
+      onHashes(frame) {
+        if (frame.replica === replica && frame.first === seq) end(frame.hashes[0]);
+      },
+    };
+    const space = session.mySpace;
+    session.connection.send({
+      type: "want",
+      space,
+      replica,
+      first: seq,
+      last: seq,
+      form: "hashes",
+    });
+  });
+}
+
+/** The entries from `first` that arrived, up to `last`. The run's signature may belong to a later entry. */
+export function fetchEntries(
+  session: Session,
+  replica: ReplicaId,
+  first: number,
+  last: number,
+): Promise<Run | undefined> {
+  // A second request for the log would cancel a repair or a fork search.
+  if (!session.mayLend(replica, last) || session.isLending(replica))
+    return Promise.resolve(undefined);
+  return new Promise((resolve) => {
+    const entries: Entry[] = [];
+    let received: Run | undefined;
+    const end = (): void => {
+      clearTimeout(timer);
+      session.reader = undefined;
+      resolve(received && { ...received, first, entries: entries.slice(0, last - first + 1) });
+    };
+    let timer = setTimeout(end, silenceMsMax);
+    session.reader = {
+      onClosed: end,
+      takes(run) {
+        if (run.replica !== replica || run.first !== first + entries.length) return false;
+        // The run is a view of the transport's buffer.
+        received = ownCopy(run, new WeakSet()) as Run;
+        entries.push(...received.entries);
+        clearTimeout(timer);
+        if (lastSeq(run) >= last) end();
+        else timer = setTimeout(end, silenceMsMax);
+        return true;
+      },
+    };
+    session.lend(replica, first, last);
+  });
+}
