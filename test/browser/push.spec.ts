@@ -108,7 +108,7 @@ test("a message reaches a closed app once, and a muted channel does not", async 
     await tab.openChannel("noise");
     await tab.setPassphrase("correct horse battery");
     await tab.lock();
-    await expect(tab.page.getByLabel("Device passphrase")).toBeVisible();
+    await expect(tab.page.getByRole("textbox", { name: "Device passphrase" })).toBeVisible();
     // A window that the worker can list, but that does not listen.
     await tab.page.goto(`${relay.origin}/healthz`);
     await inWorker(

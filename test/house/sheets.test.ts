@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 
 const source = join(import.meta.dirname, "../../client/src");
-const apart = ["ui/forced-colours.css", "ui/low-window.css"];
+const apart = ["ui/forced-colours.css", "ui/low-window.css", "ui/screen-keyboard.css"];
 
 function classesIn(sheet: string): string[] {
   const rules = readFileSync(join(source, sheet), "utf8").replaceAll(/\/\*.*?\*\//gsu, "");

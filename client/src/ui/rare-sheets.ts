@@ -1,7 +1,10 @@
-/** Few have their colours dictated by the system, or a very low window, and only they load what it takes. */
+/** Loads support for forced colours, very low windows and on-screen keyboards only where it is needed. */
 export function watchRareSheets(): void {
   loadWhen("(forced-colors: active)", () => import("./forced-colours.css"));
   loadWhen("(height < 26.25em)", () => import("./low-window.css"));
+  loadWhen("(any-pointer: coarse)", async () =>
+    (await import("./screen-keyboard.ts")).watchScreenKeyboard(),
+  );
 }
 
 function loadWhen(query: string, load: () => Promise<unknown>): void {

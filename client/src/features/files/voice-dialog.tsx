@@ -49,7 +49,7 @@ export function VoiceDialog(props: VoiceDialogProps): ReactNode {
   };
   return (
     <Dialog title="Voice message" onClose={onClose}>
-      <div className="dialog-body">
+      <div className="dialog-content">
         {problem === undefined ? (
           <p role="timer">
             {seconds === undefined

@@ -29,8 +29,11 @@ export function Floating({ editor, from, to, side, children }: FloatingProps) {
     const top = first.top - height - gap;
     const bottom = last.bottom + gap;
     // A phone's keyboard leaves less than the window.
-    const end = visualViewport?.height ?? innerHeight;
-    const isBelow = side === "below" ? bottom + height < end || top < 0 : top < 0;
+    const { top: start, bottom: end } = element.closest("#root")?.getBoundingClientRect() ?? {
+      top: 0,
+      bottom: innerHeight,
+    };
+    const isBelow = side === "below" ? bottom + height < end || top < start : top < start;
     element.style.top = `${(isBelow ? bottom : top) - page.top}px`;
     element.style.left = `${Math.max(0, Math.min(first.left - page.left, page.width - width))}px`;
   });

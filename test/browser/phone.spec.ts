@@ -1,0 +1,148 @@
+/** Every dialog, sheet and field stays within reach above an iPhone's keyboard and beside its notch. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, type Locator, type Page } from "@playwright/test";
+import { keepToRelays, openTab } from "./harness/device.ts";
+import { orientations, setKeyboard, turn, unreachableIn } from "./harness/phone.ts";
+import { test } from "./harness/test.ts";
+
+const client = join(import.meta.dirname, "../../client");
+
+/** The cases of a component's switch, so that a new dialog or sheet is checked without being listed here. */
+function kindsIn(file: string): string[] {
+  const kinds = readFileSync(join(client, "src/app", file), "utf8").match(/(?<=case ")[^"]+/g);
+  if (kinds === null) throw new Error(`${file} has no cases`);
+  return kinds;
+}
+
+interface Fiber {
+  readonly return: Fiber | null;
+  readonly memoizedProps: { readonly value?: Record<string, (what?: object) => void> } | null;
+}
+
+/** Calls `Ways` directly: the menus and faults that lead to each dialog have their own journeys. */
+const open = (page: Page, method: "show" | "setSide", what?: object) =>
+  page.evaluate(
+    (call) => {
+      const properties = Object.entries(document.querySelector("main") as object);
+      let fiber = properties.find(([key]) => key.startsWith("__reactFiber"))?.[1] as Fiber | null;
+      for (; fiber; fiber = fiber.return) fiber.memoizedProps?.value?.[call.method]?.(call.what);
+    },
+    { method, what },
+  );
+
+for (const [name, orientation] of Object.entries(orientations)) {
+  test(`fields and buttons are within reach in ${name}`, async ({ browser, relay }) => {
+    const context = await browser.newContext({
+      hasTouch: true,
+      isMobile: true,
+      reducedMotion: "reduce",
+    });
+    await keepToRelays(context);
+    const tab = await openTab(context, relay.origin);
+    const { page } = tab;
+    await turn(page, orientation);
+    const [app, dialog] = [page.locator("#root"), page.getByRole("dialog")];
+    const press = (label: string | RegExp) =>
+      page.getByRole("button", { name: label, exact: true }).last().click();
+    const check = async (what: string, surface: Locator) => {
+      for (const top of [0, orientation.keyboard]) {
+        await setKeyboard(page, orientation.keyboard, top);
+        await expect.poll(() => unreachableIn(surface, orientation), what).toEqual([]);
+      }
+      await setKeyboard(page, 0);
+    };
+    const checkDialog = async (what: string) => {
+      // A sheet opens before its content has loaded.
+      await expect(dialog.locator("button, input").first(), what).toBeAttached();
+      await check(what, dialog);
+      await page.keyboard.press("Escape");
+      await expect(dialog, what).toBeHidden();
+    };
+
+    await page.getByLabel("Your name").focus();
+    await check("welcome", app);
+    await press("I use Skein on another device");
+    await page.getByLabel("Link or twelve words").focus();
+    await check("linking", app);
+    await press(/backup/i);
+    await page.getByLabel("Passphrase").focus();
+    await check("restore", app);
+    await page.reload();
+    await tab.introduce("Ana");
+    await page.getByLabel("Name of the space").focus();
+    await check("first space", app);
+    await tab.createSpace("Garden");
+    await tab.type("Plums");
+    const [, , space, , note] = new URL(page.url()).hash.split("/");
+    await check("note", app);
+    await press("Link");
+    await checkDialog("link");
+    await tab.type("Pears");
+    await page.keyboard.press("Shift+ArrowLeft");
+    await page.keyboard.press("Control+Alt+m");
+    await dialog.getByRole("textbox").fill("Ripe?");
+    await check("new comment", dialog);
+    await open(page, "setSide");
+    const chooser = page.waitForEvent("filechooser");
+    await press("Image or file");
+    await (await chooser).setFiles(join(client, "public/icon-192.png"));
+    await press(/^Options for icon/);
+    await page.getByRole("menuitem", { name: "Caption" }).click();
+    await checkDialog("caption");
+    await press(/^Image: icon/);
+    await checkDialog("picture");
+    await press("Find and replace");
+    await page.getByRole("textbox", { name: "Find" }).focus();
+    await check("find in note", page.getByRole("search"));
+
+    await page.goto(`${relay.origin}/#/s/${space}/channels`);
+    await tab.openChannel();
+    const channel = page.url().split("/").at(-1);
+    await tab.say("Quinces");
+    await tab.composer.fill("A long draft\n".repeat(20));
+    await check("composer", app);
+    await tab.composer.clear();
+    await press("Record voice");
+    await checkDialog("voice");
+    await tab.message("Quinces").tap();
+    await press("Other reactions");
+    await dialog.getByRole("searchbox").focus();
+    await checkDialog("emoji");
+
+    await press(/Message info$/);
+    await checkDialog("message info");
+
+    await page.goto(`${relay.origin}/#/s/${space}/n/${note}`);
+    await expect(tab.editor).toBeVisible();
+    const subjects = { space, note, channel, name: "Laptop", message: "" };
+    const extras: Record<string, object> = {
+      token: { relay: relay.origin },
+      compared: { link: "" },
+    };
+    for (const [method, file] of [
+      ["show", "dialogs.tsx"],
+      ["setSide", "side-content.tsx"],
+    ] as const) {
+      for (const kind of kindsIn(file).filter((each) => each !== "message")) {
+        await open(page, method, { kind, ...subjects, ...extras[kind] });
+        await checkDialog(kind);
+      }
+    }
+
+    await page.goto(`${relay.origin}/#/s/${space}/channels`);
+    await tab.openSettings("Privacy");
+    await dialog.getByText("Check spelling on this device").click();
+    await checkDialog("privacy");
+    await tab.setPassphrase("correct horse battery");
+    await tab.lock();
+    await page.getByRole("textbox", { name: "Device passphrase" }).focus();
+    await check("lock", app);
+
+    await expect(app).toHaveJSProperty("spellcheck", false);
+
+    // Pinch zoom is not a keyboard.
+    await setKeyboard(page, orientation.height / 2, 100, 2);
+    expect(await app.boundingBox()).toMatchObject({ y: 0, height: orientation.height });
+  });
+}
