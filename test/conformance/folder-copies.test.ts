@@ -10,6 +10,7 @@ import { limits } from "@skein/shared/protocol/limits.ts";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { MemoryRelayStore } from "../../server/src/store/memory.ts";
 import { inviteFrom, untilMembers, untilNewKeys } from "../support/app-people.ts";
+import { dropConnections } from "../support/dropped-connections.ts";
 import { startRelay } from "../support/relay.ts";
 
 vi.setConfig({ testTimeout: 240_000 });
@@ -17,17 +18,6 @@ vi.setConfig({ testTimeout: 240_000 });
 const numbered = (count: number) => Array.from({ length: count }, (_, at) => `run ${at + 10}`);
 const send = (text: string) => async (space: SkeinSpace) =>
   space.waitFor(await space.send("general", text), "sent");
-
-function dropConnections(isDropped: () => boolean) {
-  class Dropped extends WebSocket {
-    constructor(address: string) {
-      super(address);
-      if (isDropped()) this.addEventListener("open", () => this.close());
-    }
-  }
-  vi.stubGlobal("WebSocket", Dropped);
-  onTestFinished(() => void vi.unstubAllGlobals());
-}
 
 async function setUp() {
   const root = mkdtempSync(join(tmpdir(), "skein-copies-"));
@@ -130,23 +120,28 @@ it("each copy edits the note that the previous one left", async () => {
 
 it("copies that write before they connect are sent as branches, or refused over the limit", async () => {
   const { inCopy, arrived, branches } = await setUp();
-  const sent: string[] = [];
-  while ((await branches()) < limits.branchesMax) {
-    const text = `run ${sent.length + 10}`;
-    await inCopy(send(text), { catchUpMs: 0 });
-    sent.push(text);
-  }
+  // Each fork takes seconds to heal. shared/src/sync/forks.test.ts reaches the real limit.
+  const { branchesMax } = limits;
+  Object.assign(limits, { branchesMax: 2 });
+  onTestFinished(() => void Object.assign(limits, { branchesMax }));
   // A copy that caught up before its write would not fork.
-  let isWritten = false;
-  dropConnections(() => !isWritten);
-  const sendOffline = async (space: SkeinSpace) => {
-    const message = await space.send("general", "too many");
-    isWritten = true;
-    await space.waitFor(message, "sent");
+  let isOffline = false;
+  dropConnections(() => isOffline);
+  const sendOffline = (text: string) => {
+    isOffline = true;
+    return inCopy(
+      async (space) => {
+        const message = await space.send("general", text);
+        isOffline = false;
+        await space.waitFor(message, "sent");
+      },
+      { catchUpMs: 0 },
+    );
   };
-  await expect(inCopy(sendOffline, { catchUpMs: 0 })).rejects.toMatchObject({
-    code: "refused",
-  });
+  const sent = numbered(1 + limits.branchesMax);
+  for (const text of sent) await sendOffline(text);
+  expect(await branches()).toBe(limits.branchesMax);
+  await expect(sendOffline("too many")).rejects.toMatchObject({ code: "refused" });
   await inCopy(send("waited"));
   expect(await arrived()).toEqual([...sent, "waited"]);
 });

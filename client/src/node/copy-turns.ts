@@ -10,7 +10,7 @@ import {
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import { verifyWhisper } from "@skein/shared/protocol/whisper.ts";
+import { parseWhisper, verifyWhisper } from "@skein/shared/protocol/whisper.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
@@ -19,10 +19,11 @@ import type { SpaceCore } from "../runtime/core/space-core.ts";
 
 /** How long to listen for a copy that is writing already, by the evidence that there is one. */
 const listenMs = { none: 0, possible: 250, connected: 2_000 } as const;
-const repeatMs = 2_000;
 /** A turn ends without the relay's acknowledgement after this long. */
 const unconfirmedMsMax = 10_000;
 const stepMs = 20;
+/** A longer gap between steps is a stall of this process, in which it could hear nobody. */
+const stepMsMax = 250;
 const unopenedMax = 4_096;
 
 const running = new WeakMap<SpaceCore, CopyTurns>();
@@ -42,7 +43,11 @@ export class CopyTurns implements CopyCoordinator {
   #finishedAtMs: number | undefined;
   #timer: NodeJS.Timeout | undefined;
   /** Cryptography is asynchronous, and the queue relies on the order of frames. */
-  #ordered: Promise<void> = Promise.resolve();
+  #received: Promise<void> = Promise.resolve();
+  /** Separate, so that a backlog of received whispers does not make this copy look dead. */
+  #sent: Promise<void> = Promise.resolve();
+  #steppedAtMs: number | undefined;
+  #stalledMs = 0;
   #unopened = 0;
 
   /** Undefined until the space has started syncing. */
@@ -89,7 +94,7 @@ export class CopyTurns implements CopyCoordinator {
 
   /** The turn passes on once the relay has stored what was written. */
   finish(): void {
-    if (this.#queue.state.phase !== "idle") this.#finishedAtMs ??= this.#now;
+    if (this.#queue.state.phase !== "idle") this.#finishedAtMs ??= this.#awakeMs;
   }
 
   onOwnStored(): void {
@@ -105,23 +110,31 @@ export class CopyTurns implements CopyCoordinator {
   }
 
   onWhisper(publicKey: Uint8Array, whisper: Uint8Array): void {
-    const { sealer, device, tag, keyring } = this.#core;
+    const { sealer, nonce, replica, device } = this.#core;
     if (!equalBytes(publicKey, sealer.publicKey) || this.#unopened >= unopenedMax) return;
-    const bytes = Uint8Array.from(whisper);
     this.#suspectCopy();
+    const parts = parseWhisper(whisper);
+    if (isMalformed(parts) || parts.to !== replica || equalBytes(parts.nonce, nonce)) return;
+    const id = toHex(parts.nonce);
+    const opening = this.#open(Uint8Array.from(whisper)).catch(device.onBug);
     this.#unopened++;
-    this.#inOrder(async () => {
+    this.#afterReceived(async () => {
+      const state = await opening;
       this.#unopened--;
-      const verified = await verifyWhisper(device.suite, tag, sealer.publicKey, bytes);
-      if (isRefusal(verified) || equalBytes(verified.nonce, this.#core.nonce)) return;
-      const plain = await openWhisper(keyring, verified);
-      const state = plain instanceof Uint8Array ? decodeTurn(plain) : undefined;
-      if (state === undefined || isMalformed(state)) return;
+      if (state === undefined) return;
       if (state.phase === "idle") this.advancedAtMs = this.#now;
-      const isNew = this.#queue.hear(toHex(verified.nonce), state, this.#now);
-      const { phase } = this.#queue.state;
-      if (isNew && (phase === "claiming" || phase === "writing")) this.#tell();
+      const isNew = this.#queue.hear(id, state, this.#awakeMs);
+      // One reply at the next step serves all who have joined by then.
+      if (isNew && this.#queue.state.phase !== "waiting") this.#told = undefined;
     });
+  }
+
+  async #open(whisper: Uint8Array): Promise<TurnState | undefined> {
+    const { sealer, device, tag, keyring } = this.#core;
+    const verified = await verifyWhisper(device.suite, tag, sealer.publicKey, whisper);
+    const plain = isRefusal(verified) ? undefined : await openWhisper(keyring, verified);
+    const state = plain instanceof Uint8Array ? decodeTurn(plain) : undefined;
+    return isMalformed(state) ? undefined : state;
   }
 
   close(): void {
@@ -131,7 +144,9 @@ export class CopyTurns implements CopyCoordinator {
   }
 
   #step(): void {
-    const [queue, relay, now] = [this.#queue, this.#relay, this.#now];
+    const [queue, relay, now] = [this.#queue, this.#relay, this.#awakeMs];
+    this.#steppedAtMs = this.#now;
+    this.#stalledMs = this.#steppedAtMs - now;
     if (this.#finishedAtMs !== undefined) {
       const isStored = (relay?.storedTo(this.#replica.ownLog) ?? Infinity) >= this.#head;
       if (isStored || now > this.#finishedAtMs + unconfirmedMsMax) return this.#leave();
@@ -142,26 +157,28 @@ export class CopyTurns implements CopyCoordinator {
       return;
     }
     this.#listeningSinceMs ??= now;
-    const claims = now >= this.#listeningSinceMs + listenMs[this.#evidence] && queue.claim(now);
-    if (this.#told?.state !== queue.state || now >= this.#told.atMs + repeatMs) this.#tell();
+    const hasListened = now >= this.#listeningSinceMs + listenMs[this.#evidence];
+    const claims = hasListened && this.#unopened === 0 && queue.claim(now);
+    if (this.#told?.state !== queue.state || now >= queue.repeatAtMs(this.#told.atMs)) this.#tell();
     if (!claims) return;
-    const confirm = (): void => this.#inOrder(() => queue.confirm());
-    this.#inOrder(() => void relay.connection.whenRead(confirm));
+    const confirm = (): void => this.#afterReceived(() => queue.confirm());
+    this.#afterSent(() => void relay.connection.whenRead(confirm));
   }
 
   #leave(): void {
     clearInterval(this.#timer);
     this.#timer = undefined;
     this.#finishedAtMs = undefined;
-    this.#queue.leave();
+    this.#queue.leave(this.#awakeMs);
+    this.#steppedAtMs = undefined;
     if (this.#evidence !== "none") this.#tell();
   }
 
   #tell(): void {
     const core = this.#core;
     const { state } = this.#queue;
-    this.#told = { state, atMs: this.#now };
-    this.#inOrder(async () => {
+    this.#told = { state, atMs: this.#awakeMs };
+    this.#afterSent(async () => {
       const sealed = await core.sealWhisper(encodeTurn(state), core.replica);
       this.#relay?.sendWhisper(core.sealer.publicKey, sealed);
     });
@@ -170,11 +187,15 @@ export class CopyTurns implements CopyCoordinator {
   /** Resolves once all whispers have been handed to the connection. */
   flush(): Promise<void> {
     this.onOwnStored();
-    return this.#ordered;
+    return this.#sent;
   }
 
-  #inOrder(step: () => void | Promise<void>): void {
-    this.#ordered = this.#ordered.then(step).catch(this.#core.device.onBug);
+  #afterReceived(step: () => void | Promise<void>): void {
+    this.#received = this.#received.then(step).catch(this.#core.device.onBug);
+  }
+
+  #afterSent(step: () => void | Promise<void>): void {
+    this.#sent = this.#sent.then(step).catch(this.#core.device.onBug);
   }
 
   #suspectCopy(): void {
@@ -198,6 +219,11 @@ export class CopyTurns implements CopyCoordinator {
 
   get #head(): number {
     return this.#replica.exchange.holdings.to(this.#replica.ownLog);
+  }
+
+  /** The time without stalls, for timeouts: on an overloaded machine the other copies stall too. */
+  get #awakeMs(): number {
+    return Math.min(this.#now, (this.#steppedAtMs ?? Infinity) + stepMsMax) - this.#stalledMs;
   }
 
   get #now(): number {

@@ -17,7 +17,7 @@ it("gives every copy one turn, and never two at once, under any delays and clock
       if (random.chance(0.7)) random.pick([up, down]).shift()?.();
       else if (before.phase === "writing") {
         copy.isDone = true;
-        queue.leave();
+        queue.leave(0);
       } else if (before.phase !== "idle") queue.claim(0);
       else if (!copy.isDone) queue.join(random.between(0, 3));
       const { state } = queue;
@@ -39,6 +39,16 @@ it("passes over a copy that died in its turn", () => {
   queue.hear("b", { phase: "writing", ticket: 9 }, 0);
   queue.join(1);
   expect([queue.claim(8_000), queue.claim(8_001)]).toEqual([false, true]);
+});
+
+it("lets waiting copies stay silent until the queue stops moving", () => {
+  const queue = new TurnQueue("a");
+  queue.join(5);
+  for (const id of "bc") queue.hear(id, { phase: "waiting", ticket: 1 }, 0);
+  queue.hear("d", { phase: "idle", ticket: 0 }, 60_000);
+  expect(queue.repeatAtMs(0)).toBe(64_000);
+  expect([queue.claim(68_000), queue.claim(68_001)]).toEqual([false, true]);
+  expect(queue.repeatAtMs(68_001)).toBe(70_001);
 });
 
 it("has a fixed encoding, and rejects other whispers", () => {

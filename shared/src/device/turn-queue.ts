@@ -15,6 +15,7 @@ const phases = ["idle", "waiting", "claiming", "writing"] as const;
 const whisperKind = 13;
 /** A copy that has not repeated its state for this long has died. */
 const silentMsMax = 8_000;
+const repeatMs = { active: 2_000, waiting: 4_000 } as const;
 const copiesMax = 1_024;
 
 export interface TurnState {
@@ -37,6 +38,8 @@ export class TurnQueue {
   readonly #id: string;
   readonly #others = new Map<string, TurnState & { readonly heardAtMs: number }>();
   #state: TurnState = { phase: "idle", ticket: 0 };
+  /** When a copy last claimed, held or ended a turn. */
+  #activeAtMs = Number.NEGATIVE_INFINITY;
 
   /** @param id differs between copies, and breaks ties. */
   constructor(id: string) {
@@ -53,9 +56,17 @@ export class TurnQueue {
     return this.#others.size > 0;
   }
 
+  /** Waiting copies are silent while the queue moves, because every copy verifies every whisper. */
+  repeatAtMs(toldAtMs: number): number {
+    return this.#state.phase === "waiting"
+      ? Math.max(toldAtMs, this.#activeAtMs) + repeatMs.waiting
+      : toldAtMs + repeatMs.active;
+  }
+
   /** Returns whether that copy has just joined the queue. */
   hear(id: string, state: TurnState, nowMs: number): boolean {
     const wasKnown = this.#others.delete(id);
+    if (state.phase !== "waiting") this.#activeAtMs = nowMs;
     if (state.phase === "idle" || this.#others.size >= copiesMax) return false;
     this.#others.set(id, { ...state, heardAtMs: nowMs });
     return !wasKnown;
@@ -71,7 +82,8 @@ export class TurnQueue {
     if (phase !== "waiting") return false;
     for (const [id, other] of this.#others) {
       const isAhead = other.ticket < ticket || (other.ticket === ticket && id < this.#id);
-      if (nowMs - other.heardAtMs > silentMsMax) this.#others.delete(id);
+      const excusedToMs = other.phase === "waiting" ? this.#activeAtMs : other.heardAtMs;
+      if (nowMs - Math.max(other.heardAtMs, excusedToMs) > silentMsMax) this.#others.delete(id);
       else if (isAhead || other.phase !== "waiting") return false;
     }
     this.#state = { phase: "claiming", ticket };
@@ -84,7 +96,8 @@ export class TurnQueue {
     this.#state = { ...this.#state, phase: isFree ? "writing" : "waiting" };
   }
 
-  leave(): void {
+  leave(nowMs: number): void {
+    this.#activeAtMs = nowMs;
     this.#state = { phase: "idle", ticket: 0 };
   }
 }

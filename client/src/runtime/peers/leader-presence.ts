@@ -4,6 +4,7 @@
  * answer any more, is for `Gossiper` to say (shared/presence); here its whispers are signed, checked and
  * sent by the session that leads there.
  */
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import {
   type Rumour,
@@ -162,6 +163,8 @@ export class LeaderPresence {
 
   hear(source: Session, publicKey: Uint8Array, bytes: Uint8Array): void {
     this.#unanswered.delete(source);
+    // Copies of this device are ignored, so their signatures need no check.
+    if (equalBytes(publicKey, this.#options.core.sealer.publicKey)) return;
     // The frame's buffer is the transport's.
     const whispered = { source, publicKey: publicKey.slice(), bytes: bytes.slice() };
     this.#effects.start(this.#open(whispered), (heard) => {
@@ -372,7 +375,6 @@ export class LeaderPresence {
     const whisper = await verifyWhisper(core.device.suite, core.tag, publicKey, bytes);
     // Whoever forwarded it cannot look inside: nobody here is to blame.
     if (isRefusal(whisper)) return whisper.fault;
-    if (whisper.from === core.replica) return undefined;
     if (core.memberOf(whisper.from) === undefined) {
       const said = await this.#read(whisper);
       const isPlea = typeof said === "object" && said.content.kind === "plea";
