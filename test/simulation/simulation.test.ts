@@ -57,6 +57,7 @@ const pinned: readonly (readonly [number, string, Mix])[] = [
   [771_033_804, "during a split, the other branch's hash confirmed an own entry", usualMix],
   [915_045_978, "a register that a relay read back while storing it was not published", usualMix],
   [926_003_772, "after a fork, notes were compared while a tab was still reading", usualMix],
+  [926_000_046, "a relay asked one device for a log and forgot that another had more", usualMix],
   [208, "a clock lowered for one branch was counted for another", { ...usualMix, copies: 1 }],
   [333, "a second fork of the own log healed a minute later", { ...usualMix, copies: 1 }],
 ];

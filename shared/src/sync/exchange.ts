@@ -476,16 +476,21 @@ export class Exchange implements SessionOwner, IntakeHost {
 
   onTheyHoldMore(session: Session, rows: readonly HeadRow[]): void {
     // A relay pushes unasked; only what others merely hold is asked for, of one at a time.
-    if (session.withRelay) return;
+    if (session.withRelay || !session.isSource) return;
     for (const { replica, from, to } of rows) {
-      if (!session.mayWant) return;
       if (session.proven.has(replica)) continue;
       const isHeld = this.holdings.head(replica) !== undefined;
       const start = isHeld ? undefined : session.startOf(replica)?.seq;
       const first = Math.max(this.#intake.reachesTo(replica), start ?? 0) + 1;
       // What lies below where it begins there, nobody can ask for.
-      if (from > first || first > to || this.#isAsked(replica)) continue;
-      this.#nextToAsk(session, replica, first).want(replica, first, to);
+      if (from > first || first > to) continue;
+      if (!session.mayWant) return session.askLater();
+      let asked = this.#askedFor(replica);
+      if (asked === undefined) {
+        asked = this.#nextToAsk(session, replica, first);
+        asked.want(replica, first, to);
+      }
+      if (asked.holdsTo(replica) < to) session.askLater();
     }
   }
 
@@ -502,9 +507,9 @@ export class Exchange implements SessionOwner, IntakeHost {
     return next;
   }
 
-  #isAsked(replica: ReplicaId): boolean {
-    for (const session of this.sessions) if (session.isWanting(replica)) return true;
-    return false;
+  #askedFor(replica: ReplicaId): Session | undefined {
+    for (const session of this.sessions) if (session.isWanting(replica)) return session;
+    return undefined;
   }
 
   onFork(session: Session, replica: ReplicaId, seq: number, theirHash: Uint8Array): void {

@@ -419,6 +419,11 @@ export class Session implements RunSource, Suspect {
     this.#news?.lacks(rows);
   }
 
+  /** They listed entries that no open request will bring. A device remembers those in `lacks`. */
+  askLater(): void {
+    if (this.#news === undefined) this.#comparison.beginLater();
+  }
+
   renewed(register: StoredRegister): void {
     if (!this.isClosed) this.#news?.renewed(register);
   }

@@ -1,0 +1,19 @@
+/** A relay fetches what devices list of others' logs without waiting for the periodic comparison. */
+import { expect, it } from "vitest";
+import { limits } from "../protocol/limits.ts";
+import { Author, newEnv, ownAppend, settle, TestParty } from "./parties.contract.ts";
+
+it("asks for the logs that did not fit into its open requests", async () => {
+  const env = newEnv();
+  const [device, relay] = [new TestParty("device", env), new TestParty("relay", env)];
+  for (let count = 0; count <= limits.wantsMax; count++) {
+    await ownAppend(device, await (await Author.make()).write(1));
+  }
+  const { theirs } = device.connect(relay);
+  await settle();
+  expect(relay.exchange.holdings.logs.size).toBe(limits.wantsMax);
+  env.advance(10_000);
+  theirs.tick();
+  await settle();
+  expect(relay.exchange.holdings.logs.size).toBe(limits.wantsMax + 1);
+});
