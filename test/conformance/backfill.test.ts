@@ -5,6 +5,8 @@ import { LogScan } from "@skein/client/runtime/backfill/log-scan.ts";
 import { limitPruning } from "@skein/client/runtime/backfill/prune-limit.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { readBacklog } from "@skein/client/runtime/conversations/idle-rows.ts";
+import { Lifetime } from "@skein/client/sdk/lifetime.ts";
+import { subscribe } from "@skein/client/sdk/subscribe.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
@@ -175,12 +177,22 @@ it("gives a returning device the messages that it had and those that it missed, 
   await publish();
   await world.idle(45);
   const { tab, space, channel } = await another(cem);
+  const news = subscribe(tab.app, space, new Lifetime(), {});
   await tab.app.setOffline(false);
   await world.settle(space);
   expect(await readBackfillState(space.core)).toMatchObject({ isComplete: true });
   await expect
     .poll(() => textsIn(channel).filter(isBrief), patiently)
     .toEqual(["brief, seen", "brief, missed"]);
+
+  // A bot must not handle a message twice.
+  await channel.post("last");
+  const heard: string[] = [];
+  for await (const { text } of news) {
+    if (text === "last") break;
+    heard.push(text);
+  }
+  expect(heard).not.toContain("brief, seen");
 });
 
 it("prunes the rest of a snapshot's entries once they have expired", async () => {

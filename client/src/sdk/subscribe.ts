@@ -4,6 +4,7 @@
  */
 import { EventEmitter, on } from "node:events";
 import { postKind } from "@skein/shared/chat/post.ts";
+import { isBackfilled } from "../runtime/backfill/backfill-state.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { nameOfStamp } from "../runtime/messages/message-views.ts";
@@ -66,7 +67,8 @@ function arrivals(space: LiveSpace, signal: AbortSignal): AsyncIterable<Arrival>
     for (const home of [space, ...space.inner.all.get()]) {
       if (watched.has(home)) continue;
       const stop = home.core.onApplied.on((entries) => {
-        for (const { document, replica, seq, lamport, operations } of entries) {
+        const news = entries.filter((entry) => !isBackfilled(entry));
+        for (const { document, replica, seq, lamport, operations } of news) {
           for (const [index, { kind }] of operations.entries()) {
             if (kind !== postKind) continue;
             const id = { replica: home.core.signerOf(replica), seq, index };

@@ -11,7 +11,7 @@ import { project, projectedStores } from "@skein/shared/device/projection.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { stateIn } from "./backfill-state.ts";
+import { type BackfilledEntry, stateIn } from "./backfill-state.ts";
 
 const batchEntries = 256;
 
@@ -47,7 +47,7 @@ async function applyBatch(
 ): Promise<ReadyEntry[]> {
   const { device, tag } = core;
   const nowMs = Math.floor(device.env.clock.now());
-  const ready: ReadyEntry[] = [];
+  const ready: BackfilledEntry[] = [];
   for (const entry of batch) {
     const { replica, seq, hash, plain } = entry;
     if (plain === undefined || (await coveredIn(tx, tag, entry)) !== undefined) continue;
@@ -58,7 +58,7 @@ async function applyBatch(
     }
     const { document, lamport } = plain;
     putCovered(tx, tag, entry);
-    ready.push(readyOf({ entry, deps: [], named: [], lamport }, nowMs));
+    ready.push({ ...readyOf({ entry, deps: [], named: [], lamport }, nowMs), isBackfilled: true });
     // An erasure that arrived before its message found nothing to erase.
     for (const amendment of await amendmentsOf(tx, tag, document, lamport, lamport)) {
       await queueErasure(tx, tag, document, amendment);

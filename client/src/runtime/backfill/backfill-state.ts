@@ -1,6 +1,7 @@
 /** Records the backfill of the current snapshot. Installing another snapshot deletes the row. */
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { Reading, Writing } from "@skein/shared/device/kv.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
@@ -14,6 +15,14 @@ export interface BackfillState {
   readonly startedMs: number;
   readonly isComplete: boolean;
 }
+
+/** History from below a snapshot, which this device may have applied before. */
+export interface BackfilledEntry extends ReadyEntry {
+  readonly isBackfilled: true;
+}
+
+export const isBackfilled = (entry: ReadyEntry): entry is BackfilledEntry =>
+  "isBackfilled" in entry;
 
 /** Whether a snapshot replaces the beginning of this log. */
 export const hasBase = ({ from, branch }: LogHead): boolean => from > ownFirst(branch);
