@@ -1,5 +1,5 @@
 /** Plays an attachment inline once all of it is on this device. */
-import { createElement, type ReactNode, useEffect, useMemo, useState } from "react";
+import { createElement, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import { hasVideoName, mediaHeadBytes, mediaType } from "../../model/files/media-kind.ts";
@@ -10,6 +10,8 @@ interface Media {
   readonly src: string;
   readonly tag: "audio" | "video";
 }
+
+const tags: readonly Media["tag"][] = ["audio", "video"];
 
 interface MediaPlayerProps {
   readonly files: SpaceFiles;
@@ -31,8 +33,13 @@ export function MediaPlayer({ files, file }: MediaPlayerProps): ReactNode {
     return () =>
       void loading.then((loaded) => loaded !== "unsupported" && URL.revokeObjectURL(loaded.src));
   }, [files, object, kind]);
+  const player = useRef<HTMLMediaElement>(null);
+  // `autoplay` would wait for `canplaythrough`, which WebKitGTK never fires for some recordings.
+  useEffect(() => {
+    // A refusal leaves the element's own Play button, and a decoding failure fires `error`.
+    if (media !== undefined) player.current?.play().catch(() => undefined);
+  }, [media]);
 
-  if (media === undefined) return null;
   if (media === "unsupported") {
     return (
       <output className="text-caption file-player">
@@ -42,22 +49,34 @@ export function MediaPlayer({ files, file }: MediaPlayerProps): ReactNode {
   }
   return (
     <>
-      {createElement(media.tag, {
-        className: "file-player",
-        "aria-label": plainName(name),
-        src: media.src,
-        controls: true,
-        autoPlay: true,
-        playsInline: true,
-        onError: () => setMedia("unsupported"),
-      })}
-      {media.tag === "audio" && hasVideoName(name) && (
+      {(media === undefined ? tags : [media.tag]).map((tag) =>
+        createElement(tag, {
+          key: tag,
+          ref: media === undefined ? permitPlayback : player,
+          hidden: media === undefined,
+          className: media && "file-player",
+          "aria-label": plainName(name),
+          src: media?.src,
+          controls: true,
+          playsInline: true,
+          onError: () => setMedia("unsupported"),
+        }),
+      )}
+      {media?.tag === "audio" && hasVideoName(name) && (
         <output className="text-caption file-player">
           Playing sound only. If this is a video, save it to watch it.
         </output>
       )}
     </>
   );
+}
+
+/**
+ * WebKit permits sound per element, once it is loaded or played during a user gesture. A download can
+ * outlast the gesture, so both kinds of element are mounted and loaded as soon as Play is pressed.
+ */
+function permitPlayback(element: HTMLMediaElement | null): void {
+  element?.load();
 }
 
 /** Only the decoder knows whether a container holds a picture, and in a codec that it supports. */
