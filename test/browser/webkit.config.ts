@@ -12,6 +12,7 @@ export default defineConfig({
   globalTimeout: 11 * 60_000,
   use: {
     ...chromium.use,
+    actionTimeout: 40_000,
     launchOptions: { ...launch, args: [...(launch?.args ?? []), ...fakeDevices] },
   },
 });

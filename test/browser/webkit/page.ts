@@ -1,6 +1,7 @@
 /** One tab of the WebKit browser. Actions bring it to the front and wait for their target. */
 import { expect } from "@playwright/test";
 import type { WebKitBrowser } from "./browser.ts";
+import { centreOf, clickHasHit, collectGarbage, guardClick } from "./in-page.ts";
 
 const controls = "button, a, [role=tab], [role=menuitem], [role=option]";
 
@@ -83,7 +84,12 @@ export class WebKitPage {
 
   async click(name: RegExp, selector?: string): Promise<void> {
     const point = await this.find(name, selector);
-    await this.#browser.input("mousemove", ...point, "click", "--delay", 0, 1);
+    await this.evaluate(guardClick);
+    const [isHit] = await Promise.all([
+      this.evaluate(clickHasHit),
+      this.#browser.input("mousemove", ...point, "click", "--delay", 0, 1),
+    ]);
+    if (!isHit) await this.click(name, selector);
   }
 
   async fill(label: RegExp, text: string): Promise<void> {
@@ -115,42 +121,4 @@ export class WebKitPage {
 /** Unlike `expect.poll`, keeps waiting when a navigation interrupts the script. */
 function until(check: () => Promise<void>): Promise<void> {
   return expect(check).toPass({ timeout: 40_000, intervals: [50, 100, 200] });
-}
-
-/** Runs in the page. */
-async function centreOf(selector: string, pattern: string): Promise<number[]> {
-  for (const element of document.querySelectorAll<HTMLInputElement>(selector)) {
-    const name = element.ariaLabel ?? (element.labels?.[0] ?? element).textContent;
-    if (!new RegExp(pattern).test(name.trim())) continue;
-    if (element.matches(":disabled, [aria-disabled=true]")) continue;
-    element.scrollIntoView({ block: "nearest" });
-    const centre = async (): Promise<[number, number]> => {
-      await new Promise(requestAnimationFrame);
-      const { x, y, width, height } = element.getBoundingClientRect();
-      return [Math.round(x + width / 2), Math.round(y + height / 2)];
-    };
-    const [before, point] = [await centre(), await centre()];
-    if (String(before) === String(point) && element.contains(document.elementFromPoint(...point)))
-      return point;
-  }
-  return [];
-}
-
-/** Runs in the page. Allocates until an element that had survived earlier collections is freed. */
-async function collectGarbage(): Promise<void> {
-  const held = [document.createElement("input"), document.createElement("input")];
-  let freed = 0;
-  const registry = new FinalizationRegistry(() => freed++);
-  held.forEach((element) => registry.register(element, undefined));
-  const ballast: ArrayBuffer[] = [];
-  while (held.pop()) {
-    const target = freed + 1;
-    const isFreed = (): boolean => freed >= target;
-    while (!isFreed()) {
-      if (ballast.push(new ArrayBuffer(8 << 20)) > 64) ballast.shift();
-      await new Promise((resolve) => setTimeout(resolve, 10));
-    }
-  }
-  // Keeps the registry alive until here.
-  registry.unregister(held);
 }

@@ -106,7 +106,15 @@ def reply(number, compute):
 
 
 def evaluate(number, tab, body):
+    # A script in a page that enters the back/forward cache may never finish.
+    def interrupt(_view, event):
+        if event == WebKit2.LoadEvent.COMMITTED:
+            print(json.dumps({"id": number, "error": "the page navigated"}), flush=True)
+
+    watcher = tabs[tab].connect("load-changed", interrupt)
+
     def finish(view, result):
+        view.disconnect(watcher)
         reply(number, lambda: view.call_async_javascript_function_finish(result).to_string())
 
     tabs[tab].call_async_javascript_function(body, -1, None, None, None, None, finish)
