@@ -110,7 +110,7 @@ export default defineConfig({
       nodeProject("server", ["server/src/**/*.test.ts"]),
       nodeProject("client", ["client/src/**/*.test.{ts,tsx}"]),
       nodeProject("house", ["test/house/**/*.test.ts"]),
-      nodeProject("conformance", ["test/{conformance,fuzz}/**/*.test.ts"], 90_000),
+      nodeProject("conformance", ["test/{conformance,fuzz,interop}/**/*.test.ts"], 90_000),
       // With PostgreSQL, Redis and HAProxy from outside, all started by the tests themselves.
       nodeProject("cluster", ["test/cluster/**/*.test.ts"], 180_000),
       {
