@@ -128,6 +128,16 @@ test("a member keeps reading and writing across two rotations", async () => {
   expect(client.channel("general"), "without the newest key").toEqual(expected.slice(0, -2));
 });
 
+test("both sides accept a join that sorts before its invite", async () => {
+  const client = new Client(await redeemInvite(await newLink()));
+  onTestFinished(() => client.connection.close());
+  await client.join("Ben"); // Written before any log arrives, so at Lamport time 1.
+  await client.post("general", "Early");
+
+  await expect.poll(shownInSkein, WAIT).toContain("Ben: Early");
+  expect(client.channel("general")).toEqual(await shownInSkein());
+});
+
 test("a read-only link prints the channel but cannot post", async () => {
   await expect(runCommand(await newLink("reader"), "--post=Hi")).rejects.toMatchObject({
     code: 1,

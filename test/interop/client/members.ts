@@ -20,6 +20,8 @@ export class Members {
   readonly #members = new Map<string, Member>();
   readonly #authors = new Map<Log, Member>();
   readonly #inviteRoles = new Map<string, number>();
+  /** Joins that sort before their invite. */
+  readonly #earlyJoins: { key: Buffer; member: Member }[] = [];
   /** By replica id: the last entry that counts once its member can no longer write. */
   readonly #cuts = new Map<string, number>();
 
@@ -63,10 +65,14 @@ export class Members {
       admit(adminKey, "skein/genesis", Role.owner);
     } else if (kind === Kind.invite && author.role >= Role.editor) {
       const [key, role] = [input.take(32), input.u8()];
-      if (role <= author.role) this.#inviteRoles.set(hex(key), role);
+      check(role <= author.role, "Invite above its author's role");
+      if (this.#inviteRoles.has(hex(key))) return;
+      this.#inviteRoles.set(hex(key), role);
+      for (const join of this.#earlyJoins) if (join.key.equals(key)) join.member.role ||= role;
     } else if (kind === Kind.join) {
       const key = input.take(32);
       admit(key, "skein/join", this.#inviteRoles.get(hex(key)) ?? Role.none);
+      if (author.role === Role.none) this.#earlyJoins.push({ key, member: author });
     } else if (kind === Kind.role && author.role === Role.owner) {
       this.#member(input.take(16)).role = input.u8();
     } else if (kind === Kind.seen && author.role >= Role.editor) {
