@@ -12,6 +12,7 @@ import { Client } from "./client/client.ts";
 import { Frame } from "./client/frames.ts";
 import { type Invite, redeemInvite } from "./client/invite.ts";
 import { RemovedError } from "./client/keys.ts";
+import { Log } from "./client/log.ts";
 
 const WAIT = { timeout: 30_000 };
 
@@ -111,6 +112,8 @@ test("a member keeps reading and writing across two rotations", async () => {
   const invite = await redeemInvite(await newLink());
   const client = await connect(invite);
   await client.join("Ben");
+  const append = vi.spyOn(Log.prototype, "append");
+  onTestFinished(() => append.mockRestore());
   const expected = ["Ana: Grüße 🧵"];
   for (const n of [1, 2]) {
     await rotateKeys();
@@ -120,6 +123,7 @@ test("a member keeps reading and writing across two rotations", async () => {
     expect(invite.keys.chain.at(-1)?.n).toBe(n);
 
     await client.post("general", `Reply ${n}`);
+    expect(append.mock.lastCall?.[0]).toEqual(invite.keys.contentKeys.at(-1));
     expected.push(`Ben: Reply ${n}`);
     await expect.poll(shownInSkein, WAIT).toEqual(expected);
   }
