@@ -141,6 +141,38 @@ for (const relayVersion of versions) {
   });
 }
 
+test("a newcomer gets disappearing messages from a released relay that has pruned", async ({
+  browser,
+}) => {
+  await using relay = await startRelayOf(checkouts.released);
+  const owner = await openDeviceOf(checkouts.current, browser, relay, "Ana");
+  const member = await openDeviceOf(checkouts.released, browser, relay, "Ben");
+  await owner.createSpace("Garden");
+  await member.join(await owner.invite());
+  await exchange(owner, member, "Permanent");
+  const { page } = owner;
+  await page
+    .getByRole("button", { name: /^Options for #?general/ })
+    .last()
+    .click();
+  await page.getByRole("menuitem", { name: "Disappearing messages" }).click();
+  await page.getByLabel("Keep new messages").selectOption("7 days");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(member.page.getByRole("button", { name: "Disappears after 7 days" })).toBeVisible();
+  await exchange(owner, member, "Temporary");
+  await confirmSnapshot(relay.data, page, member.page);
+  await member.page.close();
+  await prune(relay.data);
+  const link = await owner.invite();
+  await page.close();
+
+  const newcomer = await openDeviceOf(checkouts.current, browser, relay, "Cleo");
+  await newcomer.join(link);
+  await newcomer.openChannel();
+  await expect(newcomer.message("Permanent")).toHaveCount(2);
+  await expect(newcomer.message("Temporary")).toHaveCount(2);
+});
+
 /** One message in each direction. */
 async function exchange(first: DeviceTab, second: DeviceTab, text: string): Promise<void> {
   await Promise.all([first.openChannel(), second.openChannel()]);

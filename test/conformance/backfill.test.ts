@@ -308,3 +308,27 @@ it("fetches more than one request and one flow-control window can hold", async (
   const counts = await space.core.device.models.channels(space.tag);
   expect(counts.get(ana.channel.id)?.count).toBe(1_125);
 });
+
+it("recovers the messages on both branches of a fork after pruning", async () => {
+  const { world, ana, publish, recover } = await setUp();
+  const cem = await world.join("Cem", ana.space);
+  await untilIdle(cem.browser);
+  const restore = await cem.browser.backUp();
+  await post(cem, "brief, original");
+  await world.settle(ana.space, cem.space);
+  cem.browser.closeAll();
+  restore();
+  cem.browser.online.set(false);
+  const copy = await another(cem);
+  await post(copy, "brief, copy");
+  cem.browser.online.set(true);
+  await world.settle(ana.space, copy.space);
+  expect(
+    (await world.store.heads(ana.space.tag)).filter(({ branch }) => branch !== undefined),
+  ).toHaveLength(1);
+  await publish();
+  await world.idle(45);
+  const space = await recover();
+  await world.settle(space);
+  expect((await briefTexts(space)).toSorted()).toEqual(["brief, copy", "brief, original"]);
+});
