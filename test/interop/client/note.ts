@@ -33,7 +33,7 @@ function resolveReferences(root: Y.XmlFragment): Map<Node, Y.XmlElement> {
 }
 
 /** Returns the nonempty text blocks. `gone` can be ignored, because it never hides text. */
-function visibleText(root: Y.XmlFragment): string[] {
+export function visibleText(root: Y.XmlFragment): string[] {
   const references = resolveReferences(root);
   const shownElsewhere = new Set<Node>(references.values());
   const children = (parent: Y.XmlFragment): Node[] =>
