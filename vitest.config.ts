@@ -30,6 +30,7 @@ const browserTests = [
 const long = [
   ...["fleet", "balancing"],
   ...["fuzz", "headless-peer", "app-peers", "removal", "forks-in-snapshots", "snapshots-at-odds"],
+  ...["folder-copies", "offline-chat"],
   ...["membership", "mutants"],
 ].map((name) => `/${name}.test.ts`);
 
@@ -37,7 +38,9 @@ class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
     const isLong = ({ moduleId }: TestSpecification) =>
-      /[\\/]test[\\/]/.test(moduleId) && long.some((name) => moduleId.endsWith(name));
+      // Mostly waits for the disk, so it costs little beside other files.
+      moduleId.endsWith("/store/sqlite.test.ts") ||
+      (/[\\/]test[\\/]/.test(moduleId) && long.some((name) => moduleId.endsWith(name)));
     return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
   }
 }
