@@ -119,8 +119,10 @@ it("a device that nobody touches locks by itself, in all tabs", async () => {
   try {
     // The tabs were opened with real timers: what is set again looks by these.
     await other.app.lock.setIdleMinutes(5);
-    world.aheadMs += 6 * 60_000;
-    await vi.advanceTimersByTimeAsync(11_000);
+    for (let minute = 0; minute < 6; minute++) {
+      world.aheadMs += 60_000;
+      await vi.advanceTimersByTimeAsync(60_000);
+    }
     expect(anew).not.toHaveBeenCalled();
     for (const { active } of [tab, other]) active.set(false);
     world.aheadMs += 6 * 60_000;

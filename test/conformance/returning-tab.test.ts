@@ -1,5 +1,7 @@
 /** A tab that was suspended has run no timers and may not have heard the other tabs yet. */
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { DeviceSettingsRecord } from "@skein/client/runtime/core/device-settings.ts";
+import { untilIdle } from "../support/idle.ts";
 import { arrive, eventually } from "../support/app-people.ts";
 import { AppWorld, type Tab } from "../support/app-world.ts";
 
@@ -80,4 +82,60 @@ it("carries on if only localStorage was cleared", async () => {
   show(away, true);
   await vi.waitFor(() => expect(browser.marks.has("skein/kept")).toBe(true), eventually);
   expect(onHide).not.toHaveBeenCalled();
+});
+
+it("restarts if it finds the sign-out only when its database reopens", async () => {
+  const { browser, tab, away, onHide } = await twoHiddenTabs();
+  const kv = browser.disks.get("skein")!.open();
+  await tab.app.lock.erase((tx) => new DeviceSettingsRecord(kv).begin(tx, { signedOutAtMs: 1 }));
+  expect(await away.app.ownsDatabase(kv)).toBe(false);
+  expect(onHide).toHaveBeenCalled();
+});
+
+it("does not take an old report of activity for a new one", async () => {
+  const { browser, tab, away, onHide } = await twoHiddenTabs();
+  browser.muted.clear();
+  show(tab, true);
+  show(tab, false);
+  world.aheadMs += 6 * 60_000;
+  await untilIdle(browser);
+  show(away, true);
+  expect(onHide).toHaveBeenCalled();
+});
+
+it("locks if the computer slept while the tab was active", async () => {
+  const { away, onHide } = await twoHiddenTabs();
+  show(away, true);
+  vi.useFakeTimers({ toFake: ["setInterval"] });
+  onTestFinished(() => void vi.useRealTimers());
+  await away.app.lock.setIdleMinutes(5);
+  world.aheadMs += 6 * 60_000;
+  vi.advanceTimersByTime(10_000);
+  expect(onHide).toHaveBeenCalled();
+});
+
+it.each([
+  ["a lock", 0, [{ kind: "begin anew" }]],
+  ["a long sleep", 60_000, []],
+])("a lock screen ignores keys that were sent before %s", async (_, sleptMs, after) => {
+  const posts = vi.spyOn(BroadcastChannel.prototype, "postMessage");
+  onTestFinished(() => posts.mockRestore());
+  const lastPost = (kind: string) =>
+    posts.mock.calls.findLastIndex(([message]) => (message as { kind?: string }).kind === kind);
+  const { browser, tab, away } = await twoHiddenTabs();
+  const keys: unknown = posts.mock.calls[lastPost("keys")]![0];
+  for (const each of [tab, away]) each.close();
+  await browser.tab({
+    unlock: async (door) => {
+      const channel = posts.mock.contexts[lastPost("ask")] as BroadcastChannel;
+      world.aheadMs += sleptMs;
+      for (const data of [keys, ...after])
+        channel.dispatchEvent(new MessageEvent("message", { data }));
+      await vi.dynamicImportSettled();
+      expect(await Promise.race([door.opened.then(() => true), door.open("a wrong one")])).toBe(
+        false,
+      );
+      await door.open(passphrase);
+    },
+  });
 });

@@ -93,7 +93,7 @@ type Quit = (afterMs?: number) => void;
  */
 const hangsMs = 2_000;
 
-/** How long `check` waits in silence for its answer. */
+/** How long `check` waits in silence for its answer, plus the time that connecting took. */
 const checkMs = 3_000;
 
 interface Relay {
@@ -101,6 +101,7 @@ interface Relay {
   readonly retry: Retry;
   readonly pulse: Pulse;
   phase: Phase;
+  openingMs: number;
   /** The deadline of a `check` of that phase. */
   check?: { readonly phase: Phase; untilMs: number } | undefined;
 }
@@ -343,7 +344,8 @@ export class RelayTransport implements Sleeper {
     const quit = openRelaySocket(address, newSocket, {
       onOpen: (wire) => {
         const { phase } = relay;
-        relay.pulse.opened(env.clock.now() - dialledAtMs);
+        relay.openingMs = env.clock.now() - dialledAtMs;
+        relay.pulse.opened(relay.openingMs);
         link = this.#link(relay, wire);
         relay.phase = { kind: "linked", link, beside: [] };
         if (phase.kind === "linked") {
@@ -490,15 +492,15 @@ export class RelayTransport implements Sleeper {
     if (relay === undefined) {
       const { env } = this.#options;
       const pulse = new Pulse(env);
-      relay = { origin, retry: new Retry(env), pulse, phase: { kind: "idle" } };
+      relay = { origin, retry: new Retry(env), pulse, openingMs: 0, phase: { kind: "idle" } };
       this.#relays.set(origin, relay);
     }
     return relay;
   }
 }
 
-const checkDeadlineMs = ({ check, phase }: Relay): number =>
-  check?.phase === phase ? check.untilMs : Infinity;
+const checkDeadlineMs = ({ check, phase, openingMs }: Relay): number =>
+  check?.phase === phase ? check.untilMs + openingMs : Infinity;
 
 const linkOf = ({ phase }: Relay): RelayLink | undefined =>
   phase.kind === "linked" ? phase.link : undefined;

@@ -26,9 +26,10 @@ import { personalSpace } from "../core/space-directory.ts";
 import { untilWritten } from "../core/until-written.ts";
 import { askedRows } from "../invites/asked-rows.ts";
 import type { DeviceLock } from "../lock/device-lock.ts";
+import { checkReopened } from "../lock/sign-out-check.ts";
 import { enterToken } from "../relays/enter-token.ts";
 import { AppServices } from "./app-services.ts";
-import { holdsReplicas, warnUntilSaved } from "../core/database-watch.ts";
+import { warnUntilSaved } from "../core/database-watch.ts";
 import { openDevice } from "./open-device.ts";
 import type { LiveSpace } from "./space.ts";
 import { type WorkReport, workReportOf } from "../core/pending-work.ts";
@@ -292,7 +293,7 @@ export class LiveApp implements App {
   }
 
   ownsDatabase(kv: Kv): Promise<boolean> {
-    return holdsReplicas(this.lock.over(kv), this.#services.held.cores.get());
+    return checkReopened(this.#services, this.lock, kv);
   }
 
   /** The database is gone from under us: nothing can be kept any more in this tab. */

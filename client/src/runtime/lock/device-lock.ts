@@ -64,7 +64,7 @@ type Message =
   | { readonly kind: "erasing" }
   /** What is set has changed. */
   | { readonly kind: "read again" }
-  | { readonly kind: "touched" };
+  | { readonly kind: "touched"; readonly atMs?: number };
 
 const sealedMark = "sealed:";
 const recordKey = "lock";
@@ -79,6 +79,7 @@ const stopsWithinMs = 50;
 const clearsWithinMs = 1_000;
 /** Other tabs answer at once, if they are awake. */
 const answersWithinMs = 250;
+const keysFreshMs = 5_000;
 
 export class DeviceLock {
   readonly state = new Cell<LockState>({ hasPassphrase: false, idleMinutes: undefined });
@@ -96,6 +97,9 @@ export class DeviceLock {
   #seal: RowSeal | undefined;
   readonly #timer: LockTimer;
   #isWaiting = false;
+  /** Keys that come later may have waited in a suspended tab while the device was locked. */
+  #acceptsKeysUntilMs = 0;
+  #asking: ReturnType<typeof setTimeout> | undefined;
 
   static async open(options: DeviceLockOptions): Promise<DeviceLock> {
     const lock = new DeviceLock(options);
@@ -108,7 +112,7 @@ export class DeviceLock {
     this.#options = options;
     this.#rows = kv;
     this.#timer = new LockTimer(platform, name, {
-      onActivity: () => this.#post({ kind: "touched" }),
+      onActivity: (atMs) => this.#post({ kind: "touched", atMs }),
       onIdle: () => void this.lockNow(),
       onLockedElsewhere: () => this.#hear({ kind: "begin anew" }),
     });
@@ -118,6 +122,7 @@ export class DeviceLock {
       write: (scope, durability, body) => this.#rows.write(scope, durability, body),
       close: () => {
         this.#timer.stop();
+        clearTimeout(this.#asking);
         this.#channel.close();
         kv.close();
       },
@@ -239,7 +244,7 @@ export class DeviceLock {
     if (stored.keys !== undefined) await this.#use(stored.keys);
     else {
       this.#isWaiting = true;
-      this.#post({ kind: "ask" });
+      this.#ask();
       const isOpen = await Promise.race([
         this.#opened.promise.then(() => true),
         new Promise<boolean>((done) => setTimeout(done, answersWithinMs, false)),
@@ -324,10 +329,11 @@ export class DeviceLock {
     await Promise.race([clear().catch(() => {}), late]);
   }
 
-  async #use(keys: readonly Uint8Array[]): Promise<void> {
+  async #use(keys: readonly Uint8Array[], isStillValid = (): boolean => true): Promise<void> {
     if (keys.length === 0) return;
     const { sealedKv } = await loadSealed();
     const seal = await this.#sealOf(keys);
+    if (!isStillValid()) return;
     this.#seal = seal;
     this.over = (kv) => sealedKv(kv, seal, isClearRow);
     this.#rows = this.over(this.#options.kv);
@@ -372,9 +378,10 @@ export class DeviceLock {
         if (this.#keys !== undefined) this.#post({ kind: "keys", keys: this.#keys });
         return;
       case "keys":
-        if (this.#isWaiting) void this.#use(message.keys);
+        if (this.#isWaiting) void this.#receive(message.keys);
         return;
       case "begin anew":
+        this.#acceptsKeysUntilMs = 0;
         if (this.#rows === silent) return;
         this.#keys = undefined;
         if (this.#isWaiting) return;
@@ -387,8 +394,23 @@ export class DeviceLock {
         void this.#readAgain();
         return;
       case "touched":
-        this.#timer.noteActivity();
+        this.#timer.noteActivity(message.atMs);
     }
+  }
+
+  #ask(): void {
+    this.#acceptsKeysUntilMs = this.#options.platform.env.clock.now() + keysFreshMs;
+    this.#post({ kind: "ask" });
+  }
+
+  async #receive(keys: readonly Uint8Array[]): Promise<void> {
+    const untilMs = this.#acceptsKeysUntilMs;
+    if (this.#options.platform.env.clock.now() < untilMs) {
+      return this.#use(keys, () => this.#acceptsKeysUntilMs >= untilMs);
+    }
+    // Asks only after the other queued messages have been dropped too.
+    clearTimeout(this.#asking);
+    this.#asking = setTimeout(() => this.#ask(), answersWithinMs);
   }
 
   async #readAgain(): Promise<void> {

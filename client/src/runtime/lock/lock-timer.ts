@@ -8,7 +8,7 @@ const checkEveryMs = 10_000;
 const locked = "locked";
 
 interface LockTimerHost {
-  onActivity(): void;
+  onActivity(atMs: number): void;
   onIdle(): void;
   onLockedElsewhere(): void;
 }
@@ -33,22 +33,19 @@ export class LockTimer {
     this.stop();
     this.#idleMs = idleMinutes * 60_000;
     this.#record();
-    const timer = setInterval(() => {
-      if (active.get()) this.noteActivity();
-      check();
-    }, checkEveryMs);
     // The return itself must not count as activity until the time away has been checked.
     const check = (): void => {
-      if (this.check() && active.get() && idleMinutes !== Infinity) this.#record();
+      if (this.check() && active.get()) this.#record();
     };
+    const timer = setInterval(check, checkEveryMs);
     this.#stops = [
       () => clearInterval(timer),
       ...[visible, active].map((source) => source.subscribe(() => source.get() && check())),
     ];
   }
 
-  noteActivity(): void {
-    this.#activeAtMs = this.#platform.env.clock.now();
+  noteActivity(atMs = this.#platform.env.clock.now()): void {
+    this.#activeAtMs = Math.max(this.#activeAtMs, atMs);
   }
 
   /** False if it has locked the tab. */
@@ -74,7 +71,7 @@ export class LockTimer {
   #record(): void {
     this.noteActivity();
     this.#share(String(this.#activeAtMs));
-    this.#host.onActivity();
+    this.#host.onActivity(this.#activeAtMs);
   }
 
   #share(value: string): void {

@@ -1,4 +1,6 @@
 /** Keeps a returning page blank until it knows that no other tab has erased the device meanwhile. */
+import type { Kv } from "@skein/shared/device/kv.ts";
+import { DeviceSettingsRecord } from "../core/device-settings.ts";
 import { holdsReplicas } from "../core/database-watch.ts";
 import type { Device } from "../core/device.ts";
 import type { SpaceDirectory } from "../core/space-directory.ts";
@@ -9,6 +11,18 @@ interface Services {
   readonly device: Device;
   readonly held: SpaceDirectory;
   readonly storage: StorageWatch;
+}
+
+/** For a reopened database. A sign-out must not pass for an eviction, which leaves the content on screen. */
+export async function checkReopened(
+  { held }: Services,
+  lock: DeviceLock,
+  kv: Kv,
+): Promise<boolean> {
+  if (await holdsReplicas(lock.over(kv), held.cores.get())) return true;
+  const settings = await new DeviceSettingsRecord(lock.over(kv)).read().catch(() => undefined);
+  if (settings?.signedOutAtMs !== undefined) lock.erasedElsewhere();
+  return false;
 }
 
 export function checkSignOutOnReturn(
