@@ -130,6 +130,42 @@ it("concurrent Markdown updates merge", async () => {
     await expect.poll(() => space.readNote("Plan"), patience).toBe(first(second(plan)));
 });
 
+it("concurrent edits follow converted and moved blocks", async () => {
+  const { owner, bot } = await pair();
+  const before = "Buy oak and glue\n\nSand twice\n\n- Saw\n\nWait\n\nRest\n\nPaint red\n";
+  const after = "Paint red\n\n# Buy oak and glue\n\n> Sand twice\n\nSaw\n\nWait\n\nRest\n";
+  const edit = (text: string) =>
+    text
+      .replace("oak", "elm")
+      .replace(" twice", "")
+      .replace("Saw", "**Saw**")
+      .replace("red", "pink");
+  await owner.createNote("Plan", before);
+  await expect.poll(() => bot.readNote("Plan"), patience).toBe(before);
+  await relay.close();
+  await owner.updateNote("Plan", after);
+  await bot.updateNote("Plan", edit);
+  relay = await startRelay({ config: { port: relay.port } });
+  for (const space of [owner, bot])
+    await expect.poll(() => space.readNote("Plan"), patience).toBe(edit(after));
+});
+
+it("converted and moved blocks read back after every pair of layouts", async () => {
+  const { owner } = await founded();
+  const { id } = await owner.createNote("Plan");
+  const layouts = [
+    "a\n\nb\n\nc\n",
+    "## c\n\n> a\n>\n> b too\n",
+    "- [x] a\n  - [ ] b\n- [ ] c\n",
+    "- [x] b\n  - c\n- [ ] a\n",
+    "```\na\n```\n\nb\n\n# b\n\n| c |\n| --- |\n| a |\n",
+  ];
+  for (const text of layouts.flatMap((from) => layouts.flatMap((to) => [from, to]))) {
+    await owner.updateNote(id, text);
+    expect(await owner.readNote(id)).toBe(text);
+  }
+});
+
 it("a note reads back as it was updated, and `base` keeps edits made in between", async () => {
   const { owner } = await founded();
   const { id } = await owner.createNote("Plan", plan);

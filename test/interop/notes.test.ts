@@ -11,7 +11,6 @@ test.each(vectors)("the second client expands the vector $name", ({ client, byte
   expect(hex(expandUpdate(new Reader(fromHex(joined(bytes))), client))).toBe(joined(update));
 });
 
-// The SDK edit in interop.test.ts produces no `line` element, but the vectors have one.
 test("the second client shows a converted block's text in its new place", () => {
   const note = new Y.Doc();
   const content = note.getXmlFragment("content");

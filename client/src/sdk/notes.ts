@@ -64,7 +64,7 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
         await withNote(await find(note), (live, isReadOnly) => {
           if (isReadOnly) throw new SkeinError("read-only", "Update Skein to edit this note.");
           const text = typeof markdown === "string" ? markdown : markdown(markdownOf(live.content));
-          live.put(edited(live.content, text, base), undefined);
+          live.put(edited(live.content, text, base), undefined, { movesLines: true });
         });
       }),
   };

@@ -16,7 +16,7 @@ import {
   textOf,
 } from "./content.ts";
 import { emptyCellContent } from "./tables.ts";
-import { type Part, writeContent } from "./write-content.ts";
+import { type Part, writeContent, type WriteOptions } from "./write-content.ts";
 
 /** Deeper than that nobody nests, and recursion bears it. */
 const depthMax = 60;
@@ -49,11 +49,14 @@ export class LiveContent {
   }
 
   /** Must not be called in a transaction that has changed it. */
-  put(content: Content, origin: unknown): void {
+  put(content: Content, origin: unknown, options?: WriteOptions): void {
     if (isSame(this.content, content)) return;
     const { doc } = this.#fragment;
     if (doc === null) throw new Error("a fragment without its document");
-    doc.transact(() => writeContent(this.#fragment, content, (type) => this.#parts(type)), origin);
+    doc.transact(
+      () => writeContent(this.#fragment, content, (type) => this.#parts(type), options),
+      origin,
+    );
   }
 
   close(): void {

@@ -6,7 +6,7 @@ import * as Y from "yjs";
 import { moveBlock } from "@skein/shared/note/lines.ts";
 import { type Content, Element, type Piece } from "./content.ts";
 
-interface Stored {
+export interface Stored {
   readonly type: Y.XmlElement | Y.XmlText;
   readonly piece: Piece;
 }
@@ -71,6 +71,10 @@ export class MovedTasks<Part extends Stored> {
       moveBlock(part.type as Y.XmlElement, placeholder.parent as Y.XmlElement, placeholder);
       update(part, now);
     }
+    this.deleteRest(transaction);
+  }
+
+  protected deleteRest(transaction: Y.Transaction): void {
     for (const type of this.#deleted) type._item?.delete(transaction);
   }
 }

@@ -6,6 +6,7 @@ import * as Y from "yjs";
 import { arrangementOf, tableLayoutOf } from "@skein/shared/note/lines.ts";
 import { reshapeTable, writeCellAttributes } from "@skein/shared/note/reshape-table.ts";
 import { type Content, Element, type Piece, Text, textOf } from "./content.ts";
+import { MovedLines } from "./moved-lines.ts";
 import { MovedTasks } from "./moved-tasks.ts";
 import { placesOf } from "./places.ts";
 import { shapeOf } from "./tables.ts";
@@ -18,15 +19,23 @@ export interface Part {
   readonly piece: Piece;
 }
 
+export interface WriteOptions {
+  /** Refer to converted and moved text instead of copying it. The content must follow the note schema. */
+  readonly movesLines?: boolean;
+}
+
 /** @param partsOf What stands in a type now, in order; what it leaves out stays as it is. */
 export function writeContent(
   parent: Y.XmlFragment,
   content: Content,
   partsOf: (type: Y.XmlFragment) => readonly Part[],
+  { movesLines = false }: WriteOptions = {},
 ): void {
   // Only a note can move blocks.
   if (arrangementOf(parent) === undefined) return writeChildren(parent, content, partsOf);
-  const tasks = new MovedTasks(parent, content, partsOf);
+  const tasks = movesLines
+    ? new MovedLines(parent, content, partsOf)
+    : new MovedTasks(parent, content, partsOf);
   parent.doc?.transact((transaction) => {
     writeChildren(parent, content, partsOf, tasks);
     tasks.finish(transaction, (part, now) => change([part], part.piece, now, partsOf, tasks));
