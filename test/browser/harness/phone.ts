@@ -62,6 +62,9 @@ export const unreachableIn = (surface: Locator, { insets }: Orientation): Promis
     if (focused && !isReachable(focused, caret)) return ["the focused field"];
     const controls =
       "input:read-write, textarea, select, .button, .row-link, .composer-send, :is(.bar, .panel-head, .dialog-head) button";
+    const scrolled = [...document.querySelectorAll("*")].map(
+      (box) => [box, box.scrollTop] as const,
+    );
     const missed = [...within.querySelectorAll(controls)].filter(
       (control) =>
         control.checkVisibility({ visibilityProperty: true }) &&
@@ -70,6 +73,6 @@ export const unreachableIn = (surface: Locator, { insets }: Orientation): Promis
           return isReachable(control);
         }),
     );
-    if (!caret) focused?.scrollIntoView({ block: "end" });
+    for (const [box, top] of scrolled) if (box.scrollTop !== top) box.scrollTop = top;
     return missed.map((control) => control.ariaLabel ?? (control.textContent || control.className));
   }, insets);
