@@ -104,14 +104,15 @@ export function RemoveMemberDialog({
     <Dialog title={`Remove ${name} from ${where}?`} onClose={onClose}>
       <div className="dialog-content">
         <p>
-          {name} will no longer be able to write here or read anything new. They keep what they have
-          already received, and what they wrote stays here. The invite links they used will stop
-          working.
+          {name} will no longer be able to write here, or read what others write once their devices
+          have synced. They keep what they have already received, and what they wrote stays here.
+          The invite links they used will stop working. Someone who is or was an owner may be able
+          to reverse their removal.
         </p>
         {conversation === undefined && (
           <p>
-            They will also be removed from this space’s private channels. Direct conversations with
-            them can continue.
+            They will also be removed from this space’s private channels. One-to-one conversations
+            with them can continue.
           </p>
         )}
         {failed && <p className="field-problem">{notSaved}</p>}
