@@ -1,8 +1,12 @@
 /** Old copies of a device that return after the relay has pruned what a newer copy wrote. */
 import { cpSync } from "node:fs";
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
+import * as Y from "yjs";
 import { readReceiptRow } from "@skein/client/runtime/core/receipt-rows.ts";
-import { openSkein } from "@skein/client/sdk/index.ts";
+import { SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
+import { openSkein, type SkeinSpace } from "@skein/client/sdk/index.ts";
+import { SnapshotSource } from "@skein/shared/device/snapshot/source.ts";
+import { Exchange } from "@skein/shared/sync/exchange.ts";
 import { tempFolder } from "../support/admin.ts";
 import {
   another,
@@ -11,18 +15,31 @@ import {
   spaceOf,
   type Talker,
   talking,
+  textsIn,
 } from "../support/app-people.ts";
-import { allTexts, chatUntilPruneOrder } from "../support/archive-suite.ts";
+import {
+  allTexts,
+  append,
+  chatUntilPruneOrder,
+  intactFiles,
+  noteText,
+} from "../support/archive-suite.ts";
 import {
   ArchiveWorld,
+  deleteMessage,
   eagerSnapshots,
   onlyConfirming,
   patiently,
+  sendFile,
   untilSpace,
 } from "../support/archive-world.ts";
+import { dropConnections } from "../support/dropped-connections.ts";
+import { untilIdle } from "../support/idle.ts";
+import { PeerHub } from "../support/peer-hub.ts";
 
-async function start(): Promise<{ world: ArchiveWorld; ana: Talker; ben: Talker }> {
+async function start(peers?: PeerHub): Promise<{ world: ArchiveWorld; ana: Talker; ben: Talker }> {
   const world = await ArchiveWorld.start({ SKEIN_DATA: tempFolder() });
+  world.peers = peers;
   world.snapshots = eagerSnapshots;
   const [ana] = await talking(world, "Ana");
   world.snapshots = onlyConfirming;
@@ -37,37 +54,95 @@ async function prune(world: ArchiveWorld, ana: Talker, ben: Talker): Promise<str
   return texts;
 }
 
-it("uploads what a copy of a cached folder writes after installing a snapshot", async () => {
+/** Runs `task` in a new copy of the folder, and returns that copy. */
+async function inCopy(
+  folder: string,
+  task: (space: SkeinSpace) => Promise<unknown>,
+  catchUpMs = 60_000,
+): Promise<string> {
+  const data = tempFolder();
+  cpSync(folder, data, { recursive: true });
+  const skein = await openSkein({ data, catchUpMs });
+  try {
+    await task(skein.space());
+  } finally {
+    await skein.close();
+  }
+  return data;
+}
+
+const send = (text: string) => async (space: SkeinSpace) =>
+  space.waitFor(await space.send("general", text), "sent");
+
+/** A folder whose log a copy has continued, before the relay pruned it. */
+async function outdatedFolder() {
   const { world, ana, ben } = await start();
   const cached = tempFolder();
   const first = await openSkein({ data: cached, name: "CI", relayOnly: true });
-  const joined = await first.join(await inviteFrom(ana.space));
-  await joined.waitFor(await joined.send("general", "first"), "sent");
+  await send("first")(await first.join(await inviteFrom(ana.space)));
   await first.close();
-  const sendFromCopy = async (text: string): Promise<void> => {
-    const data = tempFolder();
-    cpSync(cached, data, { recursive: true });
-    const skein = await openSkein({ data });
-    try {
-      for (const space of skein.spaces()) {
-        const message = await space.send("general", text);
-        await space.waitFor(message, "sent", { signal: AbortSignal.timeout(15_000) });
-      }
-    } finally {
-      await skein.close();
-    }
-  };
-  await sendFromCopy("second");
-  const texts = await prune(world, ana, ben);
+  await inCopy(cached, send("second"));
+  const before = ["first", "second", ...(await prune(world, ana, ben))];
   // The SDK uses the real clock.
   await world.idle(-45);
+  const network = { isDown: false };
+  dropConnections(() => network.isDown);
+  const arrived = async (): Promise<string[]> => {
+    const { space } = await another(ana);
+    await world.settle(space);
+    return (await allTexts(space)).slice(before.length).sort();
+  };
+  return { world, ana, ben, cached, network, arrived };
+}
 
-  await sendFromCopy("third");
+it("sends from copies of a cached folder, whether they write before or after catching up", async () => {
+  const { cached, network, arrived } = await outdatedFolder();
+  const sendOffline = (text: string): Promise<string> => {
+    network.isDown = true;
+    return inCopy(
+      cached,
+      async (space) => {
+        const message = await space.send("general", text);
+        network.isDown = false;
+        await space.waitFor(message, "sent");
+      },
+      0,
+    );
+  };
+  await sendOffline("a");
+  await inCopy(cached, send("b"));
+  // The relay's log now goes beyond the snapshot, so this one becomes a branch.
+  await sendOffline("c");
+  await inCopy(cached, send("d"));
+  expect(await arrived()).toEqual(["a", "b", "c", "d"]);
+}, 120_000);
 
-  const { space } = await another(ana);
-  await expect
-    .poll(() => allTexts(space), patiently)
-    .toEqual(["first", "second", ...texts, "third"]);
+it("sends a cached unsent message once, and refuses when that cannot be checked", async () => {
+  const { world, ana, ben, cached, network, arrived } = await outdatedFolder();
+  network.isDown = true;
+  const unsent = await inCopy(cached, (space) => space.send("general", "a"), 0);
+  network.isDown = false;
+  for (const text of "bc") await inCopy(unsent, send(text));
+  expect(await arrived()).toEqual(["a", "b", "c"]);
+
+  ana.browser.closeAll();
+  const witness = await another(ben);
+  world.snapshots = eagerSnapshots;
+  await prune(world, await another(ana), witness);
+  await world.idle(-45);
+  await inCopy(
+    unsent,
+    async (space) => {
+      await expect(space.sync()).rejects.toMatchObject({ code: "refused" });
+      await expect(send("d")(space)).rejects.toThrow("too old to merge");
+      expect((await space.messages("general")).map(({ text }) => text)).toEqual([
+        "first",
+        "a",
+        "d",
+      ]);
+    },
+    0,
+  );
 }, 120_000);
 
 /** The restored profile starts offline. */
@@ -144,15 +219,45 @@ async function expectRecovery(
   expect(world.bugs).toEqual([]);
 }
 
+/** Checks that the messages reach the relay and Ana once, and that the device can go on writing. */
+async function expectRebase(
+  world: ArchiveWorld,
+  ana: Talker,
+  restored: Talker,
+  before: readonly string[],
+  unsent: readonly string[],
+): Promise<Talker> {
+  const { tab, space, channel } = restored;
+  const warned = vi.fn<() => void>();
+  tab.app.troubles.subscribe(warned);
+  const levels = (): string[] =>
+    channel.messages
+      .get()
+      .filter(({ text }) => unsent.includes(text))
+      .map(({ key }) => channel.receipt(key).get().level);
+  // Ana is offline, but her receipts cover the messages' old positions.
+  ana.browser.closeAll();
+  await tab.app.setOffline(false);
+  await expect.poll(levels, patiently).toEqual(unsent.map(() => "sent"));
+  await commit(restored, "afterwards");
+  await world.settle(space);
+  const hers = await another(ana);
+  await world.settle(hers.space);
+  const all = [...before, ...unsent, "afterwards"];
+  expect([await allTexts(hers.space), textsIn(channel).filter(Boolean)]).toEqual([all, all]);
+  expect(warned).not.toHaveBeenCalled();
+  expect(world.bugs).toEqual([]);
+  return hers;
+}
+
 async function commit({ space, channel }: Talker, text: string): Promise<void> {
   await channel.post(text);
   await vi.waitUntil(() => space.core.pending === 0, patiently);
 }
 
-async function writeAndConnect(who: Talker, count: number): Promise<string[]> {
+async function write(who: Talker, count: number): Promise<string[]> {
   const texts = Array.from({ length: count }, (_, at) => `unsent ${at}`);
   for (const text of texts) await commit(who, text);
-  await who.tab.app.setOffline(false);
   return texts;
 }
 
@@ -169,13 +274,146 @@ it("catches up without a warning if the restored device wrote nothing", async ()
   expect(warned).not.toHaveBeenCalled();
 }, 120_000);
 
-it.each([1, 8])(
-  "warns and recovers with %i unsent messages",
+it.each([1, 3, 8])(
+  "sends %i unsent messages by itself",
   async (count) => {
     const { world, ana, ben } = await start();
     const before = await restoreAfterPruning(world, ana, ben);
     const restored = await another(ben);
-    const unsent = await writeAndConnect(restored, count);
+    await expectRebase(world, ana, restored, before, await write(restored, count));
+  },
+  120_000,
+);
+
+it("sends notes, files, replies and edits from a second tab, which keeps its note open", async () => {
+  const { world, ana, ben } = await start();
+  const old = await ana.space.createNote("Old");
+  await append(ana.space, old, "Ana. ");
+  const before = await restoreAfterPruning(world, ana, ben);
+  const [leader, restored] = [await another(ben), await another(ben)];
+  const { space, channel } = restored;
+  const note = await space.openNote(old);
+  const type = (text: string): void =>
+    note.doc.getXmlFragment(note.fragment).push([new Y.XmlText(text)]);
+  await commit(restored, "typo");
+  const key = channel.messages.get().at(-1)?.key ?? "";
+  type("Offline. ");
+  await append(leader.space, await leader.space.createNote("New"), "Text");
+  await channel.edit(key, "parent");
+  await channel.react(key, "👍", true);
+  await channel.react(key, "👍", false);
+  await channel.post("reply", channel.nameOf(key));
+  await sendFile(restored, "file.txt");
+  await untilIdle(ben.browser);
+
+  const hers = await expectRebase(world, ana, restored, before, ["parent", "reply", "file.txt"]);
+  type("Online.");
+  await expect.poll(() => noteText(hers.space, old), patiently).toBe("Ana. Offline. Online.");
+  await space.createNote("Later");
+  const titles = (): string[] =>
+    hers.space.notes
+      .get()
+      .map(({ title }) => title)
+      .sort();
+  await expect.poll(titles, patiently).toEqual(["Later", "New", "Old"]);
+  const [parent, reply] = hers.channel.messages.get().slice(before.length);
+  expect(parent?.reactions).toEqual([]);
+  expect(reply?.answers?.message).toBe(hers.channel.nameOf(parent?.key ?? ""));
+  expect(await intactFiles(hers.space)).toEqual(["file.txt"]);
+}, 120_000);
+
+it.each([0, 1])(
+  "does not repeat a message that the original sent after the backup (%i new)",
+  async (count) => {
+    const { world, ana, ben } = await start();
+    await ben.tab.app.setOffline(true);
+    await commit(ben, "in both");
+    const restore = await ben.browser.backUp();
+    await ben.tab.app.setOffline(false);
+    await commit(ben, "original");
+    const before = ["in both", "original", ...(await prune(world, ana, ben))];
+    restore();
+    const restored = await another(ben);
+    const unsent = await write(restored, count);
+    await restored.tab.app.setOffline(false);
+    await world.settle(restored.space);
+    expect(await allTexts(restored.space)).toEqual([...before, ...unsent]);
+  },
+  120_000,
+);
+
+it("does not turn the deletion of an unsent message against the other copy's", async () => {
+  const { world, ana, ben } = await start();
+  const before = await restoreAfterPruning(world, ana, ben);
+  const restored = await another(ben);
+  await commit(restored, "cancelled");
+  await deleteMessage(restored.space, "cancelled");
+  await untilIdle(ben.browser);
+  await expectRebase(world, ana, restored, before, await write(restored, 1));
+}, 120_000);
+
+it("sends a message once if a directly connected member still has the pruned entries", async () => {
+  const { world, ana, ben } = await start(new PeerHub());
+  const before = await restoreAfterPruning(world, ana, ben);
+  const [hers, restored] = [await another(ana), await another(ben)];
+  const unsent = await write(restored, 1);
+  // oxlint-disable-next-line typescript/unbound-method -- called with its `this` below
+  const fetching = SnapshotSource.prototype.manifest;
+  const searches = vi.spyOn(Exchange.prototype, "looksForFork");
+  // The download lasts until the two devices have compared their logs.
+  vi.spyOn(SnapshotSource.prototype, "manifest").mockImplementation(async function (
+    this: SnapshotSource,
+    offer,
+  ) {
+    await vi.waitUntil(() => searches.mock.results.some(({ value }) => value === true), patiently);
+    return fetching.call(this, offer);
+  });
+  onTestFinished(() => void vi.restoreAllMocks());
+  await restored.tab.app.setOffline(false);
+  await world.settle(restored.space, hers.space);
+  expect(await allTexts(hers.space)).toEqual([...before, ...unsent]);
+  expect((await world.store.heads(hers.space.tag)).filter(({ branch }) => branch)).toEqual([]);
+}, 120_000);
+
+it("sends settings in the personal space, but none over a later value", async () => {
+  const world = await ArchiveWorld.start({ SKEIN_DATA: tempFolder() });
+  world.snapshots = eagerSnapshots;
+  const [ana] = await talking(world, "Ana");
+  world.snapshots = onlyConfirming;
+  // Only a confirmed snapshot leads to pruning.
+  await untilSpace(await world.recover(await ana.tab.app.recoveryWords()), ana.space.tag);
+  const records = await new SpaceRecords(ana.space.core.device.kv).all();
+  const personal = records.find(({ value }) => value.kind === "personal")?.key ?? ana.space.tag;
+  const restore = await backUp(ana);
+  for (let at = 0; at < 25; at++) await ana.tab.app.setSetting("both", "original");
+  await vi.waitUntil(() => world.store.order(personal), patiently);
+  await untilIdle(ana.browser);
+  const restoreOriginal = await ana.browser.backUp();
+  await world.idle(45);
+
+  restore();
+  const copy = (await another(ana)).tab.app;
+  for (const key of ["both", "new"]) await copy.setSetting(key, "copy");
+  await copy.setOffline(false);
+  await expect.poll(() => copy.setting("both").get(), patiently).toBe("original");
+  await untilIdle(ana.browser);
+  ana.browser.closeAll();
+
+  restoreOriginal();
+  const { app } = (await another(ana)).tab;
+  await expect.poll(() => app.setting("new").get(), patiently).toBe("copy");
+  expect(app.setting("both").get()).toBe("original");
+}, 120_000);
+
+it.each([1, 8])(
+  "warns and recovers with a membership change and %i unsent messages",
+  async (count) => {
+    const { world, ana, ben } = await start();
+    const before = await restoreAfterPruning(world, ana, ben);
+    const restored = await another(ben);
+    const unsent = await write(restored, count);
+    await restored.space.core.appendMembership({ kind: "name", spaceName: "Renamed" });
+    await restored.tab.app.setOffline(false);
     await expectRecovery(world, restored, before, unsent);
     const { space } = await another(ana);
     await expect.poll(() => allTexts(space), patiently).toEqual([...before, ...unsent]);
@@ -194,24 +432,29 @@ it("warns and recovers in a direct conversation", async () => {
   await hers.channel.post("hello");
   const before = await restoreAfterPruning(world, hers, await talkerIn(ben, hers));
   const restored = await talkerIn(await another(ben), hers);
-  await expectRecovery(world, restored, before, await writeAndConnect(restored, 1));
+  const unsent = await write(restored, 1);
+  await restored.space.core.appendMembership({ kind: "name", spaceName: "Renamed" });
+  await restored.tab.app.setOffline(false);
+  await expectRecovery(world, restored, before, unsent);
 }, 120_000);
 
-it("keeps a message written while the snapshot downloads", async () => {
+it("sends messages written while the snapshot downloads and during the rebase", async () => {
   const { world, ana, ben } = await start();
   const before = await restoreAfterPruning(world, ana, ben);
   const restored = await another(ben);
   const { store } = restored.space.core.device;
   const install = store.install.bind(store);
-  vi.spyOn(store, "install").mockImplementationOnce(async (...parameters) => {
-    await commit(restored, "just in time");
-    return install(...parameters);
-  });
-  await restored.tab.app.setOffline(false);
-  await expectRecovery(world, restored, before, ["just in time"]);
+  const unsent = ["during the download", "during the rebase"];
+  for (const text of unsent) {
+    vi.spyOn(store, "install").mockImplementationOnce(async (...parameters) => {
+      await commit(restored, text);
+      return install(...parameters);
+    });
+  }
+  await expectRebase(world, ana, restored, before, unsent);
 }, 120_000);
 
-it("keeps unsent messages of a device that already writes to a branch", async () => {
+it("sends unsent messages of a device that already writes to a branch", async () => {
   const { world, ana, ben } = await start();
   let copy = ben;
   // The hashes decide which copy moves to a branch.
@@ -234,5 +477,5 @@ it("keeps unsent messages of a device that already writes to a branch", async ()
   }
   const before = await restoreAfterPruning(world, ana, copy);
   const restored = await another(ben);
-  await expectRecovery(world, restored, before, await writeAndConnect(restored, 1));
+  await expectRebase(world, ana, restored, before, await write(restored, 1));
 }, 120_000);

@@ -179,13 +179,13 @@ export async function chatUntilPruneOrder(
   return texts;
 }
 
-async function append(space: LiveSpace, id: DocumentId, text: string): Promise<void> {
+export async function append(space: LiveSpace, id: DocumentId, text: string): Promise<void> {
   const note = await space.openNote(id);
   note.doc.getXmlFragment(note.fragment).push([new Y.XmlText(text)]);
   await note.close();
 }
 
-async function noteText(space: LiveSpace, id: DocumentId): Promise<string> {
+export async function noteText(space: LiveSpace, id: DocumentId): Promise<string> {
   const note = await space.openNote(id);
   return note.doc.getXmlFragment(note.fragment).toJSON();
 }

@@ -8,6 +8,7 @@ import type { Observable } from "../platform/observable.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { troubleWords } from "../runtime/api/trouble-words.ts";
+import { strandedAdvice } from "../sdk/unsendable.ts";
 import { counted } from "../model/text/list-words.ts";
 
 /** Networks break for a moment all the time. */
@@ -109,6 +110,7 @@ function networkWords(network: Network): string | undefined {
 }
 
 function wordsOf(trouble: Trouble, app: LiveApp): string {
+  if (trouble.kind === "fork" && trouble.isStranded === true) return strandedAdvice;
   switch (trouble.kind) {
     case "storage full":
       return "The disk is full: free some space to resume saving";

@@ -1,8 +1,12 @@
 /** Finds a space's channels and reads single messages from them. */
+import { movedStamp } from "@skein/shared/device/snapshot/unsent.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { OpenChannel, Message as Row } from "../runtime/api/chat.ts";
+import { type OpenChannel, type Message as Row, stampOfName } from "../runtime/api/chat.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { SpaceCore } from "../runtime/core/space-core.ts";
+import { nameOfStamp } from "../runtime/messages/message-views.ts";
+import { lastRebase } from "../runtime/spaces/rebased.ts";
 import { SkeinError } from "./errors.ts";
 import type { Channel, Message } from "./types.ts";
 
@@ -42,6 +46,12 @@ export async function withChannel<Result>(
 ): Promise<Result> {
   const open = await home.openChannel(id);
   return task(open).finally(() => open.close());
+}
+
+/** The id that a message has now. It changes when an old copy of a folder rebases its unsent messages. */
+export function currentId(core: SpaceCore, id: string): string {
+  const [stamp, rebase] = [stampOfName(id), lastRebase(core)];
+  return stamp && rebase ? nameOfStamp(movedStamp(stamp, core.replica, rebase.moves)) : id;
 }
 
 export async function findRow(open: OpenChannel, id: string): Promise<Row | undefined> {

@@ -14,6 +14,7 @@ import type { LiveSpace } from "../runtime/compose/space.ts";
 import {
   channelsOf,
   checkWritable,
+  currentId,
   messageOf,
   newestMessages,
   requireRow,
@@ -24,7 +25,8 @@ import { type Lifetime, when } from "./lifetime.ts";
 import { pick } from "./names.ts";
 import type { SkeinSpace } from "./types.ts";
 import { untilReceipt } from "./receipts.ts";
-import { inTurn, unlessOverBranchLimit } from "./turns.ts";
+import { inTurn } from "./turns.ts";
+import { unlessUnsendable } from "./unsendable.ts";
 
 type Chat = Pick<
   SkeinSpace,
@@ -51,12 +53,16 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
         inChannel(channel, async (open, home) => {
           checkWritable(home);
           checkMessage(text, files);
-          if (replyTo !== undefined) await requireRow(open, replyTo);
+          if (replyTo !== undefined) await requireRow(open, currentId(home.core, replyTo));
           const attached = await attach(home, files, signal);
           const message = await inTurn(home, life, async () => {
             checkWritable(home);
             await open.toNewest();
-            const posted = await open.post(text, replyTo, attached);
+            const posted = await open.post(
+              text,
+              replyTo && currentId(home.core, replyTo),
+              attached,
+            );
             if (posted.kind !== "posted")
               throw new SkeinError("storage", "The message was not stored.");
             await when(open.messages, () => open.nameOf(posted.message) !== undefined, signal);
@@ -70,7 +76,7 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
       life.run(
         (ended) =>
           inChannel(channel, (open, home) =>
-            unlessOverBranchLimit(home, untilReceipt(home.core, open, id, level, ended)),
+            unlessUnsendable(app, home, untilReceipt(home.core, open, id, level, ended)),
           ),
         signal,
       ),

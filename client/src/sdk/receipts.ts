@@ -2,7 +2,7 @@
 import { derived } from "../platform/observable.ts";
 import { type OpenChannel, stampOfName } from "../runtime/api/chat.ts";
 import type { SpaceCore } from "../runtime/core/space-core.ts";
-import { requireRow } from "./channels.ts";
+import { currentId, requireRow } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
 import { when } from "./lifetime.ts";
 
@@ -13,24 +13,27 @@ const rebuildMsMax = 30_000;
 export async function untilReceipt(
   core: SpaceCore,
   open: OpenChannel,
-  id: string,
+  givenId: string,
   level: string,
   signal: AbortSignal,
 ): Promise<void> {
   const reached = levels.slice(levels.indexOf(level));
-  const place = stampOfName(id)?.id;
-  const ownSeq = place?.replica === core.replica && place.seq <= core.head.get() ? place.seq : 0;
   for (;;) {
     signal.throwIfAborted();
+    const id = currentId(core, givenId);
+    const isRebased = (): boolean => currentId(core, givenId) !== id;
+    const place = stampOfName(id)?.id;
+    const ownSeq = place?.replica === core.replica && place.seq <= core.head.get() ? place.seq : 0;
     // Healing a fork empties the channel and applies its messages again.
     await core.untilApplied(ownSeq, rebuildMsMax);
     const applied = core.vector.get();
     const row = await requireRow(open, id).catch(async (error: unknown) => {
       const { vector } = await core.device.store.applied(core.tag);
       const isRebuilding = (vector.get(core.log) ?? 0) < (applied.get(core.log) ?? 0);
-      if (ownSeq === 0 || !(isRebuilding || core.vector.get() !== applied)) throw error;
+      if (ownSeq === 0 || !(isRebuilding || isRebased() || core.vector.get() !== applied))
+        throw error;
     });
-    if (row === undefined) continue;
+    if (row === undefined || isRebased()) continue;
     if (!row.isMine || !levels.includes(level)) {
       throw new SkeinError(
         "invalid-input",
@@ -42,7 +45,8 @@ export async function untilReceipt(
       .get()
       .filter(({ key }) => key === row.key || open.nameOf(key) === id)
       .map(({ key }) => open.receipt(key));
-    const outcome = derived([core.sent, ...receipts], () => {
+    const outcome = derived([core.sent, core.head, ...receipts], () => {
+      if (isRebased()) return "moved";
       const all = receipts.map((receipt) => receipt.get());
       const failed = all.find((each) => each.level === "failed");
       if (failed !== undefined) return failed;

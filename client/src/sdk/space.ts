@@ -3,13 +3,14 @@ import { derived, sameValue } from "../platform/observable.ts";
 import type { SyncState } from "../runtime/api/sync.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
+import { lastRebase } from "../runtime/spaces/rebased.ts";
 import { chatFacade } from "./chat.ts";
 import { SkeinError } from "./errors.ts";
 import { type Lifetime, when } from "./lifetime.ts";
 import { notesFacade } from "./notes.ts";
 import { subscribe } from "./subscribe.ts";
 import type { SkeinSpace } from "./types.ts";
-import { unlessOverBranchLimit } from "./turns.ts";
+import { unlessUnsendable } from "./unsendable.ts";
 
 const inviteLifeMs = 7 * 86_400_000;
 
@@ -67,11 +68,11 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Ske
           ({ equal, waiting, missing, coming }) =>
             equal &&
             waiting + missing + coming === 0 &&
-            core.sent.get().storedTo >= head &&
+            core.sent.get().storedTo >= Math.max(head, lastRebase(core)?.to ?? 0) &&
             !space.waitingForFirst.get(),
           ended,
         );
-        await unlessOverBranchLimit(space, inSync);
+        await unlessUnsendable(app, space, inSync);
         await space.catalog.untilCurrent();
       }, signal),
   };

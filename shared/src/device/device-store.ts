@@ -24,7 +24,7 @@ import type { VerifyingSuite } from "../log/suite.ts";
 import { appendingStores, appendRuns, DeviceLog, putRegister, readHead } from "./device-log.ts";
 import { comingAnew } from "./delivery.ts";
 import { modelOf, type ModelOf } from "./entry-effects.ts";
-import { beginningWith } from "./key.ts";
+import { beginningWith, partOf } from "./key.ts";
 import type { Durability, Kv, Reading, Writing } from "./kv.ts";
 import { project, projectedStores, replayParked } from "./projection.ts";
 import type {
@@ -37,6 +37,7 @@ import type {
   ReadyEntry,
   TakenApart,
   WriterBase,
+  WriterNonces,
 } from "./store.ts";
 import type { Installation } from "./snapshot/install.ts";
 import type { PendingPart } from "./snapshot/pending-rows.ts";
@@ -90,6 +91,13 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
       const { lamport = 0, named = new Map<ReplicaId, number>(), next } = writer ?? {};
       return { head, lamport, named, applied, ...(next !== undefined && { next }) };
     });
+  }
+
+  async sessionNonces(space: SpaceTag, replica: ReplicaId): Promise<WriterNonces> {
+    const rows = await this.#kv.read([stores.sessions], (tx) =>
+      tx.range(stores.sessions, beginningWith(space, replica)),
+    );
+    return new Map(rows.map(({ key, value }) => [partOf<number>(key, 2), value as Uint8Array]));
   }
 
   async appendOwn(
@@ -232,7 +240,7 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
     const { manifest } = installation;
     if (manifest.space !== space) throw new Error(`a manifest of ${manifest.space} for ${space}`);
     const scope = [
-      ...[stores.applied, stores.heads, stores.segments, stores.writers],
+      ...[stores.applied, stores.heads, stores.segments, stores.spares, stores.writers],
       ...installedStores,
     ];
     const body = async (tx: Writing): Promise<Application> => {

@@ -114,6 +114,8 @@ export interface DeviceStore extends LogStore, RepairableStore {
 
   /** Nonce of the writer session which that entry opens; undefined if it is not held or opens none. */
   sessionNonce(space: SpaceTag, replica: ReplicaId, seq: number): Promise<Uint8Array | undefined>;
+  /** All sessions of a log, oldest first. Without it, unsent entries are never rebased. */
+  sessionNonces?(space: SpaceTag, replica: ReplicaId): Promise<WriterNonces>;
 
   /** Where this device's own entries go on: its replica's log, or the branch of it that it wrote. */
   ownLog(space: SpaceTag, replica: ReplicaId): Promise<ReplicaId>;

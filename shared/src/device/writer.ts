@@ -17,6 +17,7 @@
  *  5. Lamport time grows along the log, also where its newest entries came back from others, if they
  *     can be read.
  */
+import { equalBytes } from "../bytes/bytes.ts";
 import { Writer as ByteWriter } from "../bytes/writer.ts";
 import type { RawOperation } from "../crdt/crdt.ts";
 import { type EntrySealer, sealEntry } from "../crypto/seal.ts";
@@ -138,6 +139,8 @@ export class Writer {
   #clockAtMs = Number.NEGATIVE_INFINITY;
   /** Sealed for the next seqs, and not known to be committed (invariant 3). */
   #sealed: Batch | undefined;
+  /** Where the log began at the last write. */
+  #from = 1;
   #running = false;
   #troubled = false;
   /** Where own entries go: the replica's log, or a branch of it that this device wrote. */
@@ -231,6 +234,9 @@ export class Writer {
       this.#log = base.next;
       return [];
     }
+    const from = base.head?.from ?? 1;
+    if (from !== this.#from && this.#session !== undefined) await this.#followRebase();
+    this.#from = from;
     if (this.#sealed === undefined || !isSameHead(this.#sealed.base, base.head)) {
       this.#sealed = await this.#sealWaiting(base);
     }
@@ -258,6 +264,16 @@ export class Writer {
       const { lamport, index } = entry;
       return [{ head: headAfter(outcome.head, run), lamport, index, run }];
     });
+  }
+
+  /** A snapshot was installed, and may have moved this tab's entries (snapshot/rebase.ts). */
+  async #followRebase(): Promise<void> {
+    const { store, sealer } = this.#options;
+    const sessions = (await store.sessionNonces?.(sealer.space, this.#log)) ?? [];
+    const [openedAt] = [...sessions].findLast(([, nonce]) => equalBytes(nonce, this.nonce)) ?? [];
+    this.#openedAt = openedAt ?? this.#openedAt;
+    // The next entry opens another session.
+    this.#sealedTo = Number.POSITIVE_INFINITY;
   }
 
   /** As many as may stand in one commit. */

@@ -129,6 +129,8 @@ export class Exchange implements SessionOwner, IntakeHost {
   readonly sessions = new Set<Session>();
   /** Logs that are pushed unasked where not all are: own ones, and branches of them that were written here. */
   readonly ownLogs = new Set<ReplicaId>();
+  /** Whether an own log may be about to be replaced. Meanwhile it is neither lent nor split. */
+  isWithheld: ((replica: ReplicaId) => boolean) | undefined;
   readonly #splitting = new SparseSet<ReplicaId>();
   #holdsBack = false;
   /** What was taken back here though others have it: up to where it is asked for, by log. */
@@ -192,7 +194,9 @@ export class Exchange implements SessionOwner, IntakeHost {
       onFailed: (error) => options.host.onStoreFailed(error),
     });
     if (store.split === undefined) return;
-    const split = (apart: Split, proof: VerifiedRun) => this.#takeApart(apart, proof);
+    const split = (apart: Split, proof: VerifiedRun) => {
+      if (this.isWithheld?.(apart.replica) !== true) this.#takeApart(apart, proof);
+    };
     const common = (suspect: Suspect, publicKey: Uint8Array, run: Run) => {
       if (suspect instanceof Session && !suspect.isClosed) {
         // They may have listed another log while it was looked at.
@@ -347,6 +351,7 @@ export class Exchange implements SessionOwner, IntakeHost {
   }
 
   lend(replica: ReplicaId, first: number, bytesMax: number): Promise<Run | undefined> {
+    if (this.isWithheld?.(replica) === true) return Promise.resolve(undefined);
     const ready = this.isOwn(replica) ? this.#options.host.beforeLending?.() : undefined;
     const read = () => this.read(replica, first, bytesMax);
     return ready === undefined ? read() : ready.then(read);

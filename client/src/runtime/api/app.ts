@@ -219,6 +219,8 @@ export type Trouble =
       readonly healed: boolean;
       /** The relay has pruned the entries needed to heal this device's own fork. */
       readonly isStranded?: boolean;
+      /** It is in the hidden space that holds this person's settings. */
+      readonly isPersonal?: boolean;
     }
   /** Somebody's device has published a snapshot that does not say what the entries here say. */
   | {

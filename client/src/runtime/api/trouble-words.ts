@@ -159,9 +159,18 @@ const capital = (words: string): string => words.charAt(0).toUpperCase() + words
 
 /** What a restored or copied browser profile leads to. Both branches are kept, and most forks heal. */
 function forkWords(
-  { author, healed, isStranded }: Extract<Trouble, { kind: "fork" }>,
+  { author, healed, isStranded, isPersonal }: Extract<Trouble, { kind: "fork" }>,
   space: string,
 ): TroubleWords {
+  if (isStranded === true && isPersonal === true) {
+    return {
+      title: "This device cannot sync your settings",
+      advice:
+        "It was restored from a copy that is too old to merge. Once your spaces have synced, sign this device out from another one, link it again and repeat your changes to settings and devices.",
+      weight: "serious",
+      action: undefined,
+    };
+  }
   if (isStranded === true) {
     return {
       title: `This device cannot sync ${space}`,

@@ -273,6 +273,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
 
   onFork(replica: ReplicaId): void {
     this.#services.damage.sawFork(replica);
+    this.#services.snapshots.keeper.onFork();
   }
 
   onSplit(replica: ReplicaId): void {

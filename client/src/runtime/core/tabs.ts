@@ -3,6 +3,7 @@
  * hears all others and never itself. Tabs may run different versions of the app for a while: a
  * message of another version is not read, and asks the person to reload the older tab.
  */
+import type { Rebased } from "@skein/shared/device/snapshot/unsent.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { BlobId, DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
@@ -57,6 +58,7 @@ export type TabMessage =
   | { readonly kind: "hollow"; readonly space: SpaceTag; readonly entry: HollowEntry }
   /** A part of a snapshot has come, or earlier answers have got their rows: what shows the document reads it again. */
   | { readonly kind: "filled"; readonly space: SpaceTag; readonly document: DocumentId }
+  | { readonly kind: "rebased"; readonly space: SpaceTag; readonly rebased: Rebased }
   /** More is known of what a note said earlier. */
   | { readonly kind: "past"; readonly space: SpaceTag; readonly note: DocumentId }
   /** A file, by its name, has come in whole; or another party has all of one that only this device had. */

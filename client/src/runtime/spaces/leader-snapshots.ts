@@ -29,6 +29,7 @@ import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SnapshotFacts } from "../core/status.ts";
 import { enginesOf } from "../peers/state-comparison.ts";
+import { applyRebase } from "./rebased.ts";
 
 /** @public */
 export { enginesOf } from "../peers/state-comparison.ts";
@@ -102,6 +103,7 @@ export class LeaderSnapshots {
       noticeName,
       replica,
       isPartial,
+      sealer: core.sealer,
       ownStoredTo: core.sent.get().storedTo,
       policy,
       host: {
@@ -112,6 +114,10 @@ export class LeaderSnapshots {
         authorOf: (log) => authorsIn(core).memberOf(log),
         erasures: () => readErasures(device.kv, core.tag),
         onOwnAtStake: options.onOwnAtStake,
+        onRebased: (rebased) => {
+          device.tabs.post({ kind: "rebased", space: core.tag, rebased });
+          applyRebase(core, rebased);
+        },
         beforeInstalling: async (vector) => {
           await this.#keepPasts();
           afterInstalling = await options.beforeInstalling(vector);

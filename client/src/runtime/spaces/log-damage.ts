@@ -14,7 +14,8 @@ export class LogDamage implements LeaderService {
   readonly #replica: Replica;
   readonly #onChanged: () => void;
   #lookedAtMs = Number.NEGATIVE_INFINITY;
-  #hasRefusedSnapshot = false;
+  /** Where the own log began when a snapshot was last refused. */
+  #refusedFrom: number | undefined;
   #wasStranded = false;
 
   constructor(core: SpaceCore, replica: Replica, onChanged: () => void) {
@@ -40,15 +41,16 @@ export class LogDamage implements LeaderService {
     };
   }
 
-  /** Whether the relay has pruned the position of this device's first unsent entry. */
+  /** Whether the relay has pruned the position of this device's first unsent entry, and no rebase helps. */
   #isStranded(): boolean {
     const { exchange, ownLog } = this.#replica;
     const head = exchange.holdings.head(ownLog);
     const relays = [...exchange.sessions].filter((each) => each.withRelay && each.isFollowing);
     if (head === undefined || relays.length === 0) return this.#wasStranded;
+    if (head.from !== this.#refusedFrom) return false;
     return relays.every((relay) => {
       const prunedTo = relay.holdsFrom(ownLog) - 1;
-      if (prunedTo > head.to) return this.#hasRefusedSnapshot;
+      if (prunedTo > head.to) return true;
       const sentTo = Math.max(this.#core.sent.get().sentTo, head.from - 1);
       return relay.isForked(ownLog) && prunedTo > sentTo;
     });
@@ -56,7 +58,7 @@ export class LogDamage implements LeaderService {
 
   /** A snapshot was not installed because it would have replaced unsent entries. */
   sawSnapshotRefused(): void {
-    this.#hasRefusedSnapshot = true;
+    this.#refusedFrom = this.#replica.exchange.holdings.head(this.#replica.ownLog)?.from;
     this.sawFork(this.#core.replica);
   }
 

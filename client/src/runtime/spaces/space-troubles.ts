@@ -16,7 +16,8 @@ export function tellTroubles(core: SpaceCore, status: SpaceStatus, isSeen: boole
   }
   for (const fork of status.forks) {
     const author = othersName(core, fork.replica);
-    troubles.raise({ kind: "fork", atMs: env.clock.now(), space, author, ...fork });
+    const where = { space, ...(core.record.get().kind === "personal" && { isPersonal: true }) };
+    troubles.raise({ kind: "fork", atMs: env.clock.now(), author, ...where, ...fork });
   }
   for (const replica of status.snapshots.disputed) {
     const author = othersName(core, replica);

@@ -5,6 +5,7 @@ import type { LeaderLink } from "../core/leader-link.ts";
 import type { NetworkSettings } from "../core/network-settings.ts";
 import type { SpaceDirectory } from "../core/space-directory.ts";
 import type { LeaderStatus } from "../core/status.ts";
+import { applyRebase } from "./rebased.ts";
 import { tellTroubles } from "./space-troubles.ts";
 
 /** Returns the functions that unsubscribe. */
@@ -22,6 +23,10 @@ export function followTabs(
     tabs.on("arriving", ({ space, entry }) => void core(space)?.arriving(entry)),
     tabs.on("applied", ({ space, entries, state }) => {
       core(space)?.applied(entries, state).catch(bug);
+    }),
+    tabs.on("rebased", ({ space, rebased }) => {
+      const open = core(space);
+      if (open !== undefined) applyRebase(open, rebased);
     }),
     tabs.on("file moved", ({ space, file, way }) => core(space)?.fileMoved(file, way)),
     tabs.on("hollow", ({ space, entry }) => core(space)?.onHollow.emit(entry)),

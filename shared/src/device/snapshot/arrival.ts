@@ -55,6 +55,16 @@ export interface ArrivalHost {
     manifest: Manifest,
     best: () => Offer | undefined,
   ): Promise<Application | "unusable">;
+  /** The own log has forked, perhaps where the relays have pruned it. */
+  readonly isOwnForkPruned?: boolean;
+  /** Whether `rebase` is worth its downloads. */
+  mayRebase?(manifest: Manifest): boolean;
+  /** Like `install`, and signs unsent entries again on top of the snapshot (rebase.ts). */
+  rebase?(
+    offer: Offer,
+    manifest: Manifest,
+    best: () => Offer | undefined,
+  ): Promise<Application | "unusable" | "unneeded" | "unsafe">;
   /** A snapshot would take the place of own entries that nobody else may have. */
   onOwnAtStake(): void;
   /** Brings some more parts in; what happened. */
@@ -328,12 +338,18 @@ export class Arrival {
       this.#passedOver.add(offerKey(offer));
       return false;
     }
-    if (!this.#isProgress(manifest)) return false;
+    if (!this.#fits(manifest)) return false;
     const best = () => this.#best(host.memberOf);
-    if ((await host.install(offer, manifest, best)) === "applied") return true;
-    // The user may have written during the download.
-    if (this.#replacesUnsent(manifest)) host.onOwnAtStake();
-    return false;
+    const isSafe = this.#isProgress(manifest) && !this.#replacesUnsent(manifest);
+    if (isSafe && (await host.install(offer, manifest, best)) === "applied") return true;
+    // Asked only now, because the user may have written during the download.
+    const outcome = host.mayRebase?.(manifest)
+      ? await host.rebase?.(offer, manifest, best)
+      : "unneeded";
+    if (outcome === "unsafe" || (outcome === "unneeded" && this.#replacesUnsent(manifest))) {
+      host.onOwnAtStake();
+    }
+    return outcome === "applied";
   }
 
   #replacesUnsent(manifest: Manifest): boolean {
@@ -343,17 +359,14 @@ export class Arrival {
   }
 
   /**
-   * It brings something, takes nothing away that was let go of here, and what comes after it can be had
+   * It takes nothing away that was let go of here, and what comes after it can be had
    * of somebody: of two snapshots neither need cover the other.
    */
-  #isProgress(manifest: Manifest): boolean {
-    const { host, self } = this.#options;
+  #fits(manifest: Manifest): boolean {
+    const { host } = this.#options;
     const vector = vectorOf(manifest);
     const heads = [...host.heads];
     const replaced = unplaced(manifest, heads);
-    const mine = heads.find(({ replica }) => replica === self && replaced.has(replica));
-    // Own entries that it does not have stay, and the log with them.
-    if (mine !== undefined && isBranchOf(manifest, mine) === undefined) return false;
     const held = new Map([...this.#heldTo()].filter(([replica]) => !replaced.has(replica)));
     const reaches = ({ logs }: Lists): boolean =>
       [...logs].every(
@@ -362,14 +375,21 @@ export class Arrival {
           Math.max(seqOf(vector, replica), held.get(replica) ?? 0) >= from - 1,
       );
     if (![...this.#lists.values()].some(reaches)) return false;
-    if (this.#replacesUnsent(manifest)) {
-      host.onOwnAtStake();
-      return false;
-    }
+    return heads.every(
+      ({ replica, from }) => seqOf(vector, replica) >= from - 1 || replaced.has(replica),
+    );
+  }
+
+  /** It brings something, and the own log can continue in it. */
+  #isProgress(manifest: Manifest): boolean {
+    const { host, self } = this.#options;
+    const vector = vectorOf(manifest);
+    const heads = [...host.heads];
+    const replaced = unplaced(manifest, heads);
+    const mine = heads.find(({ replica }) => replica === self && replaced.has(replica));
+    // Own entries that it does not have stay, and the log with them.
+    if (mine !== undefined && isBranchOf(manifest, mine) === undefined) return false;
     const begins = new Map(heads.map(({ replica, from }) => [replica, from - 1]));
-    for (const [replica, base] of begins) {
-      if (seqOf(vector, replica) < base && !replaced.has(replica)) return false;
-    }
     // What reaches further than the snapshot of which parts are missing brings those, too.
     const isFurther = [...vector].some(([replica, seq]) => seq > (begins.get(replica) ?? 0));
     return this.#isPartial ? isFurther : !dominates(host.applied, vector);
@@ -460,6 +480,7 @@ export class Arrival {
    * show to be one.
    */
   #isBelow(): boolean {
+    if (this.#options.host.isOwnForkPruned === true) return true;
     const heads = new Map([...this.#options.host.heads].map((head) => [head.replica, head]));
     for (const [session, { logs }] of this.#lists) {
       for (const [replica, { from, to }] of logs) {

@@ -55,7 +55,8 @@ import {
 import { putTaken, type Taken } from "./shelf.ts";
 import { beginBehindSnapshot, putSnapshot, restartTails } from "./tail-beginnings.ts";
 import { isBranchOf, unplaced } from "./unplaced.ts";
-import { type OwnLogState, replacesUnsent } from "./unsent.ts";
+import { appendRebased, dropReplaced } from "./rebase-rows.ts";
+import { type OwnLogState, type Rebase, replacesUnsent } from "./unsent.ts";
 
 /** Comes with what else few devices ever need. */
 export { readSpares } from "../spare-reading.ts";
@@ -77,6 +78,8 @@ export interface Installation {
   readonly unconfirmed: Taken | undefined;
   /** The installation fails if it would replace unsent entries of this log. */
   readonly own?: OwnLogState;
+  /** Replaces that log instead. The installation fails if the log has grown since. */
+  readonly rebase?: Rebase;
 }
 
 /**
@@ -213,8 +216,9 @@ export async function beginLogs(
   tx: Writing,
   suite: VerifyingSuite,
   space: SpaceTag,
-  { manifest, own }: Installation,
+  { manifest, own, rebase }: Installation,
 ): Promise<void> {
+  if (rebase !== undefined && !(await dropReplaced(tx, space, rebase))) throw new Forked();
   const rows = await tx.range(stores.heads, beginningWith(space));
   const heads = rows.map(({ key, value }) => headOf(partOf<ReplicaId>(key, 1), value as HeadRow));
   if (own !== undefined && replacesUnsent(manifest, heads, own)) throw new Forked();
@@ -242,6 +246,7 @@ export async function beginLogs(
     const begun = await beginLog(tx, suite, space, log);
     if (begun.kind === "fork") throw new Forked();
   }
+  if (rebase !== undefined) await appendRebased(tx, suite, space, rebase);
 }
 
 /** What the manifest has of the log is a branch here, which has left it since. */

@@ -7,6 +7,7 @@ import { equalBytes } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
 import { seqOf, type VersionVector } from "../../clock/version-vector.ts";
 import type { Keyring } from "../../crypto/keyring.ts";
+import type { EntrySealer } from "../../crypto/seal.ts";
 import type { ObjectRef } from "../../crypto/sealed-object.ts";
 import type { Env } from "../../env.ts";
 import type { BlobId, DocumentId, RegisterName, ReplicaId } from "../../id/id.ts";
@@ -37,9 +38,11 @@ import { blobsOf, decodeManifest, type Manifest, type Stored, vectorOf } from ".
 import { type MemberOf, type Offer, offerKey, offersOf } from "./notice.ts";
 import type { PendingPart } from "./pending-rows.ts";
 import { type SnapshotPolicy, snapshotPolicy } from "./policy.ts";
+import { planRebase } from "./rebase.ts";
 import type { SnapshotShelf, Taken } from "./shelf.ts";
 import { SnapshotSource } from "./source.ts";
 import { unplaced } from "./unplaced.ts";
+import { type OwnLogState, type Rebased, replacesUnsent } from "./unsent.ts";
 import { Upkeep, type UpkeepHost, type UpkeepTrouble } from "./upkeep.ts";
 
 /** What the keeper takes of the replica beside it. */
@@ -67,6 +70,8 @@ export interface KeeperHost {
   erasures?(): Promise<readonly DoneErasure[]>;
   /** A snapshot would take the place of own entries that nobody else may have: our log has forked. */
   onOwnAtStake(): void;
+  /** Unsent entries were signed again at new positions. Comes before the new state is announced. */
+  onRebased?(rebased: Rebased): void;
   /** What is derived from entries is about to be replaced: the last chance to keep more of it. */
   beforeInstalling?(vector: VersionVector): Promise<void>;
   /** Loads the engines of documents. */
@@ -105,6 +110,8 @@ export interface KeeperOptions {
   readonly isPartial: boolean;
   /** How far the own log was known to be held by somebody else when this began. */
   readonly ownStoredTo: number;
+  /** Without it, unsent entries are never rebased. */
+  readonly sealer?: EntrySealer;
   readonly policy?: SnapshotPolicy;
   /** Others only where small channels are to be cut: all devices must cut alike. */
   readonly cutLimits?: CutLimits;
@@ -113,6 +120,8 @@ export interface KeeperOptions {
 
 /** Objects that are fetched at a time: the line of each session has places for as many. */
 const fetchedAtOnce = 4;
+/** A rebase starts over when the user writes meanwhile. After these, the snapshot is tried later. */
+const rebaseTriesMax = 5;
 
 export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
   readonly #options: KeeperOptions;
@@ -150,6 +159,9 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     const common = { env, self, board, source, policy, host: this };
     this.#arrival = new Arrival({ ...common, noticeName, isPartial });
     this.#upkeep = new Upkeep({ ...common, suite, space, desk, shelf });
+    // A peer that still has the pruned entries would keep as a branch what is about to be rebased.
+    replica.exchange.isWithheld = (log) =>
+      log === this.ownLog && ["deciding", "loading"].includes(this.phase) && this.#isOwnPruned;
   }
 
   /** How far the device has come in: `settled` when nothing is missing that a snapshot would bring. */
@@ -172,6 +184,10 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     this.#arrival.onNotice();
     this.#upkeep.look();
     this.#options.host.onChanged();
+  }
+
+  onFork(): void {
+    if (this.isOwnForkPruned) this.#arrival.onNotice();
   }
 
   /** A message was erased: the snapshots stored here may contain it. */
@@ -329,8 +345,75 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     manifest: Manifest,
     best: () => Offer | undefined,
   ): Promise<Application | "unusable"> {
-    const { keyring, gate, replica, store, leaderEpoch, env, host } = this.#options;
-    const { space } = keyring;
+    const loaded = await this.#load(offer, manifest, best);
+    return loaded === "unusable" ? loaded : this.#commit(loaded.offer, loaded.installation);
+  }
+
+  get isOwnForkPruned(): boolean {
+    return this.#isOwnPruned && this.#relays.some((relay) => relay.isForked(this.ownLog));
+  }
+
+  mayRebase(manifest: Manifest): boolean {
+    const heads = [...this.heads];
+    const isInTheWay =
+      replacesUnsent(manifest, heads, this.#own) || unplaced(manifest, heads).has(this.ownLog);
+    return this.isOwnForkPruned || (this.#isOwnPruned && isInTheWay);
+  }
+
+  async rebase(
+    offer: Offer,
+    manifest: Manifest,
+    best: () => Offer | undefined,
+  ): Promise<Application | "unusable" | "unneeded" | "unsafe"> {
+    const { sealer, store } = this.#options;
+    if (sealer === undefined) return "unneeded";
+    const loaded = await this.#load(offer, manifest, best);
+    if (loaded === "unusable") return loaded;
+    for (let tries = 0; tries < rebaseTriesMax && this.#isOwnPruned; tries++) {
+      const branches = this.#relays.flatMap((relay) => [...relay.branches()]);
+      for (const { replica, branch } of this.heads) if (branch) branches.push([replica, branch]);
+      const options = { ...this.#own, sealer, store, branches, prunedTo: this.#prunedTo };
+      const rebase = await planRebase(options, loaded.installation);
+      if (typeof rebase === "string") return rebase;
+      const outcome = await this.#commit(loaded.offer, { ...loaded.installation, rebase });
+      if (outcome === "applied") return outcome;
+    }
+    return "unusable";
+  }
+
+  get #own(): OwnLogState {
+    return { replica: this.ownLog, storedTo: this.ownStoredTo };
+  }
+
+  get #relays(): Session[] {
+    return [...this.sessions].filter(({ withRelay, isFollowing }) => withRelay && isFollowing);
+  }
+
+  /** No connected relay has the own log up to here. */
+  get #prunedTo(): number {
+    const starts = this.#relays.map((relay) => relay.holdsFrom(this.ownLog));
+    return starts.length === 0 ? 0 : Math.min(...starts) - 1;
+  }
+
+  /** Whether the relays have pruned positions at which this device may hold unsent entries. */
+  get #isOwnPruned(): boolean {
+    const { sealer, replica } = this.#options;
+    const head = replica.exchange.holdings.head(this.ownLog);
+    if (sealer === undefined || head === undefined) return false;
+    const stored = this.#relays.map((relay) => relay.storedTo(this.ownLog));
+    return (
+      this.#prunedTo >
+      Math.max(this.ownStoredTo, ...stored, head.from - 1, ownFirst(head.branch) - 1)
+    );
+  }
+
+  /** Fetches what an installation needs, and checks the offer against the snapshot's own members. */
+  async #load(
+    offer: Offer,
+    manifest: Manifest,
+    best: () => Offer | undefined,
+  ): Promise<{ offer: Offer; installation: Installation } | "unusable"> {
+    const { gate } = this.#options;
     const given = await this.#gather(manifest);
     if (given === undefined) return "unusable";
     for (const { replica: log, branch } of manifest.logs) {
@@ -350,17 +433,32 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     if (found === undefined || offerKey(found) !== offerKey(offer)) return "unusable";
     const { author, digest, root, witnesses } = found;
     const unconfirmed = witnesses.length === 0 ? { digest, author } : undefined;
-    await host.beforeInstalling?.(vectorOf(manifest));
+    const installation = { manifest, given, appliedAtMs: 0, root: root.chunks, unconfirmed };
+    return { offer: found, installation };
+  }
+
+  async #commit(
+    { author, witnesses }: Offer,
+    loaded: Installation,
+  ): Promise<"applied" | "unusable"> {
+    const { keyring, replica, store, leaderEpoch, env, host } = this.#options;
+    const { manifest, rebase } = loaded;
+    const covered = new Map(vectorOf(manifest));
+    if (rebase !== undefined) covered.set(rebase.replaces.replica, rebase.sharedTo);
+    await host.beforeInstalling?.(covered);
     const before = [...this.heads];
     const outcome = await replica.install(async (applied) => {
-      const appliedAtMs = env.clock.now();
-      const own = { replica: this.ownLog, storedTo: this.ownStoredTo };
-      const installation = { manifest, given, appliedAtMs, root: root.chunks, unconfirmed, own };
-      const installing = await store.install(space, leaderEpoch, applied, installation);
+      const installation = { ...loaded, appliedAtMs: env.clock.now(), own: this.#own };
+      const installing = await store.install(keyring.space, leaderEpoch, applied, installation);
+      if (installing === "applied" && rebase !== undefined) {
+        host.onRebased?.({ moves: rebase.moves, to: rebase.runs.at(-1)?.first ?? 0 });
+      }
       return installing === "refused" || installing === "forked" ? "moved" : installing;
     });
     if (outcome !== "applied") return "unusable";
-    await replica.replaced(unplaced(manifest, before));
+    const replaced = unplaced(manifest, before);
+    if (rebase !== undefined) replaced.add(rebase.replaces.replica);
+    await replica.replaced(replaced);
     for (const session of this.sessions) session.listAnew();
     this.#filling.begin();
     host.onArrived(author, witnesses.length);

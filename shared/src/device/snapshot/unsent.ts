@@ -1,7 +1,8 @@
 /** Protects unsent entries from a snapshot that contains what another copy of the device wrote. */
 import { seqOf } from "../../clock/version-vector.ts";
+import type { Stamp } from "../../crdt/crdt.ts";
 import type { ReplicaId } from "../../id/id.ts";
-import type { LogHead } from "../../log/store.ts";
+import type { LogHead, VerifiedRun } from "../../log/store.ts";
 import { type Manifest, vectorOf } from "./manifest.ts";
 import { unplaced } from "./unplaced.ts";
 
@@ -9,6 +10,39 @@ export interface OwnLogState {
   readonly replica: ReplicaId;
   /** Another party is known to store the log up to here. */
   readonly storedTo: number;
+}
+
+/** The new position of an entry that was signed again. */
+export interface Move {
+  /** Undefined if the entry is hollow. */
+  readonly oldLamport: number | undefined;
+  readonly seq: number;
+  readonly lamport: number;
+}
+
+/** Unsent entries, signed again on top of a snapshot (rebase.ts). */
+export interface Rebase {
+  readonly replaces: LogHead;
+  /** The snapshot has the replaced log up to here. */
+  readonly sharedTo: number;
+  readonly runs: readonly VerifiedRun[];
+  /** By the old seq. */
+  readonly moves: ReadonlyMap<number, Move>;
+  /** Of the last entry. */
+  readonly lamport: number;
+}
+
+/** What tabs are told after a rebase. */
+export interface Rebased extends Pick<Rebase, "moves"> {
+  /** The seq of the last new entry, or 0 without any. */
+  readonly to: number;
+}
+
+/** Returns `stamp` itself unless its entry has moved. */
+export function movedStamp(stamp: Stamp, signer: ReplicaId, moves: Rebase["moves"]): Stamp {
+  const move = stamp.id.replica === signer ? moves.get(stamp.id.seq) : undefined;
+  if (move === undefined || (move.oldLamport ?? stamp.lamport) !== stamp.lamport) return stamp;
+  return { id: { ...stamp.id, seq: move.seq }, lamport: move.lamport };
 }
 
 /** A snapshot that ends beyond a log replaces all of it, and has no hash to compare it with. */

@@ -1,0 +1,14 @@
+/** Updates a tab after the leader has signed its unsent entries again at new positions. */
+import type { Rebased } from "@skein/shared/device/snapshot/unsent.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+const latest = new WeakMap<SpaceCore, Rebased>();
+
+export const lastRebase = (core: SpaceCore): Rebased | undefined => latest.get(core);
+
+export function applyRebase(core: SpaceCore, rebased: Rebased): void {
+  latest.set(core, rebased);
+  core.head.set(Math.max(core.head.get(), rebased.to));
+  // The old positions now hold another copy's entries, so their rows would read as sent.
+  core.onAnew.emit();
+}

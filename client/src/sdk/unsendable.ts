@@ -1,0 +1,36 @@
+/** Ends waits for changes that the relay will never take from this copy of a folder. */
+import { limits } from "@skein/shared/protocol/limits.ts";
+import { CopyTurns } from "../node/copy-turns.ts";
+import type { LiveApp } from "../runtime/compose/app.ts";
+import type { LiveSpace } from "../runtime/compose/space.ts";
+import { SkeinError } from "./errors.ts";
+
+const pollMs = 250;
+/** A fork that the relay can still take heals sooner than this. */
+const overLimitMsMax = 15_000;
+
+export const strandedAdvice =
+  "This folder's changes cannot be sent: it is a copy that is too old to merge. Save them with `skein peer --export`, then join with a new folder and repeat those that are missing.";
+
+/** Like `wait`, but rejects once the changes are known to be unsendable. */
+export function unlessUnsendable(
+  app: LiveApp,
+  space: LiveSpace,
+  wait: Promise<void>,
+): Promise<void> {
+  const refused = Promise.withResolvers<never>();
+  const refuse = (message: string): void => refused.reject(new SkeinError("refused", message));
+  let overForMs = 0;
+  const timer = setInterval(() => {
+    const isStranded = app.troubles
+      .get()
+      .some((each) => each.kind === "fork" && each.space === space.tag && each.isStranded === true);
+    if (isStranded) return refuse(strandedAdvice);
+    overForMs = CopyTurns.of(space.core)?.isOverBranchLimit === true ? overForMs + pollMs : 0;
+    if (overForMs < overLimitMsMax) return;
+    refuse(
+      `This folder's changes cannot be sent: its copies have diverged more than ${limits.branchesMax} times. Join with a new folder and repeat them there.`,
+    );
+  }, pollMs).unref();
+  return Promise.race([wait, refused.promise]).finally(() => clearInterval(timer));
+}

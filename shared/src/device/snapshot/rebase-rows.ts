@@ -1,0 +1,44 @@
+/** Replaces the own log, inside the transaction that installs a snapshot. */
+import type { SpaceTag } from "../../id/id.ts";
+import { signerOf } from "../../log/branch.ts";
+import { isSameHead } from "../../log/store.ts";
+import type { VerifyingSuite } from "../../log/suite.ts";
+import { appendRuns, readHead } from "../device-log.ts";
+import { settleDoubt } from "../hollowing.ts";
+import { beginningWith } from "../key.ts";
+import type { Writing } from "../kv.ts";
+import { dropSpares, putSpare } from "../spares.ts";
+import { stores } from "../stores.ts";
+import type { WriterRow } from "../writer-rows.ts";
+import type { Rebase } from "./unsent.ts";
+
+/** Returns false, without effect, if a tab has written since the rebase was planned. */
+export async function dropReplaced(
+  tx: Writing,
+  space: SpaceTag,
+  { replaces }: Rebase,
+): Promise<boolean> {
+  const { replica, to } = replaces;
+  if (!isSameHead(await readHead(tx, space, replica), replaces)) return false;
+  const { from, before } = beginningWith(space, replica);
+  tx.deleteRange(stores.segments, from, before);
+  tx.deleteRange(stores.sessions, from, before);
+  tx.delete(stores.heads, [space, replica]);
+  dropSpares(tx, space, signerOf(replaces), to);
+  settleDoubt(tx, space);
+  return true;
+}
+
+/** Call it once the log begins at the snapshot's head. */
+export async function appendRebased(
+  tx: Writing,
+  suite: VerifyingSuite,
+  space: SpaceTag,
+  { replaces, runs, lamport }: Rebase,
+): Promise<void> {
+  const outcomes = await appendRuns(tx, suite, space, runs);
+  if (outcomes.some(({ kind }) => kind !== "held")) throw new Error("rebased entries do not fit");
+  for (const run of runs) putSpare(tx, suite, space, signerOf(run), run);
+  const row: WriterRow = { lamport, named: new Map() };
+  tx.put(stores.writers, [space, replaces.replica], row);
+}

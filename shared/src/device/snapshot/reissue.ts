@@ -1,0 +1,176 @@
+/**
+ * Signs entries again after a snapshot's head, and updates the positions that they refer to.
+ *
+ * Invariants:
+ *  1. Nothing is encrypted under an original session nonce. A hollow entry reopens that session, so
+ *     that note and catalog edits keep their peer ids.
+ *  2. A new session's nonce is a hash of all that determines its entries. Copies with the same unsent
+ *     entries therefore produce the same bytes, and no key and nonce meet two plaintexts.
+ */
+import { Reader } from "../../bytes/reader.ts";
+import { Writer } from "../../bytes/writer.ts";
+import { amendmentOf, encodeAmendment } from "../../chat/amendment.ts";
+import type { OpId, RawOperation, Stamp } from "../../crdt/crdt.ts";
+import { type EntrySealer, type SealedEntry, sealEntry, tagBytes } from "../../crypto/seal.ts";
+import { bytesOfId } from "../../id/id.ts";
+import { ifBranch } from "../../log/branch.ts";
+import { labels, zeroHash } from "../../log/chain.ts";
+import { headerAad, headMessage, sessionNonceBytes, type WriterSession } from "../../log/entry.ts";
+import { clockKind } from "../../log/plain.ts";
+import type { LogHead, VerifiedRun } from "../../log/store.ts";
+import type { OpenedEntry } from "../delivery.ts";
+import { modelOf } from "../operation-kinds.ts";
+import type { Manifest, ManifestLog } from "./manifest.ts";
+import { type Move, movedStamp, type Rebase } from "./unsent.ts";
+
+const nonceLabel = "skein/rebase/1";
+
+/** Throws a `RangeError` if an entry no longer fits. */
+export async function reissue(
+  sealer: EntrySealer,
+  manifest: Manifest,
+  base: ManifestLog,
+  head: LogHead,
+  entries: readonly OpenedEntry[],
+): Promise<Pick<Rebase, "runs" | "moves" | "lamport">> {
+  const chain = new Chain(sealer, base, head);
+  const moves = new Map<number, Move>();
+  /** The new position of each session, by its old one. */
+  const reopened = new Map<number, number>();
+  let lamport = entries.reduce(
+    (most, { plain }) => Math.max(most, plain?.lamport ?? 0),
+    manifest.lamport,
+  );
+  let clock: RawOperation = {
+    kind: clockKind,
+    payload: new Writer().varint(base.timeMs ?? 0).finish(),
+  };
+
+  for (const group of bySession(entries)) {
+    for (const [openedAt, nonce] of group.flatMap(({ nonces }) => [...nonces])) {
+      if (reopened.has(openedAt)) continue;
+      reopened.set(openedAt, chain.seq);
+      await chain.addHollow({ kind: "opens", nonce });
+    }
+    const nonce = chain.nonceFor(group, manifest, lamport);
+    for (const [distance, { seq: oldSeq, plain }] of group.entries()) {
+      const { seq, previous } = chain;
+      const writer: WriterSession =
+        distance === 0 ? { kind: "opens", nonce } : { kind: "continues", distance };
+      lamport = Math.max(lamport + 1, seq);
+      moves.set(oldSeq, { oldLamport: plain?.lamport, seq, lamport });
+      if (plain === undefined) {
+        await chain.addHollow(writer);
+        continue;
+      }
+      const operations = plain.operations.map((operation) =>
+        modelOf(operation.kind) === "tail"
+          ? withPeerMoved(operation, oldSeq, seq, reopened)
+          : withMessagesMoved(operation, sealer, moves),
+      );
+      clock = operations.find(({ kind }) => kind === clockKind) ?? clock;
+      // Its dependencies are still needed, and an entry cannot be empty.
+      if (operations.length === 0) operations.push(clock);
+      const draft = { seq, previous, writer, nonce, plain: { ...plain, lamport, operations } };
+      chain.add(await sealEntry(sealer, draft));
+    }
+  }
+  while (chain.seq <= head.to)
+    await chain.addHollow({ kind: "continues", distance: chain.seq - 1 });
+  return { runs: chain.runs, moves, lamport };
+}
+
+/** Consecutive entries of one session. */
+function bySession(entries: readonly OpenedEntry[]): OpenedEntry[][] {
+  const groups: OpenedEntry[][] = [];
+  for (const entry of entries) {
+    const last = groups.at(-1);
+    if (last?.[0]?.openedAt === entry.openedAt) last.push(entry);
+    else groups.push([entry]);
+  }
+  return groups;
+}
+
+function withPeerMoved(
+  { kind, payload }: RawOperation,
+  oldSeq: number,
+  seq: number,
+  reopened: ReadonlyMap<number, number>,
+): RawOperation {
+  const reader = new Reader(payload);
+  const openedAt = reopened.get(oldSeq - reader.varint());
+  if (openedAt === undefined) throw new RangeError("an edit names no writer session");
+  return {
+    kind,
+    payload: new Writer()
+      .varint(seq - openedAt)
+      .raw(reader.rest())
+      .finish(),
+  };
+}
+
+function withMessagesMoved(
+  operation: RawOperation,
+  { replica }: EntrySealer,
+  moves: Rebase["moves"],
+): RawOperation {
+  const old = amendmentOf(operation);
+  if (old === undefined || old.kind === "expire") return operation;
+  const stamp = (each: Stamp): Stamp => movedStamp(each, replica, moves);
+  const id = (each: OpId): OpId =>
+    each.replica === replica ? { ...each, seq: moves.get(each.seq)?.seq ?? each.seq } : each;
+  return encodeAmendment({
+    ...old,
+    message: stamp(old.message),
+    ...(old.kind === "unreact" && { observed: old.observed.map(id) }),
+    ...(old.kind === "erase" && old.parent && { parent: stamp(old.parent) }),
+  });
+}
+
+/** The new end of the log. Each entry is a run of its own, as the writer makes them. */
+class Chain {
+  readonly runs: VerifiedRun[] = [];
+  /** Of the next entry. */
+  seq: number;
+  previous: Uint8Array;
+  readonly #sealer: EntrySealer;
+  readonly #head: LogHead;
+
+  constructor(sealer: EntrySealer, base: ManifestLog, head: LogHead) {
+    this.#sealer = sealer;
+    this.#head = head;
+    this.seq = base.seq + 1;
+    this.previous = base.hash;
+  }
+
+  add({ entry, hash, signature }: SealedEntry): void {
+    const { replica, publicKey, branch } = this.#head;
+    const place = { replica, first: this.seq++, previous: this.previous, ...ifBranch(branch) };
+    this.runs.push({ ...place, publicKey, entries: [entry], hashes: [hash], signature });
+    this.previous = hash;
+  }
+
+  async addHollow(writer: WriterSession): Promise<void> {
+    const { keyring, space, replica, secret } = this.#sealer;
+    const { suite, current: epoch } = keyring;
+    const { seq, previous } = this;
+    const body = { kind: "hollow", hash: zeroHash, length: tagBytes } as const;
+    const header = { suite: suite.id, space, replica, seq, previous, epoch, writer };
+    const hash = suite.hash(
+      labels.entry,
+      headerAad({ ...header, bodyLength: body.length }),
+      body.hash,
+    );
+    const signature = await suite.sign(secret, labels.head, headMessage(space, replica, seq, hash));
+    this.add({ entry: { epoch, writer, body }, hash, signature });
+  }
+
+  nonceFor(group: readonly OpenedEntry[], manifest: Manifest, lamport: number): Uint8Array {
+    const { suite, current } = this.#sealer.keyring;
+    const input = new Writer().raw(this.previous).raw(bytesOfId(current)).varint(lamport);
+    input.list(manifest.logs, (writer, { hash }) => writer.raw(hash));
+    // Cancelling a message keeps its entry's hash.
+    for (const { hash, plain } of group) input.raw(hash).u8(plain === undefined ? 0 : 1);
+    return suite.hash(nonceLabel, input.finish()).slice(0, sessionNonceBytes);
+  }
+}
