@@ -97,7 +97,7 @@ test("a WebKit member and a Chromium member share a space", async ({ browser, we
     await wen.reload();
     await wen.evaluate(() => {
       Blob.prototype.arrayBuffer = async function slowly(): Promise<ArrayBuffer> {
-        while (navigator.userActivation.isActive) await new Promise(requestAnimationFrame);
+        await new Promise((resolve) => setTimeout(resolve, 6_000));
         return new Response(this).arrayBuffer();
       };
     });

@@ -77,12 +77,13 @@ test("a cached page does not block the next visit", async ({ webkit, relay, othe
   await tab.say("Before leaving");
   await tab.seesTick(/^Sent/);
   await holdNextWrite(tab);
-  await tab.type("A draft");
+  await tab.fill(/^Message to/, "A draft");
   await expect.poll(() => tab.evaluate(() => sessionStorage.getItem("writing"))).toBe("yes");
   await tab.goto(otherSite);
 
   await tab.goto(address);
   await tab.seesMessage("Before leaving");
+  expect(await tab.evaluate(() => document.querySelector("textarea")?.value)).toBe("A draft");
   await tab.say("On the next visit");
   await tab.seesTick(/^Sent/);
 
@@ -92,4 +93,27 @@ test("a cached page does not block the next visit", async ({ webkit, relay, othe
   await textSinceRestore(tab);
   await tab.say("After going back");
   await tab.seesTick(/^Sent/);
+});
+
+test("the next page reports writes that leaving interrupted", async ({
+  webkit,
+  relay,
+  otherSite,
+}) => {
+  const tab = await startChat(webkit, relay.origin);
+  await tab.say("Saved in time");
+  await tab.seesTick(/^Sent/);
+  // Entries are encrypted before they are stored, so no further write finishes.
+  await tab.evaluate(() => void (SubtleCrypto.prototype.encrypt = () => new Promise(() => {})));
+  await tab.say("Too late");
+  await tab.click(/Welcome/, "a");
+  await tab.click(/./, ".ProseMirror p");
+  await tab.type("xyz");
+  await tab.sees("xyz");
+  await tab.goto(otherSite);
+
+  await tab.back();
+  await tab.sees("Check that it was sent: “Too late”");
+  await tab.sees("while a note was being saved");
+  expect(await tab.text()).not.toContain("Saved in time");
 });

@@ -26,6 +26,7 @@ context = WebKit2.WebContext(
 context.set_preferred_languages(["en-US"])
 settings = WebKit2.Settings(
     enable_page_cache=True,
+    media_playback_requires_user_gesture=True,
     enable_media_stream=True,
     enable_mock_capture_devices=True,
     hardware_acceleration_policy=WebKit2.HardwareAccelerationPolicy.NEVER,
@@ -50,6 +51,13 @@ def allow_microphone(_view, request):
     return True
 
 
+def confirm_leaving(_view, dialog):
+    if dialog.get_dialog_type() != WebKit2.ScriptDialogType.BEFORE_UNLOAD_CONFIRM:
+        return False
+    dialog.confirm_set_confirmed(True)
+    return True
+
+
 def save_download(download, name):
     download.set_destination(GLib.filename_to_uri(f"{profile}/{name}"))
     return True
@@ -59,6 +67,7 @@ def open_tab():
     view = WebKit2.WebView(web_context=context, settings=settings, visible=True)
     view.connect("run-file-chooser", hold_picker)
     view.connect("permission-request", allow_microphone)
+    view.connect("script-dialog", confirm_leaving)
     notebook.append_page(view)
     tabs.append(view)
     return len(tabs) - 1
@@ -88,7 +97,6 @@ commands = {
     "close": lambda tab: tabs[tab].destroy(),
     "pickers": lambda: len(pickers),
     "choose": lambda paths: pickers.pop().select_files(paths),
-    "cancel": lambda: pickers.pop().cancel(),
     "resize": window.resize,
     "dark": lambda is_dark: Gtk.Settings.get_default().set_property(
         "gtk-application-prefer-dark-theme", is_dark

@@ -40,6 +40,7 @@ import { forgetRemoval, noteRemoval } from "./left-removals.ts";
 import { type WindowRow, expiresMs, MessageViews, nameOfStamp } from "../messages/message-views.ts";
 import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
+import { unsentWarning, warnIfInterrupted } from "../core/interrupted-write.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** Shown above where the person left off. */
@@ -280,6 +281,8 @@ export class LiveChannel implements OpenChannel {
     core.device.troubles.startSaving(drafted, () => said);
     const finish = (): void => core.device.troubles.finishSaving(drafted);
     appending.then(finish, finish);
+    const cancelWarning = warnIfInterrupted(core, () => unsentWarning(days > 0 ? undefined : said));
+    appending.then(cancelWarning, cancelWarning);
     void appending.then(({ head, lamport, index }) => {
       const id = { replica: head.replica, seq: head.to, index };
       this.#committed(operations, id, lamport);

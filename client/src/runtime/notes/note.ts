@@ -25,6 +25,7 @@ import { NoteFiles } from "../files/note-files.ts";
 import type { NotePeer, NotePeers } from "./note-peers.ts";
 import { isCutOff } from "../receipts/cut-off.ts";
 import { plainTextOf } from "../../model/content/plain-text.ts";
+import { warnIfInterrupted } from "../core/interrupted-write.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { scheduleWork } from "../core/pending-work.ts";
 
@@ -76,6 +77,7 @@ export class LiveNote {
   #cancelSeen: (() => void) | undefined;
   #persisting: Promise<void> = Promise.resolve();
   #closing: Promise<void> | undefined;
+  #cancelWarning: (() => void) | undefined;
   #ended = false;
 
   static async open(options: LiveNoteOptions): Promise<LiveNote> {
@@ -259,7 +261,7 @@ export class LiveNote {
         this.#persisting.catch((error: unknown) => {
           // Another role came while somebody typed: what they see from now on is what all have.
           if (this.#options.core.mayWrite) onBug(error);
-          else this.#options.core.device.troubles.finishSaving(this);
+          else this.#finishSaving();
         });
         return;
       case "wake":
@@ -286,9 +288,20 @@ export class LiveNote {
   #setSaving(isSaving: boolean): void {
     const { troubles } = this.#options.core.device;
     const text = (): string => plainTextOf(this.#session.doc.getXmlFragment(this.fragment));
-    if (isSaving && this.#options.core.mayWrite) troubles.startSaving(this, text);
-    else troubles.finishSaving(this);
+    if (isSaving && this.#options.core.mayWrite) {
+      troubles.startSaving(this, text);
+      this.#cancelWarning ??= warnIfInterrupted(
+        this.#options.core,
+        () => "You left Skein while a note was being saved. Check your last changes.",
+      );
+    } else this.#finishSaving();
     this.#saving.set(isSaving);
+  }
+
+  #finishSaving(): void {
+    this.#options.core.device.troubles.finishSaving(this);
+    this.#cancelWarning?.();
+    this.#cancelWarning = undefined;
   }
 
   /** As few entries as they fit in; each is committed before the next is sealed. */
