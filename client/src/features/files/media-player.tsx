@@ -1,5 +1,5 @@
 /** Plays an attachment inline once all of it is on this device. */
-import { createElement, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import { hasVideoName, mediaHeadBytes, mediaType } from "../../model/files/media-kind.ts";
@@ -33,7 +33,7 @@ export function MediaPlayer({ files, file }: MediaPlayerProps): ReactNode {
     return () =>
       void loading.then((loaded) => loaded !== "unsupported" && URL.revokeObjectURL(loaded.src));
   }, [files, object, kind]);
-  const player = useRef<HTMLMediaElement>(null);
+  const player = useRef<HTMLVideoElement>(null);
   // `autoplay` would wait for `canplaythrough`, which WebKitGTK never fires for some recordings.
   useEffect(() => {
     // A refusal leaves the element's own Play button, and a decoding failure fires `error`.
@@ -49,19 +49,19 @@ export function MediaPlayer({ files, file }: MediaPlayerProps): ReactNode {
   }
   return (
     <>
-      {(media === undefined ? tags : [media.tag]).map((tag) =>
-        createElement(tag, {
-          key: tag,
-          ref: media === undefined ? permitPlayback : player,
-          hidden: media === undefined,
-          className: media && "file-player",
-          "aria-label": plainName(name),
-          src: media?.src,
-          controls: true,
-          playsInline: true,
-          onError: () => setMedia("unsupported"),
-        }),
-      )}
+      {(media === undefined ? tags : [media.tag]).map((Tag) => (
+        <Tag
+          key={Tag}
+          ref={media === undefined ? permitPlayback : player}
+          hidden={media === undefined}
+          className={media && "file-player"}
+          aria-label={plainName(name)}
+          src={media?.src}
+          controls
+          playsInline
+          onError={() => setMedia("unsupported")}
+        />
+      ))}
       {media?.tag === "audio" && hasVideoName(name) && (
         <output className="text-caption file-player">
           Playing sound only. If this is a video, save it to watch it.
