@@ -1,4 +1,6 @@
 /** WebKit keeps a page in its back/forward cache even while it holds a database and locks. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { expect } from "@playwright/test";
 import type { WebKitBrowser } from "./browser.ts";
 import { WebKitTab } from "./tab.ts";
@@ -116,4 +118,12 @@ test("the next page reports writes that leaving interrupted", async ({
   await tab.sees("Check that it was sent: “Too late”");
   await tab.sees("while a note was being saved");
   expect(await tab.text()).not.toContain("Saved in time");
+
+  await tab.evaluate(() => {
+    const lines = [...document.querySelectorAll(".trouble-words")];
+    const ofNote = lines.find((line) => line.textContent.includes("a note"));
+    ofNote?.parentElement?.querySelector("button")?.click();
+  });
+  const saved = join(webkit.folder, "skein-unsaved.txt");
+  await expect.poll(() => readFile(saved, "utf8").catch(() => "")).toContain("xyz");
 });

@@ -2,11 +2,12 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { X } from "lucide-react";
 import type { WorkJournal } from "../../runtime/api/work.ts";
-import { IconButton } from "../../ui/button.tsx";
+import { Button, IconButton } from "../../ui/button.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { useApp } from "../common/app-context.ts";
 import { BarLine } from "../common/bar-line.tsx";
+import { saveBlob } from "../files/save-file.ts";
 
 /** The others follow as these are dismissed. */
 const shownMax = 3;
@@ -17,10 +18,18 @@ export function UnfinishedWorkLines(): ReactNode {
   // If it cannot be loaded, the messages stay stored for the next page.
   useEffect(() => void app.workJournal().then(setJournal, () => {}), [app]);
   const unfinished = useMaybeObservable(journal?.unfinished) ?? [];
-  return unfinished.slice(0, shownMax).map(({ id, message }) => (
+  return unfinished.slice(0, shownMax).map(({ id, message, text }) => (
     <BarLine key={id} weight="serious">
       <Shape of="alert" />
       <span className="trouble-words">{message}</span>
+      {text !== undefined && (
+        <Button
+          size="small"
+          onPress={() => saveBlob(new Blob([text], { type: "text/plain" }), "skein-unsaved.txt")}
+        >
+          Download text
+        </Button>
+      )}
       <IconButton label="Dismiss" onPress={() => journal?.dismiss(id)}>
         <X aria-hidden />
       </IconButton>

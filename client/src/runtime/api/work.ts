@@ -13,6 +13,8 @@ export interface WorkJournal {
 export interface UnfinishedWork {
   readonly id: string;
   readonly message: string;
+  /** What the user had written. */
+  readonly text?: string | undefined;
 }
 
 export interface Work {

@@ -281,7 +281,14 @@ export class LiveChannel implements OpenChannel {
     core.device.troubles.startSaving(drafted, () => said);
     const finish = (): void => core.device.troubles.finishSaving(drafted);
     appending.then(finish, finish);
-    const cancelWarning = warnIfInterrupted(core, () => unsentWarning(days > 0 ? undefined : said));
+    const cancelWarning =
+      days > 0
+        ? warnIfInterrupted(core, unsentWarning)
+        : warnIfInterrupted(
+            core,
+            () => unsentWarning(said),
+            () => said,
+          );
     appending.then(cancelWarning, cancelWarning);
     void appending.then(({ head, lamport, index }) => {
       const id = { replica: head.replica, seq: head.to, index };

@@ -3,13 +3,18 @@ import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { besideDatabase } from "./beside-database.ts";
 import type { SpaceCore } from "./space-core.ts";
 
-/** Until the returned function is called, entering that cache leaves a warning in the work journal. */
-export function warnIfInterrupted(core: SpaceCore, warning: () => string): () => void {
+/** Until the returned function is called, entering that cache leaves a warning, and the text, in the work journal. */
+export function warnIfInterrupted(
+  core: SpaceCore,
+  warning: () => string,
+  text?: () => string,
+): () => void {
   const { platform, env } = core.device;
   const record = (): void => {
     // No tab holds a lock for this id, so the next page shows the warning at once.
     const name = `work/${toHex(env.random.bytes(8))}/0`;
     besideDatabase(core, name, (marks, key) => marks.setItem(key, warning()));
+    if (text) besideDatabase(core, `${name}/text`, (marks, key) => marks.setItem(key, text()));
   };
   let stopWatching: (() => void) | undefined;
   const stop = platform.page.onLeave(() => {

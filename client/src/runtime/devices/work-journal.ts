@@ -52,7 +52,7 @@ class TabJournal implements WorkJournal {
   }
 
   dismiss(id: string): void {
-    this.#withMarks((marks) => marks.removeItem(id));
+    for (const key of [`${id}/text`, id]) this.#withMarks((marks) => marks.removeItem(key));
     this.unfinished.set(this.unfinished.get().filter((each) => each.id !== id));
   }
 
@@ -71,7 +71,8 @@ class TabJournal implements WorkJournal {
   }
 
   #list(id: string, message: string): void {
-    this.unfinished.set([...this.unfinished.get(), { id, message }]);
+    const text = this.#withMarks((marks) => marks.getItem(`${id}/text`)) || undefined;
+    this.unfinished.set([...this.unfinished.get(), { id, message, text }]);
   }
 
   #withMarks<T>(act: (marks: Marks) => T): T | undefined {

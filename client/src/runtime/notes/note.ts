@@ -293,6 +293,7 @@ export class LiveNote {
       this.#cancelWarning ??= warnIfInterrupted(
         this.#options.core,
         () => "You left Skein while a note was being saved. Check your last changes.",
+        text,
       );
     } else this.#finishSaving();
     this.#saving.set(isSaving);
