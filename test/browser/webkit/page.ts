@@ -62,7 +62,10 @@ export class WebKitPage {
   text(selector = "body"): Promise<string> {
     return this.evaluate(
       (css) =>
-        [...document.querySelectorAll<HTMLElement>(css)].map((each) => each.innerText).join("\n"),
+        [...document.querySelectorAll<HTMLElement>(css)]
+          .filter((each) => each.checkVisibility())
+          .map((each) => each.innerText)
+          .join("\n"),
       selector,
     );
   }
