@@ -86,9 +86,6 @@ async function setUp() {
       ana.tab.close();
       world.snapshots = eagerSnapshots;
       const again = await another(ana);
-      // The stored view may still have the earlier lifetime.
-      await again.space.catalog.untilCurrent();
-      expect(again.space.channels.get()[0]?.stays?.days).toBe(0);
       world.snapshots = onlyConfirming;
       await chatUntilPruneOrder(world, again, "Ana");
       await world.settle(again.space, ben.space);

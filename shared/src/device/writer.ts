@@ -81,6 +81,8 @@ export interface WriterOptions {
 export interface Appending {
   /** The entry is to be gone some day, and takes nothing along that others need. */
   readonly disappears?: boolean;
+  /** Options that are not known yet. The entry waits for them in the queue. Must not reject, or go with `shares`. */
+  readonly deferred?: Promise<Pick<Appending, "disappears">>;
   /** A Lamport time of something that it speaks of, though this device has not applied that yet. */
   readonly after?: number;
   /** It may be committed in one with others that wait and may, too: all of them or none. */
@@ -207,6 +209,8 @@ export class Writer {
     while (this.#queue.length > 0) {
       let written: readonly WrittenEntry[];
       try {
+        const [next] = this.#queue;
+        if (next?.deferred !== undefined) Object.assign(next, await next.deferred);
         const seen = this.#options.untilSeen?.();
         if (seen !== undefined) await seen;
         written = await (isFirstTry ? this.#write() : this.#options.lock(() => this.#write()));

@@ -56,6 +56,9 @@ export class SpaceCatalog {
   #keep: KeepCatalog | undefined;
   /** Number of the last update in the row. */
   #keptTo = 0;
+  /** The view may lack changes that this device has applied. */
+  #mayLag = true;
+  #catchingUp: Promise<void> | undefined;
   #counter = 0;
   #closed = false;
 
@@ -87,12 +90,16 @@ export class SpaceCatalog {
       },
       sameValue,
     );
+    const onChanged = (): void => {
+      this.#mayLag = true;
+      this.#refresh.ask();
+    };
     this.#undo = [
       core.onApplied.on((entries) => {
         const { catalog } = core.documents;
-        if (entries.some(({ document }) => document === catalog)) this.#refresh.ask();
+        if (entries.some(({ document }) => document === catalog)) onChanged();
       }),
-      core.onMissed.on(() => this.#refresh.ask()),
+      core.onMissed.on(onChanged),
       core.device.tabs.on("catalog", ({ space }) => {
         if (space === core.tag && this.#engine === undefined) this.#refresh.ask();
       }),
@@ -239,6 +246,27 @@ export class SpaceCatalog {
     });
   }
 
+  /**
+   * Brings the view up to date without waiting for the leading tab. Undefined if it is known to be current.
+   * Loads the engine only if the stored view lags. A failure leaves the view as it was.
+   */
+  catchUp(): Promise<void> | undefined {
+    if (!this.#mayLag) return this.#catchingUp;
+    this.#mayLag = false;
+    const running = Promise.resolve(this.#catchingUp)
+      .then(() => this.#catchUp())
+      .catch(() => {
+        this.#mayLag = true;
+        // A refresh reports the failure if it persists.
+        this.#refresh.ask();
+      })
+      .finally(() => {
+        if (this.#catchingUp === running) this.#catchingUp = undefined;
+      });
+    this.#catchingUp = running;
+    return running;
+  }
+
   /** For the leader, when the tail has grown long: the catalog as bytes, and what is in them. */
   async snapshot(): Promise<{ readonly bytes: Uint8Array; readonly upTo: number } | undefined> {
     const engine = await this.#load();
@@ -257,8 +285,22 @@ export class SpaceCatalog {
     );
   }
 
+  async #catchUp(): Promise<void> {
+    if (this.#engine === undefined && !(await this.#isRowBehind())) {
+      await this.#readRow();
+      if (this.#engine === undefined) return;
+    }
+    const engine = await this.#load();
+    const isWhole = await engine.pull();
+    if (this.#closed) return;
+    if (isWhole) this.#view.set(engine.view);
+    else await this.untilCurrent();
+  }
+
   async #edit(gesture: Gesture): Promise<void> {
     await this.#core.ready;
+    // A message posted before this edit must not take its lifetime from it.
+    await this.#catchingUp;
     const engine = await this.#load();
     const build = engine.edit(gesture);
     if (build === undefined) return;
@@ -305,7 +347,10 @@ export class SpaceCatalog {
 
   /** The leader loads the engine for what nobody has brought into the row. */
   async #mustLoad(): Promise<boolean> {
-    if (this.#keep === undefined) return false;
+    return this.#keep !== undefined && this.#isRowBehind();
+  }
+
+  async #isRowBehind(): Promise<boolean> {
     const { device, tag, documents } = this.#core;
     const [row, tails] = await Promise.all([device.models.catalog(tag), device.models.tails(tag)]);
     const tail = tails.find(({ document }) => document === documents.catalog);

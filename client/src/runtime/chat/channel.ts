@@ -59,6 +59,8 @@ export interface ChannelOptions {
   readonly faults: Observable<SendingFaults>;
   /** How long what is written now stays; 0 for ever. */
   readonly staysDays: () => number;
+  /** Resolves once `staysDays` is current. Undefined if it already is. */
+  readonly catchUpCatalog?: () => Promise<void> | undefined;
   readonly reading: Reading;
   /** Those of the space: they go on when the channel is closed. */
   readonly removals: Removals;
@@ -268,12 +270,17 @@ export class LiveChannel implements OpenChannel {
     }
     const sending = files.map((file, at) => ({ ...file, back: operations.length + at, standsIn }));
     operations.push(...sending.map(encodeFile));
-    const days = this.#options.staysDays();
-    if (days > 0) operations.push(encodeAmendment({ kind: "expire", writtenMs: timeMs, days }));
+    let days = this.#options.staysDays();
+    const addExpiry = (): { disappears: boolean } => {
+      days = this.#options.staysDays();
+      if (days > 0) operations.push(encodeAmendment({ kind: "expire", writtenMs: timeMs, days }));
+      return { disappears: days > 0 };
+    };
+    const deferred = this.#options.catchUpCatalog?.()?.then(addExpiry);
     this.#views.sending.set(key, sending);
     this.#window.write(key, said, timeMs);
     // While it is drawn it is on its way to the disk.
-    const appending = core.append(channel, () => operations, { disappears: days > 0 });
+    const appending = core.append(channel, () => operations, deferred ? { deferred } : addExpiry());
     // Right after whoever calls, so that it is drawn in one with what they do when they are told.
     queueMicrotask(() => this.#changed());
     // It stands there; where that cannot be read it is on its way all the same.

@@ -41,6 +41,7 @@ export async function openChannel(
     faults,
     removals,
     staysDays: () => catalog.channels.get().find(({ id }) => id === channel)?.stays?.days ?? 0,
+    catchUpCatalog: () => catalog.catchUp(),
     reading: {
       mark: () => marks.mark(channel),
       flag: () => marks.flag(channel),
