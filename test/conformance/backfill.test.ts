@@ -7,9 +7,11 @@ import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { readBacklog } from "@skein/client/runtime/conversations/idle-rows.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
 import { subscribe } from "@skein/client/sdk/subscribe.ts";
+import { RelayTransport } from "@skein/client/transport/relay-transport.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
+import { truncationLabel } from "@skein/shared/log/truncation.ts";
 import { Session } from "@skein/shared/sync/session.ts";
 import { tempFolder } from "../support/admin.ts";
 import {
@@ -78,7 +80,7 @@ async function setUp() {
     return space;
   };
   return {
-    ...{ world, ana, ben, tag, recover },
+    ...{ world, ana, ben, tag, spare, recover },
     reopen: async (): Promise<LiveSpace> => untilSpace(await spare.tab(), tag),
     publish: async (): Promise<Talker> => {
       await setLifetime(ana, 0);
@@ -224,7 +226,7 @@ it("resumes after a restart, and limits pruning by what it fetched", async () =>
     .filter(({ replica }) => replica === log)
     .map(({ publicKey, to, hash }) => ({ publicKey, seq: to, hash }));
   const limit = ({ core }: LiveSpace, relayHolds: number) =>
-    limitPruning(core, [{ holdsTo: () => relayHolds }], { number: 99, rows });
+    limitPruning(core, [{ holdsFrom: () => seq, holdsTo: () => relayHolds }], { number: 99, rows });
   // An empty relay must be told where the log begins, even during a backfill.
   await expect.poll(() => limit(interrupted, 0), patiently).toEqual({ number: 99, rows });
   expect(await limit(interrupted, Infinity)).toBeUndefined();
@@ -331,4 +333,96 @@ it("recovers the messages on both branches of a fork after pruning", async () =>
   const space = await recover();
   await world.settle(space);
   expect((await briefTexts(space)).toSorted()).toEqual(["brief, copy", "brief, original"]);
+});
+
+it("fetches from a relay that holds more than the last one, and prunes nothing until then", async () => {
+  const { world, ana, tag, publish, recover, spare, hurry } = await setUp();
+  const { log, seq } = await post(ana, "brief");
+  await publish();
+  await world.idle(1);
+  const pruned = vi.spyOn(Session.prototype, "holdsFrom").mockReturnValue(seq + 1);
+  onTestFinished(() => pruned.mockRestore());
+  const first = await recover();
+  await world.settle(first);
+  expect(await briefTexts(first)).toEqual([]);
+  const rows = (await world.store.heads(tag))
+    .filter(({ replica }) => replica === log)
+    .map(({ publicKey, to, hash }) => ({ publicKey, seq: to, hash }));
+  const limit = ({ core }: LiveSpace, from: number) =>
+    limitPruning(core, [{ holdsFrom: () => from, holdsTo: () => Infinity }], { number: 99, rows });
+  expect(await limit(first, seq + 1)).toMatchObject({ rows });
+  expect(await limit(first, 1)).toBeUndefined();
+
+  await world.idle(1);
+  const tab = await spare.tab();
+  const space = await untilSpace(tab, tag);
+  await world.settle(space);
+  await tab.app.setOffline(true);
+  pruned.mockRestore();
+  await tab.app.setOffline(false);
+  await hurry(space, async () => expect(await briefTexts(space)).toEqual(["brief"]));
+  await expect.poll(() => limit(space, 1), patiently).toMatchObject({ rows: [{ seq: seq - 1 }] });
+});
+
+it.each([
+  { fault: "cannot be fetched", result: undefined },
+  { fault: "lacks a key", result: { entries: [], lacksKeys: true, first: 1 } },
+])("withholds a member's messages while another of their logs $fault", async ({ result }) => {
+  const { world, ana, ben, tag, publish, recover, hurry } = await setUp();
+  const phone = await world.browser("Ben's phone").tab();
+  await phone.app.link(await ben.tab.app.recoveryWords());
+  const other = await untilSpace(phone, tag);
+  await post(ana, "brief from Ana");
+  await world.settle(ana.space, ben.space, other);
+  await post(ben, "brief, retracted");
+  await world.settle(ben.space, other);
+  const channel = await openGeneral(other);
+  await channel.edit(channel.messages.get().at(-1)?.key ?? "", "brief from Ben");
+  await world.settle(ana.space, other);
+  await publish();
+  // oxlint-disable-next-line typescript/unbound-method -- called with its instance
+  const { run } = LogScan.prototype;
+  const unreadable = vi.spyOn(LogScan.prototype, "run").mockImplementation(async function (
+    this: LogScan,
+    relay,
+  ) {
+    const read = await run.call(this, relay);
+    return read?.entries[0]?.replica === other.core.log ? result : read;
+  });
+  onTestFinished(() => unreadable.mockRestore());
+  const space = await recover();
+  await hurry(space, async () => expect(await briefTexts(space)).toContain("brief from Ana"));
+  expect(await briefTexts(space)).toEqual(["brief from Ana"]);
+  unreadable.mockRestore();
+  await hurry(space, async () =>
+    expect(await briefTexts(space)).toEqual(["brief from Ana", "brief from Ben"]),
+  );
+});
+
+it("discards a prune order if the connection changed while it was being signed", async () => {
+  const { world, ana, tag, hurry } = await setUp();
+  await setLifetime(ana, 0);
+  ana.tab.close();
+  world.snapshots = eagerSnapshots;
+  const { tab, space, channel } = await another(ana);
+  const { suite } = space.core.device;
+  const sign = suite.sign.bind(suite);
+  const stale = new Uint8Array(64).fill(7);
+  let hasMoved = false;
+  const signing = vi.spyOn(suite, "sign").mockImplementation(async (secret, label, bytes) => {
+    if (label !== truncationLabel || hasMoved) return sign(secret, label, bytes);
+    hasMoved = true;
+    await tab.app.setOffline(true);
+    await tab.app.setOffline(false);
+    return stale;
+  });
+  const request = vi.spyOn(RelayTransport.prototype, "request");
+  onTestFinished(() => [signing, request].forEach((spy) => spy.mockRestore()));
+  for (let at = 0; at < 25; at++) await channel.post(`message ${at}`);
+  await hurry(space, async () => expect(await world.store.order(tag)).toBeDefined());
+  const orders = request.mock.calls.flatMap(([, sent]) =>
+    sent.type === "truncate" ? [Buffer.from(sent.order)] : [],
+  );
+  expect(hasMoved).toBe(true);
+  expect(orders.filter((order) => order.includes(Buffer.from(stale)))).toEqual([]);
 });

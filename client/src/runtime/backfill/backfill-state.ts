@@ -3,9 +3,10 @@ import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { Reading, Writing } from "@skein/shared/device/kv.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
-import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 export interface BackfillState {
@@ -14,7 +15,16 @@ export interface BackfillState {
   /** Every covered entry was written before this time. */
   readonly startedMs: number;
   readonly isComplete: boolean;
+  /** Where each scan began, for logs whose beginning the relay had pruned. */
+  readonly scannedFrom?: readonly (readonly [ReplicaId, number])[];
 }
+
+/** The logs of which this relay may hold earlier entries than were scanned. */
+export const logsToRescan = (
+  { scannedFrom = [] }: BackfillState,
+  relay: Pick<Session, "holdsFrom">,
+): ReplicaId[] =>
+  scannedFrom.flatMap(([log, first]) => (relay.holdsFrom(log) < first ? [log] : []));
 
 /** History from below a snapshot, which this device may have applied before. */
 export interface BackfilledEntry extends ReadyEntry {

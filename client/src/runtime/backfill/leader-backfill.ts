@@ -5,7 +5,7 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import type { LeaderService } from "../core/leader-service.ts";
 import { trackWork } from "../core/pending-work.ts";
 import type { ApplyOptions } from "./apply-covered.ts";
-import { hasBase, readBackfillState } from "./backfill-state.ts";
+import { hasBase, logsToRescan, readBackfillState } from "./backfill-state.ts";
 import type { Backfill, Outcome } from "./backfill.ts";
 
 /** Long enough for the relay to list its logs again. Doubles with each failure. */
@@ -26,6 +26,8 @@ export class LeaderBackfill implements LeaderService {
   #backfill: Backfill | undefined;
   /** Replaced by `restart`, so that a running attempt cannot finish the next one's work. */
   #task = { dueMs: 0, failures: 0, isAwaited: true };
+  /** The session in which the backfill was completed. The next one may reach a relay that holds more. */
+  #completedIn: Session | undefined;
   #isBusy = false;
   #isClosed = false;
 
@@ -47,7 +49,8 @@ export class LeaderBackfill implements LeaderService {
   }
 
   wakeAtMs(): number {
-    const { dueMs } = this.#task;
+    const hasMoved = this.#completedIn?.isClosed === true;
+    const dueMs = hasMoved ? 0 : this.#task.dueMs;
     if (dueMs === Infinity || this.#isBusy || this.#isClosed) return Infinity;
     return this.#options.isSettled() && this.#relay() !== undefined ? dueMs : Infinity;
   }
@@ -57,6 +60,8 @@ export class LeaderBackfill implements LeaderService {
     const relay = device.env.clock.now() >= this.wakeAtMs() ? this.#relay() : undefined;
     if (relay === undefined) return;
     const task = this.#task;
+    task.dueMs = 0;
+    this.#completedIn = undefined;
     if (!this.#hasBase()) {
       this.#task = { ...task, dueMs: Infinity, isAwaited: false };
       return;
@@ -66,8 +71,11 @@ export class LeaderBackfill implements LeaderService {
       if (this.#isClosed) return;
       device.troubles.storage(`backfill ${tag}`, error);
       task.isAwaited &&= outcome === "failed";
-      if (outcome === "complete") task.dueMs = Infinity;
-      else if (!relay.isClosed) {
+      if (outcome === "complete") {
+        task.dueMs = Infinity;
+        task.failures = 0;
+        this.#completedIn = relay;
+      } else if (!relay.isClosed) {
         task.dueMs = device.env.clock.now() + Math.min(dayMs, retryMs * 2 ** task.failures++);
       }
       this.#options.onChanged();
@@ -85,11 +93,14 @@ export class LeaderBackfill implements LeaderService {
   }
 
   async #attempt(relay: Session, acceptsGaps: boolean): Promise<Outcome> {
-    if ((await readBackfillState(this.#options.core))?.isComplete === true) return "complete";
+    const state = await readBackfillState(this.#options.core);
+    if (state?.isComplete === true && logsToRescan(state, relay).length === 0) return "complete";
     const loaded = await import("./backfill.ts").catch(() => undefined);
     if (loaded === undefined) return "failed";
     this.#backfill ??= new loaded.Backfill(this.#options);
-    return this.#backfill.attempt(relay, acceptsGaps);
+    const outcome = await this.#backfill.attempt(relay, acceptsGaps);
+    // A rescan mostly finds the same pruned relay, which is no reason to show "Syncing".
+    return outcome === "failed" && state?.isComplete === true ? "partial" : outcome;
   }
 
   #hasBase(): boolean {

@@ -15,6 +15,8 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { fetchEntries, fetchHash } from "./relay-reads.ts";
 
 export interface ScanResult {
+  /** Entries before this seq were not read. */
+  readonly first: number;
   readonly entries: CoveredEntry[];
   /** Some entries could not be decrypted. */
   lacksKeys: boolean;
@@ -27,27 +29,27 @@ interface Progress extends ScanResult {
 
 export class LogScan {
   readonly #core: SpaceCore;
-  readonly #head: LogHead;
+  readonly head: LogHead;
   #progress: Progress | undefined;
 
   constructor(core: SpaceCore, head: LogHead) {
     this.#core = core;
-    this.#head = head;
+    this.head = head;
   }
 
   /** Undefined if the relay did not supply the right entries. An interrupted scan resumes at the next call. */
   async run(relay: Session): Promise<ScanResult | undefined> {
     const { device, tag } = this.#core;
-    const { replica, branch, from } = this.#head;
+    const { replica, branch, from } = this.head;
     const base = from - 1;
     const first = Math.max(ownFirst(branch), relay.holdsFrom(replica));
-    if (first > base) return { entries: [], lacksKeys: false };
+    if (first > base) return { first: from, entries: [], lacksKeys: false };
     if (this.#progress === undefined || this.#progress.next < first) {
       // Also asked for entry 1, because it reveals at once that the log is pruned.
       const hash = await fetchHash(relay, replica, Math.max(1, first - 1));
       if (hash === undefined) return undefined;
       const previous = first === 1 ? zeroHash : hash;
-      this.#progress = { next: first, previous, entries: [], lacksKeys: false };
+      this.#progress = { first, next: first, previous, entries: [], lacksKeys: false };
     }
     const progress = this.#progress;
     while (progress.next <= base) {

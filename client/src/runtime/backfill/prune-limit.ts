@@ -11,14 +11,14 @@ import {
 } from "@skein/shared/log/truncation.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { hasBase, stateIn } from "./backfill-state.ts";
+import { hasBase, logsToRescan, stateIn } from "./backfill-state.ts";
 
 type Order = Pick<TruncationStatement, "number" | "rows">;
 
 /** Undefined while the device cannot tell which entries are unexpired. */
 export async function limitPruning(
   core: SpaceCore,
-  relays: readonly Pick<Session, "holdsTo">[],
+  relays: readonly Pick<Session, "holdsFrom" | "holdsTo">[],
   order: Order,
 ): Promise<Order | undefined> {
   const { tag, device } = core;
@@ -31,6 +31,8 @@ export async function limitPruning(
   const firsts = new Map<ReplicaId, number>();
   for (const { replica, seq } of expiring)
     firsts.set(replica, Math.min(seq, firsts.get(replica) ?? seq));
+  const isScanned = (log: ReplicaId): boolean =>
+    state?.isComplete === true && !relays.some((relay) => logsToRescan(state, relay).includes(log));
 
   const rows: TruncationRow[] = [];
   let [isSeeding, isUnsure] = [false, false];
@@ -49,7 +51,7 @@ export async function limitPruning(
           Math.min(row.seq, Math.max(seq, head.from - 1, ownFirst(branch))),
         )) ?? row,
       );
-    } else if (hasBase(head) && state?.isComplete !== true) isUnsure = true;
+    } else if (hasBase(head) && !isScanned(replica)) isUnsure = true;
     else if (seq >= ownFirst(branch)) {
       const limited = await rowAt(core, row, seq);
       if (limited !== undefined) rows.push(limited);

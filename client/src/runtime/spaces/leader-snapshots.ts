@@ -231,6 +231,8 @@ export class LeaderSnapshots {
     const statement = { suite: suite.id, space: core.tag, snapshot, ...limited };
     const signature = await suite.sign(secret, truncationLabel, truncationStatement(statement));
     const order = encodeTruncation({ ...statement, signature });
+    // The rows suit only the relay that they were limited for.
+    if (relays.some(({ isClosed }) => isClosed)) return false;
     return (await request({ type: "truncate", order })).kind === "done";
   }
 }
