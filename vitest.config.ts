@@ -30,7 +30,7 @@ const browserTests = [
 const long = [
   ...["fleet", "balancing"],
   ...["fuzz", "headless-peer", "app-peers", "removal", "forks-in-snapshots", "snapshots-at-odds"],
-  ...["folder-copies", "offline-chat"],
+  ...["folder-copies", "offline-chat", "restored-after-pruning", "backfill"],
   ...["membership", "mutants"],
 ].map((name) => `/${name}.test.ts`);
 
