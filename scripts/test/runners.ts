@@ -1,7 +1,7 @@
 /** Runs each kind of test tool and reads its report. */
 import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { basename, dirname, join, resolve } from "node:path";
+import { basename, dirname, join, resolve, sep } from "node:path";
 import { root, toolPath } from "../workspace.ts";
 import { run, runFolder } from "./processes.ts";
 import { failure, nothing, type Outcome, say, sayName } from "./report.ts";
@@ -34,16 +34,16 @@ export function check(command: string, ...args: string[]): Runner {
 /** Type-checks the source files of every project. Tests are checked by the linter. */
 export async function types(suite: SuiteRun): Promise<Outcome> {
   const patterns = ["tsconfig.json", "{client,server,shared}/{,src/**/}tsconfig{,.node}.json"];
-  const projects = globSync(patterns, { cwd: root }).values();
+  const projects = (await sourceProjects(suite, globSync(patterns, { cwd: root }))).values();
   const wrong: string[] = [];
   const checkNext = async (): Promise<void> => {
-    for (const project of projects) {
+    for (const { name, path } of projects) {
       // Several checkers for one project do a third of the work twice.
-      const args = ["-p", await withoutTests(suite, project), "--checkers", "1"];
+      const args = ["-p", path, "--checkers", "1"];
       const { code, output, late } = await run(suite, toolPath("tsc"), args, { quiet: true });
       if (code === 0) continue;
-      say(`${project}:\n${output.trim()}`);
-      wrong.push(late ?? project);
+      say(`${name}:\n${output.trim()}`);
+      wrong.push(late ?? name);
     }
   };
   await Promise.all(Array.from({ length: availableParallelism() }, checkNext));
@@ -51,16 +51,46 @@ export async function types(suite: SuiteRun): Promise<Outcome> {
   return failure(`types: ${wrong.join(", ")}`);
 }
 
-/** Writes a copy of a project without its tests. The original keeps them for editors and the linter. */
-async function withoutTests(suite: SuiteRun, project: string): Promise<string> {
-  const shown = await run(suite, toolPath("tsc"), ["-p", project, "--showConfig"], { quiet: true });
-  if (shown.code !== 0) return project;
-  const files = (JSON.parse(shown.output) as { files: string[] }).files
-    .filter((file) => !/\.(test|contract|laws)\.tsx?$/.test(file))
-    .map((file) => resolve(root, dirname(project), file));
-  const copy = join(runFolder, project.replaceAll(/[\\/]/g, "-"));
-  writeFileSync(copy, JSON.stringify({ extends: join(root, project), files, include: [] }));
-  return copy;
+/**
+ * Writes copies of the projects without their tests; the originals keep them for editors and the linter.
+ * Projects with the same options become one, so that their common imports are checked once.
+ */
+async function sourceProjects(
+  suite: SuiteRun,
+  projects: readonly string[],
+): Promise<{ name: string; path: string }[]> {
+  const read = await Promise.all(
+    projects.map(async (project) => {
+      const shown = await run(suite, toolPath("tsc"), ["-p", project, "--showConfig"], {
+        quiet: true,
+      });
+      if (shown.code !== 0) return { project, key: project };
+      const config = JSON.parse(shown.output) as {
+        compilerOptions: { lib: string[] };
+        files: string[];
+      };
+      const files = config.files
+        .filter((file) => !/\.(test|contract|laws)\.tsx?$/.test(file))
+        .map((file) => resolve(root, dirname(project), file));
+      // Another project's imports could bring DOM types into one that must not have them.
+      const mayMerge = config.compilerOptions.lib.includes("dom");
+      return {
+        project,
+        files,
+        key: mayMerge ? JSON.stringify(config.compilerOptions) : project,
+      };
+    }),
+  );
+  return [...Map.groupBy(read, ({ key }) => key).values()].map((group) => {
+    const names = group.map(({ project }) => project);
+    const [first = ""] = names;
+    const files = group.flatMap((each) => each.files ?? []);
+    // Checking the original reports why it could not be read.
+    if (files.length === 0) return { name: first, path: first };
+    const path = join(runFolder, first.replaceAll(sep, "-"));
+    writeFileSync(path, JSON.stringify({ extends: join(root, first), files, include: [] }));
+    return { name: names.join(", "), path };
+  });
 }
 
 /** What we read of vitest's `json` reporter. */

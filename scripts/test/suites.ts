@@ -30,7 +30,7 @@ export const suites: readonly Suite[] = [
   },
   { name: "knip", limitMinutes: 9, beside: "lint", run: check("knip", "--no-progress") },
   { name: "unit", quick: "all", limitMinutes: 24, run: vitest(["shared", "server", "client"]) },
-  { name: "house", quick: "all", limitMinutes: 18, run: vitest(["house"]) },
+  { name: "house", quick: "all", limitMinutes: 18, beside: "conformance", run: vitest(["house"]) },
   {
     name: "conformance",
     quick: [
