@@ -2,6 +2,7 @@
 import { cpSync } from "node:fs";
 import { expect, it, onTestFinished, vi } from "vitest";
 import * as Y from "yjs";
+import { Removals } from "@skein/client/runtime/chat/removals.ts";
 import { readReceiptRow } from "@skein/client/runtime/core/receipt-rows.ts";
 import { SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
 import { openSkein, type SkeinSpace } from "@skein/client/sdk/index.ts";
@@ -478,4 +479,57 @@ it("sends unsent messages of a device that already writes to a branch", async ()
   const before = await restoreAfterPruning(world, ana, copy);
   const restored = await another(ben);
   await expectRebase(world, ana, restored, before, await write(restored, 1));
+}, 120_000);
+
+it("warns if a cloned session wrote other entries at the same positions", async () => {
+  const { world, ana, ben } = await start();
+  const before = await restoreAfterPruning(world, ana, ben);
+  const restored = await another(ben);
+  const { core } = restored.space;
+  const { store } = core.device;
+  // A clone opens no session, and this one writes before the original does.
+  const sessions = await store.sessionNonces(core.tag, core.log);
+  vi.spyOn(store, "sessionNonces").mockResolvedValue(sessions);
+  const { aheadMs } = world;
+  world.aheadMs = -3_600_000;
+  const unsent = await write(restored, 1);
+  world.aheadMs = aheadMs;
+  await restored.tab.app.setOffline(false);
+  await expectRecovery(world, restored, before, unsent);
+}, 120_000);
+
+it("keeps a later edit and unpin over stale ones", async () => {
+  const { world, ana, ben } = await start();
+  const keyIn = ({ channel }: Talker): string => channel.messages.get()[0]?.key ?? "";
+  await commit(ben, "first");
+  const restore = await backUp(ben);
+  for (const text of "abcde") await ben.channel.edit(keyIn(ben), text);
+  await ben.channel.pin(keyIn(ben), false);
+  await prune(world, ana, ben);
+  restore();
+  const restored = await another(ben);
+  await restored.channel.edit(keyIn(restored), "stale");
+  await restored.channel.pin(keyIn(restored), true);
+  await restored.tab.app.setOffline(false);
+  await world.settle(restored.space);
+  const hers = await another(ana);
+  await world.settle(hers.space);
+  expect([(await allTexts(hers.space))[0], hers.channel.pinned.get()]).toEqual(["e", []]);
+}, 120_000);
+
+it("deletes a message that moved during the undo delay", async () => {
+  const { world, ana, ben } = await start();
+  const before = await restoreAfterPruning(world, ana, ben);
+  const restored = await another(ben);
+  const { tab, space, channel } = restored;
+  await commit(restored, "regretted");
+  await untilIdle(ben.browser);
+  const begin = vi.spyOn(Removals.prototype, "begin").mockReturnValue(() => false);
+  onTestFinished(() => begin.mockRestore());
+  channel.remove(channel.messages.get().at(-1)?.key ?? "");
+  await tab.app.setOffline(false);
+  await expect.poll(() => allTexts(space), patiently).toEqual([...before, "regretted"]);
+  await begin.mock.calls[0]?.[1]();
+  await world.settle(space);
+  expect((await allTexts(space)).filter(Boolean)).toEqual(before);
 }, 120_000);

@@ -15,6 +15,7 @@ import { draftPost, postOf } from "@skein/shared/chat/post.ts";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
 import { type Message as StoredMessage, messageOf } from "@skein/shared/crdt/op/channel.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
+import { movedStamp, withMessagesMoved } from "@skein/shared/device/snapshot/unsent.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { keyOfId, type OpId, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
@@ -41,6 +42,7 @@ import { type WindowRow, expiresMs, MessageViews, nameOfStamp } from "../message
 import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import { unsentWarning, warnIfInterrupted } from "../core/interrupted-write.ts";
+import { watchMoves } from "../spaces/rebased.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** Shown above where the person left off. */
@@ -347,7 +349,16 @@ export class LiveChannel implements OpenChannel {
     // So that it is not forgotten meanwhile how long the message stays.
     this.#amendments.know(stored);
     const { edit } = this.draft.get();
-    const undo = this.#options.removals.begin(name, () => this.#removeNow(stored));
+    const { core, removals } = this.#options;
+    const stamp = this.#amendments.stampOf(stored);
+    const movesSince = watchMoves(core);
+    const undo = removals.begin(name, () => {
+      const moves = movesSince();
+      const moved = moves ? movedStamp(stamp, core.replica, moves) : stamp;
+      if (moved === stamp) return this.#removeNow(stored);
+      noteRemoval(core, { channel: this.id, message: nameOfStamp(moved) });
+      return this.removeLeft(nameOfStamp(moved));
+    });
     return () => {
       if (!undo()) return false;
       // An edit ends with its message, and comes back with it.
@@ -376,6 +387,7 @@ export class LiveChannel implements OpenChannel {
     const { core, takeBack } = this.#options;
     const removal = { channel: this.id, message: this.#views.nameOf(stored) };
     noteRemoval(core, removal);
+    const movesSince = watchMoves(core);
     const { isDeleted, expiry, answers: parent } = this.#amendments.of(stored);
     if (!isDeleted) {
       const message = this.#amendments.stampOf(stored);
@@ -385,7 +397,7 @@ export class LiveChannel implements OpenChannel {
       await this.#append(stored, encodeAmendment({ kind: "delete", message }), erase);
     }
     // Who was never told of it need not be told that it is gone. That takes its time and may fail, so it comes second.
-    if (core.sent.get().sentTo < stored.id.seq) await takeBack(stored.id);
+    if (!movesSince() && core.sent.get().sentTo < stored.id.seq) await takeBack(stored.id);
     forgetRemoval(core, removal);
     await core.untilApplied(core.head.get(), appliedMsMax);
   }
@@ -646,8 +658,15 @@ export class LiveChannel implements OpenChannel {
     const { expiry } = this.#amendments.of(message);
     if (expiry !== undefined) operations.push(encodeAmendment({ ...expiry, kind: "expire" }));
     const appending = { disappears: expiry !== undefined };
-    const { head, lamport, index } = await core.append(channel, () => operations, appending);
-    this.#committed(operations, { replica: head.replica, seq: head.to, index }, lamport);
+    const movesSince = watchMoves(core);
+    const build = (): RawOperation[] => {
+      const moves = movesSince();
+      return moves
+        ? operations.map((each) => withMessagesMoved(each, core.replica, moves))
+        : operations;
+    };
+    const { head, lamport, index } = await core.append(channel, build, appending);
+    this.#committed(build(), { replica: head.replica, seq: head.to, index }, lamport);
   }
 
   #committed(operations: readonly RawOperation[], first: Stamp["id"], lamport: number): void {

@@ -6,6 +6,12 @@ const latest = new WeakMap<SpaceCore, Rebased>();
 
 export const lastRebase = (core: SpaceCore): Rebased | undefined => latest.get(core);
 
+/** Returns a getter for the moves of a rebase that happens after this call. */
+export function watchMoves(core: SpaceCore): () => Rebased["moves"] | undefined {
+  const before = latest.get(core);
+  return () => (latest.get(core) === before ? undefined : latest.get(core)?.moves);
+}
+
 export function applyRebase(core: SpaceCore, rebased: Rebased): void {
   latest.set(core, rebased);
   core.head.set(Math.max(core.head.get(), rebased.to));

@@ -373,7 +373,7 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
       const branches = this.#relays.flatMap((relay) => [...relay.branches()]);
       for (const { replica, branch } of this.heads) if (branch) branches.push([replica, branch]);
       const options = { ...this.#own, sealer, store, branches, prunedTo: this.#prunedTo };
-      const rebase = await planRebase(options, loaded.installation);
+      const rebase = await planRebase(options, loaded.installation, (parts) => this.#fetch(parts));
       if (typeof rebase === "string") return rebase;
       const outcome = await this.#commit(loaded.offer, { ...loaded.installation, rebase });
       if (outcome === "applied") return outcome;

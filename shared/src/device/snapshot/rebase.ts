@@ -9,13 +9,16 @@
 import { toHex } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
 import { decode } from "../../bytes/reader.ts";
+import { amendmentOf } from "../../chat/amendment.ts";
+import { orderKey } from "../../chat/order-key.ts";
 import type { RawOperation } from "../../crdt/crdt.ts";
 import type { EntrySealer } from "../../crypto/seal.ts";
 import type { ReplicaId } from "../../id/id.ts";
-import type { Branch } from "../../log/branch.ts";
+import { type Branch, signerOf } from "../../log/branch.ts";
 import { DamagedEntries } from "../../log/damage.ts";
 import { clockKind } from "../../log/plain.ts";
 import type { LogHead } from "../../log/store.ts";
+import { versionNameKind } from "../../note/note-kinds.ts";
 import { limits } from "../../protocol/limits.ts";
 import { membershipKinds } from "../../space/membership-operation.ts";
 import { setKind, understandSetting } from "../../space/setting.ts";
@@ -24,8 +27,10 @@ import { openHeld } from "../opening.ts";
 import { modelOf } from "../operation-kinds.ts";
 import type { DeviceStore, WriterNonces } from "../store.ts";
 import type { Sessions } from "./contents.ts";
-import { forkPoint } from "./fork-point.ts";
+import { type ForkPoint, forkPoint } from "./fork-point.ts";
 import { type Installation, prepare, type Prepared } from "./install.ts";
+import type { Stored } from "./manifest.ts";
+import { hasSharedEntries, partsAbout } from "./rebase-evidence.ts";
 import { reissue } from "./reissue.ts";
 import type { OwnLogState, Rebase } from "./unsent.ts";
 
@@ -38,11 +43,15 @@ export interface RebaseOptions extends OwnLogState {
   readonly branches: readonly (readonly [ReplicaId, Branch])[];
 }
 
-/** `unneeded`: there is no fork, or it can heal as a branch. `unsafe`: the user has to decide. */
+/**
+ * `unneeded`: there is no fork, or it can heal as a branch. `unsafe`: the user has to decide.
+ * `unusable`: parts of the snapshot could not be loaded.
+ */
 export async function planRebase(
   options: RebaseOptions,
   installation: Installation,
-): Promise<Rebase | "unneeded" | "unsafe"> {
+  fetch: (parts: Stored[]) => Promise<Installation["given"] | undefined>,
+): Promise<Rebase | "unusable" | "unneeded" | "unsafe"> {
   const { sealer, store, replica, storedTo, prunedTo } = options;
   const { manifest } = installation;
   const snapshot = prepare(sealer.keyring.suite, installation);
@@ -67,10 +76,15 @@ export async function planRebase(
   const entries = await openFrom(options, head, first);
   if (entries === undefined) return "unsafe";
   const unsent = entries.filter(({ seq }) => seq > sharedTo);
-  // A restored virtual machine continues its session, so only the time gives it away.
+  // A restored virtual machine continues its session, so equal sessions prove nothing.
   const isResumed = entries.some((each) => each.seq <= sharedTo && isLater(each, log.timeMs));
   if (isResumed || wasReissued(unsent, ours, snapshot.sessions)) return "unsafe";
-  const kept = withoutOutdated(unsent, snapshot);
+  const missing = partsAbout(entries, manifest, fork).filter((part) => !snapshot.given.has(part));
+  const given = new Map([...snapshot.given, ...((await fetch(missing)) ?? [])]);
+  const loaded = prepare(sealer.keyring.suite, { ...installation, given });
+  if (isMalformed(loaded) || !missing.every((part) => given.has(part))) return "unusable";
+  if (!hasSharedEntries(loaded, entries, fork)) return "unsafe";
+  const kept = withoutOutdated(unsent, loaded, fork);
   if (!kept.every(({ plain }) => plain?.operations.every(isRepeatable) ?? true)) return "unsafe";
   try {
     return { replaces: head, sharedTo, ...(await reissue(sealer, manifest, base, head, kept)) };
@@ -122,12 +136,16 @@ function wasReissued(
   );
 }
 
-/** Drops what the log has said already, and settings that would have lost on a branch. */
-function withoutOutdated(entries: readonly OpenedEntry[], { contents }: Prepared): OpenedEntry[] {
+/** Drops what the log has said already, and changes that would have lost on a branch. */
+function withoutOutdated(
+  entries: readonly OpenedEntry[],
+  { contents }: Prepared,
+  fork: ForkPoint,
+): OpenedEntry[] {
   const setAt = new Map<string | undefined, number>();
   for (const content of contents.values()) {
     for (const operation of content.kind === "operations" ? content.operations : []) {
-      const key = settingKey(operation);
+      const key = overwrittenKey(operation, fork);
       if (key !== undefined) setAt.set(key, Math.max(operation.lamport, setAt.get(key) ?? 0));
     }
   }
@@ -137,15 +155,28 @@ function withoutOutdated(entries: readonly OpenedEntry[], { contents }: Prepared
     if (plain === undefined) return entry;
     const dropped: readonly number[] = seq === 1 ? [introduce, join, seen] : [seen];
     const operations = plain.operations.filter(
-      (each) => !dropped.includes(each.kind) && plain.lamport > (setAt.get(settingKey(each)) ?? 0),
+      (each) =>
+        !dropped.includes(each.kind) &&
+        plain.lamport > (setAt.get(overwrittenKey(each, fork)) ?? 0),
     );
     return { ...entry, plain: { ...plain, operations } };
   });
 }
 
-function settingKey(operation: RawOperation): string | undefined {
+/** Of the operations that share a key, the latest wins. */
+function overwrittenKey(operation: RawOperation, { log, sharedTo }: ForkPoint): string | undefined {
+  // The first eight bytes identify the version.
+  if (operation.kind === versionNameKind)
+    return `version/${toHex(operation.payload.subarray(0, 8))}`;
+  const op = amendmentOf(operation);
+  if (op?.kind === "edit" || op?.kind === "pin" || op?.kind === "unpin") {
+    const { replica, seq } = op.message.id;
+    // After the fork, the copies use the same stamps for different messages.
+    if (replica === signerOf(log) && seq > sharedTo) return undefined;
+    return `${op.kind === "edit" ? "text" : "pin"}/${orderKey(op.message)}`;
+  }
   const setting = operation.kind === setKind ? understandSetting(operation) : undefined;
-  return setting?.kind === "known" ? setting.op.key : undefined;
+  return setting?.kind === "known" ? `setting/${setting.op.key}` : undefined;
 }
 
 /** What a membership change means depends on its position, and an unknown kind's might too. */

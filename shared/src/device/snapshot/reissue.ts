@@ -9,8 +9,7 @@
  */
 import { Reader } from "../../bytes/reader.ts";
 import { Writer } from "../../bytes/writer.ts";
-import { amendmentOf, encodeAmendment } from "../../chat/amendment.ts";
-import type { OpId, RawOperation, Stamp } from "../../crdt/crdt.ts";
+import type { RawOperation } from "../../crdt/crdt.ts";
 import { type EntrySealer, type SealedEntry, sealEntry, tagBytes } from "../../crypto/seal.ts";
 import { bytesOfId } from "../../id/id.ts";
 import { ifBranch } from "../../log/branch.ts";
@@ -21,7 +20,7 @@ import type { LogHead, VerifiedRun } from "../../log/store.ts";
 import type { OpenedEntry } from "../delivery.ts";
 import { modelOf } from "../operation-kinds.ts";
 import type { Manifest, ManifestLog } from "./manifest.ts";
-import { type Move, movedStamp, type Rebase } from "./unsent.ts";
+import { type Move, type Rebase, withMessagesMoved } from "./unsent.ts";
 
 const nonceLabel = "skein/rebase/1";
 
@@ -37,10 +36,7 @@ export async function reissue(
   const moves = new Map<number, Move>();
   /** The new position of each session, by its old one. */
   const reopened = new Map<number, number>();
-  let lamport = entries.reduce(
-    (most, { plain }) => Math.max(most, plain?.lamport ?? 0),
-    manifest.lamport,
-  );
+  let { lamport } = manifest;
   let clock: RawOperation = {
     kind: clockKind,
     payload: new Writer().varint(base.timeMs ?? 0).finish(),
@@ -52,6 +48,8 @@ export async function reissue(
       reopened.set(openedAt, chain.seq);
       await chain.addHollow({ kind: "opens", nonce });
     }
+    // Later sessions must not count: another copy may have this one without them.
+    for (const { plain } of group) lamport = Math.max(lamport, plain?.lamport ?? 0);
     const nonce = chain.nonceFor(group, manifest, lamport);
     for (const [distance, { seq: oldSeq, plain }] of group.entries()) {
       const { seq, previous } = chain;
@@ -66,7 +64,7 @@ export async function reissue(
       const operations = plain.operations.map((operation) =>
         modelOf(operation.kind) === "tail"
           ? withPeerMoved(operation, oldSeq, seq, reopened)
-          : withMessagesMoved(operation, sealer, moves),
+          : withMessagesMoved(operation, sealer.replica, moves),
       );
       clock = operations.find(({ kind }) => kind === clockKind) ?? clock;
       // Its dependencies are still needed, and an entry cannot be empty.
@@ -107,24 +105,6 @@ function withPeerMoved(
       .raw(reader.rest())
       .finish(),
   };
-}
-
-function withMessagesMoved(
-  operation: RawOperation,
-  { replica }: EntrySealer,
-  moves: Rebase["moves"],
-): RawOperation {
-  const old = amendmentOf(operation);
-  if (old === undefined || old.kind === "expire") return operation;
-  const stamp = (each: Stamp): Stamp => movedStamp(each, replica, moves);
-  const id = (each: OpId): OpId =>
-    each.replica === replica ? { ...each, seq: moves.get(each.seq)?.seq ?? each.seq } : each;
-  return encodeAmendment({
-    ...old,
-    message: stamp(old.message),
-    ...(old.kind === "unreact" && { observed: old.observed.map(id) }),
-    ...(old.kind === "erase" && old.parent && { parent: stamp(old.parent) }),
-  });
 }
 
 /** The new end of the log. Each entry is a run of its own, as the writer makes them. */

@@ -1,0 +1,86 @@
+/** Checks that a snapshot contains the unacknowledged entries that a rebase would discard as sent. */
+import { equalBytes, toHex } from "../../bytes/bytes.ts";
+import { orderKey } from "../../chat/order-key.ts";
+import { postKind, postOf } from "../../chat/post.ts";
+import { seqOf } from "../../clock/version-vector.ts";
+import { signerOf } from "../../log/branch.ts";
+import { clockKind } from "../../log/plain.ts";
+import { membershipKinds } from "../../space/membership-operation.ts";
+import type { OpenedEntry } from "../delivery.ts";
+import { modelOf } from "../operation-kinds.ts";
+import type { ForkPoint } from "./fork-point.ts";
+import type { Prepared } from "./install.ts";
+import type { Manifest, Stored } from "./manifest.ts";
+
+/** The parts that may contain these entries, or changes that compete with them. */
+export function partsAbout(
+  entries: readonly OpenedEntry[],
+  { parts }: Manifest,
+  { log, sharedTo }: ForkPoint,
+): Stored[] {
+  const found = new Set<Stored>();
+  for (const { seq, plain } of entries) {
+    if (plain === undefined) continue;
+    const index = plain.operations.findIndex(({ kind }) => kind === postKind);
+    for (const part of parts.filter(({ document }) => document === plain.document)) {
+      if (part.kind === "parked") found.add(part);
+      if (part.kind !== "channel" || index < 0 || seq > sharedTo) continue;
+      const key = orderKey({ id: { replica: log.replica, seq, index }, lamport: plain.lamport });
+      const segment = part.segments.findLast(({ first }) => first <= key);
+      if (segment !== undefined) found.add(segment);
+    }
+  }
+  return [...found];
+}
+
+export function hasSharedEntries(
+  snapshot: Prepared,
+  entries: readonly OpenedEntry[],
+  { log, sharedTo }: ForkPoint,
+): boolean {
+  const shared = entries.filter(({ seq }) => seq <= sharedTo);
+  const last = shared.at(-1);
+  if (last === undefined) return true;
+  if (last.seq === log.seq) return equalBytes(last.hash, log.hash);
+  // Entries form a chain, so one that is found vouches for all before it.
+  const unproven = shared.slice(shared.findLastIndex(foundIn(snapshot)) + 1);
+  // Engine states keep no entries. A copy of a closed profile shows in sessions of equal length.
+  const next = entries[shared.length];
+  const endsAlike =
+    snapshot.sessions.get(log.replica)?.has(sharedTo + 1) === true &&
+    (next === undefined || next.openedAt === next.seq);
+  const isInEngine = ({ seq, plain }: OpenedEntry): boolean =>
+    snapshot.manifest.parts.some(
+      (part) =>
+        part.kind === "engine" &&
+        part.document === plain?.document &&
+        seqOf(part.vector, signerOf(log)) >= seq,
+    );
+  return unproven.every((entry) =>
+    (entry.plain?.operations ?? []).every(({ kind }) =>
+      modelOf(kind) === "tail"
+        ? endsAlike && isInEngine(entry)
+        : kind === clockKind || kind === membershipKinds.seen,
+    ),
+  );
+}
+
+function foundIn({ contents }: Prepared): (entry: OpenedEntry) => boolean {
+  const all = [...contents.values()];
+  const operations = all.flatMap((each) => (each.kind === "operations" ? each.operations : []));
+  const messages = all.flatMap((each) => (each.kind === "messages" ? each.messages : []));
+  const hashes = new Set(operations.map(({ hash }) => toHex(hash)));
+  const posts = new Set(
+    messages.map(({ id, lamport, timeMs, text }) => `${id.seq}/${lamport}/${timeMs}/${text}`),
+  );
+  return ({ seq, hash, plain }) =>
+    hashes.has(toHex(hash)) ||
+    (plain?.operations ?? []).some((operation) => {
+      const post = operation.kind === postKind ? postOf(operation) : undefined;
+      // An erased message keeps its time and loses its text.
+      return (
+        post !== undefined &&
+        [post.text, ""].some((text) => posts.has(`${seq}/${plain?.lamport}/${post.timeMs}/${text}`))
+      );
+    });
+}
