@@ -6,7 +6,7 @@ import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import type { SpaceCore } from "../runtime/core/space-core.ts";
 import { nameOfStamp } from "../runtime/messages/message-views.ts";
-import { lastRebase } from "../runtime/spaces/rebased.ts";
+import { lastRebase } from "../runtime/core/rebased.ts";
 import { SkeinError } from "./errors.ts";
 import type { Channel, Message } from "./types.ts";
 

@@ -3,7 +3,7 @@ import { derived, sameValue } from "../platform/observable.ts";
 import type { SyncState } from "../runtime/api/sync.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
-import { lastRebase } from "../runtime/spaces/rebased.ts";
+import { lastRebase } from "../runtime/core/rebased.ts";
 import { chatFacade } from "./chat.ts";
 import { SkeinError } from "./errors.ts";
 import { type Lifetime, when } from "./lifetime.ts";

@@ -42,7 +42,7 @@ import { type WindowRow, expiresMs, MessageViews, nameOfStamp } from "../message
 import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import { unsentWarning, warnIfInterrupted } from "../core/interrupted-write.ts";
-import { watchMoves } from "../spaces/rebased.ts";
+import { watchMoves } from "../core/rebased.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** Shown above where the person left off. */

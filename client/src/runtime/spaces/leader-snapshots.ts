@@ -29,7 +29,7 @@ import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SnapshotFacts } from "../core/status.ts";
 import { enginesOf } from "../peers/state-comparison.ts";
-import { applyRebase } from "./rebased.ts";
+import { applyRebase } from "../core/rebased.ts";
 
 /** @public */
 export { enginesOf } from "../peers/state-comparison.ts";

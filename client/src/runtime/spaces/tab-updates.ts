@@ -5,7 +5,7 @@ import type { LeaderLink } from "../core/leader-link.ts";
 import type { NetworkSettings } from "../core/network-settings.ts";
 import type { SpaceDirectory } from "../core/space-directory.ts";
 import type { LeaderStatus } from "../core/status.ts";
-import { applyRebase } from "./rebased.ts";
+import { applyRebase } from "../core/rebased.ts";
 import { tellTroubles } from "./space-troubles.ts";
 
 /** Returns the functions that unsubscribe. */

@@ -1,6 +1,6 @@
 /** Updates a tab after the leader has signed its unsent entries again at new positions. */
 import type { Rebased } from "@skein/shared/device/snapshot/unsent.ts";
-import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceCore } from "./space-core.ts";
 
 const latest = new WeakMap<SpaceCore, Rebased>();
 
