@@ -40,6 +40,11 @@ export async function types(suite: SuiteRun): Promise<Outcome> {
     for (const { name, path } of projects) {
       // Several checkers for one project do a third of the work twice.
       const args = ["-p", path, "--checkers", "1"];
+      args.push(
+        "--incremental",
+        "--tsBuildInfoFile",
+        join(root, "build/types", `${basename(path)}.tsbuildinfo`),
+      );
       const { code, output, late } = await run(suite, toolPath("tsc"), args, { quiet: true });
       if (code === 0) continue;
       say(`${name}:\n${output.trim()}`);
