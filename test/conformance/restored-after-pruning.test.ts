@@ -360,13 +360,15 @@ it("sends a message once if a directly connected member still has the pruned ent
   const unsent = await write(restored, 1);
   // oxlint-disable-next-line typescript/unbound-method -- called with its `this` below
   const fetching = SnapshotSource.prototype.manifest;
-  const searches = vi.spyOn(Exchange.prototype, "looksForFork");
+  const forks = vi.spyOn(Exchange.prototype, "onFork");
   // The download lasts until the two devices have compared their logs.
   vi.spyOn(SnapshotSource.prototype, "manifest").mockImplementation(async function (
     this: SnapshotSource,
     offer,
   ) {
-    await vi.waitUntil(() => searches.mock.results.some(({ value }) => value === true), patiently);
+    await vi.waitUntil(() => new Set(forks.mock.contexts).size >= 2, patiently);
+    // Time for a search for the fork, which must have no effect and may get no answer.
+    await new Promise((resolve) => setTimeout(resolve, 1_000));
     return fetching.call(this, offer);
   });
   onTestFinished(() => void vi.restoreAllMocks());
