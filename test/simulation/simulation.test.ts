@@ -58,6 +58,8 @@ const pinned: readonly (readonly [number, string, Mix])[] = [
   [915_045_978, "a register that a relay read back while storing it was not published", usualMix],
   [926_003_772, "after a fork, notes were compared while a tab was still reading", usualMix],
   [926_000_046, "a relay asked one device for a log and forgot that another had more", usualMix],
+  [948_023_997, "after a disk failure, a relay held an entry without saying so", usualMix],
+  [948_035_081, "a device between two relays loaded a snapshot it could not pass on", usualMix],
   [208, "a clock lowered for one branch was counted for another", { ...usualMix, copies: 1 }],
   [333, "a second fork of the own log healed a minute later", { ...usualMix, copies: 1 }],
 ];

@@ -85,11 +85,20 @@ export class Comparison {
     this.#beginRound(Number.NEGATIVE_INFINITY);
     const [logs, registers] = [holdings.logDigest(), holdings.registerDigest()];
     session.connection.send({ type: "digest", space: session.mySpace, logs, registers });
-    if (this.#listsWanted === 0) return;
     // An equal digest gets no reply, but a list does.
-    this.#sendHeads();
+    if (this.#listsWanted > 0 || this.#awaitsConfirmation()) this.#sendHeads();
+    if (this.#listsWanted === 0) return;
     this.#listsWanted--;
     this.#listAtMs = this.#listsWanted > 0 ? this.#nowMs() + 4 * roundMs : Number.POSITIVE_INFINITY;
+  }
+
+  /** After a disk failure, a relay can hold an own entry that it never acknowledged. */
+  #awaitsConfirmation(): boolean {
+    const { session, owner } = this.#options;
+    if (!session.withRelay || !session.isFollowing) return false;
+    return [...owner.holdings.logs.values()].some(
+      ({ replica, to }) => owner.isOwn(replica) && session.storedTo(replica) < to,
+    );
   }
 
   /** Makes them list their logs in the next rounds, even if they hold the same as we do. */

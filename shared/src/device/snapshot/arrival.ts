@@ -55,6 +55,7 @@ export interface ArrivalHost {
     manifest: Manifest,
     best: () => Offer | undefined,
   ): Promise<Application | "unusable">;
+  readonly sessions?: Iterable<Session>;
   /** The own log has forked, perhaps where the relays have pruned it. */
   readonly isOwnForkPruned?: boolean;
   /** Whether `rebase` is worth its downloads. */
@@ -242,7 +243,9 @@ export class Arrival {
     }
     const isBelow = this.#isBelow();
     const toFetch = Math.max(...lists.map((each) => this.#toFetch(each)));
-    if (!isBelow && !this.#isPartial && toFetch < policy.worthEntries) {
+    // Relays may depend on this device for each other's entries, which a snapshot does not contain.
+    const linksRelays = [...(host.sessions ?? [])].filter(({ withRelay }) => withRelay).length > 1;
+    if (!isBelow && !this.#isPartial && (toFetch < policy.worthEntries || linksRelays)) {
       this.#options.host.wantSnapshot(false);
       return this.#rest();
     }
