@@ -19,6 +19,7 @@ import {
   alwaysShared,
   decodeHandedOn,
   decodeIntroduction,
+  decodeItems,
   decodeProfile,
   decodeSharing,
   decodeVectorRegister,
@@ -42,7 +43,19 @@ export type RegisterTopic =
   /** Web Push preferences. */
   | { readonly kind: "push" }
   /** Who somebody is who may only read. */
-  | { readonly kind: "introduction" };
+  | { readonly kind: "introduction" }
+  /** Names of the protocol extensions that a device supports. */
+  | { readonly kind: "features" }
+  /** Signed device revocations of a read-only member, for an owner to copy into the log. */
+  | { readonly kind: "revocations" };
+
+export type ItemsTopic = "features" | "revocations";
+
+interface HeldItems {
+  /** The register's. */
+  readonly number: number;
+  readonly items: readonly Uint8Array[];
+}
 
 export const topicName = (topic: RegisterTopic): string =>
   topic.kind === "read" ? `read/${topic.document}` : topic.kind;
@@ -80,6 +93,8 @@ export class RegisterBoard {
   hasVoice: (replica: ReplicaId) => boolean = () => true;
   /** Web Push preferences, still encoded and padded. */
   readonly pushes = new Map<ReplicaId, { readonly number: number; readonly plain: Uint8Array }>();
+  readonly features = new Map<ReplicaId, HeldItems>();
+  readonly revocations = new Map<ReplicaId, HeldItems>();
 
   readonly #keyring: Keyring;
   readonly #topics = new Map<RegisterName, RegisterTopic>();
@@ -237,6 +252,13 @@ export class RegisterBoard {
     if (topic.kind === "push") {
       if ((this.pushes.get(replica)?.number ?? -1) >= number) return false;
       this.pushes.set(replica, { number, plain });
+      return true;
+    }
+    if (topic.kind === "features" || topic.kind === "revocations") {
+      const items = decodeItems(plain);
+      const held = this[topic.kind];
+      if (isMalformed(items) || (held.get(replica)?.number ?? -1) >= number) return false;
+      held.set(replica, { number, items });
       return true;
     }
     if (topic.kind === "handovers") {

@@ -22,17 +22,19 @@ import type { Env } from "../env.ts";
 import type { DocumentId } from "../id/id.ts";
 import type { Plain } from "../log/plain.ts";
 import type { StoredRegister } from "../log/store.ts";
-import { type RegisterTopic, topicName } from "./register-board.ts";
+import { type ItemsTopic, type RegisterTopic, topicName } from "./register-board.ts";
 import { type RegisterPace, registerPace, renewEveryMs } from "./register-pace.ts";
 import {
   alwaysShared,
   decodeHandedOn,
   decodeIntroduction,
+  decodeItems,
   decodeProfile,
   decodeSharing,
   decodeVectorRegister,
   encodeHandedOn,
   encodeIntroduction,
+  encodeItems,
   encodeProfile,
   encodeSharing,
   encodeVectorRegister,
@@ -51,7 +53,7 @@ import {
 /** Of each register at most one version in so many ms. */
 const everyMs = 1_000;
 
-/** A vector is merged, anything else replaced. Introductions and push preferences are kept as bytes. */
+/** A vector is merged, anything else replaced. Introductions, items and push preferences are kept as bytes. */
 type Value = VersionVector | string | Sharing | SnapshotNotice | HandedOn | Handovers | Uint8Array;
 type Handovers = readonly Handover[];
 
@@ -235,6 +237,16 @@ export class RegisterDesk {
     const desk = this.#desk({ kind: "push" });
     if (isSame(desk.value, preferences)) return false;
     desk.value = preferences;
+    desk.dirty = true;
+    return true;
+  }
+
+  /** False if nothing changes. */
+  setItems(kind: ItemsTopic, items: readonly Uint8Array[]): boolean {
+    const desk = this.#desk({ kind });
+    const value = encodeItems(items);
+    if (isSame(desk.value, value)) return false;
+    desk.value = value;
     desk.dirty = true;
     return true;
   }
@@ -443,6 +455,9 @@ function firstValue({ kind }: RegisterTopic): Value {
     case "introduction":
     case "push":
       return new Uint8Array(0);
+    case "features":
+    case "revocations":
+      return encodeItems([]);
     case "clock":
     case "read":
       return new Map();
@@ -472,6 +487,11 @@ function decodeValue({ kind }: RegisterTopic, plain: Uint8Array): Value | Malfor
       return decodeHandovers(plain);
     case "push":
       return plain.filter((byte) => byte !== 0);
+    case "features":
+    case "revocations": {
+      const items = decodeItems(plain);
+      return isMalformed(items) ? items : encodeItems(items);
+    }
     case "introduction": {
       const introduction = decodeIntroduction(plain);
       return isMalformed(introduction) ? introduction : encodeIntroduction(introduction);

@@ -110,6 +110,24 @@ export function decodeIntroduction(bytes: Uint8Array): Plain | Malformed {
   return isMalformed(plain) ? plain : decodePlain(plain, 0);
 }
 
+/** The value of the `features` and `revocations` registers. */
+export const encodeItems = (items: readonly Uint8Array[]): Uint8Array<ArrayBuffer> =>
+  new Writer()
+    .u8(format)
+    .list(items, (to, item) => to.bytes(item))
+    .finish();
+
+export const registerItemsMax = 64;
+const itemBytesMax = 512;
+
+export const decodeItems = (bytes: Uint8Array): readonly Uint8Array[] | Malformed =>
+  decode(bytes, (reader) => {
+    readFormat(reader);
+    const items = reader.list(registerItemsMax, (from) => from.bytes(itemBytesMax));
+    readPadding(reader);
+    return items;
+  });
+
 function readFormat(reader: Reader): void {
   const read = reader.u8();
   if (read !== format) throw new Malformed(`register value of format ${read}`, "version");

@@ -22,6 +22,8 @@ export const deviceTopics: readonly RegisterTopic[] = [
   { kind: "handovers" },
   { kind: "push" },
   { kind: "introduction" },
+  { kind: "features" },
+  { kind: "revocations" },
 ];
 
 export class SpaceRegisters {

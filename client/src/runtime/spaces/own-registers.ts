@@ -4,6 +4,7 @@ import { RegisterDesk } from "@skein/shared/device/register-desk.ts";
 import type { RegisterName } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { Replica, ReplicaBase } from "@skein/shared/replica.ts";
+import { advertiseFeatures } from "../core/features.ts";
 import { deviceTopics, type SpaceCore } from "../core/space-core.ts";
 
 export class OwnRegisters {
@@ -27,6 +28,8 @@ export class OwnRegisters {
       if (held !== undefined) await this.desk.readBack(topic, held);
     }
     this.desk.setProfile(core.identity().name);
+    // A conversation relies on the register in its space.
+    if (core.record.get().within === undefined) advertiseFeatures(this.desk);
   }
 
   /** Call before the first write to a topic. */

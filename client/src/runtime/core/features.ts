@@ -1,0 +1,54 @@
+/** The protocol extensions that devices advertise in their `features` register. */
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
+import type { Member, MemberReplica } from "@skein/shared/space/membership.ts";
+import type { SpaceCore } from "./space-core.ts";
+
+const ownFeatures = ["revocation", "ranks"] as const;
+
+type Feature = (typeof ownFeatures)[number];
+
+const utf8 = new TextEncoder();
+
+/** False if the register says so already. */
+export const advertiseFeatures = (desk: RegisterDesk): boolean =>
+  desk.setItems(
+    "features",
+    ownFeatures.map((name) => utf8.encode(name)),
+  );
+
+/** False for versions up to 0.2.0, and until the device's register has arrived. */
+export function supports(
+  core: SpaceCore,
+  { replica, device }: Pick<MemberReplica, "replica" | "device">,
+  feature: Feature,
+): boolean {
+  if (device === core.identity().deviceId) return true;
+  const member = core.memberOf(replica);
+  if (member === undefined) return false;
+  const name = utf8.encode(feature);
+  // A device that has reopened a space has several replicas, and writes with the newest only.
+  const isListedIn = ({ membership, board }: SpaceCore): boolean =>
+    (membership.get().members.get(member)?.replicas ?? [])
+      .filter((each) => each.device === device)
+      .flatMap((each) => board.features.get(each.replica)?.items ?? [])
+      .some((item) => equalBytes(item, name));
+  const outer = core.outer?.();
+  return isListedIn(core) || (outer !== undefined && isListedIn(outer));
+}
+
+/** Devices of current members that do not advertise the feature, each once. */
+export function outdatedDevices(
+  core: SpaceCore,
+  feature: Feature,
+  members: Iterable<Member> = core.membership.get().members.values(),
+): readonly { readonly member: MemberId; readonly device: DeviceId }[] {
+  const outdated = new Map<DeviceId, MemberId>();
+  for (const { id, hasLeft, replicas } of members) {
+    for (const replica of hasLeft ? [] : replicas) {
+      if (!supports(core, replica, feature)) outdated.set(replica.device, id);
+    }
+  }
+  return Array.from(outdated, ([device, member]) => ({ member, device }));
+}
