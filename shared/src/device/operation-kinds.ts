@@ -65,6 +65,7 @@ const table: readonly KindRule[] = [
   { kinds: [introduce, genesis, invite, revoke, join], model: "whole", inManifest: true },
   { kinds: [epoch, remove, role, name, setKind], model: "whole", inManifest: true },
   { kinds: [membershipKinds.seen, membershipKinds.close, membershipKinds.witness], model: "whole" },
+  { kinds: [membershipKinds.revokeDevice], model: "whole" },
   { kinds: [namedVersionKind, versionNameKind], model: "whole" },
   { kinds: [0x31, 0x32, 0x33, 0x34, 0x35, 0x36, 0x37, 0x39, 0x3a], model: "amendment" },
   { kinds: [fileKind], model: "file" },

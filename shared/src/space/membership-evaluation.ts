@@ -5,12 +5,12 @@
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import { type LwwState, mergeLww } from "../crdt/lattice/last-write.ts";
 import { numberOfRole, type Role } from "../crypto/access-keys.ts";
-import type { Introduction } from "../crypto/identity.ts";
 import { idBytes, type MemberId, prefixOf, replicaId, type ReplicaId } from "../id/id.ts";
 import { inOrder, type MembershipEvent } from "./membership-events.ts";
 import type { MembershipClaim, MembershipFact } from "./membership-fact.ts";
 import type { InviteId } from "./membership-operation.ts";
 import { type Act, type Case, Judgement, type Rank, type Reason } from "./membership-judgement.ts";
+import { RevokedLogs } from "./membership-revoked.ts";
 import {
   actEntriesOf,
   type Authorship,
@@ -18,12 +18,14 @@ import {
   type Introductions,
   introductionsOf,
   isOfRegister,
+  memberReplica,
   Sights,
   sortFacts,
   type SortedFacts,
   witnessedBy,
+  witnessLists,
 } from "./membership-sorted.ts";
-import type { Invite, Member, MemberReplica, Membership } from "./membership.ts";
+import type { Invite, Member, Membership } from "./membership.ts";
 
 /** Something that a member did, as a fact. */
 type Done<Kind extends MembershipClaim["kind"]> = FactOf<Kind> & Act;
@@ -61,7 +63,7 @@ export function evaluateMembership(
  * @param sure those words.
  */
 function evaluate(
-  sorted: SortedFacts,
+  written: SortedFacts,
   signers: ReadonlyMap<ReplicaId, ReplicaId>,
   sure: readonly Act[],
 ): {
@@ -69,9 +71,22 @@ function evaluate(
   readonly words: readonly Act[];
   readonly isInDoubt: boolean;
 } {
-  const introductions = introductionsOf(sorted.introduced, witnessedBy(sorted, sure));
   const signerOf = (log: ReplicaId) => signers.get(log) ?? log;
+  const revoked = new RevokedLogs(written, signerOf);
+  const isWitnessed = witnessedBy(written, sure);
+  const introductions = introductionsOf(written.introduced, (fact) =>
+    isWitnessed(fact) ? 2 : Number(revoked.keeps(fact.op.introduction.memberId, fact)),
+  );
   const authorOf: AuthorOf = (log) => introductions.get(signerOf(log))?.op.introduction.memberId;
+  // A removed or demoted member cannot undo their past by revoking their own device.
+  const isSettled = witnessLists(
+    written,
+    sure.filter(({ about }) => about?.rank !== owner),
+  );
+  const sorted = revoked.surviving(written, (fact) => {
+    const author = authorOf(fact.id.replica);
+    return revoked.keeps(author, fact) || isSettled(author, fact);
+  });
   const isSilent = (log: ReplicaId) => {
     const introduced = introductions.get(signerOf(log));
     return introduced !== undefined && isOfRegister(introduced);
@@ -99,7 +114,7 @@ function evaluate(
 
   const said = [...done.removed, ...done.appointed, ...done.closed];
   const words = counting(said);
-  const members = membersOf(judgement, introductions, leavings);
+  const members = membersOf(judgement, introductions, leavings, revoked);
   const logs = [...introductions.keys(), ...signers.keys()].flatMap((log) => {
     const member = authorOf(log);
     return member === undefined ? [] : [[log, member] as const];
@@ -112,21 +127,28 @@ function evaluate(
   const hasRival = ({ op: { introduction } }: FactOf<"introduced">) =>
     authorOf(introduction.replica) !== introduction.memberId;
   const isInDoubt =
-    sorted.introduced.some(hasRival) || acts.some((act) => leftBefore(act) !== undefined);
+    words.some(({ about }) =>
+      written.deviceRevoked.some(({ op }) => op.member === about?.member),
+    ) ||
+    sorted.introduced.some(hasRival) ||
+    acts.some((act) => leftBefore(act) !== undefined);
+  const reach = reachOf(
+    memberByReplica,
+    strangers,
+    members,
+    introductions,
+    counting([...done.seen, ...done.removed, ...done.cut]),
+    { isSilent, signerOf, revoked },
+  );
   const membership: Membership = {
     founding: foundingOf(sorted.founded),
     spaceName: spaceNameOf([...sorted.founded, ...counting(done.named)]),
     members,
     memberByReplica,
     strangers,
-    reach: reachOf(
-      memberByReplica,
-      strangers,
-      members,
-      introductions,
-      counting([...done.seen, ...done.removed]),
-      { isSilent, signerOf },
-    ),
+    reach,
+    revoked: revoked.list({ members, memberByReplica, reach }),
+    signers: new Map(signers),
     words: lastOf(words),
     actEntries: actEntriesOf(sorted).filter(({ replica }) => memberByReplica.has(replica)),
     spokenAt: [...said, ...judgement.reasons.map(({ since }) => since), ...devicesSince].reduce(
@@ -138,7 +160,7 @@ function evaluate(
       judgement,
       revocations,
       closingsOf(counting(done.closed)),
-    ),
+    ).map((invite) => (revoked.has(invite.id.replica) ? { ...invite, revoked: true } : invite)),
     owners: judgement.bySeniority(owner),
     events: inOrder([
       ...judgement.reasons.flatMap((reason) => comingOf(reason, judgement)),
@@ -158,7 +180,7 @@ function evaluate(
 
 /** What members did that asks for a right; what somebody says of themselves is no such thing. */
 function doneBy(
-  { invited, revoked, removed, appointed, named, seen, closed }: SortedFacts,
+  { invited, revoked, removed, appointed, named, seen, closed, deviceRevoked }: SortedFacts,
   authorOf: AuthorOf,
 ) {
   const by = <Fact extends Stamp>(
@@ -183,6 +205,7 @@ function doneBy(
     })).filter(isOfAnother),
     named: by(named, () => ({ needs: owner })),
     seen: by(seen, () => ({ needs: editor })),
+    cut: by(deviceRevoked, () => ({ needs: editor })),
     closed: by(closed, () => ({ needs: owner, about: { member: undefined, rank: 0 } })),
   };
 }
@@ -340,6 +363,7 @@ function membersOf(
   judgement: Judgement<Admission>,
   introductions: Introductions,
   leavings: Leavings,
+  revoked: RevokedLogs,
 ): Map<MemberId, Member> {
   const introductionsByMember = Map.groupBy(
     [...introductions.values()],
@@ -366,7 +390,7 @@ function membersOf(
       removedBy: judgement.removalOf(id)?.by,
       namedBy: typeof word === "object" && word.about !== undefined ? word.by : undefined,
       through: join && { invite: join.offer.op.invite, by: join.offer.by },
-      replicas: introduced.map(memberReplica),
+      replicas: introduced.map(memberReplica).filter(({ replica }) => !revoked.has(replica)),
     });
   }
   return new Map([...members].sort(([, a], [, b]) => compareStamps(a.since, b.since)));
@@ -389,11 +413,6 @@ const earliest = (admissions: readonly Admission[]): Admission =>
   });
 
 const offered = ({ join, said }: Admission): Stamp => join?.offer ?? said;
-
-const memberReplica = ({ op, ...since }: FactOf<"introduced">): MemberReplica => {
-  const { replica, deviceId, device }: Introduction = op.introduction;
-  return { replica, device: deviceId, deviceKeys: device, since };
-};
 
 function foundingOf(founded: readonly FactOf<"founded">[]): Membership["founding"] {
   const first = founded[0]?.op;
@@ -418,11 +437,13 @@ function reachOf(
   strangers: ReadonlyMap<ReplicaId, MemberId>,
   members: ReadonlyMap<MemberId, Member>,
   introductions: Introductions,
-  sightings: readonly (Done<"seen"> | Done<"removed">)[],
+  sightings: readonly (Done<"seen"> | Done<"removed"> | Done<"deviceRevoked">)[],
   {
     isSilent,
     signerOf,
+    revoked,
   }: Pick<Authorship, "signerOf"> & {
+    readonly revoked: RevokedLogs;
     /** It does not introduce itself. */
     readonly isSilent: (log: ReplicaId) => boolean;
   },
@@ -435,11 +456,12 @@ function reachOf(
     const introduced = introductions.get(log)?.id;
     const own = introduced?.replica === log ? introduced.seq : 0;
     if (isSilent(log) || !mayWrite(member)) reach.set(log, own);
+    else if (revoked.has(log)) reach.set(log, 0);
   }
   // What somebody has seen may stand in a branch by now.
   const kin = Map.groupBy([...reach.keys(), ...strangers.keys()], signerOf);
-  for (const { op, by } of sightings) {
-    if (!mayWrite(by)) continue;
+  for (const { id, op, by } of sightings) {
+    if (!mayWrite(by) || revoked.has(id.replica)) continue;
     for (const { replica, seq } of op.logs) {
       for (const log of kin.get(signerOf(replica)) ?? [])
         reach.set(log, Math.max(reach.get(log) ?? 0, seq));

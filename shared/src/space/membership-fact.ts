@@ -8,7 +8,7 @@ import { toHex } from "../bytes/bytes.ts";
 import type { Delivered, RawOperation } from "../crdt/crdt.ts";
 import type { Role } from "../crypto/access-keys.ts";
 import { type Introduction, verifyIntroduction } from "../crypto/identity.ts";
-import type { MemberId, ReplicaId, SpaceTag } from "../id/id.ts";
+import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "../id/id.ts";
 import type { PlainDependency } from "../log/plain.ts";
 import { isRefusal } from "../log/refusal.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
@@ -23,6 +23,7 @@ import {
   understandMembership,
   witnessedBytes,
 } from "./membership-operation.ts";
+import { verifyRevocation } from "./membership-revocation.ts";
 
 export type MembershipClaim =
   | { readonly kind: "introduced"; readonly introduction: Introduction }
@@ -60,7 +61,15 @@ export type MembershipClaim =
       readonly invites: readonly InviteId[];
       readonly members: readonly MemberId[];
     }
-  | { readonly kind: "witnessed"; readonly member: MemberId; readonly entries: readonly string[] };
+  | { readonly kind: "witnessed"; readonly member: MemberId; readonly entries: readonly string[] }
+  | {
+      readonly kind: "deviceRevoked";
+      readonly member: MemberId;
+      readonly device: DeviceId;
+      readonly proof: Uint8Array;
+      readonly logs: readonly SeenLog[];
+      readonly entries: readonly string[];
+    };
 
 export type MembershipFact = Delivered<MembershipClaim> & {
   /** By which a *witness* names its entry; undefined for what stands in none. */
@@ -85,6 +94,8 @@ export interface MembershipEntry {
 export interface MembershipContext extends Founding {
   readonly suite: VerifyingSuite;
   readonly space: SpaceTag;
+  /** Set for a personal space, which nobody can join or leave. */
+  readonly soleMember?: MemberId | undefined;
 }
 
 /** Why an operation is no fact, for diagnostics. It does nothing, the same way for everybody. */
@@ -121,11 +132,20 @@ export async function verifyMembershipEntry(
       unfounded.push({ replica, seq, index, words: claim });
       continue;
     }
+    if (context.soleMember !== undefined && !isPersonal(claim, context.soleMember)) {
+      unfounded.push({ replica, seq, index, words: "a membership change in a personal space" });
+      continue;
+    }
     if (claim.kind === "introduced") introduction = claim.introduction;
     facts.push({ id: { replica, seq, index }, lamport, op: claim, ...named });
   }
   return { facts, unfounded };
 }
+
+const isPersonal = (claim: MembershipClaim, member: MemberId): boolean =>
+  claim.kind === "founded"
+    ? claim.member === member
+    : ["introduced", "seen", "deviceRevoked"].includes(claim.kind);
 
 /** The claim, or what speaks against it. */
 async function claimOf(
@@ -187,5 +207,12 @@ async function claimOf(
       return { kind: "closed", invites: operation.invites, members: operation.members };
     case "witness":
       return { kind: "witnessed", member: operation.member, entries: operation.entries };
+    case "revokeDevice": {
+      const { proof, cut, entries } = operation;
+      const revoked = await verifyRevocation(suite, proof);
+      return revoked === undefined
+        ? "a device revocation that its member has not signed"
+        : { kind: "deviceRevoked", ...revoked, proof: proof.slice(), logs: cut, entries };
+    }
   }
 }

@@ -114,6 +114,7 @@ export class MembershipGate {
     const own = first?.op.kind === "introduced" ? first.op.introduction.memberId : undefined;
     const isOwnWord = ({ op }: MembershipFact) =>
       op.kind === "introduced" ||
+      op.kind === "deviceRevoked" ||
       ((op.kind === "joined" || op.kind === "removed") && op.member === own);
     this.#record.applyReader(replica, number, facts.filter(isOwnWord));
     this.#note(unfounded);

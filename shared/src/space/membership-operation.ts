@@ -1,6 +1,6 @@
 /**
  * The bytes of the membership record's operations: docs/protocol.md section 4.2, kinds `0x01` and
- * `0x10` to `0x1b`. An epoch (`0x14`) is only checked for its form and then parked: its bytes are
+ * `0x10` to `0x1f`. An epoch (`0x14`) is only checked for its form and then parked: its bytes are
  * settled, what it does is for a later version.
  *
  * Decoding says nothing about truth. Signatures, certificates and rights are the next steps' part
@@ -42,12 +42,16 @@ export const membershipKinds = {
   seen: 0x18,
   close: 0x19,
   witness: 0x1b,
+  revokeDevice: 0x1c,
 } as const;
 
 /** Of an entry's hash. */
 export const witnessedBytes = 16;
 /** So many fit into an entry beside a removal and its keys. */
 export const witnessedMax = 512;
+/** Entry hashes in an operation that has its entry to itself. */
+export const pinnedMax = 2_000;
+const revocationProofBytes = 2 * publicKeyBytes + idBytes.device + signatureBytes;
 
 declare const brand: unique symbol;
 /** The public key of an invite, 32 bytes in hexadecimal. Whoever holds the link holds the secret. */
@@ -106,7 +110,15 @@ export type MembershipOperation =
       readonly members: readonly MemberId[];
     }
   /** Which entries with acts of that member its author had seen: the beginnings of their hashes, in hexadecimal. */
-  | { readonly kind: "witness"; readonly member: MemberId; readonly entries: readonly string[] };
+  | { readonly kind: "witness"; readonly member: MemberId; readonly entries: readonly string[] }
+  | {
+      readonly kind: "revokeDevice";
+      /** From `signRevocation`. */
+      readonly proof: Uint8Array;
+      readonly cut: readonly SeenLog[];
+      /** The device's entries whose membership operations stay valid, named as in `witness`. */
+      readonly entries: readonly string[];
+    };
 
 /** Up to which entry somebody had applied a log. */
 export interface SeenLog {
@@ -161,13 +173,21 @@ export function encodeMembershipOperation(operation: MembershipOperation): RawOp
         .list(operation.members, (to, member) => to.raw(bytesOfId(member)));
       break;
     case "witness":
-      writer
-        .raw(bytesOfId(operation.member))
-        .list(operation.entries, (to, hash) => to.fixed(fromHex(hash), witnessedBytes));
+      writeHashes(writer.raw(bytesOfId(operation.member)), operation.entries);
+      break;
+    case "revokeDevice":
+      writeLogs(writer.fixed(operation.proof, revocationProofBytes), operation.cut);
+      writeHashes(writer, operation.entries);
       break;
   }
   return { kind: membershipKinds[operation.kind], payload: writer.finish() };
 }
+
+const writeHashes = (writer: Writer, hashes: readonly string[]): Writer =>
+  writer.list(hashes, (to, hash) => to.fixed(fromHex(hash), witnessedBytes));
+
+const readHashes = (reader: Reader, countMax: number): string[] =>
+  reader.list(countMax, (from) => toHex(from.raw(witnessedBytes)));
 
 /** What an operation of the membership document means to this version. */
 export function understandMembership(raw: RawOperation): Understood<MembershipOperation> {
@@ -255,7 +275,16 @@ const readersOfKind = new Map<number, (reader: Reader) => MembershipOperation>([
     (reader) => ({
       kind: "witness",
       member: memberId(reader.raw(idBytes.member)),
-      entries: reader.list(witnessedMax, (from) => toHex(from.raw(witnessedBytes))),
+      entries: readHashes(reader, witnessedMax),
+    }),
+  ],
+  [
+    membershipKinds.revokeDevice,
+    (reader) => ({
+      kind: "revokeDevice",
+      proof: reader.raw(revocationProofBytes),
+      cut: readLogs(reader),
+      entries: readHashes(reader, pinnedMax),
     }),
   ],
 ]);

@@ -63,7 +63,7 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
     }
     const isHeard = ({ id, lamport }: Stamp) =>
       lamport <= this.#heardTo && id.seq < (ends.get(id.replica) ?? Number.POSITIVE_INFINITY);
-    return facts.filter(isHeard);
+    return facts.filter((fact) => isHeard(fact) || fact.op.kind === "deviceRevoked");
   }
 
   get #facts(): readonly MembershipFact[] {

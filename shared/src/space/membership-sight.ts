@@ -33,7 +33,9 @@ export function withSight(
     }
     return sight(seen);
   }
-  const isJudged = ["invite", "revoke", "role", "name", "close"].includes(operation.kind);
+  const isJudged = ["invite", "revoke", "role", "name", "close", "revokeDevice"].includes(
+    operation.kind,
+  );
   return isJudged ? [operation, ...sight(new Map([...seen, ...theirs])), ...witness] : [operation];
 }
 

@@ -2,6 +2,7 @@
 import { compareIds, compareStamps, type Delivered, keyOfId, type Stamp } from "../crdt/crdt.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
 import type { MembershipClaim, MembershipFact } from "./membership-fact.ts";
+import type { MemberReplica } from "./membership.ts";
 
 export type FactOf<Kind extends MembershipClaim["kind"]> = Delivered<
   Extract<MembershipClaim, { kind: Kind }>
@@ -12,6 +13,16 @@ export type SortedFacts = { readonly [Kind in MembershipClaim["kind"]]: FactOf<K
 
 /** By kind and in the order of stamps, so that nothing that follows depends on the order of arrival. */
 export function sortFacts(facts: Iterable<MembershipFact>): SortedFacts {
+  return byKind(inTime(facts).sort(compareStamps));
+}
+
+export const filterFacts = (
+  sorted: SortedFacts,
+  keeps: (fact: MembershipFact) => boolean,
+): SortedFacts =>
+  byKind(Object.values<MembershipFact[]>(sorted).flatMap((facts) => facts.filter(keeps)));
+
+function byKind(facts: readonly MembershipFact[]): SortedFacts {
   const sorted: SortedFacts = {
     introduced: [],
     founded: [],
@@ -24,8 +35,9 @@ export function sortFacts(facts: Iterable<MembershipFact>): SortedFacts {
     seen: [],
     closed: [],
     witnessed: [],
+    deviceRevoked: [],
   };
-  for (const fact of inTime(facts).sort(compareStamps)) {
+  for (const fact of facts) {
     // Each list holds the kind that it is called after.
     const list: MembershipFact[] = sorted[fact.op.kind];
     list.push(fact);
@@ -54,22 +66,27 @@ export type Introductions = ReadonlyMap<ReplicaId, FactOf<"introduced">>;
 
 /**
  * An introduction says whose log it stands in; a log has one.
- * @param isWitnessed decides where its author has signed several.
+ * @param isWitnessed decides where its author has signed several. The greater result wins.
  */
 export function introductionsOf(
   introduced: readonly FactOf<"introduced">[],
-  isWitnessed: (fact: FactOf<"introduced">) => boolean,
+  isWitnessed: (fact: FactOf<"introduced">) => boolean | number,
 ): Introductions {
   const introductions = new Map<ReplicaId, FactOf<"introduced">>();
   for (const fact of introduced) {
     // It may stand in a branch of its log, if that forked at its first entry.
     const { replica } = fact.op.introduction;
     const known = introductions.get(replica);
-    const isBetter = known && (isOfRegister(known) || (isWitnessed(fact) && !isWitnessed(known)));
+    const isBetter = known && (isOfRegister(known) || isWitnessed(fact) > isWitnessed(known));
     if (isBetter !== false) introductions.set(replica, fact);
   }
   return introductions;
 }
+
+export const memberReplica = ({ op, ...since }: FactOf<"introduced">): MemberReplica => {
+  const { replica, deviceId, device } = op.introduction;
+  return { replica, device: deviceId, deviceKeys: device, since };
+};
 
 /** Said by somebody who may only read, for want of a log. */
 export const isOfRegister = ({ id }: Stamp): boolean => id.seq === 0;
@@ -80,6 +97,8 @@ export interface ActEntry {
   readonly seq: number;
   /** By which a *witness* names it. */
   readonly entry: string;
+  /** The targets of its `remove` operations, if it has any. */
+  readonly removes?: readonly MemberId[];
 }
 
 const witnessedKinds = [
@@ -90,6 +109,7 @@ const witnessedKinds = [
   "appointed",
   "named",
   "closed",
+  "deviceRevoked",
 ] as const;
 
 const witnessedFactsOf = (sorted: SortedFacts): readonly MembershipFact[] =>
@@ -100,7 +120,11 @@ export function actEntriesOf(sorted: SortedFacts): readonly ActEntry[] {
   const entries = witnessedFactsOf(sorted).flatMap(({ id: { replica, seq }, entry }) =>
     entry === undefined ? [] : [{ replica, seq, entry }],
   );
-  return [...new Map(entries.map((each) => [keyOf(each), each])).values()];
+  const removals = Map.groupBy(sorted.removed, ({ id }) => keyOf(id));
+  return [...new Map(entries.map((each) => [keyOf(each), each]))].map(([key, each]) => {
+    const removes = removals.get(key)?.map(({ op }) => op.member);
+    return removes === undefined ? each : { ...each, removes };
+  });
 }
 
 export interface Authorship {
@@ -178,16 +202,25 @@ export class Sights {
 
 /** Whether one of these words about its member witnesses an introduction. */
 export function witnessedBy(
-  { witnessed }: SortedFacts,
+  sorted: SortedFacts,
   words: readonly Stamp[],
 ): (fact: FactOf<"introduced">) => boolean {
+  const lists = witnessLists(sorted, words);
+  return (fact) => lists(fact.op.introduction.memberId, fact);
+}
+
+/** Whether one of these rulings lists the fact's entry as that member's. */
+export function witnessLists(
+  { witnessed }: SortedFacts,
+  words: readonly Stamp[],
+): (member: MemberId | undefined, fact: MembershipFact) => boolean {
   const places = new Set(words.map(({ id }) => keyOf(id)));
   const known = new Set(
     witnessed.flatMap(({ id, op }) =>
       places.has(keyOf(id)) ? op.entries.map((entry) => `${op.member} ${entry}`) : [],
     ),
   );
-  return ({ op, entry }) => known.has(`${op.introduction.memberId} ${entry}`);
+  return (member, { entry }) => known.has(`${member} ${entry}`);
 }
 
 const keyOf = ({ replica, seq }: Omit<Stamp["id"], "index">): string => `${replica}:${seq}`;

@@ -76,6 +76,24 @@ export interface Membership {
   readonly owners: readonly MemberId[];
   /** What has happened to members, in order. */
   readonly events: readonly MembershipEvent[];
+  /** Query it through `membership-revocation.ts`. */
+  readonly revoked?: readonly RevokedDevice[];
+  /** The replica that signs each branch. */
+  readonly signers?: ReadonlyMap<ReplicaId, ReplicaId>;
+}
+
+export interface RevokedDevice {
+  readonly member: MemberId;
+  readonly device: DeviceId;
+  /** Empty if the device never introduced itself here as this member's. */
+  readonly replicas: readonly MemberReplica[];
+  /** Where the revocation first appears. Whoever carried it chose the time. */
+  readonly since: Stamp;
+  readonly proof: Uint8Array;
+  /** False while it is known only from a register or an unapplied entry. */
+  readonly isLogged: boolean;
+  /** Another device of the member has listed the membership operations that stay. Until then all do. */
+  readonly isConfirmed: boolean;
 }
 
 export interface Member {
@@ -99,7 +117,7 @@ export interface Member {
   readonly namedBy: MemberId | undefined;
   /** Undefined for founders, and for who was admitted by name. */
   readonly through: { readonly invite: InviteId; readonly by: MemberId } | undefined;
-  /** By the stamp of their introduction. */
+  /** By the stamp of their introduction. Excludes those of revoked devices. */
   readonly replicas: readonly MemberReplica[];
 }
 
