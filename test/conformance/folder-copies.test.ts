@@ -2,10 +2,12 @@
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { openFolder } from "@skein/client/node/peer-folder.ts";
 import { NodeDevice, spacesOf } from "@skein/client/sdk/device.ts";
 import { openSkein, type SkeinOptions, type SkeinSpace } from "@skein/client/sdk/index.ts";
 import type { RelayOrigin } from "@skein/client/transport/address.ts";
+import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { MemoryRelayStore } from "../../server/src/store/memory.ts";
@@ -143,5 +145,14 @@ it("copies that write before they connect are sent as branches, or refused over 
   expect(await branches()).toBe(limits.branchesMax);
   await expect(sendOffline("too many")).rejects.toMatchObject({ code: "refused" });
   await inCopy(send("waited"));
+  // Joining waits for entries that are stored but not verified yet, however slow that is.
+  // oxlint-disable-next-line typescript/unbound-method -- called with its gate below
+  const { examine } = MembershipGate.prototype;
+  const slow = vi.spyOn(MembershipGate.prototype, "examine");
+  slow.mockImplementation(async function (this: MembershipGate, ...args) {
+    await sleep(500);
+    return examine.apply(this, args);
+  });
+  onTestFinished(() => slow.mockRestore());
   expect(await arrived()).toEqual([...sent, "waited"]);
 });

@@ -132,6 +132,8 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   }
 
   status(network: Network, peers: PeerFacts): SpaceStatus {
+    // No event follows if the author stays unknown.
+    if (this.#services.progress.isIdentifyingAuthors) this.#host.onChanged();
     return statusOf(this.#services, network, peers);
   }
 

@@ -59,7 +59,10 @@ export function statusOf(space: StatusSources, network: Network, peers: PeerFact
     network,
     sent: space.core.sent.get(),
     missing: Math.max(0, ...sessions.map((session) => session.missing)) + missing,
-    equal: missing === 0 && sessions.some((session) => session.equal),
+    equal:
+      missing === 0 &&
+      !space.progress.isIdentifyingAuthors &&
+      sessions.some((session) => session.equal),
     unknownDevices,
     ...space.damage.facts,
     ownLog: space.replica.ownLog,

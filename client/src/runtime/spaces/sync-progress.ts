@@ -25,6 +25,11 @@ export class SyncProgress {
     return [...this.#replica.exchange.sessions].some((session) => session.equal);
   }
 
+  /** A new log has no known author until its first entries are verified. */
+  get isIdentifyingAuthors(): boolean {
+    return !this.#replica.isAtRest && this.backlog().unknownDevices > 0;
+  }
+
   /**
    * Entries that are held and not applied: on their way, some of them under keys that this device lacks, or of an
    * author nobody knows. Those that do not count, since somebody was removed, are neither.
