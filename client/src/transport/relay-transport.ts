@@ -1,5 +1,5 @@
 /**
- * How a device reaches relays: one socket for each relay in use, whatever the number of spaces; each
+ * How a device reaches relays: one socket for each relay in use, and another when that one is full; each
  * space at one of its relays, and at the next when that one fails. The only place that tries again
  * (sync/retry.ts says when).
  *
@@ -96,6 +96,9 @@ const hangsMs = 2_000;
 /** How long `check` waits in silence for its answer, plus the time that connecting took. */
 const checkMs = 3_000;
 
+/** At one relay, for 512 spaces each. A relay must not make a device open sockets without end. */
+const socketsMax = 16;
+
 interface Relay {
   readonly origin: RelayOrigin;
   readonly retry: Retry;
@@ -113,6 +116,8 @@ interface PlacedSpace {
   readonly relays: readonly RelayOrigin[];
   /** Index of the relay it is at. */
   at: number;
+  /** Index of its socket there. */
+  socket: number;
   /** Relays that refused it for good. */
   readonly refusedBy: Map<RelayOrigin, Refusal>;
 }
@@ -120,7 +125,7 @@ interface PlacedSpace {
 export class RelayTransport implements Sleeper {
   readonly #options: RelayTransportOptions;
   readonly #effects: Effects;
-  readonly #relays = new Map<RelayOrigin, Relay>();
+  readonly #relays = new Map<string, Relay>();
   readonly #spaces = new Map<SpaceTag, PlacedSpace>();
   #on: boolean;
   #closed = false;
@@ -135,7 +140,7 @@ export class RelayTransport implements Sleeper {
   add(access: SpaceAccess, relays: readonly RelayOrigin[]): void {
     if (relays.length === 0) throw new Error("a space without a relay");
     if (this.#spaces.has(access.tag) || this.#closed) return;
-    const space: PlacedSpace = { access, relays, at: 0, refusedBy: new Map() };
+    const space: PlacedSpace = { access, relays, at: 0, socket: 0, refusedBy: new Map() };
     this.#spaces.set(access.tag, space);
     this.#place(space);
   }
@@ -437,6 +442,11 @@ export class RelayTransport implements Sleeper {
         this.#moveOn(space);
         this.#decide();
       } else if (state?.kind === "up") space.refusedBy.delete(relay.origin);
+      else if (isSocketFull(state) && space.socket + 1 < socketsMax) {
+        linkOf(relay)?.remove(tag);
+        space.socket++;
+        this.#place(space);
+      }
     }
     this.#options.host.onChanged();
   }
@@ -451,6 +461,7 @@ export class RelayTransport implements Sleeper {
       if (this.#relay(origin).retry.state.kind === "refused") continue;
       linkOf(this.#relayOf(space))?.remove(access.tag);
       space.at = at;
+      space.socket = 0;
       this.#place(space);
       return;
     }
@@ -481,23 +492,30 @@ export class RelayTransport implements Sleeper {
     return false;
   }
 
-  #relayOf({ relays, at }: PlacedSpace): Relay {
+  #relayOf({ relays, at, socket }: PlacedSpace): Relay {
     const origin = relays[at];
     if (origin === undefined) throw new Error(`relay ${at} of ${relays.length}`);
-    return this.#relay(origin);
+    return this.#relay(origin, socket);
   }
 
-  #relay(origin: RelayOrigin): Relay {
-    let relay = this.#relays.get(origin);
+  #relay(origin: RelayOrigin, socket = 0): Relay {
+    const key = `${origin} ${socket}`;
+    let relay = this.#relays.get(key);
     if (relay === undefined) {
       const { env } = this.#options;
       const pulse = new Pulse(env);
       relay = { origin, retry: new Retry(env), pulse, openingMs: 0, phase: { kind: "idle" } };
-      this.#relays.set(origin, relay);
+      this.#relays.set(key, relay);
     }
     return relay;
   }
 }
+
+/** Other limits share the code. Every released relay sends this text. */
+const isSocketFull = (state: RetryState | undefined): boolean =>
+  state?.kind === "waiting" &&
+  state.code === codes.tooLarge &&
+  state.detail.endsWith("spaces are the most");
 
 const checkDeadlineMs = ({ check, phase, openingMs }: Relay): number =>
   check?.phase === phase ? check.untilMs + openingMs : Infinity;

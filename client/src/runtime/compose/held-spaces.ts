@@ -8,6 +8,7 @@ import type { SpaceRecord } from "../core/space-records.ts";
 import { OpenSpaces, type OpenSpacesOptions } from "../spaces/open-spaces.ts";
 import type { Entrance } from "../spaces/space-entry.ts";
 import type { LiveSpace } from "./space.ts";
+import type { Deferral, Offer } from "../conversations/judge-offer.ts";
 
 /** @public */
 export { loadBeginnings } from "../spaces/space-entry.ts";
@@ -36,8 +37,12 @@ export class HeldSpaces extends OpenSpaces<LiveSpace> {
     return this.entry.found(kind, name, identity, more);
   }
 
-  enterHandedOver(tag: SpaceTag, entrance: Entrance): Promise<void> {
-    return this.entry.enterHandedOver(tag, entrance);
+  async enterHandedOver(tag: SpaceTag, entrance: Entrance): Promise<void> {
+    await this.takeOffer({ tag, entrance, readmission: undefined });
+  }
+
+  takeOffer(offer: Offer): Promise<Deferral | undefined> {
+    return this.entry.takeOffer(offer);
   }
 
   enterOwn(tag: SpaceTag, entrance: Entrance): Promise<void> {

@@ -86,9 +86,9 @@ export class LeaderTabServices {
       new HandingOver({
         ...{ device, cores, enter: options.onHandedOver },
         ofIdle: (tag) =>
-          [...(idle?.all.values() ?? [])].flatMap(({ parent, summary }) =>
-            parent.tag === tag ? (summary.handover ?? []) : [],
-          ),
+          [...(idle?.all.values() ?? [])]
+            .sort((a, b) => a.summary.row.awaited.length - b.summary.row.awaited.length)
+            .flatMap(({ parent, summary }) => (parent.tag === tag ? (summary.handover ?? []) : [])),
         give: (tag, handovers) => {
           const space = this.spaces.get(tag);
           space?.handOver(handovers);

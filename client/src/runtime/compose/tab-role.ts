@@ -128,7 +128,8 @@ export class TabRole {
       relayOnly: relayOnly.get(),
       durable,
       onDeposed: () => this.#fenced(),
-      onHandedOver: (tag, record) => this.#spaces.enterHandedOver(tag, record),
+      onHandedOver: (tag, entrance, readmission) =>
+        this.#spaces.takeOffer({ tag, entrance, readmission }),
       ownSpaces: {
         ...person,
         personal: this.#spaces.personal,

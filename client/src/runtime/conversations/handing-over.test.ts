@@ -22,7 +22,11 @@ function space(tag: string) {
   const looked = vi.fn<() => object>(() => ({ kind: "shared" }));
   const core = {
     ...{ tag: tag.repeat(16) as SpaceTag, replica: "bb".repeat(16), ready: Promise.resolve() },
-    ...{ record: { get: looked }, membership: new Cell({}), registersVersion: changes },
+    ...{
+      record: { get: looked, subscribe: () => () => {} },
+      membership: new Cell({}),
+      registersVersion: changes,
+    },
     board: { handovers },
     memberOf: () => "cc".repeat(16) as MemberId,
     identity: () => ({ device: { agreement: {} } }),

@@ -23,6 +23,12 @@ import { type Observable, Soon } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 import { trackTask } from "../core/pending-work.ts";
+import { toHex } from "@skein/shared/bytes/bytes.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import type { OpId } from "@skein/shared/crdt/crdt.ts";
+import type { Deferral, Offer } from "./judge-offer.ts";
+import { pendingReadmissions, readmissionId } from "./readmissions.ts";
+import { WaitingOffers } from "./waiting-offers.ts";
 
 export interface HandingOverHost {
   readonly device: Device;
@@ -32,7 +38,11 @@ export interface HandingOverHost {
   /** What the idle conversations of that space hand over. */
   ofIdle?(space: SpaceTag): readonly Handover[];
   /** Somebody wants this device in a conversation. It may be in already, or have left. */
-  enter(tag: SpaceTag, record: Omit<SpaceRecord, "replica">): Promise<void>;
+  enter(
+    tag: SpaceTag,
+    record: Omit<SpaceRecord, "replica">,
+    readmission?: string,
+  ): Promise<Deferral | void>;
 }
 
 interface Sealed {
@@ -42,21 +52,25 @@ interface Sealed {
 }
 
 const lookEveryMs = 200;
+const deletionPollMs = 1_000;
 
 /** Registers of one member: each look costs some hundred agreements at worst, and they can write without end. */
 const looks = { atOnce: 10, perSecond: 0.2 };
 
 export class HandingOver {
   readonly #host: HandingOverHost;
-  readonly #sealed = new Map<SpaceTag, Sealed>();
-  /** Number of the register that was looked through last, by space and replica. */
+  /** By the replicas of this device, which change when it rejoins, and by returning member. */
+  readonly #sealed = new Map<string, Sealed>();
+  readonly #offers = new Map<SpaceCore, WaitingOffers>();
+  /** Number of the register that was looked through last, by own and sending replica. */
   readonly #seen = new Map<string, number>();
   /** By space and member. */
   readonly #allowances = new Map<string, Allowance>();
-  readonly #given = new Map<SpaceTag, readonly Handover[]>();
+  readonly #given = new WeakMap<SpaceCore, readonly Handover[]>();
   readonly #followed = new Map<SpaceCore, readonly (() => void)[]>();
   readonly #look = Soon.serial(lookEveryMs, () => this.#run());
   readonly #unfollow: () => void;
+  #poll: ReturnType<typeof setTimeout> | undefined;
   #closed = false;
 
   constructor(host: HandingOverHost) {
@@ -73,18 +87,26 @@ export class HandingOver {
 
   close(): void {
     this.#closed = true;
+    clearTimeout(this.#poll);
     this.#unfollow();
     for (const undo of this.#followed.values()) for (const each of undo) each();
   }
 
   #follow(): void {
     const ask = () => this.#look.ask();
+    const reconsider = (): void => {
+      for (const offers of this.#offers.values()) offers.invalidate();
+      ask();
+    };
     for (const core of this.#host.cores.get()) {
       if (this.#followed.has(core)) continue;
       const undo = [core.membership.subscribe(ask), core.registersVersion.subscribe(ask)];
+      const { kind } = core.record.get();
+      if (kind === "personal") undo.push(core.onApplied.on(reconsider));
+      undo.push(core.record.subscribe(reconsider));
       this.#followed.set(core, undo);
     }
-    ask();
+    reconsider();
   }
 
   async #run(): Promise<void> {
@@ -118,26 +140,38 @@ export class HandingOver {
     if (core.record.get().left !== undefined) return true;
     // Who is no member here is nobody's friend; they may become one.
     if (from === core.replica || core.memberOf(from) === undefined) return true;
-    return (this.#seen.get(`${core.tag} ${from}`) ?? -1) >= number;
+    return (this.#seen.get(`${core.replica} ${from}`) ?? -1) >= number;
   }
 
   async #take(core: SpaceCore): Promise<void> {
     const { suite } = this.#host.device;
+    const waiting = getOrInsert(this.#offers, core, () => new WaitingOffers(core));
     for (const [from, held] of [...core.board.handovers]) {
       const by = core.memberOf(from);
       if (by === undefined || this.#isSeen(core, from, held) || !this.#mayLook(core, by)) continue;
       const { device, seed } = core.identity();
       const member =
         seed && held.handovers.length > 0 ? await memberOfSeed(suite, seed) : undefined;
+      const offers: Offer[] = [];
       for (const handover of held.handovers) {
         const place = { space: core.tag, from };
         const handed =
           (await openHandover(suite, place, device.agreement, handover)) ??
           (member && (await openHandover(suite, place, member.agreement, handover)));
-        if (handed !== undefined) await this.#enter(core, by, handed);
+        const offer = handed && (await this.#offerOf(core, by, handed));
+        if (offer !== undefined) offers.push(offer);
       }
-      this.#seen.set(`${core.tag} ${from}`, held.number);
+      waiting.replace(from, offers);
+      this.#seen.set(`${core.replica} ${from}`, held.number);
     }
+    await waiting.settle(async ({ tag, entrance, readmission }) => {
+      const { left, relays } = core.record.get();
+      if (this.#closed || left !== undefined) return "later";
+      return this.#host.enter(tag, { ...entrance, relays }, readmission);
+    });
+    if (!waiting.awaitsDeletion) return;
+    clearTimeout(this.#poll);
+    this.#poll = setTimeout(() => this.look(), deletionPollMs);
   }
 
   #mayLook({ tag }: SpaceCore, member: MemberId): boolean {
@@ -147,14 +181,18 @@ export class HandingOver {
     return allowance.take() === 1;
   }
 
-  async #enter(core: SpaceCore, by: MemberId, { kind, keys }: HandedOver): Promise<void> {
+  async #offerOf(
+    core: SpaceCore,
+    by: MemberId,
+    { kind, keys }: HandedOver,
+  ): Promise<Offer | undefined> {
     const { device } = this.#host;
     const chain = await verifyCertificateChain(device.suite, keys.certificates);
     // Keys that open nothing would be a conversation that never begins. All in one are owners.
-    if (chain.kind === "refused" || !(await fits(device, keys, chain.newest))) return;
-    if (keys.seeds.role !== "owner") return;
+    if (chain.kind === "refused" || !(await fits(device, keys, chain.newest))) return undefined;
+    if (keys.seeds.role !== "owner") return undefined;
     const copies = (list: readonly Uint8Array[]) => list.map((bytes) => bytes.slice());
-    await this.#host.enter(chain.space, {
+    const entrance: Offer["entrance"] = {
       kind,
       name: "",
       certificates: copies(keys.certificates),
@@ -167,33 +205,58 @@ export class HandingOver {
       links: [],
       within: core.tag,
       handedBy: by,
-    });
+    };
+    const readmission = keys.inviteSeed.some(Boolean) ? toHex(keys.inviteSeed) : undefined;
+    return { tag: chain.space, entrance, readmission };
   }
 
   async #give(core: SpaceCore, all: readonly SpaceCore[]): Promise<void> {
     const handovers = [...(this.#host.ofIdle?.(core.tag) ?? [])];
+    // Offers to lost devices are never fetched, and must not crowd out members who have no keys at all.
+    const urgent: Handover[] = [];
     for (const conversation of all) {
       const { within, left } = conversation.record.get();
       if (within !== core.tag || left !== undefined) continue;
       const handover = await this.handoverOf(core, conversation);
-      if (handover !== undefined) handovers.push(handover);
+      const { members } = conversation.membership.get();
+      const isAwaited = [...members.values()].some(
+        (each) => !each.hasLeft && each.replicas.length === 0,
+      );
+      if (handover !== undefined) (isAwaited ? urgent : handovers).push(handover);
+      for (const returning of pendingReadmissions(conversation)) {
+        const again = await this.handoverOf(core, conversation, returning);
+        if (again !== undefined) urgent.push(again);
+      }
     }
-    const before = this.#given.get(core.tag);
+    handovers.push(...urgent);
+    const before = this.#given.get(core);
     const isSame =
       before?.length === handovers.length && handovers.every((each, at) => each === before[at]);
     // A conversation that has opened meanwhile is in neither list. Opening asks for another look.
     if (isSame || this.#closed || all !== this.#host.cores.get()) return;
     // The newest first: should there be no room for all, people wait for it now.
-    if (this.#host.give(core.tag, handovers.toReversed())) this.#given.set(core.tag, handovers);
+    if (this.#host.give(core.tag, handovers.toReversed())) this.#given.set(core, handovers);
   }
 
-  async handoverOf(core: SpaceCore, conversation: SpaceCore): Promise<Handover | undefined> {
+  /** @param returning seals it for this readmitted member alone. */
+  async handoverOf(
+    core: SpaceCore,
+    conversation: SpaceCore,
+    returning?: readonly [MemberId, OpId],
+  ): Promise<Handover | undefined> {
     const { suite, env } = this.#host.device;
-    const outside = recipientsOutside(core, conversation);
+    const [member, admission] = returning ?? [];
+    const outside = recipientsOutside(core, conversation, member);
+    const inviteSeed = readmissionId(admission);
+    const key = [core.replica, conversation.replica, member].join();
     const record = conversation.record.get();
     // After its keys have changed they are handed over anew.
-    const devices = [countOfKeys(record), ...[...outside.keys()].toSorted()].join();
-    const before = this.#sealed.get(conversation.tag);
+    const devices = [
+      countOfKeys(record),
+      toHex(inviteSeed),
+      ...[...outside.keys()].toSorted(),
+    ].join();
+    const before = this.#sealed.get(key);
     if (outside.size === 0) return undefined;
     if (before?.devices === devices) return before.handover;
     const { seeds, kind } = record;
@@ -205,14 +268,10 @@ export class HandingOver {
       [...outside.values()].slice(0, boxesMax),
       {
         kind,
-        keys: {
-          ...{ seeds, ...keysToHand(record), addresses: [] },
-          // Nobody comes in by an invite: members are named.
-          inviteSeed: new Uint8Array(32),
-        },
+        keys: { seeds, ...keysToHand(record), addresses: [], inviteSeed },
       },
     );
-    this.#sealed.set(conversation.tag, { devices, handover });
+    this.#sealed.set(key, { devices, handover });
     return handover;
   }
 }
@@ -225,13 +284,17 @@ export class HandingOver {
 function recipientsOutside(
   core: SpaceCore,
   conversation: SpaceCore,
+  returning: MemberId | undefined,
 ): Map<DeviceId | MemberId, Uint8Array> {
   const outside = new Map<DeviceId, Uint8Array>();
   const absent = new Map<MemberId, Uint8Array>();
   const { members } = core.membership.get();
   const inside = conversation.membership.get().members;
   const isFounder = conversation.record.get().admission.kind === "founder";
-  for (const { id, hasLeft, namedBy, replicas } of inside.values()) {
+  for (const { id, hasLeft, namedBy, replicas: known } of inside.values()) {
+    if (returning !== undefined && id !== returning) continue;
+    // The devices of a member who left have deleted their keys.
+    const replicas = id === returning ? [] : known;
     // Where who named them has left, whoever has written there: nobody is used to bring people into what
     // they never took part in.
     const isLost = namedBy !== undefined && inside.get(namedBy)?.hasLeft === true;

@@ -1,5 +1,5 @@
 /** Creates a private channel or direct conversation, or finds the existing direct one. */
-import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { NewConversation } from "../api/chat.ts";
 import { assertName } from "../core/assert-name.ts";
 import type { OpenSpace } from "../core/open-space.ts";
@@ -10,6 +10,8 @@ import type { IdleConversations } from "./idle-conversations.ts";
 
 /** Whom a founder names in the first entry, which holds 256 operations. */
 const namedAtOnceMax = 200;
+/** Nothing is applied while no tab leads. */
+const appliedMsMax = 10_000;
 
 interface ConversationDirectory extends SpaceDirectory<
   OpenSpace & { readonly inner: Conversations }
@@ -30,6 +32,7 @@ export async function startConversation(
     kind === "direct"
       ? await held.whole
           .then(() => held.idle?.wakeDirect(others))
+          .then(() => readmit(held, parent, others))
           .then(() => parent.inner.directWith(others))
       : undefined;
   if (known !== undefined) {
@@ -48,4 +51,23 @@ export async function startConversation(
   });
   await held.space(core.tag)?.admit(others.slice(namedAtOnceMax));
   return core.tag;
+}
+
+/** Adds those who left back to the direct conversations that exactly these members had. */
+async function readmit(
+  held: ConversationDirectory,
+  parent: OpenSpace,
+  others: readonly MemberId[],
+): Promise<void> {
+  const { members } = parent.core.membership.get();
+  if (parent.isRemoved.get() || others.some((id) => members.get(id)?.hasLeft !== false)) return;
+  for (const row of parent.conversations.get()) {
+    const everyone = [...row.others.map(({ id }) => id), ...row.gone];
+    if (row.kind !== "direct" || row.gone.length === 0) continue;
+    if (everyone.toSorted().join() !== others.toSorted().join()) continue;
+    const space = held.space(row.space);
+    if (space?.core.mayWrite !== true) continue;
+    await space.admit(row.gone);
+    await space.core.untilApplied(space.core.head.get(), appliedMsMax);
+  }
 }

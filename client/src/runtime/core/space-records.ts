@@ -47,6 +47,12 @@ export interface SpaceRecord extends Stay {
   readonly within?: SpaceTag;
   /** Of a conversation that others began: who handed over its keys. */
   readonly handedBy?: MemberId;
+  /** Conversations offered in this space that need the user's consent. */
+  readonly requests?: readonly {
+    readonly tag: SpaceTag;
+    readonly by: MemberId;
+    readonly isAccepted: boolean;
+  }[];
   /** Of a direct one: this person wanted it here, so it is shown also before its first word. */
   readonly isAskedFor?: boolean;
   /** Devices of members that are no news here (further-devices.ts). */

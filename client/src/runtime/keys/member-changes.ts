@@ -19,9 +19,9 @@ export async function setRole(core: SpaceCore, member: MemberId, role: Role): Pr
 export async function admit(core: SpaceCore, members: readonly MemberId[]): Promise<void> {
   await core.ready;
   for (const member of members) {
-    // Their devices are in it already, and need the keys that were made without them.
-    const wasRemoved = core.membership.get().members.get(member)?.removedBy !== undefined;
-    await (wasRemoved
+    // Devices that still hold the conversation need the keys that were made without them.
+    const isReturning = core.membership.get().members.get(member)?.hasLeft === true;
+    await (isReturning
       ? setRole(core, member, "owner")
       : core.appendMembership({ kind: "role", member, role: "owner" }));
   }

@@ -14,6 +14,7 @@ import { readTold } from "../unread/told-rows.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { LedSpace } from "./led-space.ts";
 import { addWorkSource, namesWhere } from "../core/pending-work.ts";
+import { pendingReadmissions } from "../conversations/readmissions.ts";
 
 interface SummaryOptions {
   readonly space: OpenSpace & { readonly isCounted: boolean };
@@ -123,6 +124,7 @@ function isIdle({ space, parent, led }: SummaryOptions): boolean {
     sameValue(core.record.get().relays, parent.core.record.get().relays) &&
     parent.ending.get() === undefined &&
     core.pending === 0 &&
+    pendingReadmissions(core).size === 0 &&
     core.sent.get().storedTo >= core.head.get() &&
     core.board.profile(core.replica)?.name === core.identity().name &&
     core.board.sharesReads([core.replica]) === sharing?.shares &&

@@ -7,6 +7,7 @@ import type { OwnIdentity } from "../core/identity.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { newReplica, type SpaceRecord, type SpaceRecords } from "../core/space-records.ts";
+import type { Deferral, Offer } from "../conversations/judge-offer.ts";
 
 export type Entrance = Omit<SpaceRecord, "replica">;
 
@@ -58,21 +59,13 @@ export class SpaceEntry {
     return this.#enter(tag, await this.#host.records.add(tag, { ...record, ...more }));
   }
 
-  async enterHandedOver(tag: SpaceTag, entrance: Entrance): Promise<void> {
-    // An offer outlasts the membership while its author is offline, and a new device has no record of leaving.
+  async takeOffer(offer: Offer): Promise<Deferral | undefined> {
+    const { judgeOffer } = await import("../conversations/judge-offer.ts");
     const personal = this.#host.personal.get();
-    const [{ listedIn }] = await Promise.all([import("../devices/own-spaces.ts"), personal?.ready]);
-    const listed = personal && listedIn(personal, tag);
-    if (listed !== "unknown" && listed?.state === "left") return;
-    const held = await this.#host.records.all();
-    // It is in already, or this person has left it.
-    if (held.some(({ key }) => key === tag)) return;
-    const entered = held.filter(
-      ({ value: { admission, left } }) => admission.kind === "named" && left !== "gone",
+    if (personal === undefined) return "later";
+    return judgeOffer(this.#host.device, personal, offer, (entrance) =>
+      this.enterOwn(offer.tag, entrance),
     );
-    const byThem = entered.filter(({ value }) => value.handedBy === entrance.handedBy);
-    if (entered.length >= conversationsMax || byThem.length >= ofOneMemberMax) return;
-    await this.enterOwn(tag, entrance);
   }
 
   /** With keys that this person has already, and a replica of this device's own. */
@@ -90,13 +83,6 @@ export class SpaceEntry {
     return core;
   }
 }
-
-/**
- * Others can begin so many with somebody: each costs their device a little, and a connection to a relay has
- * room for 512 spaces. One member alone can neither fill that nor keep the others out.
- */
-const conversationsMax = 256;
-const ofOneMemberMax = 64;
 
 /**
  * Also offline: the service worker has it.

@@ -1,0 +1,35 @@
+/** Finds the members who were added to a conversation again and have not come back yet. */
+import { Writer } from "@skein/shared/bytes/writer.ts";
+import type { OpId } from "@skein/shared/crdt/crdt.ts";
+import { bytesOfId, type MemberId } from "@skein/shared/id/id.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+/** Maps each to the operation that added them. A member is back once one of their devices has applied it. */
+export function pendingReadmissions({ membership, board, scope }: SpaceCore): Map<MemberId, OpId> {
+  const { events, members } = membership.get();
+  const departed = new Set<MemberId>();
+  const pending = new Map<MemberId, OpId>();
+  for (const { kind, member, id } of events) {
+    if (kind === "left" || kind === "removed") departed.add(member);
+    else if (kind === "let in" && departed.has(member)) pending.set(member, id);
+  }
+  for (const [id, admission] of pending) {
+    const member = members.get(id);
+    const isBack = member?.replicas.some(({ replica }) =>
+      [...board.clock(replica)].some(
+        ([log, seq]) => scope.logOf(log) === admission.replica && seq >= admission.seq,
+      ),
+    );
+    if (member?.hasLeft !== false || isBack === true) pending.delete(id);
+  }
+  return pending;
+}
+
+/** Takes the place of the invite seed in a handover. All zeros for a first admission. */
+export function readmissionId(admission: OpId | undefined): Uint8Array<ArrayBuffer> {
+  const id = new Uint8Array(32);
+  if (admission !== undefined) {
+    id.set(new Writer().raw(bytesOfId(admission.replica)).varint(admission.seq).finish());
+  }
+  return id;
+}
