@@ -13,6 +13,7 @@ import { isVerified, namesakesIn } from "../members/safety.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import { toldApart } from "../api/members.ts";
+import { isDeserted } from "../receipts/deserted.ts";
 
 /** What lists show of a conversation that is not open. */
 export interface ListedConversation {
@@ -99,7 +100,9 @@ export class Conversations {
     const look = () => {
       const inner = this.#all.get();
       if (inner.length === 0) return;
-      const now = [...membership.get().members.keys()].map((id) => core.nameOf(id)).join("\n");
+      const now = [...membership.get().members.values()]
+        .map(({ id, hasLeft }) => `${hasLeft} ${core.nameOf(id)}`)
+        .join("\n");
       if (now === before) return;
       before = now;
       for (const { core } of inner) core.namesChanged();
@@ -265,6 +268,11 @@ export function conversationOf(
         others,
         gone: gone.filter((id) => membership.members.get(id)?.removedBy === undefined),
         awaited: isBegun ? here.filter(isAwaited) : [],
+        stays: its.stays,
+        isDeserted: isDeserted(core),
+        ...(kind === "direct" && {
+          audience: [here.toSorted(), gone.toSorted(), core.hasLeft].join(" "),
+        }),
         ...mine,
       };
     },
