@@ -174,7 +174,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
   });
   const push =
     options.push &&
-    new PushRoutes({ ...door, suite, store, explain: explained, push: options.push });
+    new PushRoutes({ ...door, suite, store, bus, explain: explained, push: options.push });
   server.on(
     "request",
     requestHandler({
@@ -285,6 +285,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
     await drain({ sockets, limits, noticeMs, random: env.random, wait: delay });
     await until(() => sockets.size === 0, limits.closeMs);
     sockets.close();
+    await push?.held.flush();
     // What was verified is on its way into the store; a room is forgotten when it has arrived.
     const roomCount = (): number => relay.roomCount + (yjs?.roomCount ?? 0);
     await until(() => roomCount() === 0 && push?.queue.isIdle !== false, limits.closeMs / 3);

@@ -25,11 +25,12 @@ import {
   talking,
   untilAlone,
 } from "../support/app-people.ts";
-import { AppWorld } from "../support/app-world.ts";
+import { AppWorld, type RelayHost } from "../support/app-world.ts";
 import { alsoOn } from "../support/second-device.ts";
 import { untilIdle } from "../support/idle.ts";
 
 let world: AppWorld;
+let relay: RelayHost;
 let ana: Talker;
 let ben: Talker;
 let phone: PushDevice | undefined;
@@ -51,7 +52,7 @@ const port: PushPort = {
 
 beforeEach(async () => {
   [world, phone, pushed, endpoints, refusals] = [new AppWorld(), undefined, [], [], []];
-  const relay = world.relay();
+  relay = world.relay();
   const otherRoutes = relay.fetch.bind(relay);
   relay.fetch = async (address, init) => {
     const [, space] = address.split("/push/");
@@ -191,6 +192,53 @@ it("wakes a device that seems to be in use only if it does not confirm the messa
   refusals.push(503);
   await say("missed");
   await vi.waitFor(() => expect(pushed).toEqual(["Ana in #general|missed"]), eventually);
+});
+
+/** Makes the stand-in a relay that holds pushes, and lists its requests. */
+function holdPushes(): PushRequest[] {
+  const otherRoutes = relay.fetch.bind(relay);
+  const requests: PushRequest[] = [];
+  relay.fetch = async (address, init) => {
+    if (!address.includes("/push/") || init.method !== "POST") return otherRoutes(address, init);
+    requests.push(JSON.parse(init.body as string) as PushRequest);
+    return new Response("", { status: 201 });
+  };
+  return requests;
+}
+
+it("hands over a push before the relay has acknowledged the message", async () => {
+  await closePhone();
+  const requests = holdPushes();
+  const { store } = relay;
+  const [append, disk] = [store.append.bind(store), Promise.withResolvers<void>()];
+  store.append = (...runs) => disk.promise.then(() => append(...runs));
+  await ana.channel.post("Bye");
+  await vi.waitFor(() => expect(requests).toMatchObject([{ pushes: [{}], held: [] }]), eventually);
+  expect(ana.space.core.sent.get().storedTo).toBeLessThan(requests[0]?.entry.seq ?? 0);
+  disk.resolve();
+});
+
+it("has the relay hold the push for a device in use, and withdraws it on delivery", async () => {
+  await vi.waitFor(
+    () =>
+      expect(ana.space.members.get().map(({ presence }) => presence)).toEqual(["online", "online"]),
+    eventually,
+  );
+  const requests = holdPushes();
+  const { core } = ana.space;
+  const to = recipientsIn(core)[0]?.target.id;
+  // The test decides when Ana sees the receipt, so that it races no timeout.
+  const clock = core.board.clock.bind(core.board);
+  vi.spyOn(core.board, "clock").mockImplementation((replica) =>
+    replica === ben.space.core.replica
+      ? new Map(requests.map(({ entry }) => [entry.log, entry.seq]))
+      : clock(replica),
+  );
+  await ana.channel.post("seen");
+  await vi.waitFor(
+    () => expect(requests).toMatchObject([{ pushes: [], held: [{ to }] }, { withdrawn: [to] }]),
+    eventually,
+  );
 });
 
 it("sends no text of a disappearing message", async () => {

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { relaySuite } from "@skein/server/base/suite.ts";
+import { MemoryBusHub } from "@skein/server/bus/memory.ts";
 import { checkPushStore } from "@skein/server/store/push-store.contract.ts";
 import { SqliteStore } from "@skein/server/store/sqlite.ts";
 import { noBounds, StoreRefused } from "@skein/server/store/store.ts";
@@ -40,9 +41,12 @@ async function setUp(limits: RelayStage["limits"] = {}) {
     services: [service.origin],
     contact: "mailto:admin@skein.example",
   };
-  const relay = started.adopt(await startRelay({ store, limits, push: options }), (each) =>
-    each.close(),
-  );
+  const hub = new MemoryBusHub();
+  const addRelay = async () =>
+    started.adopt(await startRelay({ store, limits, push: options, bus: hub.connect() }), (each) =>
+      each.close(),
+    );
+  const relay = await addRelay();
   const space = await TestSpace.found();
   const replica = await space.newReplica();
   const client = await RelayClient.connect(relay.port);
@@ -59,18 +63,27 @@ async function setUp(limits: RelayStage["limits"] = {}) {
   };
   const subscribe = (method: string, name: string, authorization = pass) =>
     call(method, { secret, subscription: service.subscription(name) }, authorization);
-  const push = (seq: number, authorization = pass) => {
-    const entry = {
+  const requestFor = (seq: number) => ({
+    entry: {
       space: space.tag,
       log: run.replica,
       seq,
       hash: toHex(hashes[seq - 1] ?? new Uint8Array(32)),
+    },
+    pushes: [{ to, data: Buffer.from(`#${seq}`).toString("base64url") }],
+  });
+  const push = (seq: number, authorization = pass) => call("POST", requestFor(seq), authorization);
+  const hold = (seq: number) =>
+    call("POST", { ...requestFor(seq), pushes: [], held: requestFor(seq).pushes });
+  const postTo = async (port: number, body: unknown, signal: AbortSignal | null = null) => {
+    const there = await BlobClient.open(port, space);
+    const init = {
+      method: "POST",
+      headers: { authorization: there.pass },
+      body: JSON.stringify(body),
+      signal,
     };
-    return call(
-      "POST",
-      { entry, pushes: [{ to, data: Buffer.from(`#${seq}`).toString("base64url") }] },
-      authorization,
-    );
+    return (await fetch(`${there.origin}/push/${space.tag}`, init)).status;
   };
   const { key } = (await (await fetch(`${origin}/push`)).json()) as PushOffer;
   const received = () =>
@@ -80,7 +93,19 @@ async function setUp(limits: RelayStage["limits"] = {}) {
   const receives = (...expected: string[]) =>
     vi.waitFor(() => expect(received()).toEqual(expected), eventually);
   expect(await subscribe("PUT", "phone")).toBe(200);
-  return { relay, space, call, subscribe, push, received, receives };
+  return {
+    relay,
+    space,
+    call,
+    subscribe,
+    push,
+    received,
+    receives,
+    addRelay,
+    requestFor,
+    hold,
+    postTo,
+  };
 }
 
 it("stores VAPID keys and subscriptions in SQLite", async () => {
@@ -98,8 +123,40 @@ it("pushes once, for members only, and only after the entry is stored", async ()
   expect(received()).toEqual(["/phone#1"]);
 });
 
+it("waits for the entry, also after the sender has hung up", async () => {
+  const { relay, requestFor, postTo, received, receives } = await setUp();
+  const looks = vi.spyOn(store, "hashes").mockResolvedValue([]);
+  const sender = new AbortController();
+  const posted = postTo(relay.port, { ...requestFor(1), held: [] }, sender.signal);
+  await vi.waitFor(() => expect(looks).toHaveBeenCalled(), eventually);
+  sender.abort();
+  await expect(posted).rejects.toThrow("aborted");
+  expect(received()).toEqual([]);
+  looks.mockRestore();
+  await receives("/phone#1");
+});
+
+it("sends a held push unless it is withdrawn at any relay of the cluster", async () => {
+  const { relay, addRelay, requestFor, hold, postTo, received } = await setUp();
+  for (const [at, { port }] of [relay, await addRelay()].entries()) {
+    expect(await hold(at + 1)).toBe(201);
+    expect(await postTo(port, { ...requestFor(at + 1), pushes: [], withdrawn: [to] })).toBe(200);
+  }
+  expect([await hold(3), await hold(3)]).toEqual([201, 201]);
+  await expect.poll(received, { timeout: 20_000 }).toContain("/phone#3");
+  await relay.close();
+  expect(received()).toEqual(["/phone#3"]);
+});
+
 it("refuses invalid bodies", async () => {
-  const { call } = await setUp();
+  const { call, requestFor } = await setUp();
+  for (const more of [
+    { held: null },
+    { held: [{ to }] },
+    { withdrawn: to },
+    { withdrawn: ["a,b"] },
+  ])
+    expect(await call("POST", { ...requestFor(1), ...more })).toBe(400);
   const { endpoint, keys } = service.subscription("phone");
   const offCurve = { endpoint, keys: { ...keys, p256dh: `B${"A".repeat(86)}` } };
   for (const body of [undefined, null, [], { secret }, { secret, subscription: offCurve }]) {

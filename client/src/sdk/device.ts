@@ -9,6 +9,7 @@ import { type LiveApp, openApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { DeviceSettingsRecord } from "../runtime/core/device-settings.ts";
 import { SpaceRecords } from "../runtime/core/space-records.ts";
+import { isSendingPushes } from "../runtime/push/sender.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import { SkeinError } from "./errors.ts";
 import type { SkeinOptions } from "./types.ts";
@@ -17,6 +18,9 @@ import { CopyTurns } from "../node/copy-turns.ts";
 /** Time for sockets to close cleanly, so that others see at once that this device is gone. */
 const goodbyeMs = 200;
 const retryMs = 200;
+/** How long closing waits for the relay to take the pushes of the last messages. */
+const pushesWithinMs = 3_000;
+const pollMs = 20;
 
 export class NodeDevice {
   readonly #folder: PeerFolder;
@@ -59,6 +63,10 @@ export class NodeDevice {
     const [started] = await Promise.allSettled([this.#starting]);
     const spaces = started.status === "fulfilled" && started.value ? spacesOf(started.value) : [];
     for (const { core } of spaces) await CopyTurns.of(core)?.flush();
+    for (let waitedMs = 0; waitedMs < pushesWithinMs; waitedMs += pollMs) {
+      if (!spaces.some(({ core }) => isSendingPushes(core))) break;
+      await pause(pollMs);
+    }
     this.#isClosed = true;
     this.#platform?.leave();
     if (started.status === "fulfilled") started.value?.close();

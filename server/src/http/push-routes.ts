@@ -1,18 +1,23 @@
 /** `/push`: devices register their subscriptions and ask the relay to wake other devices of a space. */
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { setTimeout as delay } from "node:timers/promises";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import {
   isAllowedEndpoint,
+  pushesHeldStatus,
   type PushOffer,
+  type PushRequest,
   subscriptionIdOf,
 } from "@skein/shared/protocol/push.ts";
 import type { Log } from "../base/log.ts";
 import type { PushConfig } from "../base/push-config.ts";
+import type { Bus } from "../bus/bus.ts";
 import { memoryRate, type Rate } from "../limits/rate.ts";
 import { answerJson, answerText, isRead, refuseMethod, setRetryAfter } from "../net/answers.ts";
 import { answeredCrossOrigin } from "../net/cross-origin.ts";
+import { HeldPushes } from "../push/held-pushes.ts";
 import { PushQueue, type StoredSubscription } from "../push/queue.ts";
 import { pushRequestIn, secretIn, subscriptionIn } from "../push/requests.ts";
 import { Vapid } from "../push/vapid.ts";
@@ -29,6 +34,7 @@ interface PushRoutesOptions extends Omit<BlobPagesOptions, "store"> {
   readonly store: Pick<RelayStore, "certificate" | "hashes">;
   readonly push: PushOptions;
   readonly log: Log;
+  readonly bus?: Bus;
 }
 
 type Reply = readonly [status: number, text: string, retryAfterMs?: number];
@@ -37,13 +43,20 @@ const methods = ["POST", "PUT", "PATCH", "DELETE"];
 const bodyBytesMax = 65_536;
 /** A device renews its subscriptions whenever the app starts. */
 const leaseMs = 90 * 86_400_000;
+/** Pauses between looks for an entry that is still on its way, perhaps to another relay. */
+const entryPausesMs = [20, 40, 80, 160, 300, 600, 1_200, 2_400, 5_200];
+/** Beyond either limit, senders do the waiting themselves. */
+const heldPushesMax = 10_000;
+const waitingRequestsMax = 256;
 
 export class PushRoutes {
   readonly queue: PushQueue;
+  readonly held: HeldPushes;
   readonly #options: PushRoutesOptions;
   readonly #vapid: Vapid;
   readonly #passes: Passes;
   readonly #rates: Readonly<Record<"address" | "space" | "device" | "message", Rate>>;
+  #waitingRequests = 0;
 
   constructor(options: PushRoutesOptions) {
     const { push, log, now, newRate, limits } = options;
@@ -51,6 +64,7 @@ export class PushRoutes {
     this.#vapid = new Vapid(push.store, push.contact);
     this.#passes = new Passes(options);
     this.queue = new PushQueue({ ...push, vapid: this.#vapid, log, now });
+    this.held = new HeldPushes(options.bus);
     this.#rates = {
       address: newRate("push-requests", limits.pushRequestsPerMinute),
       space: newRate("push-space", limits.spacePushesPerMinute),
@@ -161,18 +175,56 @@ export class PushRoutes {
   async #push(space: SpaceTag, body: unknown): Promise<Reply> {
     const request = pushRequestIn(body);
     if (request === undefined) return [400, "The body is not a valid push request."];
-    const { entry, pushes } = request;
-    const [hash] = await this.#options.store.hashes(entry.space, entry.log, entry.seq, entry.seq);
-    if (hash === undefined || toHex(hash) !== entry.hash)
-      return [409, "The message is not stored yet."];
+    const { entry, pushes, held, withdrawn } = request;
+    const keyOf = (to: string): string => `${space}:${to}:${entry.hash}`;
+    if (withdrawn !== undefined) {
+      this.held.withdraw(withdrawn.map(keyOf));
+      return [200, "Withdrawn."];
+    }
+    const isStored =
+      (await this.#isStored(entry)) || (held !== undefined && (await this.#awaitEntry(entry)));
+    if (!isStored) return [409, "The message is not stored yet."];
     if (this.queue.isFull) return [503, "Too many pushes are waiting.", 10_000];
     const waitMs = await this.#rates.space.take(space, pushes.length);
     if (waitMs > 0) return [429, "The space sends too many pushes.", waitMs];
-    for (const { to, data } of pushes) {
-      if ((await this.#rates.message.take(`${space}:${to}:${entry.hash}`, 1)) > 0) continue;
+    const send = async (to: string, data: string): Promise<void> => {
+      if ((await this.#rates.message.take(keyOf(to), 1)) > 0) return;
       if ((await this.#rates.device.take(`${space}:${to}`, 1)) === 0)
         this.queue.add(space, to, data);
+    };
+    for (const { to, data } of pushes) await send(to, data);
+    if (held === undefined || this.held.size >= heldPushesMax) return [202, "Accepted."];
+    for (const { to, data } of held) {
+      await this.held.hold(keyOf(to), async () => {
+        try {
+          // Most are withdrawn, so the space pays only for those that go out.
+          if (!this.queue.isFull && (await this.#rates.space.take(space, 1)) === 0)
+            await send(to, data);
+        } catch (error) {
+          this.#options.log.warn({ error }, "a push could not be sent");
+        }
+      });
     }
-    return [202, "Accepted."];
+    return [pushesHeldStatus, "Accepted and held."];
+  }
+
+  async #isStored({ space, log, seq, hash }: PushRequest["entry"]): Promise<boolean> {
+    const [stored] = await this.#options.store.hashes(space, log, seq, seq);
+    return stored !== undefined && toHex(stored) === hash;
+  }
+
+  /** Continues after the sender has hung up. */
+  async #awaitEntry(entry: PushRequest["entry"]): Promise<boolean> {
+    if (this.#waitingRequests >= waitingRequestsMax) return false;
+    this.#waitingRequests++;
+    try {
+      for (const pauseMs of entryPausesMs) {
+        await delay(pauseMs, undefined, { ref: false });
+        if (await this.#isStored(entry)) return true;
+      }
+      return false;
+    } finally {
+      this.#waitingRequests--;
+    }
   }
 }

@@ -4,6 +4,7 @@ import {
   pushesPerRequestMax,
   type PushRequest,
   type WebPushSubscription,
+  withdrawalsPerRequestMax,
 } from "@skein/shared/protocol/push.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -38,7 +39,7 @@ export function subscriptionIn(body: unknown): WebPushSubscription | undefined {
 }
 
 export function pushRequestIn(body: unknown): PushRequest | undefined {
-  const { entry, pushes } = fieldsOf(body);
+  const { entry, pushes, held = [], withdrawn = [] } = fieldsOf(body);
   const { space, log, seq, hash } = fieldsOf(entry);
   const isValid =
     matches(space, hex16) &&
@@ -47,8 +48,13 @@ export function pushRequestIn(body: unknown): PushRequest | undefined {
     Number.isSafeInteger(seq) &&
     (seq as number) > 0 &&
     Array.isArray(pushes) &&
-    pushes.length <= pushesPerRequestMax &&
-    pushes
+    Array.isArray(held) &&
+    Array.isArray(withdrawn) &&
+    withdrawn.length <= withdrawalsPerRequestMax &&
+    withdrawn.every((to) => matches(to, hex16)) &&
+    pushes.length + held.length <= pushesPerRequestMax &&
+    [pushes, held]
+      .flat()
       .map(fieldsOf)
       .every(({ to, data }) => matches(to, hex16) && matches(data, /^[\w-]{1,1900}$/));
   return isValid ? (body as PushRequest) : undefined;

@@ -4,6 +4,11 @@ import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 
 export const pushesPerRequestMax = 32;
+export const withdrawalsPerRequestMax = 256;
+/** How long a relay delays a `held` push. */
+export const pushHoldMs = 6_000;
+/** The response of a relay that has taken the `held` pushes too. After 202 they remain the sender's job. */
+export const pushesHeldStatus = 201;
 
 /** `GET /push`. */
 export interface PushOffer {
@@ -21,7 +26,7 @@ export interface WebPushSubscription {
 
 /** `POST /push/<space>`. */
 export interface PushRequest {
-  /** The message's entry, in this space or one of its conversations. The relay must have stored it. */
+  /** The message's entry, in this space or one of its conversations. Nothing is pushed unless the relay has stored it. */
   readonly entry: {
     readonly space: SpaceTag;
     readonly log: ReplicaId;
@@ -30,6 +35,10 @@ export interface PushRequest {
   };
   /** Subscription ids with their sealed previews, base64url. */
   readonly pushes: readonly { readonly to: string; readonly data: string }[];
+  /** Sent after `pushHoldMs` unless withdrawn. With this field, even empty, the relay waits for the entry. */
+  readonly held?: PushRequest["pushes"];
+  /** Subscription ids whose held push for this entry is no longer needed. Such a request does nothing else. */
+  readonly withdrawn?: readonly string[];
 }
 
 /** Members know the id and can push to it. Only the device knows the secret, which changes or ends the subscription. */

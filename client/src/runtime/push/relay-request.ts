@@ -3,6 +3,9 @@ import { shownKeys } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 const timeoutMs = 15_000;
+/** Browsers fail `keepalive` requests beyond this much in flight. */
+const keepaliveBytesMax = 65_536;
+let keepaliveBytes = 0;
 
 /** Sends a request to the space's `/push` route. Undefined if the relay cannot be reached. */
 export async function requestPush(
@@ -16,15 +19,18 @@ export async function requestPush(
   if (origin === undefined) return undefined;
   const { secret: accessKey } = await suite.signingPairFromSeed(shownKeys(record.get()).seeds.read);
   const passes = new Passes({ env, suite, origin, access: { tag, mode: "read", accessKey } });
+  const text = JSON.stringify(body);
+  const keepalive = keepaliveBytes + text.length <= keepaliveBytesMax;
+  if (keepalive) keepaliveBytes += text.length;
   const send = async (): Promise<Response> => {
     const response = await platform.fetch(`${origin}/push/${tag}`, {
       method,
       headers: { authorization: await passes.current() },
-      body: JSON.stringify(body),
+      body: text,
       credentials: "omit",
       referrerPolicy: "no-referrer",
       // People close the app right after sending.
-      keepalive: true,
+      keepalive,
       signal: AbortSignal.timeout(timeoutMs),
     });
     await response.body?.cancel();
@@ -35,6 +41,8 @@ export async function requestPush(
     return response.status === 401 && passes.correct(response) ? await send() : response;
   } catch {
     return undefined;
+  } finally {
+    if (keepalive) keepaliveBytes -= text.length;
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * Asks the relay to push this device's messages in one space once they are stored. A stored cursor lets the next
- * leading tab continue where this one stopped.
+ * Gives the relay the pushes for this device's messages in one space, without waiting for an acknowledgement or a
+ * receipt: the app may close at any moment. A stored cursor lets the next leading tab continue where this one stopped.
  */
 import { toBase64Url } from "@skein/shared/bytes/base64url.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
@@ -8,7 +8,12 @@ import { postKind } from "@skein/shared/chat/post.ts";
 import { sealPreview } from "@skein/shared/chat/push-preview.ts";
 import { covers, seqOf } from "@skein/shared/clock/version-vector.ts";
 import { stores } from "@skein/shared/device/stores.ts";
-import { pushesPerRequestMax, type PushRequest } from "@skein/shared/protocol/push.ts";
+import {
+  pushesHeldStatus,
+  pushesPerRequestMax,
+  type PushRequest,
+  withdrawalsPerRequestMax,
+} from "@skein/shared/protocol/push.ts";
 import { isImported } from "../../model/chat/imported.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
 import type { OpenSpace } from "../core/open-space.ts";
@@ -18,7 +23,7 @@ import { type PlannedPush, planPushes } from "./previews.ts";
 import { type Recipient, recipientsIn, subscribedSpaceOf } from "./recipients.ts";
 import { isTemporary, requestPush } from "./relay-request.ts";
 import { RetryingTask } from "./retrying-task.ts";
-import { trackTask } from "../core/pending-work.ts";
+import { trackTask, trackWork, workReportOf } from "../core/pending-work.ts";
 
 /** A device that is in use gets a push only if it does not confirm the message within this time. */
 const confirmWithinMs = 4_000;
@@ -26,6 +31,7 @@ const pollMs = 100;
 /** Older messages, such as imported ones, wake nobody. */
 const ageMsMax = 7 * 86_400_000;
 const messagesPerChannelMax = 200;
+const workName = "sending pushes";
 
 const cursorKeyOf = ({ tag, replica }: OpenSpace["core"]): readonly string[] => [
   tag,
@@ -43,6 +49,15 @@ const storedCursor = (core: OpenSpace["core"]): Promise<number | undefined> =>
 export const hasUnsentPushes = async (core: OpenSpace["core"]): Promise<boolean> =>
   ((await storedCursor(core)) ?? Infinity) < core.head.get();
 
+/** Whether closing the device now would delay a push until its next start. */
+export const isSendingPushes = ({ device }: OpenSpace["core"]): boolean =>
+  workReportOf(device).pending.includes(workName);
+
+const batchesOf = <T>(all: readonly T[], size: number): T[][] =>
+  Array.from({ length: Math.ceil(all.length / size) }, (_, at) =>
+    all.slice(at * size, (at + 1) * size),
+  );
+
 export class PushSender {
   readonly #space: OpenSpace;
   readonly #status: () => SpaceStatus | undefined;
@@ -55,9 +70,11 @@ export class PushSender {
   #postedTo = 0;
   /** A retry does not wait for confirmations again. */
   #awaitedTo = 0;
+  /** Assumed for each connection until the relay shows otherwise. Then this device does the waiting. */
+  #relayHolds = true;
 
   constructor(space: OpenSpace, status: Observable<LeaderStatus>) {
-    trackTask(space.core.device, "sending pushes", this.#task);
+    trackTask(space.core.device, workName, this.#task);
     const { core } = space;
     this.#space = space;
     this.#status = () => status.get().spaces.get(core.tag);
@@ -71,7 +88,10 @@ export class PushSender {
         this.#task.request();
       }),
       core.sent.subscribe(this.#task.request),
-      derived([status], () => this.#isConnected).subscribe(this.#task.request),
+      derived([status], () => this.#isConnected).subscribe(() => {
+        this.#relayHolds = true;
+        this.#task.request();
+      }),
     ];
     this.#task.request();
   }
@@ -92,7 +112,8 @@ export class PushSender {
   async #run(): Promise<boolean> {
     const { core } = this.#space;
     const from = (this.#cursor ??= await this.#readCursor());
-    const to = Math.min(core.sent.get().storedTo, seqOf(core.vector.get(), core.log));
+    const appliedTo = seqOf(core.vector.get(), core.log);
+    const to = this.#relayHolds ? appliedTo : Math.min(core.sent.get().storedTo, appliedTo);
     if (from >= Math.min(to, this.#postedTo) || !this.#isConnected) return true;
     const recipients = recipientsIn(core);
     const planned = recipients.length === 0 ? [] : await this.#plan(from, to, recipients);
@@ -101,10 +122,16 @@ export class PushSender {
       const { now = [], later = [] } = Object.groupBy(pushes, (push) =>
         this.#isInUse(push) ? "later" : "now",
       );
-      if (!(await this.#send(seq, now))) return false;
-      if (seq > this.#awaitedTo) await this.#awaitConfirmation(later);
-      this.#awaitedTo = seq;
-      if (!(await this.#send(seq, later))) return false;
+      const toHold = this.#relayHolds ? later : undefined;
+      if (!(await this.#send(seq, now, toHold))) return false;
+      if (toHold !== undefined && this.#relayHolds) {
+        // The next message must not wait for this. A failure only costs a push, which its recipient silences.
+        trackWork(core.device, "withdrawing pushes", this.#withdraw(seq, later)).catch(() => {});
+      } else {
+        if (seq > this.#awaitedTo) await this.#awaitConfirmation(later);
+        this.#awaitedTo = seq;
+        if (!(await this.#send(seq, later))) return false;
+      }
       await this.#moveCursor(seq, true);
     }
     if (this.#cursor !== to) await this.#moveCursor(to, recipients.length > 0);
@@ -171,37 +198,71 @@ export class PushSender {
     return replica !== undefined && covers(board.clock(replica), log, seq);
   }
 
-  /** A hidden page does not wait: it may be suspended at any moment. */
-  async #awaitConfirmation(pushes: readonly PlannedPush[]): Promise<void> {
+  /** A hidden page may be suspended at any moment, so it waits only if the relay holds the pushes. */
+  async #awaitConfirmation(pushes: readonly PlannedPush[], areHeld = false): Promise<void> {
     const { visible } = this.#space.core.device.platform.page;
-    for (let waitedMs = 0; waitedMs < confirmWithinMs; waitedMs += pollMs) {
-      if (!this.#isConnected || !visible.get() || pushes.every((push) => this.#isConfirmed(push)))
-        return;
+    const untilMs = performance.now() + confirmWithinMs;
+    while (performance.now() < untilMs && this.#isConnected && (areHeld || visible.get())) {
+      if (pushes.every((push) => this.#isConfirmed(push))) return;
       await new Promise((done) => setTimeout(done, pollMs));
     }
   }
 
-  /** False if it is to be tried again. */
-  async #send(seq: number, planned: readonly PlannedPush[]): Promise<boolean> {
-    const { core } = this.#space;
-    const { tag: space, log, device } = core;
-    const due = planned.filter((push) => !this.#isConfirmed(push));
-    for (let at = 0; at < due.length; at += pushesPerRequestMax) {
-      if (!this.#isConnected) return false;
-      const [hash] = await device.store.hashes(space, log, seq, seq);
-      if (hash === undefined) return true;
-      const sealed = await Promise.all(
-        due.slice(at, at + pushesPerRequestMax).map(async ({ recipient: { target }, preview }) => {
-          const data = await sealPreview(device.suite, fromHex(target.key), preview);
-          return data === undefined ? [] : [{ to: target.id, data: toBase64Url(data) }];
-        }),
-      );
-      const request: PushRequest = {
-        entry: { space, log, seq, hash: toHex(hash) },
-        pushes: sealed.flat(),
-      };
-      if (isTemporary(await requestPush(subscribedSpaceOf(core), "POST", request))) return false;
+  /** Takes back the held pushes of devices that confirm the message. */
+  async #withdraw(seq: number, held: readonly PlannedPush[]): Promise<void> {
+    const entry = held.length === 0 ? undefined : await this.#entryAt(seq);
+    if (entry === undefined) return;
+    await this.#awaitConfirmation(held, true);
+    const ids = held
+      .filter((push) => this.#isConfirmed(push))
+      .map(({ recipient }) => recipient.target.id);
+    for (const withdrawn of batchesOf(ids, withdrawalsPerRequestMax)) {
+      await this.#post({ entry, pushes: [], withdrawn });
     }
+  }
+
+  /** False if it is to be tried again. @param toHold undefined for a relay that holds nothing. */
+  async #send(
+    seq: number,
+    atOnce: readonly PlannedPush[],
+    toHold?: readonly PlannedPush[],
+  ): Promise<boolean> {
+    const due = [...atOnce, ...(toHold ?? [])].filter((push) => !this.#isConfirmed(push));
+    if (due.length === 0) return true;
+    if (!this.#isConnected) return false;
+    const entry = await this.#entryAt(seq);
+    if (entry === undefined) return true;
+    const requests: Promise<Response | undefined>[] = [];
+    for (const batch of batchesOf(due, pushesPerRequestMax)) {
+      const pushes = await this.#seal(batch.filter((push) => atOnce.includes(push)));
+      const held = await this.#seal(batch.filter((push) => !atOnce.includes(push)));
+      requests.push(this.#post({ entry, pushes, ...(toHold && { held }) }));
+    }
+    const responses = await Promise.all(requests);
+    if (responses.some(isTemporary)) return false;
+    if (responses.some((response) => response?.status !== pushesHeldStatus))
+      this.#relayHolds = false;
     return true;
+  }
+
+  async #entryAt(seq: number): Promise<PushRequest["entry"] | undefined> {
+    const { tag: space, log, device } = this.#space.core;
+    const [hash] = await device.store.hashes(space, log, seq, seq);
+    return hash && { space, log, seq, hash: toHex(hash) };
+  }
+
+  async #seal(planned: readonly PlannedPush[]): Promise<PushRequest["pushes"]> {
+    const { suite } = this.#space.core.device;
+    const sealed = await Promise.all(
+      planned.map(async ({ recipient: { target }, preview }) => {
+        const data = await sealPreview(suite, fromHex(target.key), preview);
+        return data === undefined ? [] : [{ to: target.id, data: toBase64Url(data) }];
+      }),
+    );
+    return sealed.flat();
+  }
+
+  #post(request: PushRequest): Promise<Response | undefined> {
+    return requestPush(subscribedSpaceOf(this.#space.core), "POST", request);
   }
 }
