@@ -20,6 +20,7 @@ import { migrationBench } from "./migration.ts";
 import { notesBench } from "./notes.ts";
 import { postgresBench } from "./postgres.ts";
 import { relayBench } from "./relay.ts";
+import { roomfulBench } from "./roomful.ts";
 import { searchBench } from "./search.ts";
 import { snapshotBench } from "./snapshot.ts";
 import { syncBench } from "./sync.ts";
@@ -38,6 +39,7 @@ const benches: readonly Bench[] = [
     searchBench,
     conversationsBench,
     membersBench,
+    roomfulBench,
     crdtBench,
     gossipBench,
     meshBench,

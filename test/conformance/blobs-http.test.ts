@@ -363,7 +363,7 @@ describe("too much", () => {
   });
 
   test.each([
-    ["of one address", { blobRequestsPerAddressMax: 2 }, 429],
+    ["of one address", { blobRequestsPerAddressMax: 2, blobWaitMs: 10 }, 429],
     ["of all together", { blobRequestsMax: 2 }, 503],
   ])("%s at a time waits outside, and the others go on", async (_, limits, status) => {
     const store = new MemoryRelayStore();
@@ -383,7 +383,10 @@ describe("too much", () => {
 
 test("however slow its requests are, no address takes the last places", async () => {
   const store = new MemoryRelayStore();
-  const { port, client, space } = await open({ limits: { blobRequestsMax: 32 }, store });
+  const { port, client, space } = await open({
+    limits: { blobRequestsMax: 32, blobWaitMs: 10 },
+    store,
+  });
   const { id } = testBlob(1);
   const held: (() => void)[] = [];
   store.blob = () => new Promise((resolve) => held.push(() => resolve(undefined)));

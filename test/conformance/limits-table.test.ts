@@ -80,6 +80,7 @@ const hitIn: Record<Exclude<keyof RelayLimits, OwnPace>, readonly [file: string,
 
   blobRequestsPerMinute: [blobs, "at a time or in a minute is turned away with when to come back"],
   blobRequestsPerAddressMax: [blobs, "at a time waits outside, and the others go on"],
+  blobWaitMs: [blobs, "at a time waits outside, and the others go on"],
   blobRequestsMax: [blobs, "at a time waits outside, and the others go on"],
   blobWithinMs: [blobs, "of a body that was cut, came too slowly, or said no length"],
 

@@ -2,6 +2,7 @@
 import { parseInviteLink } from "@skein/shared/space/invite-link.ts";
 import { FolderInUse, FolderRefused, openFolder, type PeerFolder } from "../node/peer-folder.ts";
 import { isPassing, UsedLinks } from "../node/joining.ts";
+import { retryWhileBusy } from "../runtime/api/invite-retry.ts";
 import { refusalWords } from "../runtime/api/refusal-words.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import { type RelayOrigin, relayOrigin } from "../transport/address.ts";
@@ -86,7 +87,7 @@ export async function openSkein(options: SkeinOptions): Promise<Skein> {
       return pick("space", spaces(), tag);
     },
     join: (link, { signal } = {}) =>
-      life.run(async () => {
+      life.run(async (ended) => {
         const used = await links.spaceOf(link);
         const known = spaces().find(({ id }) => id === used);
         if (known !== undefined) return known;
@@ -95,9 +96,11 @@ export async function openSkein(options: SkeinOptions): Promise<Skein> {
           throw new SkeinError("invalid-input", "This is not a complete invite link.");
         }
         const live = await start(relayOrigin(invite.origin ?? ""));
-        const found = await live.readInvite(link);
+        const patience = { signal: ended, retriesMax: 3 };
+        const found = await retryWhileBusy(() => live.readInvite(link), patience);
         if (found.kind === "invite") await life.write(() => introduce(live));
-        const joined = found.kind === "invite" ? await live.join(link) : found;
+        const joined =
+          found.kind === "invite" ? await retryWhileBusy(() => live.join(link), patience) : found;
         if (typeof joined !== "string") {
           const { title, advice } = refusalWords(joined);
           const cause = isPassing(joined) && joined.detail !== "" ? ` (${joined.detail})` : "";

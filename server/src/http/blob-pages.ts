@@ -24,9 +24,11 @@ import { parseAccessCertificate } from "@skein/shared/protocol/access.ts";
 import { type Code, codes } from "@skein/shared/protocol/codes.ts";
 import { answerText, refuseBody, refuseMethod, setRetryAfter } from "../net/answers.ts";
 import { answeredCrossOrigin } from "../net/cross-origin.ts";
-import type { RelayLimits } from "../limits/limits.ts";
+import { Attempts } from "../limits/attempts.ts";
+import { BlobSlots } from "../limits/blob-slots.ts";
+import { type RelayLimits, requestsFactors } from "../limits/limits.ts";
 import type { Origins } from "../net/origins.ts";
-import type { NewRate, Rate } from "../limits/rate.ts";
+import type { NewRate } from "../limits/rate.ts";
 import type { RelayOptions } from "../sync/relay.ts";
 import type { RelayStore } from "../store/store.ts";
 import type { VisitorOf } from "../net/visitor.ts";
@@ -63,15 +65,19 @@ const methods: Readonly<Record<Target["kind"], readonly string[]>> = {
 export class BlobPages {
   readonly #options: BlobPagesOptions;
   readonly #passes: Passes;
-  readonly #requests: Rate;
-  /** Requests under way, by the address they came from. */
-  readonly #underway = new Map<string, number>();
-  #underwayCount = 0;
+  readonly #requests: Attempts;
+  readonly #slots: BlobSlots;
 
   constructor(options: BlobPagesOptions) {
     this.#options = options;
     this.#passes = new Passes(options);
-    this.#requests = options.newRate("blobs", options.limits.blobRequestsPerMinute);
+    this.#requests = new Attempts(
+      options,
+      "blobs",
+      options.limits.blobRequestsPerMinute,
+      requestsFactors.blobs,
+    );
+    this.#slots = new BlobSlots(options.limits);
   }
 
   async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -86,34 +92,22 @@ export class BlobPages {
       return refuseMethod(response, [...allowed, "OPTIONS"].join(", "));
     }
     const { address } = visitorOf(request);
-    const retryAfterMs = await this.#requests.take(address, 1);
+    const retryAfterMs = await this.#requests.begin(address);
     if (retryAfterMs > 0) return turnAway(response, 429, "Too many requests.", retryAfterMs);
     // Gone meanwhile: nothing would say so any more.
     if (response.destroyed) return undefined;
-    const left = limits.blobRequestsMax - this.#underwayCount;
-    if (left <= 0) return turnAway(response, 503, "The relay is busy.", 1_000);
-    if ((this.#underway.get(address) ?? 0) >= this.#shareOf(left)) {
+    if (request.method !== "GET") this.#requests.charge(address);
+    const slot = await this.#slots.take(address, (listener) => response.once("close", listener));
+    if (response.destroyed) return undefined;
+    if (slot === "relay busy") return turnAway(response, 503, "The relay is busy.", 1_000);
+    if (slot === "address busy")
       return turnAway(response, 429, "Too many requests at a time.", 1_000);
-    }
-    this.#count(address, 1);
     const slow = setTimeout(() => request.socket.destroy(), limits.blobWithinMs);
-    response.once("close", () => {
-      clearTimeout(slow);
-      this.#count(address, -1);
-    });
+    response.once("close", () => clearTimeout(slow));
     // For `skein doctor`: the body is read and discarded, so it needs no pass.
     if (target.kind === "probe") await this.#serve(target, request, response);
     else await this.#admit(target, request, response);
-  }
-
-  /**
-   * How many requests one address may have under way: fewer the fewer places are left, so that a handful of
-   * addresses with slow ones cannot take them all. To ask for a least speed would not do: who is cut off for
-   * being slow comes again at once.
-   */
-  #shareOf(left: number): number {
-    const { blobRequestsPerAddressMax } = this.#options.limits;
-    return Math.min(blobRequestsPerAddressMax, Math.max(shareMin, left / shareOfLeft));
+    if (request.method === "GET" && response.statusCode !== 200) this.#requests.charge(address);
   }
 
   async #admit(target: Target, request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -226,19 +220,7 @@ export class BlobPages {
   #leaseEndMs(): number {
     return this.#options.now() + this.#options.limits.leaseMs;
   }
-
-  #count(address: string, change: 1 | -1): void {
-    const count = (this.#underway.get(address) ?? 0) + change;
-    if (count === 0) this.#underway.delete(address);
-    else this.#underway.set(address, count);
-    this.#underwayCount += change;
-  }
 }
-
-/** Of an address, as long as there are any places. */
-const shareMin = 2;
-/** The part of those that are left which an address may have. */
-const shareOfLeft = 4;
 
 const bodyBytesMax: Readonly<Record<Target["kind"], number>> = {
   blob: blobBytesMax,

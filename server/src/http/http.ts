@@ -18,7 +18,8 @@ import {
 import type { AppFiles } from "./app-files.ts";
 import type { BlobPages } from "./blob-pages.ts";
 import type { Tls } from "../base/tls-files.ts";
-import type { RelayLimits } from "../limits/limits.ts";
+import { Attempts } from "../limits/attempts.ts";
+import { type RelayLimits, requestsFactors } from "../limits/limits.ts";
 import type { Log } from "../base/log.ts";
 import type { Meter } from "../base/meter.ts";
 import type { NewSpaces } from "./new-spaces.ts";
@@ -31,7 +32,7 @@ import type { Origins } from "../net/origins.ts";
 import { proxyWarnings } from "../net/proxy-warnings.ts";
 import type { PushRoutes } from "./push-routes.ts";
 import type { Readiness, Verdict } from "./readiness.ts";
-import type { NewRate, Rate } from "../limits/rate.ts";
+import type { NewRate } from "../limits/rate.ts";
 import type { FoundInvite, RelayStore } from "../store/store.ts";
 import type { Visitor, VisitorOf } from "../net/visitor.ts";
 import type { YjsAccess } from "../base/settings.ts";
@@ -145,13 +146,18 @@ const places: ReadonlySet<string> = new Set([
 
 class Pages {
   readonly #options: HttpOptions;
-  readonly #invites: Rate;
+  readonly #invites: Attempts;
   readonly #reports: Reports;
 
   constructor(options: HttpOptions) {
     this.#options = options;
     this.#reports = new Reports(options);
-    this.#invites = options.newRate("invites", options.limits.invitesPerMinute);
+    this.#invites = new Attempts(
+      options,
+      "invites",
+      options.limits.invitesPerMinute,
+      requestsFactors.invites,
+    );
   }
 
   async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -248,13 +254,17 @@ class Pages {
     const uses = method === "POST";
     if (!uses && !isRead(request)) return refuseMethod(response, "GET, HEAD, POST, OPTIONS");
 
-    const retryAfterMs = await this.#invites.take(address, 1);
-    if (retryAfterMs > 0) {
-      setRetryAfter(response, retryAfterMs);
-      return answerText(response, 429, "Too many at once. Try again in a minute.");
-    }
+    const refuse = (waitMs: number): void => {
+      setRetryAfter(response, waitMs);
+      answerText(response, 429, "Too many at once. Try again in a minute.");
+    };
+    const retryAfterMs = await this.#invites.begin(address);
+    if (retryAfterMs > 0) return refuse(retryAfterMs);
     const code = /^\/invites\/([0-9a-f]{32})$/.exec(path)?.[1];
     const found = await this.#find(code, uses);
+    const blockedMs = this.#invites.blockedMs(address);
+    // A use that has been counted must deliver its keys.
+    if (blockedMs > 0 && !(uses && found.kind === "open")) return refuse(blockedMs);
     switch (found.kind) {
       case "open":
         response.setHeader("Content-Type", "application/octet-stream");
@@ -264,6 +274,7 @@ class Pages {
       case "spent":
         return answerText(response, 410, "This invite has expired or is used up.");
       case "unknown":
+        this.#invites.charge(address);
         return answerText(response, 404, "There is no such invite.");
       case "unavailable":
         setRetryAfter(response, 5_000);

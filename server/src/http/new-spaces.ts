@@ -8,10 +8,11 @@ import { accessCertificateBytes } from "@skein/shared/protocol/access.ts";
 import { admittedChainMax, parseMemberProof } from "@skein/shared/protocol/member-proof.ts";
 import { answerText, refuseBody, refuseMethod, setRetryAfter } from "../net/answers.ts";
 import { answeredCrossOrigin } from "../net/cross-origin.ts";
-import type { RelayLimits } from "../limits/limits.ts";
+import { Attempts } from "../limits/attempts.ts";
+import { type RelayLimits, requestsFactors } from "../limits/limits.ts";
 import type { Log } from "../base/log.ts";
 import type { Origins } from "../net/origins.ts";
-import type { NewRate, Rate } from "../limits/rate.ts";
+import type { NewRate } from "../limits/rate.ts";
 import { isBlockedError } from "../store/registry.ts";
 import { isSameToken } from "../base/token.ts";
 import type { VisitorOf } from "../net/visitor.ts";
@@ -32,11 +33,16 @@ const certificatesPerTry = 32;
 
 export class NewSpaces {
   readonly #options: NewSpacesOptions;
-  readonly #tries: Rate;
+  readonly #tries: Attempts;
 
   constructor(options: NewSpacesOptions) {
     this.#options = options;
-    this.#tries = options.newRate("new-spaces", options.limits.newSpacesPerMinute);
+    this.#tries = new Attempts(
+      options,
+      "new-spaces",
+      options.limits.newSpacesPerMinute,
+      requestsFactors.newSpaces,
+    );
   }
 
   async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -53,12 +59,17 @@ export class NewSpaces {
     }
 
     const tries = isChain ? Math.ceil(count / certificatesPerTry) : 1;
-    const retryAfterMs = await this.#tries.take(visitorOf(request).address, tries);
+    const { address } = visitorOf(request);
+    const retryAfterMs =
+      (await this.#tries.begin(address, tries)) || this.#tries.blockedMs(address);
     if (retryAfterMs > 0) {
       setRetryAfter(response, retryAfterMs);
       return answerText(response, 429, "Too many at once. Try again in a minute.");
     }
     const applicant = this.#applicant(request);
+    // A long chain is costly to verify, whoever brings it.
+    const isCharged = applicant === undefined || count !== 1;
+    if (isCharged) this.#tries.charge(address, tries);
     if (applicant === undefined) {
       response.setHeader("WWW-Authenticate", "Bearer");
       return answerText(response, 401, "That is not this relay's token.");
@@ -67,7 +78,10 @@ export class NewSpaces {
       const words = `Send 1 to ${admittedChainMax} access certificates of ${accessCertificateBytes} bytes.`;
       return refuseBody(request, response, 413, words);
     }
-    return this.#take(applicant, new Uint8Array(await buffer(request)), response);
+    await this.#take(applicant, new Uint8Array(await buffer(request)), response);
+    const isRefused = response.statusCode >= 400 && response.statusCode < 500;
+    if (isRefused && !isCharged) this.#tries.charge(address);
+    return undefined;
   }
 
   #applicant(request: IncomingMessage): Applicant | undefined {

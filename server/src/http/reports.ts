@@ -8,8 +8,9 @@ import {
   inviteReportsMax,
   inviteVersion,
 } from "@skein/shared/protocol/relay-reports.ts";
-import type { RelayLimits } from "../limits/limits.ts";
-import type { NewRate, Rate } from "../limits/rate.ts";
+import { Attempts } from "../limits/attempts.ts";
+import { type RelayLimits, requestsFactors } from "../limits/limits.ts";
+import type { NewRate } from "../limits/rate.ts";
 import { answerJson, answerText, isRead, refuseMethod, setRetryAfter } from "../net/answers.ts";
 import type { Origins } from "../net/origins.ts";
 import type { VisitorOf } from "../net/visitor.ts";
@@ -31,13 +32,18 @@ const rememberMs = 60_000;
 
 export class Reports {
   readonly #options: ReportsOptions;
-  readonly #inviteChecks: Rate;
+  readonly #inviteChecks: Attempts;
   readonly #missedUpgradeAtMs = new RecentMap<string, number>(addressesMax);
 
   constructor(options: ReportsOptions) {
     this.#options = options;
     // Counted apart from joining: members who reconnect must not lock out a newcomer at their address.
-    this.#inviteChecks = options.newRate("invite-checks", options.limits.invitesPerMinute);
+    this.#inviteChecks = new Attempts(
+      options,
+      "invite-checks",
+      options.limits.invitesPerMinute,
+      requestsFactors.invites,
+    );
   }
 
   /** `/sync` was requested as plain HTTP. A proxy that drops Upgrade still forwards the key. */
@@ -76,13 +82,17 @@ export class Reports {
     if (codes.length > inviteReportsMax || !codes.every((code) => /^[0-9a-f]{32}$/.test(code))) {
       return answerText(response, 400, `codes must list 1 to ${inviteReportsMax} code hashes.`);
     }
-    const retryAfterMs = await this.#inviteChecks.take(visitorOf(request).address, 1);
-    if (retryAfterMs > 0) {
-      setRetryAfter(response, retryAfterMs);
-      return answerText(response, 429, "Too many requests. Try again in a minute.");
-    }
+    const { address } = visitorOf(request);
     try {
-      return answerJson(response, await inviteReports(store, codes, now()));
+      const waitMs = await this.#inviteChecks.begin(address, codes.length);
+      const reports = waitMs > 0 ? [] : await inviteReports(store, codes, now());
+      const retryAfterMs = waitMs || this.#inviteChecks.blockedMs(address);
+      if (retryAfterMs > 0) {
+        setRetryAfter(response, retryAfterMs);
+        return answerText(response, 429, "Too many requests. Try again in a minute.");
+      }
+      if (reports.some(({ state }) => state === "unknown")) this.#inviteChecks.charge(address);
+      return answerJson(response, reports);
     } catch (error) {
       if (!(error instanceof StoreUnavailable)) throw error;
       return answerText(response, 503, "The store is unavailable. Try again.");

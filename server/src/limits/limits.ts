@@ -41,10 +41,12 @@ export const relayLimits = {
 
   // Blobs over HTTP
 
-  /** Of one address and minute: as many bytes as its connections may send. */
+  /** Of one address and minute, without successful downloads: as many bytes as its connections may send. */
   blobRequestsPerMinute: 4_096,
   /** Of one address at a time: a household's browsers, six each. Fewer where few places are left. */
   blobRequestsPerAddressMax: 48,
+  /** How long further requests of an address wait for a place. Below the 30 s that proxies allow. */
+  blobWaitMs: 20_000,
   /** Of all together: 64 MB in memory if all are blobs. */
   blobRequestsMax: 256,
   /** For all of a request: 256 KiB over the slowest line that anybody would send a file over. */
@@ -104,7 +106,7 @@ export const relayLimits = {
   httpConnectionsMax: 2_048,
   /** Of one address, beside its WebSockets: else one could take the places of all. */
   httpConnectionsPerAddressMax: 512,
-  /** Requests for invites per address and minute: guessing 64 bits would take for ever anyway. */
+  /** Requests for unknown invites per address and minute: guessing 64 bits would take for ever anyway. */
   invitesPerMinute: 30,
   /** Requests to /push per address. */
   pushRequestsPerMinute: 1_200,
@@ -112,7 +114,7 @@ export const relayLimits = {
   spacePushesPerMinute: 6_000,
   /** To one device from one space; further ones are dropped. */
   devicePushesPerMinute: 30,
-  /** Tries at the operator's token for new spaces, per address and minute. */
+  /** Failed or anonymous attempts to register a space, per address and minute. */
   newSpacesPerMinute: 60,
   /** How long probes wait for the store. Must stay well below `timeout check` in haproxy.cfg. */
   readyWithinMs: 200,
@@ -246,7 +248,20 @@ export const relayLimits = {
   drainWithinMs: 4_500,
 } as const;
 
-export type RelayLimits = { readonly [Name in keyof typeof relayLimits]: number };
+/** Limits added after a release are optional, because programs pass their own. */
+export type RelayLimits = {
+  readonly [Name in Exclude<keyof typeof relayLimits, "blobWaitMs">]: number;
+} & { readonly blobWaitMs?: number };
+
+/** An address may make this many times more requests in all than failed ones (`attempts.ts`). */
+export const requestsFactors = {
+  /** Joining takes three requests: 400 people a minute. */
+  invites: 40,
+  /** On a private relay each newcomer registers a personal space. */
+  newSpaces: 10,
+  /** A hundred people each download 30 MB. */
+  blobs: 4,
+} as const;
 
 /** How fast somebody may be, and how much an address may do at a time: what SKEIN_LIMITS=off lifts. */
 const rates = [

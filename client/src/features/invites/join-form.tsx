@@ -6,6 +6,7 @@
 import { useEffect, useRef, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { parseUrl } from "../../platform/parse-url.ts";
+import { retryWhileBusy } from "../../runtime/api/invite-retry.ts";
 import type { InvitePreview, InviteRefusal } from "../../runtime/api/invites.ts";
 import { useWays } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
@@ -14,6 +15,7 @@ import { TextField } from "../../ui/field.tsx";
 import { useNow } from "../../ui/observable.ts";
 import { expiryWords } from "../../ui/time-words.ts";
 import { Asked } from "./asked.tsx";
+import { JoinWait } from "./join-wait.tsx";
 import { refusalWords } from "../../runtime/api/refusal-words.ts";
 import { roleWords } from "../common/role-words.ts";
 import { Form } from "../../ui/form.tsx";
@@ -41,17 +43,23 @@ export function JoinForm({
   const { app, show } = useWays();
   const [link, setLink] = useState(opened ?? "");
   const [step, setStep] = useState<Step>({ kind: opened === undefined ? "link" : "reading" });
-  /** Answers to a link that is no longer in the field are ignored. */
-  const asked = useRef(0);
+  const [waitMs, setWaitMs] = useState<number>();
+  /** Aborted when its link is no longer in the field: answers are then ignored. */
+  const attempt = useRef<AbortController>(undefined);
+  useEffect(() => () => attempt.current?.abort(), []);
+  const begin = () => {
+    attempt.current?.abort();
+    attempt.current = new AbortController();
+    return { signal: attempt.current.signal, onWait: setWaitMs };
+  };
 
   const read = (text: string) => {
-    const turn = ++asked.current;
+    const retrying = begin();
     setStep({ kind: "reading" });
-    app
-      .readInvite(text.trim())
+    retryWhileBusy(() => app.readInvite(text.trim()), retrying)
       .catch(unreadable)
       .then((answer) => {
-        if (turn !== asked.current) return;
+        if (retrying.signal.aborted) return;
         if (answer.kind === "refusal") setStep({ kind: "link", refusal: answer });
         else setStep({ kind: "preview", preview: answer, busy: false });
       })
@@ -72,30 +80,36 @@ export function JoinForm({
       <Preview
         preview={preview}
         busy={busy}
-        onBack={() => setStep({ kind: "link" })}
+        waitMs={waitMs}
+        onBack={() => {
+          attempt.current?.abort();
+          setStep({ kind: "link" });
+        }}
         onJoin={() => {
           if (preview.mine !== undefined) {
             onJoined(preview.mine);
             return;
           }
           setStep({ ...step, busy: true });
+          const retrying = begin();
+          const refuse = (refusal: InviteRefusal): void => {
+            if (!retrying.signal.aborted) setStep({ kind: "link", refusal });
+          };
           if (preview.asks) {
-            app
-              .ask(link.trim())
+            retryWhileBusy(() => app.ask(link.trim()), retrying)
               .catch(unreadable)
               .then((answer) => {
-                if (answer !== "asked") return setStep({ kind: "link", refusal: answer });
+                if (answer !== "asked") return refuse(answer);
                 setLink("");
                 setStep({ kind: "link" });
               })
               .catch(() => {});
             return;
           }
-          app
-            .join(link.trim())
+          retryWhileBusy(() => app.join(link.trim()), retrying)
             .catch(unreadable)
             .then((answer) => {
-              if (typeof answer !== "string") return setStep({ kind: "link", refusal: answer });
+              if (typeof answer !== "string") return refuse(answer);
               onJoined(answer);
               // Who invited by hand waits for a code in return.
               if (preview.relay === undefined) show({ kind: "by hand", space: answer, code: link });
@@ -119,7 +133,7 @@ export function JoinForm({
         label="Invite link"
         value={link}
         onChange={(text) => {
-          asked.current++;
+          attempt.current?.abort();
           setLink(text);
           setStep({ kind: "link" });
         }}
@@ -128,6 +142,7 @@ export function JoinForm({
         problem={advice && `${advice.title}. ${advice.advice}`}
         startsFocused={startsFocused}
       />
+      {waitMs !== undefined && <JoinWait waitMs={waitMs} />}
       <Asked />
       <div className="dialog-actions">
         {onCancel !== undefined && (
@@ -159,11 +174,12 @@ function unreadable(): InviteRefusal {
 interface PreviewProps {
   readonly preview: InvitePreview;
   readonly busy: boolean;
+  readonly waitMs: number | undefined;
   readonly onBack: () => void;
   readonly onJoin: () => void;
 }
 
-function Preview({ preview, busy, onBack, onJoin }: PreviewProps) {
+function Preview({ preview, busy, waitMs, onBack, onJoin }: PreviewProps) {
   const nowMs = useNow(30_000);
   const isMine = preview.mine !== undefined;
   const isReader = preview.role === "reader";
@@ -201,8 +217,9 @@ function Preview({ preview, busy, onBack, onJoin }: PreviewProps) {
           ? "You will have read-only access. Members see your name."
           : "Members see your name and what you write here."}
       </p>
+      {waitMs !== undefined && <JoinWait waitMs={waitMs} />}
       <div className="dialog-actions">
-        <Button look="quiet" onPress={onBack} isDisabled={busy}>
+        <Button look="quiet" onPress={onBack} isDisabled={busy && waitMs === undefined}>
           Back
         </Button>
         <Button look="primary" onPress={onJoin} isBusy={busy} startsFocused>

@@ -54,6 +54,8 @@ export interface InviteRefusal {
     | "too fast"
     | "newer version";
   readonly detail: string;
+  /** The relay asked to try again after this time. */
+  readonly retryAfterMs?: number;
 }
 
 export interface InviteOptions {

@@ -67,6 +67,7 @@ import { shownMs } from "../core/shown-ms.ts";
 const relayLifeMsMax = limits.inviteLifeMsMax - 86_400_000;
 /** A relay that is there answers within moments. */
 const fetchWithinMs = 10_000;
+const waitMs = { unstated: 10_000, max: 300_000, spread: 2_000 };
 
 type Failed = { readonly kind: "failed"; readonly detail: string };
 
@@ -389,7 +390,7 @@ function spaceOfCode(cores: readonly SpaceCore[], codeHash: Uint8Array): SpaceTa
 }
 
 async function request(
-  { platform, relay: own }: Device,
+  { platform, env, relay: own }: Device,
   relay: RelayOrigin,
   codeHash: Uint8Array,
   method: "GET" | "POST",
@@ -403,6 +404,14 @@ async function request(
       cache: "no-store",
       signal: AbortSignal.timeout(fetchWithinMs),
     });
+    const seconds = Number(response.headers.get("retry-after"));
+    // The random part keeps a roomful of devices from returning at the same moment.
+    const retryAfterMs = (): number =>
+      (seconds > 0 ? Math.min(seconds * 1_000, waitMs.max) : waitMs.unstated) +
+      env.random.fraction() * waitMs.spread;
+    if (response.status === 503 && seconds > 0) {
+      return { ...refusal("relay unreachable", "it answered 503"), retryAfterMs: retryAfterMs() };
+    }
     switch (response.status) {
       case 200:
         return new Uint8Array(await response.arrayBuffer());
@@ -411,7 +420,7 @@ async function request(
       case 410:
         return refusal("expired or used up", "");
       case 429:
-        return refusal("too fast", "");
+        return { ...refusal("too fast", ""), retryAfterMs: retryAfterMs() };
       default:
         return refusal("relay unreachable", `it answered ${response.status}`);
     }

@@ -1,0 +1,20 @@
+/** Counts down to the next attempt while a busy relay makes a newcomer wait. */
+import { type ReactNode, useEffect, useState } from "react";
+
+export function JoinWait({ waitMs }: { readonly waitMs: number }): ReactNode {
+  const [passedMs, setPassedMs] = useState(0);
+  useEffect(() => {
+    const startMs = performance.now();
+    const timer = setInterval(() => setPassedMs(performance.now() - startMs), 250);
+    return () => clearInterval(timer);
+  }, []);
+  return (
+    <div className="join-wait">
+      <output>The relay is busy. Keep this page open; Skein will continue by itself.</output>
+      <progress aria-label="Waiting for the relay" value={passedMs} max={waitMs} />
+      <span className="field-hint">
+        Next attempt in {Math.max(1, Math.ceil((waitMs - passedMs) / 1_000))} s
+      </span>
+    </div>
+  );
+}

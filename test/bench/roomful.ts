@@ -1,0 +1,96 @@
+/**
+ * A class arrives: SDK devices on one address join within half a minute, then all download one photo. The relay is the
+ * real program with its default limits. The devices share this process, so the times are mostly theirs.
+ */
+import { randomBytes } from "node:crypto";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { openSkein, type Skein } from "@skein/client/sdk/index.ts";
+import { freePort } from "../support/free-port.ts";
+import { startRelayProcess } from "../support/relay.ts";
+import type { Bench } from "./figure.ts";
+
+const arriveEveryMs = 300;
+const photoBytes = 3_000_000;
+const refusalMetrics =
+  /^skein_(?:\w+\{.*"(?:429|503|4429|4503|too_often|too_many|full)".*\}|dropped_connections_total) (\d+)$/gm;
+
+export const roomfulBench: Bench = {
+  name: "roomful",
+  about: "100 devices behind one address join and open one photo, with default limits",
+  async run(say, isShort) {
+    const count = isShort ? 20 : 100;
+    await using started = new AsyncDisposableStack();
+    const folder = await mkdtemp(join(tmpdir(), "skein-roomful-"));
+    started.defer(() => rm(folder, { recursive: true }));
+    const adminPort = await freePort();
+    const { relay, port } = await startRelayProcess({
+      SKEIN_DATA: join(folder, "relay"),
+      SKEIN_ADMIN_PORT: String(adminPort),
+    });
+    started.defer(async () => void (await relay.kill("SIGTERM")));
+    const devices: Skein[] = [];
+    started.defer(async () => void (await Promise.all(devices.map((device) => device.close()))));
+    const open = async (name: string): Promise<Skein> => {
+      const device = await openSkein({
+        data: join(folder, name),
+        name,
+        relay: `http://127.0.0.1:${port}`,
+        relayOnly: true,
+      });
+      devices.push(device);
+      return device;
+    };
+    const teacher = await (await open("Teacher")).createSpace("Class");
+    const photo = randomBytes(photoBytes);
+    const message = await teacher.send("general", "Our trip", {
+      files: [new File([photo], "trip.jpg")],
+    });
+    await teacher.waitFor(message, "sent");
+    const link = await teacher.invite({ uses: count });
+
+    say(`${count} devices join`);
+    const startMs = performance.now();
+    const pupils = await Promise.all(
+      Array.from({ length: count }, async (_, at) => {
+        await pause(at * arriveEveryMs);
+        return (await open(`Pupil ${at}`)).join(link);
+      }),
+    );
+    while ((await teacher.members()).length <= count) await pause(50);
+    const joinedMs = performance.now();
+    say("all open the photo");
+    await Promise.all(
+      pupils.map(async (pupil) => {
+        const file = await pupil.download(message, 0);
+        if (!photo.equals(await file.bytes())) throw new Error("the photo differs");
+      }),
+    );
+    const openedMs = performance.now();
+
+    const metrics = await (await fetch(`http://127.0.0.1:${adminPort}/metrics`)).text();
+    const sum = (lines: RegExp): number =>
+      [...metrics.matchAll(lines)].reduce((total, [, value]) => total + Number(value), 0);
+    return [
+      {
+        figure: "requests and sessions refused",
+        value: sum(refusalMetrics),
+        unit: "",
+        goal: "<= 0",
+      },
+      {
+        figure: `${count} devices have joined, one every ${arriveEveryMs} ms`,
+        value: (joinedMs - startMs) / 1_000,
+        unit: "s",
+      },
+      { figure: "all have the 3 MB photo", value: (openedMs - joinedMs) / 1_000, unit: "s" },
+      {
+        figure: "frames sent from the address",
+        value: sum(/^skein_messages_in_total (\d+)$/gm),
+        unit: "",
+      },
+    ].map((figure) => ({ reference: null, goal: null, ...figure }));
+  },
+};
