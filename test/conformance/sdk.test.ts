@@ -130,10 +130,15 @@ it("concurrent Markdown updates merge", async () => {
     await expect.poll(() => space.readNote("Plan"), patience).toBe(first(second(plan)));
 });
 
-it("concurrent edits follow converted and moved blocks", async () => {
+it.each([
+  ["unchanged", "Paint red\n\n# Buy oak and glue\n\n> Sand twice\n\nSaw\n\nWait\n\nRest\n"],
+  [
+    "reworded",
+    "Now Paint red\n\n# Buy oak and nails\n\n> Then Sand twice\n\nSaw\n\nWait\n\nRest\n",
+  ],
+])("concurrent edits follow converted and moved blocks with %s text", async (_, after) => {
   const { owner, bot } = await pair();
   const before = "Buy oak and glue\n\nSand twice\n\n- Saw\n\nWait\n\nRest\n\nPaint red\n";
-  const after = "Paint red\n\n# Buy oak and glue\n\n> Sand twice\n\nSaw\n\nWait\n\nRest\n";
   const edit = (text: string) =>
     text
       .replace("oak", "elm")

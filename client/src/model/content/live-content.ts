@@ -15,6 +15,7 @@ import {
   Text,
   textOf,
 } from "./content.ts";
+import { rewordedInPlace } from "./reworded-lines.ts";
 import { emptyCellContent } from "./tables.ts";
 import { type Part, writeContent, type WriteOptions } from "./write-content.ts";
 
@@ -50,6 +51,7 @@ export class LiveContent {
 
   /** Must not be called in a transaction that has changed it. */
   put(content: Content, origin: unknown, options?: WriteOptions): void {
+    if (options?.movesLines) this.put(rewordedInPlace(this.content, content), origin);
     if (isSame(this.content, content)) return;
     const { doc } = this.#fragment;
     if (doc === null) throw new Error("a fragment without its document");

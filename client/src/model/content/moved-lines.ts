@@ -8,13 +8,13 @@ import { takeOverLine } from "@skein/shared/note/lines.ts";
 import { type Content, Element, isLine, keyOf, type Piece } from "./content.ts";
 import { MovedTasks, type Stored } from "./moved-tasks.ts";
 
-const lineOf = (piece: Piece): string | undefined =>
+export const lineOf = (piece: Piece): string | undefined =>
   piece instanceof Element && isLine(piece.children) ? keyOf(piece.children) : undefined;
 
-const holdsBlocks = (piece: Piece): piece is Element =>
+export const holdsBlocks = (piece: Piece): piece is Element =>
   piece instanceof Element && piece.name !== "table" && !isLine(piece.children);
 
-const leavesOf = (content: Content): Content =>
+export const leavesOf = (content: Content): Content =>
   content.flatMap((piece) => (holdsBlocks(piece) ? leavesOf(piece.children) : [piece]));
 
 export class MovedLines<Part extends Stored> extends MovedTasks<Part> {

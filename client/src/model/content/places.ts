@@ -40,7 +40,7 @@ export function placesOf(
 }
 
 /** More words than this are not looked up: then the first of one list is the first of the other. */
-const lookupsMax = 1_000_000;
+export const lookupsMax = 1_000_000;
 
 /** The pairs that have the most words in common, in order. */
 function paired(
@@ -87,7 +87,7 @@ export const wordsIn = (piece: Piece): Set<string> =>
 const nothing: ReadonlySet<string> = new Set();
 
 /** From just above 0, for two without a common word, to 1. */
-function likeness(a = nothing, b = nothing): number {
+export function likeness(a = nothing, b = nothing): number {
   let common = 0;
   for (const word of a) if (b.has(word)) common++;
   return 0.01 + (0.99 * 2 * common) / Math.max(1, a.size + b.size);
