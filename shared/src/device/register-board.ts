@@ -45,11 +45,7 @@ export type RegisterTopic =
   /** Who somebody is who may only read. */
   | { readonly kind: "introduction" }
   /** Names of the protocol extensions that a device supports. */
-  | { readonly kind: "features" }
-  /** Signed device revocations of a read-only member, for an owner to copy into the log. */
-  | { readonly kind: "revocations" };
-
-export type ItemsTopic = "features" | "revocations";
+  | { readonly kind: "features" };
 
 interface HeldItems {
   /** The register's. */
@@ -94,7 +90,6 @@ export class RegisterBoard {
   /** Web Push preferences, still encoded and padded. */
   readonly pushes = new Map<ReplicaId, { readonly number: number; readonly plain: Uint8Array }>();
   readonly features = new Map<ReplicaId, HeldItems>();
-  readonly revocations = new Map<ReplicaId, HeldItems>();
 
   readonly #keyring: Keyring;
   readonly #topics = new Map<RegisterName, RegisterTopic>();
@@ -254,11 +249,10 @@ export class RegisterBoard {
       this.pushes.set(replica, { number, plain });
       return true;
     }
-    if (topic.kind === "features" || topic.kind === "revocations") {
+    if (topic.kind === "features") {
       const items = decodeItems(plain);
-      const held = this[topic.kind];
-      if (isMalformed(items) || (held.get(replica)?.number ?? -1) >= number) return false;
-      held.set(replica, { number, items });
+      if (isMalformed(items) || (this.features.get(replica)?.number ?? -1) >= number) return false;
+      this.features.set(replica, { number, items });
       return true;
     }
     if (topic.kind === "handovers") {

@@ -22,7 +22,7 @@ import type { Env } from "../env.ts";
 import type { DocumentId } from "../id/id.ts";
 import type { Plain } from "../log/plain.ts";
 import type { StoredRegister } from "../log/store.ts";
-import { type ItemsTopic, type RegisterTopic, topicName } from "./register-board.ts";
+import { type RegisterTopic, topicName } from "./register-board.ts";
 import { type RegisterPace, registerPace, renewEveryMs } from "./register-pace.ts";
 import {
   alwaysShared,
@@ -242,7 +242,7 @@ export class RegisterDesk {
   }
 
   /** False if nothing changes. */
-  setItems(kind: ItemsTopic, items: readonly Uint8Array[]): boolean {
+  setItems(kind: "features", items: readonly Uint8Array[]): boolean {
     const desk = this.#desk({ kind });
     const value = encodeItems(items);
     if (isSame(desk.value, value)) return false;
@@ -456,7 +456,6 @@ function firstValue({ kind }: RegisterTopic): Value {
     case "push":
       return new Uint8Array(0);
     case "features":
-    case "revocations":
       return encodeItems([]);
     case "clock":
     case "read":
@@ -487,8 +486,7 @@ function decodeValue({ kind }: RegisterTopic, plain: Uint8Array): Value | Malfor
       return decodeHandovers(plain);
     case "push":
       return plain.filter((byte) => byte !== 0);
-    case "features":
-    case "revocations": {
+    case "features": {
       const items = decodeItems(plain);
       return isMalformed(items) ? items : encodeItems(items);
     }

@@ -110,14 +110,14 @@ export function decodeIntroduction(bytes: Uint8Array): Plain | Malformed {
   return isMalformed(plain) ? plain : decodePlain(plain, 0);
 }
 
-/** The value of the `features` and `revocations` registers. */
+/** The value of the `features` register. */
 export const encodeItems = (items: readonly Uint8Array[]): Uint8Array<ArrayBuffer> =>
   new Writer()
     .u8(format)
     .list(items, (to, item) => to.bytes(item))
     .finish();
 
-export const registerItemsMax = 64;
+const registerItemsMax = 64;
 const itemBytesMax = 512;
 
 export const decodeItems = (bytes: Uint8Array): readonly Uint8Array[] | Malformed =>

@@ -59,3 +59,25 @@ const roleByLength = new Map<number, Role>([
   [113, "editor"],
   [145, "owner"],
 ]);
+
+/** `provisional`: revoked, but devices that do not understand revocations get the keys. */
+const denialReasons = ["revoked", "provisional", "outdated"] as const;
+
+/** Says that a rotation leaves a device out on purpose. */
+export interface Denial {
+  readonly device: DeviceId;
+  readonly reason: (typeof denialReasons)[number];
+}
+
+/** A denial travels as a grant of one byte, which versions up to 0.2.0 ignore. */
+export const denialGrant = ({ device, reason }: Denial): Grant => ({
+  recipient: device,
+  ephemeral: new Uint8Array(publicKeyBytes),
+  sealed: Uint8Array.of(denialReasons.indexOf(reason) + 1),
+});
+
+export const denialsAmong = (grants: readonly Grant[]): Denial[] =>
+  grants.flatMap(({ recipient: device, sealed }) => {
+    const reason = sealed.length === 1 ? denialReasons[(sealed[0] ?? 0) - 1] : undefined;
+    return reason === undefined ? [] : [{ device, reason }];
+  });

@@ -10,7 +10,13 @@ import { numberOfRole, type Role } from "../crypto/access-keys.ts";
 import type { DeviceId, MemberId, ReplicaId } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { certificateHash, parseAccessCertificate } from "../protocol/access.ts";
-import { decodeEpoch, type Grant, roleOfGrant } from "./epoch-operation.ts";
+import {
+  decodeEpoch,
+  type Denial,
+  denialsAmong,
+  type Grant,
+  roleOfGrant,
+} from "./epoch-operation.ts";
 import { membershipKinds, type SeenLog, understandMembership } from "./membership-operation.ts";
 import type { Membership } from "./membership.ts";
 import type { Recipient } from "./rotation.ts";
@@ -33,6 +39,8 @@ export interface Epoch {
   readonly authors: ReadonlySet<ReplicaId>;
   /** The greatest role by which each device was given keys. */
   readonly held: ReadonlyMap<DeviceId, Role>;
+  /** Unchecked, each with its author. Use `denialsIn`. */
+  readonly denials?: readonly (Denial & { readonly by: ReplicaId })[];
 }
 
 export class Epochs {
@@ -86,6 +94,10 @@ export class Epochs {
       grants: [...(before?.grants ?? []), ...epoch.grants],
       authors: new Set([...(before?.authors ?? []), id.replica]),
       held,
+      denials: [
+        ...(before?.denials ?? []),
+        ...denialsAmong(epoch.grants).map((denial) => ({ ...denial, by: id.replica })),
+      ],
     });
     return true;
   }
@@ -159,7 +171,11 @@ export function holdingOf(membership: Membership, epoch: Epoch | undefined): Hol
     };
     // Who was named and never came in may have been handed keys.
     if (replicas.length === 0 && isSince(member.since)) judge(brought);
-    for (const { replica, device, deviceKeys, since } of replicas) {
+    judge(epoch?.held.get(id as string as DeviceId));
+    // The revoked devices of current members are handled by denials.ts.
+    const revoked = hasLeft ? (membership.revoked ?? []).filter((each) => each.member === id) : [];
+    const all = [...replicas, ...revoked.flatMap((each) => each.replicas)];
+    for (const { replica, device, deviceKeys, since } of all) {
       const given = epoch?.authors.has(replica) === true ? "owner" : epoch?.held.get(device);
       const held = greater(given, isSince(since) ? brought : undefined);
       judge(held);

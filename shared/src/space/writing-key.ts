@@ -13,6 +13,8 @@ import { type Epoch, holdingOf } from "./epochs.ts";
 import type { MembershipEvent } from "./membership-events.ts";
 import type { Membership } from "./membership.ts";
 import { saltOf } from "./rotation.ts";
+import { isExposed, protectionFrom } from "./denials.ts";
+import { isRevokedLog, revokedDevices } from "./membership-revocation.ts";
 
 const joinedLabel = "skein/joined-content-keys";
 /** Changes apart from each other that are joined: more at a time than ever happen. */
@@ -31,7 +33,8 @@ export function writingKey(
   const changed = all.filter(({ epoch, key }) => epoch.n > 0 && !equalBytes(key, first));
   const known = changed.length > 0 ? changed : all;
   // Who is no owner may have left some, or invented them, that seem newer than all others, or to follow them.
-  const vouched = known.filter(({ epoch }) => isVouchedFor(membership, epoch));
+  const held = known.map(({ epoch }) => epoch);
+  const vouched = known.filter(({ epoch }) => isVouchedFor(membership, epoch, held));
   // What came by a relay alone may be older than those of an owner who has left.
   const isSaid = vouched.some(({ epoch }) => epoch.authors.size > 0);
   const heads = endsOf(isSaid ? vouched : known, epochs);
@@ -40,11 +43,15 @@ export function writingKey(
     ({ epoch }) =>
       epoch.n === heads[0]?.epoch.n &&
       holdingOf(membership, epoch).gone.length === 0 &&
+      !isExposed(membership, epoch) &&
       isAfterRemovals(membership, epoch),
   );
   if (clean !== undefined) return clean.key;
   const newest = heads.slice(0, joinedMax);
-  const against = againstWhoKnows(membership, known, newest);
+  const against = [
+    ...againstWhoKnows(membership, known, newest),
+    ...againstRevoked(membership, known, newest),
+  ];
   const ends = endsOf([...new Set([...against, ...newest])], epochs);
   // Whom they are against may know all others, however many of these are newer.
   const joined = ends.toSorted((a, b) => +against.includes(b) - +against.includes(a));
@@ -82,6 +89,16 @@ function againstWhoKnows(
   const substitute =
     candidates.find(({ epoch }) => isAfterRemovals(membership, epoch)) ?? candidates[0];
   return substitute === undefined ? against : [...against, substitute];
+}
+
+/** The newest key that no revoked device has, if all of `others` are exposed. Its maker may have left. */
+function againstRevoked(
+  membership: Membership,
+  known: readonly Held[],
+  others: readonly Held[],
+): readonly Held[] {
+  const isSafe = ({ epoch }: Held): boolean => !isExposed(membership, epoch);
+  return others.some(isSafe) ? [] : known.filter(isSafe).slice(-1);
 }
 
 const entryOf = ({ id }: Stamp): string => `${id.replica}:${id.seq}`;
@@ -155,15 +172,28 @@ export const isSplit = (
 ): boolean =>
   epochs.some((epoch) => {
     if (epoch.hash === newest.hash) return epoch.n > 0 && !isAfterRemovals(membership, epoch);
-    return epoch.n >= newest.n && epoch.n > 0 && isVouchedFor(membership, epoch);
+    return epoch.n >= newest.n && epoch.n > 0 && isVouchedFor(membership, epoch, epochs);
   });
 
-/** Whether an owner says it, or nobody has yet: it came by a relay. */
+/**
+ * Whether an owner says it, or nobody has yet: it came by a relay.
+ * @param others a revoked device's keys count until one of these denies it. Before that, they may be the only
+ * ones that exclude a former member.
+ */
 export function isVouchedFor(
-  { members, memberByReplica }: Membership,
+  membership: Membership,
   { n, authors }: Epoch,
+  others: readonly Epoch[] = [],
 ): boolean {
+  const { members, memberByReplica } = membership;
+  const isReplaced = (log: ReplicaId): boolean =>
+    revokedDevices(membership).some(
+      (revoked) =>
+        isRevokedLog({ ...membership, revoked: [revoked] }, log) &&
+        others.some((epoch) => protectionFrom(membership, epoch, revoked) !== "none"),
+    );
   const isOwner = (log: ReplicaId) => {
+    if (isReplaced(log)) return false;
     const id = memberByReplica.get(log);
     const member = id && members.get(id);
     return member !== undefined && !member.hasLeft && member.role === "owner";
@@ -185,7 +215,7 @@ export function joinedKeys(
 ): readonly Uint8Array[] {
   const known = withKeys(suite, epochs, contentKeys);
   const isApart = apartFrom(known);
-  const rank = ({ epoch }: Held) => Number(!membership || isVouchedFor(membership, epoch));
+  const rank = ({ epoch }: Held) => Number(!membership || isVouchedFor(membership, epoch, epochs));
   const apart = known.filter((each) => isApart(each)).toSorted((a, b) => rank(a) - rank(b));
   let sets: (readonly Held[])[] = [[]];
   for (const each of apart.slice(-countMax)) {

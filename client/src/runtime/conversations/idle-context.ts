@@ -11,6 +11,7 @@ import type { PersonalSettings } from "../core/settings.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 import { namesakesIn } from "../members/safety.ts";
 import { preferencesOf } from "../push/recipients.ts";
+import { outdatedDevices } from "../core/features.ts";
 
 const contexts = new WeakMap<OpenSpace, IdleContext>();
 
@@ -44,12 +45,27 @@ export class IdleContext {
     );
     this.#members = derived(
       [core.membership, core.registersVersion],
-      ({ members }) => {
+      ({ members, revoked = [] }) => {
+        const outdated = revoked.length === 0 ? [] : outdatedDevices(core, "revocation");
+        const devicesOf = (id: MemberId): string[] =>
+          [
+            ...revoked.flatMap(({ member, device }) =>
+              member === id ? [`revoked ${device}`] : [],
+            ),
+            ...outdated.flatMap(({ member, device }) => (member === id ? [device] : [])),
+          ].toSorted();
         const alike = namesakesIn(core);
         return new Map(
           Array.from(members.values(), ({ id, hasLeft, removedBy, replicas }) => [
             id,
-            [hasLeft, removedBy, replicas.length, alike.get(id), core.nameOf(id)].join(),
+            [
+              hasLeft,
+              removedBy,
+              replicas.length,
+              alike.get(id),
+              core.nameOf(id),
+              ...devicesOf(id),
+            ].join(),
           ]),
         );
       },

@@ -4,8 +4,14 @@ import { introductionPayload } from "@skein/shared/crypto/identity.ts";
 import { signAdmission } from "@skein/shared/space/admission.ts";
 import {
   encodeMembershipOperation,
+  membershipKinds,
   type MembershipOperation,
 } from "@skein/shared/space/membership-operation.ts";
+import {
+  denialGrant,
+  encodeEpoch,
+  grantsPerEpochMax,
+} from "@skein/shared/space/epoch-operation.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 export async function admissionOperations(core: SpaceCore): Promise<readonly RawOperation[]> {
@@ -35,5 +41,16 @@ export async function admissionOperations(core: SpaceCore): Promise<readonly Raw
   }
   const others = record.admission.kind === "founder" ? (record.admission.others ?? []) : [];
   const admits = others.map((member) => ({ kind: "role", member, role: "owner" }) as const);
-  return [introduce, comes, ...admits].map(encodeMembershipOperation);
+  const operations = [introduce, comes, ...admits].map(encodeMembershipOperation);
+  return comes.kind === "genesis" ? [...operations, ...firstDenials(core)] : operations;
+}
+
+/** A new conversation is never handed to devices revoked in its space, so it needs no rotation for them. */
+function firstDenials(core: SpaceCore): readonly RawOperation[] {
+  const [certificate] = core.record.get().certificates;
+  const grants = (core.outer?.()?.membership.get().revoked ?? [])
+    .slice(0, grantsPerEpochMax)
+    .map(({ device }) => denialGrant({ device, reason: "revoked" }));
+  if (certificate === undefined || grants.length === 0 || core.isIntroduced) return [];
+  return [{ kind: membershipKinds.epoch, payload: encodeEpoch(certificate, grants) }];
 }

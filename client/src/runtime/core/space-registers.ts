@@ -23,7 +23,6 @@ export const deviceTopics: readonly RegisterTopic[] = [
   { kind: "push" },
   { kind: "introduction" },
   { kind: "features" },
-  { kind: "revocations" },
 ];
 
 export class SpaceRegisters {

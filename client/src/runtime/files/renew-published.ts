@@ -9,6 +9,7 @@ import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/notice.ts
 import { SnapshotShelf } from "@skein/shared/device/snapshot/shelf.ts";
 import { SnapshotSource } from "@skein/shared/device/snapshot/source.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
+import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { RelayStorage } from "./relay-storage.ts";
 
@@ -28,6 +29,7 @@ export async function renewPublished(
     sessions: () => [session],
   });
   const writerOf: MemberOf = (replica) => {
+    if (isRevokedLog(core.membership.get(), replica)) return undefined;
     const { memberByReplica, members } = core.membership.get();
     const id = memberByReplica.get(replica);
     const member = id && members.get(id);

@@ -6,7 +6,12 @@
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
-import { encodeEpoch, grantsPerEpochMax } from "@skein/shared/space/epoch-operation.ts";
+import {
+  type Denial,
+  denialGrant,
+  encodeEpoch,
+  grantsPerEpochMax,
+} from "@skein/shared/space/epoch-operation.ts";
 import { Epochs, holdingOf, staying } from "@skein/shared/space/epochs.ts";
 import {
   encodeMembershipOperation,
@@ -22,8 +27,12 @@ import {
   sealRotation,
 } from "@skein/shared/space/rotation.ts";
 import { asksForSight } from "@skein/shared/space/writing-key.ts";
+import type { MemberId } from "@skein/shared/id/id.ts";
+import { isKnownToRevoked } from "@skein/shared/space/closing.ts";
+import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { hashOf, withKeysAhead } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { recipientsOf, revocationPlan } from "./revocation-plan.ts";
 
 /** What an owner says of another member. */
 export type MemberChange = Extract<MembershipOperation, { kind: "remove" | "role" }>;
@@ -40,11 +49,13 @@ export async function readEpochs({ device, tag, documents }: SpaceCore): Promise
 /**
  * Says it, with new keys if anybody then holds some that are not theirs, or with what somebody lacks. False if
  * there was nothing to do, or this device has no owner's keys.
+ * @param excludes members whose devices get no keys until they support revocation.
  */
 export const changeMember = (
   core: SpaceCore,
   change?: MemberChange,
   isApart = false,
+  excludes: readonly MemberId[] = [],
 ): Promise<boolean> =>
   // Two tabs would each change them.
   core.device.platform.locks.request(`${core.device.name}/keys/${core.tag}`, async () => {
@@ -52,15 +63,17 @@ export const changeMember = (
     const { certificates, seeds, contentKeys } = core.record.get();
     const newest = certificates.at(-1);
     if (seeds.role !== "owner" || newest === undefined) return false;
+    if (isRevokedLog(core.membership.get(), core.replica)) return false;
     const after = withChange(core.membership.get(), change);
     const epoch = (await readEpochs(core)).get(hashOf(suite, newest));
     const { gone, above, isOwners, lacking } = holdingOf(after, epoch);
     // Who holds none of the keys may be given them by another owner, who has not heard of the removal.
     const isRemoval = change?.kind === "remove";
-    if (gone.length + above.length === 0 && !isRemoval && !isApart) {
+    const plan = revocationPlan(core, after, epoch, excludes);
+    if (gone.length + above.length === 0 && !isRemoval && !isApart && !plan.needsRotation) {
       // Why keys that came by a relay were made the log has yet to tell: perhaps to keep somebody out.
       const isUntold = epoch === undefined && certificates.length > 1;
-      const recipients = isUntold ? [] : lacking;
+      const recipients = isUntold ? [] : lacking.filter(({ device }) => !plan.excluded.has(device));
       const contentKey = contentKeyOf(suite, newest, contentKeys);
       if (contentKey === undefined || (change === undefined && recipients.length === 0)) {
         return false;
@@ -70,12 +83,24 @@ export const changeMember = (
       return true;
     }
     const before = { certificate: newest, admin: seeds.admin };
-    const keys = await newKeys(suite, env.random, before, isOwners);
-    const epochs = await epochsFor(core, keys.certificates, keys, staying(after));
+    // A denied device may hold the admin key without the log saying so.
+    const takesAdminKey = isOwners || plan.needsRotation;
+    const keys = await newKeys(suite, env.random, before, takesAdminKey);
+    const epochs = await epochsFor(
+      core,
+      keys.certificates,
+      keys,
+      recipientsOf(after, plan),
+      plan.denials,
+    );
     // Nobody else could bring keys of their own, and all others read in the log who has removed them.
-    if (isOwners) core.announceKeys();
-    const sight = asksForSight(after) ? ({ kind: "seen", logs: [] } as const) : undefined;
-    await say(core, change ?? sight, [...revocationsFor(core.membership.get(), change), ...epochs]);
+    if (takesAdminKey) core.announceKeys();
+    const revocations = revocationsFor(core.membership.get(), change);
+    const sight =
+      asksForSight(after) || revocations.length > 0
+        ? ({ kind: "seen", logs: [] } as const)
+        : undefined;
+    await say(core, change ?? sight, [...revocations, ...epochs]);
     const coming = { ...keys, contentKeys: [keys.contentKey] };
     await core.changeRecord((record) => withKeysAhead(record, coming, true));
     return true;
@@ -98,8 +123,9 @@ export const leave = (core: SpaceCore): Promise<void> =>
     if (seeds.role !== "owner" || newest === undefined || contentKey === undefined) return;
     const epoch = (await readEpochs(core)).get(hashOf(suite, newest));
     if (epoch === undefined && certificates.length > 1) return;
+    const { excluded } = revocationPlan(core, core.membership.get(), epoch);
     const heirs = holdingOf(core.membership.get(), epoch).lacking.filter(
-      ({ role }) => role === "owner",
+      ({ role, device }) => role === "owner" && !excluded.has(device),
     );
     if (heirs.length === 0) return;
     await say(core, undefined, await epochsFor(core, [newest], { seeds, contentKey }, heirs));
@@ -132,21 +158,26 @@ export async function handBack(
 
 /** Links outlive a change of keys, and whoever is removed may have kept those by which they came. */
 function revocationsFor(
-  { invites, events }: Membership,
+  membership: Membership,
   change: MemberChange | undefined,
 ): readonly RawOperation[] {
-  if (change?.kind !== "remove") return [];
+  const { invites, events } = membership;
+  const removed = change?.kind === "remove" ? change.member : undefined;
   const theirs = new Set(
     events.flatMap((event) =>
-      event.kind === "joined" && event.member === change.member ? [event.invite] : [],
+      event.kind === "joined" && event.member === removed ? [event.invite] : [],
     ),
   );
-  return invites.flatMap(({ invite, revoked }) =>
-    revoked || !theirs.has(invite)
-      ? []
-      : [encodeMembershipOperation({ kind: "revoke", publicKey: fromHex(invite) })],
-  );
+  const open = invites.filter(({ revoked }) => !revoked);
+  // Older devices would otherwise renew these with the new keys.
+  const exposed = open.filter((each) => isKnownToRevoked(membership, each)).slice(0, exposedMax);
+  return open
+    .filter((each) => theirs.has(each.invite) || exposed.includes(each))
+    .map(({ invite }) => encodeMembershipOperation({ kind: "revoke", publicKey: fromHex(invite) }));
 }
+
+/** So many fit into an entry beside the keys. A `close` follows for all of them. */
+const exposedMax = 64;
 
 /** Operations, each of which fits into an entry. */
 async function epochsFor(
@@ -154,8 +185,12 @@ async function epochsFor(
   certificates: readonly Uint8Array[],
   keys: Parameters<typeof sealGrants>[2],
   recipients: readonly Recipient[],
+  denials: readonly Denial[] = [],
 ): Promise<readonly RawOperation[]> {
-  const grants = await sealGrants(device.suite, tag, keys, recipients);
+  const grants = [
+    ...denials.map(denialGrant),
+    ...(await sealGrants(device.suite, tag, keys, recipients)),
+  ];
   const certificate = certificates.at(-1) ?? new Uint8Array();
   const epochs = certificates.slice(0, -1).map((each) => encodeEpoch(each, []));
   for (let at = 0; at === 0 || at < grants.length; at += grantsPerEpochMax) {

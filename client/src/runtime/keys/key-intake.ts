@@ -15,6 +15,7 @@ import {
   type OwnKeys,
 } from "@skein/shared/space/rotation.ts";
 import { joinedKeys, writingKey } from "@skein/shared/space/writing-key.ts";
+import { denialsAmong } from "@skein/shared/space/epoch-operation.ts";
 import {
   hashOf,
   knownCertificate,
@@ -151,10 +152,15 @@ export class KeyIntake {
     const own = this.#own;
     const last = certificates.at(-1) ?? new Uint8Array();
     let grant = await openGrants(suite, core.tag, own, last, handed.grants);
-    const recovery = grant === "none" ? await recoveryKeys(core, own.firstKey) : undefined;
+    const denials = denialsAmong(handed.grants);
+    const isRevoked = denials.some(
+      ({ device, reason }) => device === own.device && reason !== "outdated",
+    );
+    const recovery =
+      grant === "none" && !isRevoked ? await recoveryKeys(core, own.firstKey) : undefined;
     if (recovery) grant = await openGrants(suite, core.tag, recovery, last, handed.grants);
     if (typeof grant === "string") {
-      if (!handed.gone.includes(core.me)) return;
+      if (!isRevoked && !handed.gone.includes(core.me)) return;
       // Whoever made these keys may not have heard what this device has said of them. With the answer to its plea
       // nobody is given any.
       if (handed.grants.length > 0 && (await unheardWords(core)).length > 0) return;

@@ -4,6 +4,7 @@ import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { LackingKeysOptions } from "./lacking-keys.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import type { RevocationDelivery } from "./revocation-delivery.ts";
 
 export interface LeaderKeysOptions extends LackingKeysOptions {
   /** Of a conversation: the space that it belongs to. */
@@ -27,6 +28,8 @@ export interface LeaderKeysOptions extends LackingKeysOptions {
   readonly onDue: () => void;
   /** Calls back in a moment, where time is not the browser's. */
   readonly soon?: (run: () => void) => void;
+  /** Ticked and closed with the key service. */
+  readonly revocations?: RevocationDelivery;
   /** Seals recovery grants. Default: the device's suite. The simulator gives it its own random stream. */
   readonly recoverySuite?: Suite;
 }

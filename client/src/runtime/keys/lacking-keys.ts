@@ -19,6 +19,7 @@ import { hashOf, withKeysToRead } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { releasedKeys } from "./released-keys.ts";
+import { revocationPlan } from "./revocation-plan.ts";
 
 export interface LackingKeysOptions {
   readonly core: SpaceCore;
@@ -123,11 +124,13 @@ export class LackingKeys {
     const { core, othersHere, whisper } = this.#options;
     const { suite, env } = core.device;
     const { certificates } = core.record.get();
-    if (certificates.length > 1 && !epochs.get(hashOf(suite, certificates.at(-1)))) return;
+    const newest = epochs.get(hashOf(suite, certificates.at(-1)));
+    if (certificates.length > 1 && !newest) return;
     const id = core.memberOf(from);
     const member = id && core.membership.get().members.get(id);
     const asking = member && member.replicas.find(({ replica }) => replica === from);
     if (asking === undefined || member === undefined || member.hasLeft) return;
+    if (revocationPlan(core, core.membership.get(), newest).excluded.has(asking.device)) return;
     // Whoever has written it has the key.
     const isOurs = logs.some(({ replica }) => replica === core.replica);
     if (!isOurs && (attempt < 2 || env.random.fraction() * othersHere() > answersMin)) return;
@@ -182,7 +185,7 @@ export class LackingKeys {
     const { core } = this.#options;
     const { suite } = core.device;
     const { contentKeys } = core.record.get();
-    const said = signed.filter((epoch) => isVouchedFor(core.membership.get(), epoch));
+    const said = signed.filter((epoch) => isVouchedFor(core.membership.get(), epoch, signed));
     const newest = said.flatMap((epoch) =>
       epoch.n < (said.at(-1)?.n ?? 0)
         ? []

@@ -18,6 +18,7 @@ import type { Recipient } from "@skein/shared/space/rotation.ts";
 import { isSplit } from "@skein/shared/space/writing-key.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
 import { isLetGo } from "@skein/shared/space/parting.ts";
+import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { Network } from "../api/sync.ts";
 import { changeMember, handBack, readEpochs } from "./key-change.ts";
 import { hashOf, knownCertificate, shownKeys } from "../core/key-record.ts";
@@ -41,6 +42,8 @@ import { KeyIntake } from "./key-intake.ts";
 import { KeyDelivery } from "./key-delivery.ts";
 import { RelayReentry } from "./relay-reentry.ts";
 import { trackTask, trackWork } from "../core/pending-work.ts";
+import type { RevocationDelivery } from "./revocation-delivery.ts";
+import { hasVoidRecipient, revocationPlan } from "./revocation-plan.ts";
 
 /** @public */
 export type { LeaderKeysOptions } from "./key-options.ts";
@@ -57,6 +60,7 @@ const toldWithinMs = 30_000;
 const askedWithinMs = 2 * pleaMsMax;
 
 export class LeaderKeys {
+  readonly revocations: RevocationDelivery | undefined;
   readonly #options: LeaderKeysOptions;
   readonly #lacking: LackingKeys;
   readonly #signed: SignedEpochs;
@@ -91,6 +95,7 @@ export class LeaderKeys {
   constructor(options: LeaderKeysOptions) {
     const { core } = options;
     this.#options = options;
+    this.revocations = options.revocations;
     this.#lacking = new LackingKeys(options);
     this.#signed = new SignedEpochs(core);
     this.#intake = new KeyIntake(core, this.#signed);
@@ -110,6 +115,7 @@ export class LeaderKeys {
     this.#undo = [
       core.membership.subscribe(look),
       options.parent?.membership.subscribe(look) ?? (() => {}),
+      this.revocations?.outdated.subscribe(look) ?? (() => {}),
       core.onApplied.on((entries) => this.#heard(entries)),
       core.onNewKeys.on(() => this.expectKeys()),
       core.onMissed.on(() => {
@@ -206,11 +212,13 @@ export class LeaderKeys {
       this.#isAtRelay ? this.#closeAtMs : never,
       this.#lacking.wakeAtMs(),
       this.#goneOutside.wakeAtMs(),
+      this.revocations?.wakeAtMs() ?? never,
     );
   }
 
   tick(): void {
     const now = this.#now;
+    this.revocations?.tick(() => this.#hasReadAll);
     const lacking = async () => this.#lacking.tick(await this.#epochs);
     lacking().catch((error: unknown) => this.#failed(error));
     this.#entry.tick(this.#taking).catch((error: unknown) => this.#failed(error));
@@ -221,6 +229,7 @@ export class LeaderKeys {
   close(): void {
     this.#closed = true;
     this.#delivery.release();
+    this.revocations?.close();
     for (const undo of this.#undo) undo();
   }
 
@@ -234,6 +243,11 @@ export class LeaderKeys {
    */
   get #isNobodys(): boolean {
     return this.#now >= this.#untoldSinceMs + toldWithinMs;
+  }
+
+  get #isRevoked(): boolean {
+    const { membership, replica } = this.#options.core;
+    return isRevokedLog(membership.get(), replica);
   }
 
   get #hasReadAll(): boolean {
@@ -359,7 +373,10 @@ export class LeaderKeys {
     const isUntold = epoch === undefined && certificates.length > 1;
     const { gone, above, lacking } = holdingOf(core.membership.get(), epoch);
     const removed = this.#goneOutside.due(this.#now);
-    const count = gone.length + above.length + lacking.length + removed.length;
+    const { needsRotation, excluded } = revocationPlan(core, core.membership.get(), epoch);
+    const isVoided = hasVoidRecipient(core.membership.get(), epoch);
+    const entitled = lacking.filter(({ device }) => !excluded.has(device));
+    const count = gone.length + above.length + entitled.length + removed.length;
     const { n, hash } = knownCertificate(core.device.suite, certificates.at(-1));
     // Those that the relay knows go on; whoever is not there would only run a race with them.
     const isNewest = this.#isAtRelay && ahead === undefined;
@@ -369,7 +386,7 @@ export class LeaderKeys {
     else this.#untoldSinceMs = Math.min(this.#untoldSinceMs, this.#now);
     const isNobodys = this.#isNobodys;
     this.#wasNobodys = isNobodys;
-    const isDue = isUntold ? isNobodys : count > 0 || isApart;
+    const isDue = isUntold ? isNobodys : count > 0 || isApart || needsRotation || isVoided;
     // Whoever is no owner any more would hold the keys that they make, and make others for it.
     const me = core.membership.get().members.get(core.me);
     const isOwner = seeds.role === "owner" && me?.role === "owner" && !me.hasLeft;
@@ -378,7 +395,7 @@ export class LeaderKeys {
       isNewest && !isUntold && !isOwner && seeds.role === "owner" && left === undefined;
     const waitsForOwnersMs = mayHandBack ? this.#waitsForOwnersMs(lacking) : never;
     const isToHandBack = waitsForOwnersMs < never;
-    if (!isToHandBack && (!isDue || !isOwner || isOver !== undefined)) {
+    if (this.#isRevoked || (!isToHandBack && (!isDue || !isOwner || isOver !== undefined))) {
       this.#dueSinceMs = never;
       return;
     }
@@ -389,7 +406,8 @@ export class LeaderKeys {
     // The log tells of it in a moment; what is still to do then is tried again.
     this.#dueSinceMs = this.#now + changeAgainMs;
     // Others write under these keys who may have removed them: that stands in what is still to be read.
-    const isNew = isApart || isNobodys || gone.length + above.length + removed.length > 0;
+    const isNew =
+      needsRotation || isApart || isNobodys || gone.length + above.length + removed.length > 0;
     if (!isToHandBack && !isNew && !this.#hasReadAll) {
       if (!this.#isAtRelay) this.#dueSinceMs = this.#now + readAgainMs;
       return;
@@ -397,7 +415,11 @@ export class LeaderKeys {
     const [member] = removed;
     if (this.#allowance.take() === 0) return;
     if (isToHandBack) return handBack(core, this.#options.request);
-    await changeMember(core, member && { kind: "remove", member, cut: [] }, isApart || isNobodys);
+    await changeMember(
+      core,
+      member && { kind: "remove", member, cut: [] },
+      isApart || isNobodys || isVoided,
+    );
   }
 
   /**
@@ -423,7 +445,7 @@ export class LeaderKeys {
     const membership = core.membership.get();
     const me = membership.members.get(core.me);
     const closing = me?.role === "owner" && !me.hasLeft ? closingFor(membership) : undefined;
-    if (closing === undefined) {
+    if (closing === undefined || this.#isRevoked) {
       this.#closeAtMs = never;
       return;
     }

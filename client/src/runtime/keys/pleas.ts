@@ -32,14 +32,19 @@ import {
 } from "@skein/shared/space/rotation.ts";
 import { decodeUnheardWord, encodeUnheardWord } from "@skein/shared/space/unheard-word.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
+import { isKnownToRevoked } from "@skein/shared/space/closing.ts";
 import { changeMember } from "./key-change.ts";
-import { firstAndNewest, knownCertificate } from "../core/key-record.ts";
+import { firstAndNewest, hashOf, knownCertificate } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { revocationPlan } from "./revocation-plan.ts";
 
 /** Who has used a link in time may have come no further, and their clock may be wrong. */
 const lateMs = 24 * 60 * 60_000;
 /** Some fifty words; a whisper holds twice as much. */
 const unheardBytesMax = 8_192;
+/** An excluded device cannot publish its `features` register, so its request says that it has updated. */
+const supportsRevocation: RawOperation = { kind: 0x03, payload: new Uint8Array() };
 
 export async function sealPlea(core: SpaceCore): Promise<Uint8Array> {
   const { suite } = core.device;
@@ -49,7 +54,11 @@ export async function sealPlea(core: SpaceCore): Promise<Uint8Array> {
   const certificates = firstAndNewest(held, limits.certificatesMax)
     .toReversed()
     .map((each) => knownCertificate(suite, each).hash);
-  const operations = [...(await core.admission()), ...(await unheardWords(core))];
+  const operations = [
+    ...(await core.admission()),
+    ...(await unheardWords(core)),
+    supportsRevocation,
+  ];
   const [firstKey = new Uint8Array()] = contentKeys;
   const plea = encodeWhisperContent({ kind: "plea", certificates, operations });
   // Which others they have nobody outside can tell.
@@ -118,7 +127,17 @@ export async function answerPlea(
   const claims = await claimsOf(core, from, plea);
   const introduced = claims.find((claim) => claim.kind === "introduced")?.introduction;
   if (introduced === undefined) return false;
-  const { memberId } = introduced;
+  const { memberId, deviceId } = introduced;
+  if (
+    [core, parent].some(
+      (each) => each && isRevokedDevice(each.membership.get(), memberId, deviceId),
+    )
+  )
+    return false;
+  const epoch = epochs.get(hashOf(suite, certificates.at(-1)));
+  const { excluded } = revocationPlan(core, core.membership.get(), epoch);
+  const isUpdated = plea.operations.some(({ kind }) => kind === supportsRevocation.kind);
+  if (excluded.has(deviceId) && !isUpdated) return false;
   const isOutside = parent?.membership.get().members.get(memberId)?.removedBy !== undefined;
   const role =
     (isOutside ? undefined : await letInByTheirWords(core, from, plea, memberId)) ??
@@ -218,5 +237,6 @@ function roleOf(
     !revoked &&
     (expiresMs === undefined || nowMs < expiresMs + lateMs) &&
     (usesAllowed === undefined || usesMade < usesAllowed);
-  return invites.find((each) => each.invite === joined && mayStillJoin(each))?.role;
+  const offer = invites.find((each) => each.invite === joined && mayStillJoin(each));
+  return offer && !isKnownToRevoked(core.membership.get(), offer) ? offer.role : undefined;
 }

@@ -35,6 +35,7 @@ import { Effects } from "@skein/shared/sync/effects.ts";
 import type { PassingOn } from "@skein/shared/sync/passing-on.ts";
 import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
+import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { forgottenAfterMs } from "../core/attention-desk.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { IgnoredBecause, PresenceFact } from "../core/status.ts";
@@ -126,7 +127,8 @@ export class LeaderPresence {
   facts(): readonly PresenceFact[] {
     const { core } = this.#options;
     return this.#gossiper.presence.devices(this.#now()).flatMap((device) => {
-      if (device.replica === core.replica) return [];
+      if (device.replica === core.replica || isRevokedLog(core.membership.get(), device.replica))
+        return [];
       const { replica, presence, where, typing, via, heardAtMs } = device;
       return [{ replica, presence, where, typing, via, heardAtMs }];
     });
@@ -375,6 +377,7 @@ export class LeaderPresence {
     const whisper = await verifyWhisper(core.device.suite, core.tag, publicKey, bytes);
     // Whoever forwarded it cannot look inside: nobody here is to blame.
     if (isRefusal(whisper)) return whisper.fault;
+    if (isRevokedLog(core.membership.get(), whisper.from)) return "of no member";
     if (core.memberOf(whisper.from) === undefined) {
       const said = await this.#read(whisper);
       const isPlea = typeof said === "object" && said.content.kind === "plea";

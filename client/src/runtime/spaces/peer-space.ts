@@ -27,10 +27,10 @@ export function peerSpaceOf(
     access,
     standing: {
       mayWrite: (replica) => {
+        if (!devices.isWelcome(replica)) return false;
         const member = devices.memberAt(replica);
         // They may have been given another role since, which only they can tell us.
-        if (member === undefined || (member.role === "reader" && !member.hasLeft)) return undefined;
-        return !member.hasLeft;
+        return member === undefined || member.role === "reader" ? undefined : true;
       },
       newestCertificate: () => core.record.get().certificates.at(-1),
     },

@@ -1,6 +1,7 @@
 /** The other devices that are online in a space, and their roles. */
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
+import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
@@ -22,7 +23,10 @@ export class PresentDevices {
 
   /** Who has gone is connected with no more. */
   isWelcome(replica: ReplicaId): boolean {
-    return this.memberAt(replica)?.hasLeft !== true;
+    return (
+      this.memberAt(replica)?.hasLeft !== true &&
+      !isRevokedLog(this.#core.membership.get(), replica)
+    );
   }
 
   memberAt(replica: ReplicaId): Member | undefined {
@@ -41,7 +45,6 @@ export class PresentDevices {
   }
 
   isOwners(replica: ReplicaId): boolean {
-    const { role, hasLeft } = this.memberAt(replica) ?? {};
-    return role === "owner" && hasLeft === false;
+    return this.memberAt(replica)?.role === "owner" && this.isWelcome(replica);
   }
 }

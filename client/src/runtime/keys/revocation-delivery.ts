@@ -1,0 +1,160 @@
+/**
+ * Publishes device revocations in one space: the user's own from the personal space, and on an owner's
+ * device those from the parent space and from readers' registers. The work is derived from stored state,
+ * so it survives restarts.
+ */
+import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import type { Replica } from "@skein/shared/replica.ts";
+import {
+  encodeMembershipOperation,
+  type MembershipOperation,
+} from "@skein/shared/space/membership-operation.ts";
+import {
+  isRevokedLog,
+  revocationOperations,
+  revokedDevices,
+} from "@skein/shared/space/membership-revocation.ts";
+import type { RevokedDevice } from "@skein/shared/space/membership.ts";
+import { derived, type Observable, sameValue } from "../../platform/observable.ts";
+import { advertiseFeatures, outdatedDevices } from "../core/features.ts";
+import { trackWork } from "../core/pending-work.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { changeAgainMs, never, soonMs } from "./key-options.ts";
+
+interface OwnRevocations {
+  readonly changed: Observable<unknown>;
+  concerning(core: SpaceCore): readonly RevokedDevice[];
+  isDisowned(entry: string): boolean;
+}
+
+interface DeliveryOptions {
+  readonly core: SpaceCore;
+  readonly parent: SpaceCore | undefined;
+  readonly desk: RegisterDesk;
+  readonly replica: Replica;
+  /** Whether `core` has taken in all that the replica has applied. */
+  readonly isCurrent: () => boolean;
+  readonly onDue: () => void;
+}
+
+export class RevocationDelivery {
+  /** Changes when an older device updates or joins, in a space with revocations. */
+  readonly outdated: Observable<unknown>;
+  readonly #options: DeliveryOptions;
+  readonly #undo: (() => void)[];
+  #own: OwnRevocations | undefined;
+  #dueAtMs = never;
+  #isWriting = false;
+
+  constructor(options: DeliveryOptions) {
+    const { core, parent = core } = options;
+    this.#options = options;
+    this.outdated = derived(
+      [core.membership, core.registersVersion, parent.registersVersion],
+      (membership) => revokedDevices(membership).length > 0 && outdatedDevices(core, "revocation"),
+      sameValue,
+    );
+    this.#undo = [...new Set([core.membership, parent.membership, core.record])].map((source) =>
+      source.subscribe(() => this.#check()),
+    );
+  }
+
+  start(own: OwnRevocations): void {
+    this.#own = own;
+    this.#undo.push(own.changed.subscribe(() => this.#check()));
+    this.#check();
+  }
+
+  wakeAtMs(): number {
+    return this.#dueAtMs;
+  }
+
+  tick(hasReadAll: () => boolean): void {
+    const { device, tag } = this.#options.core;
+    const nowMs = device.env.clock.now();
+    if (nowMs < this.#dueAtMs) return;
+    const [next] = this.#unpublished();
+    this.#dueAtMs = next === undefined ? never : nowMs + soonMs;
+    // A revocation voids the device's invites and grants that its publisher has not applied.
+    if (next === undefined || this.#isWriting || !this.#isInSync || !hasReadAll()) return;
+    this.#isWriting = true;
+    const report = (error?: unknown): void => {
+      this.#isWriting = false;
+      device.troubles.storage(`revocation ${tag}`, error);
+    };
+    trackWork(device, "revoking a device", this.#publish(next)).then(() => report(), report);
+  }
+
+  close(): void {
+    for (const undo of this.#undo) undo();
+  }
+
+  get #isInSync(): boolean {
+    const { replica, isCurrent } = this.#options;
+    const sessions = [...replica.exchange.sessions];
+    const relays = sessions.filter(({ withRelay }) => withRelay);
+    const isEqual = (relays.length > 0 ? relays : sessions).some(({ equal }) => equal);
+    return isEqual && replica.isAtRest && isCurrent();
+  }
+
+  #check(): void {
+    const { core, desk, onDue } = this.#options;
+    // The participants of a conversation may no longer share its space.
+    if (revokedDevices(core.membership.get()).length > 0 && advertiseFeatures(desk)) onDue();
+    if (this.#dueAtMs !== never || this.#unpublished().length === 0) return;
+    this.#dueAtMs = core.device.env.clock.now();
+    onDue();
+  }
+
+  #unpublished(): readonly RevokedDevice[] {
+    const { core, parent } = this.#options;
+    const membership = core.membership.get();
+    const { kind, left, removed } = core.record.get();
+    const me = membership.members.get(core.me);
+    const isIn = me?.replicas.some(({ replica }) => replica === core.replica) === true;
+    if (!isIn || kind === "personal" || removed !== undefined || left === "leaving") return [];
+    const outer = parent?.membership.get() ?? {};
+    if (parent !== undefined && isRevokedLog(outer, parent.replica)) return [];
+    const here = revokedDevices(membership);
+    const published = ({ member, device }: RevokedDevice): RevokedDevice | undefined =>
+      here.find((each) => each.member === member && each.device === device);
+    const own = (this.#own?.concerning(core) ?? []).filter(
+      (each) => published(each)?.isConfirmed !== true,
+    );
+    if (me.role !== "owner" || me.hasLeft || !core.mayWrite) return own;
+    const copies = [...here, ...revokedDevices(outer)].filter(
+      (each) =>
+        each.member !== core.me &&
+        membership.members.get(each.member)?.hasLeft === false &&
+        published(each)?.isLogged !== true,
+    );
+    return [...own, ...copies];
+  }
+
+  async #publish(revoked: RevokedDevice): Promise<void> {
+    const { core } = this.#options;
+    const operations = revocationOperations(
+      revoked,
+      core.membership.get(),
+      core.vector.get(),
+      ({ entry }) => revoked.member === core.me && this.#own?.isDisowned(entry) !== true,
+    );
+    if (!core.mayWrite) return this.#publishAsReader(operations);
+    const written = await Promise.all(operations.map((each) => core.appendMembership(each)));
+    await core.untilApplied(Math.max(...written.map(({ head }) => head.to)), changeAgainMs);
+  }
+
+  #publishAsReader(revocations: readonly MembershipOperation[]): void {
+    const { desk, onDue } = this.#options;
+    const { introduction } = desk;
+    if (introduction === undefined) return;
+    const { operations } = introduction;
+    const added = revocations
+      .map(encodeMembershipOperation)
+      .filter(({ payload }) => !operations.some((each) => equalBytes(each.payload, payload)));
+    if (added.length === 0) return;
+    desk.introduce({ ...introduction, operations: [...operations, ...added] });
+    onDue();
+  }
+}

@@ -1,0 +1,54 @@
+/** Which revoked devices an epoch's keys are safe from, according to its denials. */
+import type { DeviceId } from "../id/id.ts";
+import type { Denial } from "./epoch-operation.ts";
+import type { Epoch } from "./epochs.ts";
+import { isRevokedLog, revokedDevices } from "./membership-revocation.ts";
+import type { Membership, RevokedDevice } from "./membership.ts";
+
+/** Any writer can repeat a certificate, so only the denials of owners count. */
+export function denialsIn(membership: Membership, epoch: Epoch | undefined): readonly Denial[] {
+  const { owners, memberByReplica } = membership;
+  return (epoch?.denials ?? []).filter(
+    ({ by }) =>
+      owners.some((id) => id === memberByReplica.get(by)) && !isRevokedLog(membership, by),
+  );
+}
+
+/** The revoked devices that new keys must deny. Those of former members get no keys anyway. */
+export function devicesToDeny(membership: Membership): readonly RevokedDevice[] {
+  const { members } = membership;
+  // Anyone can sign a revocation that names another member's device id.
+  const isInUse = (device: DeviceId): boolean =>
+    [...members.values()].some(
+      ({ hasLeft, replicas }) => !hasLeft && replicas.some((each) => each.device === device),
+    );
+  return revokedDevices(membership).filter(
+    ({ member, device }) => members.get(member)?.hasLeft === false && !isInUse(device),
+  );
+}
+
+/**
+ * - `none`: the keys were made without knowledge of the revocation.
+ * - `leaked`: the device was granted them afterwards, as owners on 0.2.0 do.
+ * - `provisional`: older devices have them, and may pass them on.
+ */
+export function protectionFrom(
+  membership: Membership,
+  epoch: Epoch | undefined,
+  { device, replicas }: RevokedDevice,
+): "none" | "leaked" | "provisional" | "final" {
+  const denial = denialsIn(membership, epoch).find(
+    (each) => each.device === device && each.reason !== "outdated",
+  );
+  if (epoch === undefined || denial === undefined) return "none";
+  if (epoch.held.has(device) || replicas.some(({ replica }) => epoch.authors.has(replica))) {
+    return "leaked";
+  }
+  return denial.reason === "revoked" ? "final" : "provisional";
+}
+
+/** Whether a revoked device has, or may have, the epoch's keys. */
+export const isExposed = (membership: Membership, epoch: Epoch | undefined): boolean =>
+  devicesToDeny(membership).some((revoked) =>
+    ["none", "leaked"].includes(protectionFrom(membership, epoch, revoked)),
+  );
