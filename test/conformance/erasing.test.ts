@@ -135,7 +135,7 @@ it("erases a disappearing message before it expires", async () => {
 });
 
 it("leaves other people's messages, and messages that share the entry", async () => {
-  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const [ben, ana] = await talking(world, "Ben", "Ana");
   await ben.channel.post("by Ben");
   const message = stampOfName(ana.channel.nameOf(await keyOf(ana, "by Ben")) ?? "");
   if (message === undefined) throw new Error("no stamp");

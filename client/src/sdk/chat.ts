@@ -52,6 +52,8 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
       life.write((signal) =>
         inChannel(channel, async (open, home) => {
           checkWritable(home);
+          if (home.core.rules.isAnnouncementOnly(open.id) && !home.core.rules.mayModerate)
+            throw new SkeinError("read-only", `Only owners can post in "${channel}".`);
           checkMessage(text, files);
           if (replyTo !== undefined) await requireRow(open, currentId(home.core, replyTo));
           const attached = await attach(home, files, signal);

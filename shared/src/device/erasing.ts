@@ -66,12 +66,20 @@ export async function eraseQueued(options: ErasingOptions, nowMs: number): Promi
   // A snapshot part that is still to come would bring the text back.
   const incomplete = new Set(pending.map(({ document }) => document));
   let isDone = true;
-  for (const { key, value } of rows) {
+  // Imported messages share a Lamport time, and are erased in one go.
+  const groups = Map.groupBy(
+    rows,
+    ({ key, value }) => `${partOf<DocumentId>(key, 2)} ${value as number}`,
+  );
+  for (const [first, ...rest] of groups.values()) {
+    if (first === undefined) continue;
+    const { key, value } = first;
+    const keys = [key, ...rest.map((row) => row.key)] as const;
     const channel = partOf<DocumentId>(key, 2);
     const found = incomplete.has(channel)
       ? undefined
       : await collect(options, channel, value as number);
-    if (found === undefined || !(await carryOut(options, key, found, nowMs))) isDone = false;
+    if (found === undefined || !(await carryOut(options, keys, found, nowMs))) isDone = false;
   }
   return isDone;
 }
@@ -145,7 +153,7 @@ function holdsOnly({ plain }: OpenedEntry, stamp: Stamp, message: Stamp): boolea
 
 async function carryOut(
   options: ErasingOptions,
-  queued: Key,
+  [queued, ...alsoQueued]: readonly [Key, ...Key[]],
   found: readonly Erased[],
   nowMs: number,
 ): Promise<boolean> {
@@ -158,7 +166,7 @@ async function carryOut(
     const parts = { ...beginningWith(space, partOf<DocumentId>(queued, 2)), limit: 1 };
     if ((await tx.range(stores.pending, parts)).length > 0) return false;
     if ((await tx.get(stores.expiries, queued)) === undefined) return false;
-    tx.delete(stores.expiries, queued);
+    for (const key of [queued, ...alsoQueued]) tx.delete(stores.expiries, key);
     for (const erased of found) {
       for (const entry of erased.entries) {
         const { replica, seq, hash, plain } = entry;

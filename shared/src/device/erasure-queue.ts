@@ -1,15 +1,16 @@
 /** Queues erasures in the transaction that applies them. erasing.ts works through the queue. */
 import { orderKey } from "../chat/order-key.ts";
-import type { Delivered } from "../crdt/crdt.ts";
+import type { Delivered, Stamp } from "../crdt/crdt.ts";
 import type { Amendment } from "../crdt/op/amendment.ts";
 import type { DocumentId, SpaceTag } from "../id/id.ts";
 import { amendmentsOf } from "./amendment-rows.ts";
-import type { Writing } from "./kv.ts";
+import { beginningWith } from "./key.ts";
+import type { Kv, Writing } from "./kv.ts";
 import { stores } from "./stores.ts";
 
 export const queuedErasures = "erase";
 
-/** Also for an edit that arrives after its message was erased. Other amendments are ignored. */
+/** Also for an edit that arrives after its message was erased. Deletions by other devices get a `Review`. */
 export async function queueErasure(
   tx: Writing,
   space: SpaceTag,
@@ -17,10 +18,37 @@ export async function queueErasure(
   amendment: Delivered<Amendment>,
 ): Promise<void> {
   const { op } = amendment;
+  if (op.kind === "delete" && op.message.id.replica !== amendment.id.replica) {
+    putReview(tx, space, { channel, message: op.message, deletion: orderKey(amendment) });
+  }
   if (op.kind !== "erase" && op.kind !== "edit") return;
   const { lamport } = op.message;
   const all = await amendmentsOf(tx, space, channel, lamport, lamport);
   if (all.some((each) => each.op.kind === "erase")) {
     tx.put(stores.expiries, [space, queuedErasures, channel, orderKey(amendment)], lamport);
   }
+}
+
+const reviews = "review";
+
+/** A deletion that may be an owner's, whose effect depends on roles and on other devices' versions. */
+export interface Review {
+  readonly channel: DocumentId;
+  readonly message: Stamp;
+  /** The operation's order key. */
+  readonly deletion: string;
+  /** When it was first reviewed. */
+  readonly sinceMs?: number;
+  /** Describes the circumstances of the last review. */
+  readonly reviewedFor?: string;
+}
+
+export function putReview(tx: Writing, space: SpaceTag, review: Review): void {
+  tx.put(stores.expiries, [space, reviews, review.deletion], review);
+}
+
+export async function readReviews(kv: Kv, space: SpaceTag): Promise<Review[]> {
+  const range = beginningWith(space, reviews);
+  const rows = await kv.read([stores.expiries], (tx) => tx.range(stores.expiries, range));
+  return rows.map(({ value }) => value as Review);
 }

@@ -27,6 +27,8 @@ export interface ChannelRow {
   readonly stays: ChannelStays | undefined;
   /** The first one, which stays. */
   readonly general: boolean;
+  /** Only owners can post. */
+  readonly isAnnouncementOnly?: boolean;
   readonly unread: number;
   /** As much of it as this person wants to be called for. */
   readonly wanted: number;
@@ -117,7 +119,7 @@ export interface OpenChannel {
    */
   edit(message: string, text: string): Promise<PostResult>;
   /**
-   * Hides a message of mine at once, and deletes it for everybody a few seconds later, or when the page
+   * Hides a message of mine (for an owner, anybody's) at once, and deletes it for everybody a few seconds later, or when the page
    * or the channel goes away. Returns how to take that back until then; false when it is too late.
    */
   remove(message: string): () => boolean;
@@ -184,6 +186,12 @@ export interface Message {
   readonly pending: boolean;
   /** Then `text` is empty, and so is all that follows but what it answers. */
   readonly isDeleted: boolean;
+  /** An owner other than its author deleted it. */
+  readonly isRemovedByOwner?: boolean;
+  /** It was posted in an announcement-only channel, and only its author sees it. */
+  readonly isRefused?: boolean;
+  /** The user has blocked its author. */
+  readonly isBlocked?: boolean;
   /** What it said before it was edited, the first text first; empty if it never was. */
   readonly earlier: readonly Version[];
   readonly reactions: readonly Reaction[];
@@ -248,6 +256,8 @@ export type SendingFault =
   | { readonly kind: "read only" }
   /** It went out, but an owner who had not seen it had made this person a reader: others do not apply it. */
   | { readonly kind: "does not count" }
+  /** The channel became announcement-only before it arrived. */
+  | { readonly kind: "announcements only" }
   /** This device's disk has spoilt it, or what comes before it. */
   | { readonly kind: "damaged" };
 

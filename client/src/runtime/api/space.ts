@@ -37,6 +37,7 @@ import type {
 } from "./transfer.ts";
 import type { LiveAuthors, NoteHistory } from "./history.ts";
 import type { SpaceRelay } from "./relay.ts";
+import type { Moderation } from "./moderation.ts";
 
 export interface SpaceEnding {
   readonly by: string;
@@ -137,6 +138,9 @@ export interface Space {
   pinChannel(channel: DocumentId, pinned: boolean): Promise<void>;
   /** How many days what is written from now on stays, for everybody; 0 for ever. */
   setStays(channel: DocumentId, days: number): Promise<void>;
+  moderation(): Promise<Moderation>;
+  /** The members that the user has blocked, in any space. */
+  readonly blocked: Observable<ReadonlyMap<MemberId, unknown>>;
   /** Into a conversation, with all that was ever written there. */
   admit(members: readonly MemberId[]): Promise<void>;
   openNote(note: DocumentId): Promise<OpenNote>;

@@ -240,6 +240,9 @@ export function faultWords(fault: SendingFault): string {
   if (fault.kind === "read only") {
     return "You now have read-only access. This stays on your device and will be sent if an owner lets you write again.";
   }
+  if (fault.kind === "announcements only") {
+    return "An owner made this channel announcement-only, so others do not see this. You can still copy it.";
+  }
   if (fault.kind === "does not count") {
     return "An owner made you a reader, so others may not see this until you can write again.";
   }

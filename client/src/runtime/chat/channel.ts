@@ -44,6 +44,8 @@ import type { SendingFaults } from "../outbox/sending-faults.ts";
 import { unsentWarning, warnIfInterrupted } from "../core/interrupted-write.ts";
 import { watchMoves } from "../core/rebased.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { allSupportModeration, deletionOf } from "../messages/deletion.ts";
+import { holdSending } from "../outbox/deletion-hold.ts";
 
 /** Shown above where the person left off. */
 const unreadContext = 20;
@@ -282,7 +284,13 @@ export class LiveChannel implements OpenChannel {
     this.#views.sending.set(key, sending);
     this.#window.write(key, said, timeMs);
     // While it is drawn it is on its way to the disk.
-    const appending = core.append(channel, () => operations, deferred ? { deferred } : addExpiry());
+    const appending = core.append(channel, () => operations, {
+      ...(deferred ? { deferred } : addExpiry()),
+      // Read when the entry is queued, which for a new member is after their introduction.
+      get after() {
+        return core.catchUp.historyEnd;
+      },
+    });
     // Right after whoever calls, so that it is drawn in one with what they do when they are told.
     queueMicrotask(() => this.#changed());
     // It stands there; where that cannot be read it is on its way all the same.
@@ -344,7 +352,7 @@ export class LiveChannel implements OpenChannel {
 
   remove(message: string): () => boolean {
     const stored = this.#window.message(message);
-    if (stored === undefined) return () => false;
+    if (stored === undefined || !this.#mayDelete(stored)) return () => false;
     const name = this.#views.nameOf(stored);
     // So that it is not forgotten meanwhile how long the message stays.
     this.#amendments.know(stored);
@@ -352,19 +360,42 @@ export class LiveChannel implements OpenChannel {
     const { core, removals } = this.#options;
     const stamp = this.#amendments.stampOf(stored);
     const movesSince = watchMoves(core);
-    const undo = removals.begin(name, () => {
+    const removal = { channel: this.id, message: name };
+    const holds = this.#isUnsent(stored) && !removals.hidden.get().has(name);
+    const release = holds ? holdSending(core) : undefined;
+    // Noted at once: after a crash, the next page would send the message.
+    if (holds) noteRemoval(core, removal);
+    const finish = (): Promise<void> => {
       const moves = movesSince();
       const moved = moves ? movedStamp(stamp, core.replica, moves) : stamp;
       if (moved === stamp) return this.#removeNow(stored);
       noteRemoval(core, { channel: this.id, message: nameOfStamp(moved) });
+      forgetRemoval(core, removal);
       return this.removeLeft(nameOfStamp(moved));
-    });
+    };
+    const undo = removals.begin(name, () => finish().finally(release));
     return () => {
       if (!undo()) return false;
+      forgetRemoval(core, removal);
+      release?.();
       // An edit ends with its message, and comes back with it.
       if (edit?.message === name && this.draft.get().edit === undefined) this.changeDraft({ edit });
       return true;
     };
+  }
+
+  #mayDelete({ id }: Stamp): boolean {
+    const { core } = this.#options;
+    return (
+      core.ownReplicas().has(id.replica) ||
+      core.memberOf(id.replica) === core.me ||
+      core.rules.mayModerate
+    );
+  }
+
+  #isUnsent({ id }: Stamp): boolean {
+    const { core } = this.#options;
+    return id.replica === core.log && id.seq > core.sent.get().sentTo;
   }
 
   /** Does what another page had no time for. */
@@ -388,13 +419,10 @@ export class LiveChannel implements OpenChannel {
     const removal = { channel: this.id, message: this.#views.nameOf(stored) };
     noteRemoval(core, removal);
     const movesSince = watchMoves(core);
-    const { isDeleted, expiry, answers: parent } = this.#amendments.of(stored);
-    if (!isDeleted) {
-      const message = this.#amendments.stampOf(stored);
-      const timeMs = expiry ? 0 : stored.timeMs;
-      const erase = encodeAmendment({ kind: "erase", message, timeMs, parent });
-      // Earlier versions only understand the first operation.
-      await this.#append(stored, encodeAmendment({ kind: "delete", message }), erase);
+    const amended = this.#amendments.of(stored);
+    if (!amended.isDeleted && this.#mayDelete(stored)) {
+      const erases = core.memberOf(stored.id.replica) === core.me || allSupportModeration(core);
+      await this.#append(stored, ...deletionOf(core, amended, erases));
     }
     // Who was never told of it need not be told that it is gone. That takes its time and may fail, so it comes second.
     if (!movesSince() && core.sent.get().sentTo < stored.id.seq) await takeBack(stored.id);
@@ -489,7 +517,10 @@ export class LiveChannel implements OpenChannel {
     const { core } = this.#options;
     const amended = this.#amendments.of(message);
     const untilMs = expiresMs(core, amended) ?? Infinity;
-    return !amended.isDeleted && untilMs > core.device.env.clock.now();
+    const isHidden =
+      this.#amendments.isRefused(message) ||
+      core.rules.isBlocked(core.memberOf(message.id.replica));
+    return !amended.isDeleted && !isHidden && untilMs > core.device.env.clock.now();
   }
 
   /** What an entry said has disappeared, or was taken back. */
@@ -612,7 +643,7 @@ export class LiveChannel implements OpenChannel {
         named.push(this.#amendments.of(message).answers);
         if (message.lamport === about?.lamport) named.push(about);
         const isHere = this.#window.add(message);
-        if (isHere || this.#window.isOlder(message)) {
+        if ((isHere || this.#window.isOlder(message)) && !this.#amendments.isRefused(message)) {
           this.#unread.came(message, this.#window.isAmongNewest(message, inViewMessages));
         }
         news ||= isHere;
@@ -657,7 +688,8 @@ export class LiveChannel implements OpenChannel {
     const { core, channel } = this.#options;
     const { expiry } = this.#amendments.of(message);
     if (expiry !== undefined) operations.push(encodeAmendment({ ...expiry, kind: "expire" }));
-    const appending = { disappears: expiry !== undefined };
+    // A change to an unsent message may be cancelled with it, so it must carry no dependencies.
+    const appending = { disappears: expiry !== undefined || this.#isUnsent(message) };
     const movesSince = watchMoves(core);
     const build = (): RawOperation[] => {
       const moves = movesSince();

@@ -1,10 +1,11 @@
 /** Erases a space's deleted messages in the leading tab, together with their files and unfinished edits. */
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { objectsOf } from "@skein/shared/chat/file.ts";
+import { isByAuthor } from "@skein/shared/crdt/op/erasure.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { type Erased, eraseQueued } from "@skein/shared/device/erasing.ts";
 import { disappears } from "@skein/shared/device/expiring.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
+import { type DocumentId, prefixOf } from "@skein/shared/id/id.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
@@ -21,6 +22,8 @@ interface EraseOptions {
 /** Resolves with false if some erasures have to wait. */
 export async function eraseDeleted({ core, dropFiles, isClosed }: EraseOptions): Promise<boolean> {
   const { kv, store, env } = core.device;
+  // Read once: erasing writes entries, which ends being in sync.
+  const isInSync = core.catchUp.isInSync.get();
   const changed = new Set<DocumentId>();
   const isDone = await eraseQueued(
     {
@@ -34,6 +37,9 @@ export async function eraseDeleted({ core, dropFiles, isClosed }: EraseOptions):
         // Until it is sent, the deletion may be taken back together with its message, leaving no placeholder.
         const isUnsent = erasure.id.replica === core.log && erasure.id.seq > core.sent.get().sentTo;
         if (isUnsent || isClosed()) return false;
+        // A device that is behind may not know yet that the owner was demoted.
+        const isOwners = !isByAuthor(authorsIn(core), erasure.id.replica, erasure.op.message);
+        if (isOwners && !isInSync) return false;
         if (files.length > 0) await dropFiles?.(files.flatMap(({ file }) => objectsOf(file)));
         await forgetEditsIn(
           core,
@@ -56,12 +62,19 @@ export async function eraseDeleted({ core, dropFiles, isClosed }: EraseOptions):
 
 /**
  * A hollow entry names no dependencies. Late entries of a removed member are delivered only if something depends on
- * them, so the author's devices name the same dependencies again.
+ * them, so the author's devices, or the owner's that erased it, name the same dependencies again.
  */
-async function restateDependencies(core: SpaceCore, { channel, entries }: Erased): Promise<void> {
+async function restateDependencies(
+  core: SpaceCore,
+  { channel, entries, erasure }: Erased,
+): Promise<void> {
   for (const { replica, plain } of entries) {
-    const restates = plain?.deps ?? [];
-    if (restates.length === 0 || !core.mayWrite || !core.ownReplicas().has(replica)) continue;
+    const isOwn = core.ownReplicas().has(replica);
+    const restates = (plain?.deps ?? []).filter(
+      (each) => isOwn || each.replica !== prefixOf(core.log),
+    );
+    if (restates.length === 0 || !core.mayWrite || !(isOwn || erasure.id.replica === core.log))
+      continue;
     const payload = new Writer().varint(core.device.env.clock.now()).finish();
     await core.append(channel, () => [{ kind: clockKind, payload }], { restates });
   }

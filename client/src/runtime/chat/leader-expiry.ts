@@ -61,6 +61,7 @@ export class LeaderExpiry implements Sleeper {
         else retry();
       }),
       core.sent.subscribe(retry),
+      core.catchUp.isInSync.subscribe(retry),
       core.onFilled.on(soon),
       core.onMissed.on(soon),
     ];

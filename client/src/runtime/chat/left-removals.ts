@@ -6,8 +6,8 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { besideDatabase, forgetBeside, namesBeside } from "../core/beside-database.ts";
 import type { Removals } from "./removals.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { deletionMark as mark, untilNoHold } from "../outbox/deletion-hold.ts";
 
-const mark = "deleted ";
 /** A page that lives on is done by then. Where it is not, a second deletion goes out, also of what was taken back. */
 const doneWithinMs = 2_000;
 
@@ -40,7 +40,11 @@ export function watchLeftRemovals(
   const look = () => {
     for (const name of namesBeside(core, mark)) {
       const [channel, message] = name.split(" ") as [DocumentId, string];
-      removals.resume(message, () => remove({ channel, message }));
+      removals.resume(message, async () => {
+        // Another tab may still offer Undo.
+        await untilNoHold(core, false);
+        if (namesBeside(core, mark).includes(name)) await remove({ channel, message });
+      });
     }
   };
   look();

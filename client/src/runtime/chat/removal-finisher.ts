@@ -4,6 +4,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import type { LiveChannel } from "./channel.ts";
 import { type LeftRemoval, watchLeftRemovals } from "./left-removals.ts";
 import type { Removals } from "./removals.ts";
+import { releaseHolds } from "../outbox/deletion-hold.ts";
 
 export class RemovalFinisher {
   readonly #undo: readonly (() => void)[];
@@ -31,6 +32,7 @@ export class RemovalFinisher {
 
   close(): void {
     this.#closed = true;
+    releaseHolds(this.#core);
     for (const undo of this.#undo) undo();
   }
 

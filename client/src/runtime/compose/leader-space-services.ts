@@ -36,6 +36,7 @@ import { SyncProgress } from "../spaces/sync-progress.ts";
 import type { LeaderSpaceHost, LeaderSpace } from "./leader-space.ts";
 import { addWorkSource } from "../core/pending-work.ts";
 import { leaderWork } from "../spaces/sync-work.ts";
+import { LeaderModeration } from "../moderation/leader-moderation.ts";
 
 const noLogs: ReadonlyMap<ReplicaId, EpochId> = new Map();
 
@@ -279,6 +280,8 @@ export class LeaderSpaceServices extends LeaderServices {
       this.handing,
       this.marks,
       new LeaderSight(core),
+      new LeaderModeration(core, () => this.replica.exchange.sessions),
+      { close: core.catchUp.lead(this.replica.exchange) },
       this.effects,
       new KeptReceipts(core, leaderEpoch),
       { close: addWorkSource(device, () => leaderWork(this)) },

@@ -81,6 +81,7 @@ export class SpaceServices {
     this.marks = this.#register(new ReadMarks(core, settings));
     this.network = new SpaceConnections(core, link);
     core.isAlone = () => this.network.isAlone;
+    this.#register({ close: core.catchUp.follow(link.status) });
     this.catalog = this.#register(new SpaceCatalog(core));
     const { catalog, marks } = this;
     this.outbox = this.#register(new SpaceOutbox(core, link, catalog.tree));

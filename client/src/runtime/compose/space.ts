@@ -61,6 +61,7 @@ import { sayEnding } from "../spaces/ending.ts";
 import { summaryOf } from "../spaces/space-summary.ts";
 import type { Settings } from "../unread/unread-flags.ts";
 import { SpaceServices } from "./space-services.ts";
+import type { Moderation } from "../api/moderation.ts";
 
 export class LiveSpace implements Space {
   readonly tag: SpaceTag;
@@ -311,6 +312,15 @@ export class LiveSpace implements Space {
   async openThread(channel: DocumentId, message: string): Promise<OpenThread | undefined> {
     const { LiveThread } = await import("../chat/thread.ts");
     return LiveThread.open(this.core, channel, message, this.removals.hidden);
+  }
+
+  async moderation(): Promise<Moderation> {
+    const { moderationOf } = await import("../moderation/space-moderation.ts");
+    return moderationOf(this.core, this.#services.settings);
+  }
+
+  get blocked(): Observable<ReadonlyMap<MemberId, unknown>> {
+    return this.core.device.privacy.blocks;
   }
 
   // Reading and searching

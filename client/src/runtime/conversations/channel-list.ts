@@ -64,7 +64,7 @@ export class ChannelList {
       row === undefined || name === undefined ? row : { ...row, name },
     );
     this.channels = derived(
-      [channelRows, marks.news, settingsByKey, this.conversation],
+      [channelRows, marks.news, settingsByKey, this.conversation, core.rules.version],
       (channels, news, set, conversation) =>
         channels.map((channel) => {
           // A conversation is called as its people see it, and stands where they have put it.
@@ -75,6 +75,7 @@ export class ChannelList {
             topic,
             pinned,
             archived,
+            ...(core.rules.isAnnouncementOnly(channel.id) && { isAnnouncementOnly: true }),
             ...callsOf(news, set, tag, channel.id),
           };
         }),

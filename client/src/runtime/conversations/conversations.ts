@@ -14,6 +14,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import { toldApart } from "../api/members.ts";
 import { isDeserted } from "../receipts/deserted.ts";
+import { isBlockedConversation } from "../../model/settings/blocking.ts";
 
 /** What lists show of a conversation that is not open. */
 export interface ListedConversation {
@@ -241,6 +242,13 @@ export function conversationOf(
       const isIn = me === undefined ? admission.kind === "founder" : !isOver;
       if (!isIn) return undefined;
       const { here, gone } = othersIn(core);
+      const participation = {
+        tag: core.tag,
+        isDirect: kind === "direct",
+        others: [...here, ...gone],
+        addedBy: me?.namedBy,
+      };
+      if (isBlockedConversation(core.device.privacy.blocks.get(), participation)) return undefined;
       const alike = namesakesIn(core);
       const others = here.map((id) => {
         const name = core.nameOf(id);

@@ -59,14 +59,20 @@ export class AppliedEntries {
     for (const { replica, branch } of entries) {
       if (branch !== undefined) this.#members.knowBranch(replica, branch.signer);
     }
-    const { membership } = this.#core.documents;
+    const { membership, settings } = this.#core.documents;
     const ofMembers = entries.filter(({ document }) => document === membership);
-    await this.#members.rules.restore(
-      missed
-        ? await this.#core.device.models.operations(this.#core.tag, membership)
-        : ofMembers.flatMap(keptOperations),
-    );
+    const operations = missed
+      ? await this.#core.device.models.operations(this.#core.tag, membership)
+      : ofMembers.flatMap(keptOperations);
+    this.#core.rules.addMembership(operations);
+    await this.#members.rules.restore(operations);
     this.#members.publish();
+    if (missed) await this.#core.rules.readSettings();
+    else
+      this.#core.rules.addSettings(
+        entries.filter(({ document }) => document === settings).flatMap(keptOperations),
+        isAnew,
+      );
     this.#core.onApplied.emit(entries);
     if (missed) this.#core.onMissed.emit();
   }

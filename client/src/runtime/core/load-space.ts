@@ -25,6 +25,7 @@ export async function loadSpace(
     readReceiptRow(kv, core.tag),
     readOpeningCache(kv, core.tag),
     core.readOutgoing(),
+    core.rules.readSettings(),
   ]);
   for (const { replica, branch } of heads) {
     if (branch !== undefined) members.knowBranch(replica, branch.signer);
@@ -34,6 +35,7 @@ export async function loadSpace(
   if (head !== undefined) core.appendedElsewhere(head);
   entries.restore(applied);
   await members.rules.restore(kept, "kept", memo);
+  core.rules.addMembership(kept);
   members.publish();
   if (receipts !== undefined) {
     spaceRegisters.receipts.recall(receipts.ledger);

@@ -10,6 +10,7 @@ import { Cell, derived, type Observable, sameValue } from "../../platform/observ
 import type { PersonalSettings } from "./settings.ts";
 import type { SpaceCore } from "./space-core.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import { type Blocks, blocksIn } from "../../model/settings/blocking.ts";
 
 const kept = "off";
 /** What can never be applied keeps nobody away from the others. */
@@ -18,6 +19,8 @@ const appliedWithinMs = 5_000;
 export class ReadPrivacy {
   /** Changes with the switches and with the marks that are kept here. */
   readonly version = new Cell(0);
+  /** The members that this user has blocked. */
+  readonly blocks = new Cell<Blocks>(new Map());
   readonly #opened = Promise.withResolvers<void>();
   readonly #sharing = new Map<SpaceTag, Observable<Sharing | undefined>>();
   /** Of conversations: the space that they belong to, whose switch is theirs. */
@@ -33,8 +36,14 @@ export class ReadPrivacy {
     const changed = () => this.version.set(this.version.get() + 1);
     core.registersVersion.subscribe(changed);
     settings.changed.subscribe(changed);
+    const readBlocks = (): void => {
+      const blocks = blocksIn(settings.all.get());
+      if (!sameValue(blocks, this.blocks.get())) this.blocks.set(blocks);
+    };
+    settings.changed.subscribe(readBlocks);
     void settings.ready.then(() => {
       this.#isRead = true;
+      readBlocks();
       this.#opened.resolve();
       changed();
     });

@@ -37,6 +37,8 @@ import { sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import { Cell, Events, until } from "../../platform/observable.ts";
 import { admissionOperations } from "./admission.ts";
 import { AppliedEntries } from "./applied-entries.ts";
+import { CatchUp } from "./catch-up.ts";
+import { ChannelRules } from "./channel-rules.ts";
 import type { Device } from "./device.ts";
 import { HandedKeys } from "./handed-keys.ts";
 import type { OwnIdentity } from "./identity.ts";
@@ -86,6 +88,8 @@ export class SpaceCore {
   readonly gate: Gate;
   readonly board: RegisterBoard;
   readonly scope = new ReceiptScope();
+  readonly rules: ChannelRules;
+  readonly catchUp: CatchUp = new CatchUp(this);
 
   readonly record: Cell<SpaceRecord>;
   readonly membership: Cell<Membership>;
@@ -199,6 +203,7 @@ export class SpaceCore {
     this.membership.subscribe(() => {
       if (this.#registers.receipts.noteOwn()) this.#registers.changed();
     });
+    this.rules = new ChannelRules(this);
     this.#entries = new AppliedEntries(this, this.#members);
     this.#ownLog = new OwnLog(this, () => this.#entries.arrivals.lamport);
     this.record.subscribe(() => updateKeyring(this));
@@ -208,6 +213,7 @@ export class SpaceCore {
   }
 
   close(): void {
+    this.rules.close();
     this.#entries.close();
     this.#ownLog.close();
   }

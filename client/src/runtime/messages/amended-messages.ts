@@ -8,7 +8,7 @@ import { expiresMs } from "./message-views.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /**
- * Without those whose time is over, also while nobody has let go of them yet.
+ * Without those whose time is over, also while nobody has let go of them yet, and without refused ones.
  * @param messages stand side by side in the channel.
  */
 export async function amendedMessages(
@@ -24,6 +24,7 @@ export async function amendedMessages(
   const authors = authorsIn(core);
   const nowMs = device.env.clock.now();
   return messages
+    .filter((message) => !core.rules.isRefused(channel, message))
     .map((message) => new AmendedMessage(message, byTime.get(message.lamport) ?? [], authors))
     .filter((amended) => (expiresMs(core, amended) ?? Infinity) > nowMs);
 }

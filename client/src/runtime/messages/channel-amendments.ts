@@ -40,6 +40,7 @@ export const authorsIn = (core: SpaceCore): Authors => ({
     return core.memberOf(signer) ?? core.membership.get().strangers.get(signer);
   },
   signerOf: (log) => core.signerOf(log),
+  isByOwner: (operation) => core.rules.isByOwner(operation),
 });
 
 /** Where a message is, as amendments name it. */
@@ -87,6 +88,10 @@ export class ChannelAmendments {
   isPinned(message: Message): boolean {
     if (this.#pinned.length === 0) return false;
     return this.#pinnedNames.has(nameOfStamp(this.stampOf(message)));
+  }
+
+  isRefused(message: Stamp): boolean {
+    return this.#core.rules.isRefused(this.#channel, message);
   }
 
   /** How amendments name a message. */

@@ -54,7 +54,10 @@ export class MessageViews {
   /** Without those whose time is over, also while nobody has let go of them yet: this device was off then. */
   standing(messages: readonly Message[]): readonly Message[] {
     const nowMs = this.#core.device.env.clock.now();
-    return messages.filter(({ expiresMs: untilMs = Infinity }) => untilMs > nowMs);
+    return messages.filter(
+      ({ expiresMs: untilMs = Infinity, isRefused, isMine }) =>
+        untilMs > nowMs && (isMine || isRefused !== true),
+    );
   }
 
   /** The newest pin first. Those that stand in the window keep their keys. */
@@ -87,13 +90,16 @@ export class MessageViews {
       return { message, state, authorName: "", text: "" };
     }
     const amended = this.#amendments.of(stored);
-    if ((expiresMs(core, amended) ?? Infinity) <= core.device.env.clock.now()) {
+    const isExpired = (expiresMs(core, amended) ?? Infinity) <= core.device.env.clock.now();
+    if (isExpired || this.#amendments.isRefused(stored)) {
       return { message, state: "not here", authorName: "", text: "" };
     }
     const author = core.memberOf(stored.id.replica);
     const authorName = this.#nameOfAuthor(author);
     if (amended.isDeleted || this.#hidden.get().has(message))
       return { message, state: "deleted", authorName, text: "" };
+    if (core.rules.isBlocked(author))
+      return { message, state: "here", authorName, text: "Blocked message" };
     const text = amended.versions.at(-1)?.text ?? "";
     const said = wordsSaid(text, amended.versions.length - 1, this.#amendments.filesOf(stored));
     return { message, state: "here", authorName, text: said || plainName(text) };
@@ -145,6 +151,7 @@ export class MessageViews {
       stored,
       this.#amendments.version.get(),
       core.membership.get(),
+      core.rules.version.get(),
       this.#hidden.get(),
     ];
     const known = this.#views.get(key);
@@ -169,6 +176,9 @@ export class MessageViews {
       atMs: shownMs(timeMs),
       pending: stored === undefined,
       ...more,
+      ...(amended?.isRemovedByOwner === true && { isRemovedByOwner: true }),
+      ...(stored !== undefined && this.#amendments.isRefused(stored) && { isRefused: true }),
+      ...(core.rules.isBlocked(author) && { isBlocked: true }),
       expiresMs: amended && expiresMs(core, amended),
     };
     const shown =

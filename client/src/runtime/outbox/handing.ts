@@ -15,6 +15,8 @@
 import { beginHanding, type Doubt, endHanding, readDoubt } from "@skein/shared/device/hollowing.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { untilNoHold } from "./deletion-hold.ts";
+import { moveEarlyPosts } from "./early-posts.ts";
 
 export const handingLock = ({ device, tag }: SpaceCore): string => `${device.name}/handing/${tag}`;
 
@@ -106,17 +108,32 @@ export class Handing {
     return Math.max(0, ...[...this.#sessions()].map((session) => session.holdsTo(log)));
   }
 
+  /** The last chance to cancel entries. */
+  async #prepare(): Promise<void> {
+    const core = this.#core;
+    await untilNoHold(core, true);
+    const isNew = core.record.get().admission.kind === "joiner" && core.sent.get().sentTo === 0;
+    if (isNew && core.mayWrite && !this.#closed && core.head.get() + core.pending > 0) {
+      // Messages in the wrong place are better than none.
+      await whileAway(core, () => moveEarlyPosts(core)).catch(() => {});
+    }
+  }
+
   #hold(): Held {
     const { locks } = this.#core.device.platform;
     const { promise: over, resolve: release } = Promise.withResolvers<void>();
     const granted = Promise.withResolvers<void>();
-    const released = locks
-      .request(handingLock(this.#core), { mode: "shared" }, () => {
-        granted.resolve();
-        return over;
-      })
+    const released = this.#prepare()
+      .then(() =>
+        locks.request(handingLock(this.#core), { mode: "shared" }, () => {
+          granted.resolve();
+          return over;
+        }),
+      )
       .catch(granted.reject);
     const ready = granted.promise.then(async () => {
+      // A closed leader has no sessions left to send to.
+      if (this.#closed) return;
       await beginHanding(this.#core.device.kv, this.#core.tag, this.#heldTo());
       this.#isAway = false;
       held.isReady = true;

@@ -112,6 +112,10 @@ export class ChannelReceipts {
     const receipt = core.ledger.receipt(core.roster, this.#inquiry(stored));
     const { level, delivered, read, of, sharing } = receipt;
     const counts = { delivered, of, ...(this.#seesReads ? { read, sharing } : unseen) };
+    if (core.rules.isRefused(this.#options.channel, stored)) {
+      const reason = { kind: "announcements only" } as const;
+      return { level: "failed", ...unseen, delivered: 0, of, reason };
+    }
     if (level === "waiting") {
       const { refused, damagedFrom } = faults.get();
       const reason = stored.id.seq >= damagedFrom ? ({ kind: "damaged" } as const) : refused;
@@ -132,7 +136,8 @@ export class ChannelReceipts {
   #info(key: string): MessageInfo {
     const { core, message, files } = this.#options;
     const stored = message(key);
-    if (stored === undefined) return { members: [], myOtherDevices: [], sentByMs: undefined };
+    if (stored === undefined || core.rules.isRefused(this.#options.channel, stored))
+      return { members: [], myOtherDevices: [], sentByMs: undefined };
     const info = core.ledger.info(core.roster, this.#inquiry(stored));
     const seesReads = this.#seesReads;
     /** Without the time where it would tell when they read it. */

@@ -112,6 +112,7 @@ export class LeaderSnapshots {
         isOwner: () => core.record.get().seeds.role === "owner",
         memberOf: this.#memberOf,
         authorOf: (log) => authorsIn(core).memberOf(log),
+        isByOwner: (operation) => core.rules.isByOwner(operation),
         erasures: () => readErasures(device.kv, core.tag),
         onOwnAtStake: options.onOwnAtStake,
         onRebased: (rebased) => {

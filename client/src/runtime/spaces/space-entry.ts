@@ -8,6 +8,9 @@ import type { PersonalSettings } from "../core/settings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { newReplica, type SpaceRecord, type SpaceRecords } from "../core/space-records.ts";
 import type { Deferral, Offer } from "../conversations/judge-offer.ts";
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import { endHanding } from "@skein/shared/device/hollowing.ts";
+import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 
 export type Entrance = Omit<SpaceRecord, "replica">;
 
@@ -32,6 +35,10 @@ export class SpaceEntry {
     const replica = await newReplica(this.#host.device.suite, identity, tag);
     const record = await this.#host.records.add(tag, { ...entrance, replica, isAnew: true });
     if (record.kind === "personal") return false;
+    const { kv, suite } = this.#host.device;
+    // What is written before the first connection can then be moved below the history.
+    if (equalBytes(record.replica.publicKey, replica.publicKey))
+      await endHanding(kv, tag, replicaIdOf(suite, replica.publicKey));
     await this.#enter(tag, record);
     return true;
   }

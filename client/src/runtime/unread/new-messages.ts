@@ -61,6 +61,7 @@ export async function newsIn(
   const namesMe = (text: string) => mentionsIn(text, names).some((name) => calls(name, mine));
   const messages = amended
     .filter((each) => !each.isDeleted && !isImported(each.message.text))
+    .filter((each) => !core.rules.isBlocked(core.memberOf(each.message.id.replica)))
     .map((each): NewMessage => {
       const stored = each.message as KeptMessage;
       const { id, lamport } = stored;

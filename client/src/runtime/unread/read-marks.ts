@@ -77,6 +77,7 @@ export class ReadMarks {
         if ((core.device.privacy.sharing(core.tag).get()?.since ?? 0) > 0) recount();
       }),
       core.membership.subscribe(recount),
+      core.rules.version.subscribe(recount),
       core.device.tabs.on("wish", ({ wish }) => {
         if (wish.kind === "read" && wish.space === core.tag)
           this.#merge(wish.document, wish.vector);

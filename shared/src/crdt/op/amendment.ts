@@ -9,7 +9,7 @@
  *     at the same time the addition wins, for each member and emoji (`bareEmoji`).
  *  4. An answer keeps its place and what it answers, also when that is deleted or was never said.
  *  5. Only the person who wrote a message edits or deletes it, from any device; and only who reacted
- *     takes that back. What others try does nothing.
+ *     takes that back. An owner of the space may delete it too. What others try does nothing.
  *  6. Anybody pins and unpins. Of both at the same time the newest stamp counts.
  */
 import type { MemberId, ReplicaId } from "../../id/id.ts";
@@ -58,6 +58,8 @@ export interface Authors {
   memberOf(log: ReplicaId): MemberId | undefined;
   /** Whose key signs the log, also if it is a branch. */
   signerOf(log: ReplicaId): ReplicaId;
+  /** Whether an owner of the space wrote the operation. Without it, only authors delete. */
+  isByOwner?(operation: Stamp): boolean;
 }
 
 /** One text of a message. */
@@ -115,9 +117,22 @@ export class AmendedMessage {
 
   /** Rule 2. */
   get isDeleted(): boolean {
-    return this.amendments.some(
-      (each) => (each.op.kind === "delete" || each.op.kind === "erase") && this.mayChange(each),
+    // Only an erasure empties a message. It stays deleted if that turns out to be invalid.
+    return (
+      this.#deletions().some((each) => this.mayChange(each) || this.message.text === "") ||
+      this.isRemovedByOwner
     );
+  }
+
+  /** Whether an owner other than its author deleted it. */
+  get isRemovedByOwner(): boolean {
+    return this.#deletions().some(
+      (each) => !this.mayChange(each) && this.#authors.isByOwner?.(each) === true,
+    );
+  }
+
+  #deletions(): Delivered<Amendment>[] {
+    return this.amendments.filter(({ op }) => op.kind === "delete" || op.kind === "erase");
   }
 
   /** All texts it has had, the one that counts last. Rule 1. */

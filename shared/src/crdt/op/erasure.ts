@@ -10,13 +10,13 @@ import type { Message } from "./channel.ts";
 
 export type Erasure = Delivered<Extract<Amendment, { readonly kind: "erase" }>>;
 
-function isByAuthor(authors: Authors, log: ReplicaId, message: Stamp): boolean {
+export function isByAuthor(authors: Authors, log: ReplicaId, message: Stamp): boolean {
   if (authors.signerOf(log) === message.id.replica) return true;
   const member = authors.memberOf(log);
   return member !== undefined && member === authors.memberOf(message.id.replica);
 }
 
-/** Only the author erases a message, from any of their devices. */
+/** Only its author, from any of their devices, or an owner erases a message. */
 export function isErasure(authors: Authors, amendment: Delivered<Amendment>): amendment is Erasure {
   const { id, lamport, op } = amendment;
   if (op.kind !== "erase") return false;
@@ -24,7 +24,9 @@ export function isErasure(authors: Authors, amendment: Delivered<Amendment>): am
   // A reply's reference to its parent is the next operation, and 255 is the last index.
   if (parent !== undefined && message.id.index === 255) return false;
   return (
-    message.id.seq > 0 && message.lamport < lamport && isByAuthor(authors, id.replica, message)
+    message.id.seq > 0 &&
+    message.lamport < lamport &&
+    (isByAuthor(authors, id.replica, message) || authors.isByOwner?.(amendment) === true)
   );
 }
 

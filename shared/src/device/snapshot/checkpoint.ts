@@ -20,7 +20,7 @@ import { seqOf, type VersionVector } from "../../clock/version-vector.ts";
 import { compareStamps } from "../../crdt/crdt.ts";
 import type { Authors } from "../../crdt/op/amendment.ts";
 import type { Message } from "../../crdt/op/channel.ts";
-import { type Erasure, placeholdersFor, stampsOf } from "../../crdt/op/erasure.ts";
+import { type Erasure, isByAuthor, placeholdersFor, stampsOf } from "../../crdt/op/erasure.ts";
 import type { Keyring } from "../../crypto/keyring.ts";
 import {
   type Blob,
@@ -118,6 +118,7 @@ export interface CheckpointPorts {
   readonly random: Random;
   /** Who wrote a log. Without it, only the device that wrote a message can erase it. */
   readonly authorOf?: Authors["memberOf"] | undefined;
+  readonly isByOwner?: Authors["isByOwner"] | undefined;
   /** Others only where tests cut small channels. */
   readonly cutLimits?: CutLimits;
 }
@@ -155,6 +156,9 @@ export type Advance =
 
 /** Of one run that is read: what may wait for its past is a run of each log. */
 const runBytes = 65_536;
+
+/** For versions that ignore an owner's erasure. It is part of the snapshot's digest. */
+const removedByOwner = "(Removed by an owner)";
 
 /**
  * Replays at most `entriesMax` entries after `base` (undefined: from the first) and up to `target`. Ends
@@ -198,6 +202,7 @@ class Step {
   readonly #stuck = new Map<ReplicaId, StuckLog["because"]>();
   readonly #authors: Authors = {
     memberOf: (log) => this.#ports.authorOf?.(log),
+    isByOwner: (operation) => this.#ports.isByOwner?.(operation) === true,
     signerOf: (log) => this.#branches.get(log)?.signer ?? log,
   };
 
@@ -484,13 +489,25 @@ class Step {
         open = { segment, messages: this.#read(decodeMessages(await this.#open(segment))) };
       return open.messages.filter((message) => orderKey(message) === key);
     };
+    const byAuthors = new Set(
+      erasures
+        .filter(({ id, op }) => isByAuthor(this.#authors, id.replica, op.message))
+        .map(({ op }) => orderKey(op.message)),
+    );
     const added: Message[] = [];
     const replaced: Message[] = [];
     for (const erasure of erasures.toSorted((a, b) => compareStamps(a.op.message, b.op.message))) {
       const stamps = stampsOf(this.#authors, vector, erasure);
       const stored: Message[] = [];
       for (const stamp of stamps) stored.push(...(await find(orderKey(stamp))));
-      (stored.length > 0 ? replaced : added).push(...placeholdersFor(erasure, stamps, stored));
+      // The author's own erasure wins, in whichever step it comes.
+      const isAuthors =
+        byAuthors.has(orderKey(erasure.op.message)) || stored.some(({ text }) => text === "");
+      const text = isAuthors ? "" : removedByOwner;
+      const placeholders = placeholdersFor(erasure, stamps, stored);
+      (stored.length > 0 ? replaced : added).push(
+        ...placeholders.map((each) => ({ ...each, text })),
+      );
     }
     // A manifest that gives a log more messages than its entries can hold would not decode.
     const possible = [...Map.groupBy(added, ({ id }) => id.replica)].flatMap(([log, messages]) =>

@@ -66,6 +66,7 @@ export interface KeeperHost {
   readonly memberOf: MemberOf;
   /** Like `memberOf`, but includes removed members. */
   readonly authorOf?: MemberOf;
+  readonly isByOwner?: CheckpointPorts["isByOwner"];
   /** The messages that this device has erased. */
   erasures?(): Promise<readonly DoneErasure[]>;
   /** A snapshot would take the place of own entries that nobody else may have: our log has forked. */
@@ -334,6 +335,7 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
       engines: await this.#engines,
       random: env.random,
       authorOf: host.authorOf,
+      isByOwner: host.isByOwner,
       ...(cutLimits && { cutLimits }),
     };
   }

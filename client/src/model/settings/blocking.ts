@@ -1,0 +1,41 @@
+/** The personal settings that block members. */
+import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+
+const keyPrefix = "blocked/";
+/** So that the list fits a setting. */
+const earlierMax = 1_800;
+
+/** Each blocked member's setting. */
+export type Blocks = ReadonlyMap<MemberId, string>;
+
+export const blockKey = (member: MemberId): string => keyPrefix + member;
+
+const shortTag = (tag: SpaceTag): string => tag.slice(0, 8);
+
+/** @param earlier the conversations that the user is in already. */
+export const blockValue = (earlier: readonly SpaceTag[]): string =>
+  ["1", ...earlier.slice(0, earlierMax).map(shortTag)].join(" ");
+
+export const blocksIn = (settings: ReadonlyMap<string, string> | undefined): Blocks =>
+  new Map(
+    [...(settings ?? [])]
+      .filter(([key, value]) => key.startsWith(keyPrefix) && /^1( |$)/.test(value))
+      .map(([key, value]) => [key.slice(keyPrefix.length) as MemberId, value]),
+  );
+
+interface Participation {
+  readonly tag: SpaceTag;
+  readonly isDirect: boolean;
+  readonly others: readonly MemberId[];
+  /** Who added the user. */
+  readonly addedBy: MemberId | undefined;
+}
+
+/** Groups that the user was in before the block stay, since others write there too. */
+export function isBlockedConversation(
+  blocks: Blocks,
+  { tag, isDirect, others, addedBy }: Participation,
+): boolean {
+  if (isDirect && others.length > 0 && others.every((member) => blocks.has(member))) return true;
+  return addedBy !== undefined && blocks.get(addedBy)?.includes(shortTag(tag)) === false;
+}

@@ -1,0 +1,14 @@
+/** Keeping order in a space. Everything here works offline. */
+import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+
+export interface Moderation {
+  /** Lets only owners post in a channel, or everyone again. Rejects unless the user is an owner. */
+  setAnnouncementOnly(channel: DocumentId, isOn: boolean): Promise<void>;
+  /**
+   * Deletes a member's messages and comments, outside private conversations, and resolves with their number.
+   * Rejects unless the user is an owner and the history has loaded.
+   */
+  deleteMessagesOf(member: MemberId): Promise<number>;
+  /** For this user alone, on all their devices and in all spaces. */
+  setBlocked(member: MemberId, isBlocked: boolean): Promise<void>;
+}

@@ -1,0 +1,58 @@
+/** How far a space on this device is behind the parties that it syncs with. */
+import { entriesWithin } from "@skein/shared/clock/version-vector.ts";
+import type { Exchange } from "@skein/shared/sync/exchange.ts";
+import { Cell, type Observable } from "../../platform/observable.ts";
+import type { SpaceCore } from "./space-core.ts";
+import type { LeaderStatus } from "./status.ts";
+
+/** Receivers defer an entry whose Lamport time exceeds this for each entry that they have applied. */
+const lamportPerEntryMax = 2 ** 16;
+
+export class CatchUp {
+  readonly isInSync = new Cell(false);
+  /** Entries that exist here or at a connected party. The leader knows this sooner than its status says. */
+  #countAtLeader: (() => number) | undefined;
+  readonly #core: SpaceCore;
+  #reported = 0;
+  #wasInSync = false;
+
+  constructor(core: SpaceCore) {
+    this.#core = core;
+  }
+
+  /** Returns a function that stops following. */
+  follow(status: Observable<LeaderStatus>): () => void {
+    const update = (): void => {
+      const { equal = false, missing = 0 } = status.get().spaces.get(this.#core.tag) ?? {};
+      if (missing > 0) this.#reported = entriesWithin(this.#core.vector.get()) + missing;
+      this.#wasInSync ||= equal;
+      this.isInSync.set(equal);
+    };
+    update();
+    return status.subscribe(update);
+  }
+
+  /** Returns a function to call when this tab no longer leads. */
+  lead({ sessions, holdings }: Exchange): () => void {
+    this.#countAtLeader = () =>
+      [...holdings.logs.values()].reduce(
+        (sum, { to }) => sum + to,
+        Math.max(0, ...Array.from(sessions, ({ missing }) => missing)),
+      );
+    return () => (this.#countAtLeader = undefined);
+  }
+
+  /**
+   * A Lamport time that no entry still to be loaded exceeds, since honest times never exceed the number of entries.
+   * It is 0 once the history is here.
+   */
+  get historyEnd(): number {
+    if (this.#wasInSync) return 0;
+    const applied = entriesWithin(this.#core.vector.get());
+    const unapplied = this.#core.head.get() - (this.#core.vector.get().get(this.#core.log) ?? 0);
+    const known = Math.max(this.#reported, this.#countAtLeader?.() ?? 0);
+    if (known <= applied + unapplied) return 0;
+    // A relay that exaggerates must not block this log.
+    return Math.min(known, lamportPerEntryMax * Math.max(1, applied));
+  }
+}

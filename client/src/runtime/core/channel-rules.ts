@@ -1,0 +1,101 @@
+/** Answers, in every tab, who may moderate, which posts are refused and whom the user has blocked. */
+import {
+  isRestricted,
+  type Restriction,
+  restrictionsIn,
+} from "@skein/shared/chat/announcements.ts";
+import { keyOfId, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
+import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import { OwnerTerms } from "@skein/shared/space/owner-terms.ts";
+import { Cell, sameValue } from "../../platform/observable.ts";
+import type { SpaceCore } from "./space-core.ts";
+
+type Operations = readonly (Stamp & RawOperation)[];
+
+export class ChannelRules {
+  /** Changes when an answer may change for a reason other than the membership. */
+  readonly version = new Cell(0);
+  readonly close: () => void;
+  readonly #core: SpaceCore;
+  readonly #terms: OwnerTerms;
+  readonly #settings = new Map<string, Operations[number]>();
+  #restrictions: ReadonlyMap<string, readonly Restriction[]> = new Map();
+
+  constructor(core: SpaceCore) {
+    this.#core = core;
+    this.#terms = new OwnerTerms((log) => core.signerOf(log));
+    core.membership.subscribe(() => this.#evaluate());
+    this.close = core.device.privacy.blocks.subscribe(() => this.#changed());
+  }
+
+  addMembership(operations: Operations): void {
+    if (operations.length === 0) return;
+    this.#terms.add(operations);
+    this.#evaluate();
+    this.#changed();
+  }
+
+  /** @param isAnew everything is being applied again, possibly under other log ids. */
+  addSettings(operations: Operations, isAnew = false): void {
+    if (isAnew) this.#settings.clear();
+    if (operations.length === 0 || this.#core.record.get().kind !== "shared") return;
+    for (const each of operations) this.#settings.set(keyOfId(each.id), each);
+    this.#evaluate();
+  }
+
+  async readSettings(): Promise<void> {
+    const { device, tag, documents, record } = this.#core;
+    if (record.get().kind !== "shared") return;
+    this.addSettings(await device.models.operations(tag, documents.settings));
+  }
+
+  get mayModerate(): boolean {
+    const { membership, me, mayWrite, hasLeft } = this.#core;
+    const { founding, members } = membership.get();
+    return (
+      mayWrite && !hasLeft && founding?.spaceKind === "shared" && members.get(me)?.role === "owner"
+    );
+  }
+
+  isByOwner(operation: Stamp): boolean {
+    return this.#terms.isByOwner(this.#core.membership.get(), operation);
+  }
+
+  isAnnouncementOnly(channel: DocumentId): boolean {
+    return this.#restrictions.get(channel)?.some(({ end }) => end === undefined) === true;
+  }
+
+  /** Channels that an owner restricted while out of sync. */
+  get awaitingCut(): readonly DocumentId[] {
+    return [...this.#restrictions]
+      .filter(([, all]) => all.some(({ cut, end }) => (cut ?? end) === undefined))
+      .map(([channel]) => channel as DocumentId);
+  }
+
+  /** Only its author is shown a refused post. */
+  isRefused(channel: DocumentId, post: Stamp): boolean {
+    const all = this.#restrictions.get(channel);
+    if (all === undefined) return false;
+    const replica = this.#core.signerOf(post.id.replica);
+    return isRestricted(all, { ...post.id, replica }) && !this.isByOwner(post);
+  }
+
+  isBlocked(member: MemberId | undefined): boolean {
+    return member !== undefined && this.#core.device.privacy.blocks.get().has(member);
+  }
+
+  #evaluate(): void {
+    const restrictions = restrictionsIn(
+      [...this.#settings.values()].filter((each) => this.isByOwner(each)),
+    );
+    if (sameValue(restrictions, this.#restrictions)) return;
+    this.#restrictions = restrictions;
+    this.#changed();
+  }
+
+  #changed(): void {
+    this.version.set(this.version.get() + 1);
+    // Whatever shows messages or conversations already follows names.
+    this.#core.namesChanged();
+  }
+}

@@ -1,0 +1,71 @@
+/** Completes moderation that had to wait for sync, for updated devices or for a role change. */
+import { amendmentOf } from "@skein/shared/chat/amendment.ts";
+import { readReviews } from "@skein/shared/device/erasure-queue.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import { derived } from "../../platform/observable.ts";
+import type { LeaderService } from "../core/leader-service.ts";
+import { trackTask } from "../core/pending-work.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { allSupportModeration } from "../messages/deletion.ts";
+import { RetryingTask } from "../push/retrying-task.ts";
+
+export class LeaderModeration implements LeaderService {
+  readonly #core: SpaceCore;
+  readonly #sessions: () => Iterable<Session>;
+  readonly #task = new RetryingTask(() => this.#run());
+  readonly #undo: readonly (() => void)[] = [];
+  #isDue = true;
+  #hasReviews = false;
+
+  constructor(core: SpaceCore, sessions: () => Iterable<Session>) {
+    this.#core = core;
+    this.#sessions = sessions;
+    if (core.record.get().kind !== "shared") return;
+    trackTask(core.device, "moderation", this.#task);
+    const request = (): void => {
+      this.#isDue = true;
+      this.#task.request();
+    };
+    this.#undo = [
+      core.catchUp.isInSync.subscribe(this.#task.request),
+      core.rules.version.subscribe(request),
+      core.membership.subscribe(request),
+      core.onFilled.on(request),
+      derived(
+        [core.registersVersion],
+        () => this.#hasReviews && allSupportModeration(core),
+      ).subscribe(request),
+      core.onApplied.on((entries) => {
+        const operations = entries.flatMap((entry) => entry.operations);
+        if (operations.some((each) => amendmentOf(each)?.kind === "delete")) request();
+      }),
+    ];
+    request();
+  }
+
+  close(): void {
+    this.#task.close();
+    for (const undo of this.#undo) undo();
+  }
+
+  async #run(): Promise<boolean> {
+    if (!this.#isDue || !this.#core.catchUp.isInSync.get()) return true;
+    this.#isDue = false;
+    const isDone = await this.#complete().catch(() => false);
+    this.#isDue ||= !isDone;
+    return isDone;
+  }
+
+  async #complete(): Promise<boolean> {
+    const core = this.#core;
+    for (const channel of core.rules.mayModerate ? core.rules.awaitingCut : []) {
+      const { appendSteps } = await import("./owner-actions.ts");
+      await appendSteps(core, channel, ["cut"]);
+    }
+    const reviews = await readReviews(core.device.kv, core.tag);
+    this.#hasReviews = reviews.length > 0;
+    if (!this.#hasReviews) return true;
+    const { reviewDeletions } = await import("./review-deletions.ts");
+    return reviewDeletions(core, reviews, this.#sessions, () => this.#task.isClosed);
+  }
+}

@@ -1,0 +1,108 @@
+/**
+ * Follows up on deletions of other members' messages. It erases those that waited for older devices, and repeats
+ * erasures that took place before their author's demotion was known, because the text cannot be brought back.
+ */
+import { orderKey } from "@skein/shared/chat/order-key.ts";
+import type { OpId } from "@skein/shared/crdt/crdt.ts";
+import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
+import { isErasure } from "@skein/shared/crdt/op/erasure.ts";
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import {
+  putReview,
+  queuedErasures,
+  queueErasure,
+  type Review,
+} from "@skein/shared/device/erasure-queue.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import { fetchEntries } from "../backfill/relay-reads.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { authorsIn, ChannelAmendments } from "../messages/channel-amendments.ts";
+import { allSupportModeration } from "../messages/deletion.ts";
+import { appendDeletions } from "./owner-actions.ts";
+
+/** An abandoned device must not prevent erasure for good. */
+const waitForUpdatesMs = 30 * dayMs;
+
+type Sessions = () => Iterable<Session>;
+
+/** Resolves with false if it has to be tried again. */
+export async function reviewDeletions(
+  core: SpaceCore,
+  reviews: readonly Review[],
+  sessions: Sessions,
+  isClosed: () => boolean,
+): Promise<boolean> {
+  const { kv, env, models } = core.device;
+  // Each part that arrives starts another review.
+  if ((await models.pending(core.tag)).length > 0) return true;
+  const { events, owners } = core.membership.get();
+  const ownerChanges = events.filter(({ member }) => owners.includes(member)).length;
+  const isSupported = allSupportModeration(core);
+  let isDone = true;
+  for (const review of reviews) {
+    if (isClosed()) break;
+    const { sinceMs = env.clock.now() } = review;
+    const mayErase = isSupported || env.clock.now() >= sinceMs + waitForUpdatesMs;
+    const reviewedFor = `${ownerChanges} ${mayErase || review.reviewedFor?.endsWith("true") === true}`;
+    if (review.reviewedFor === reviewedFor) continue;
+    if (await followUp(core, review, mayErase, sessions)) {
+      await kv.write([stores.expiries], "relaxed", async (tx) =>
+        putReview(tx, core.tag, { ...review, sinceMs, reviewedFor }),
+      );
+    } else isDone = false;
+  }
+  return isDone;
+}
+
+async function followUp(
+  core: SpaceCore,
+  { channel, message: stamp }: Review,
+  mayErase: boolean,
+  sessions: Sessions,
+): Promise<boolean> {
+  const { tag, rules, device } = core;
+  const authors = authorsIn(core);
+  const all = await device.models.amendments(tag, channel, stamp.lamport, stamp.lamport);
+  const stored = await new ChannelAmendments(core, channel).find(stamp);
+  const amended = new AmendedMessage(stored ?? { ...stamp, timeMs: 0, text: "" }, all, authors);
+  const erasure = amended.amendments.find((each) => isErasure(authors, each));
+  if (erasure !== undefined) {
+    if (stored?.text === "") return true;
+    // It may have been applied before its author's promotion.
+    const key = [tag, queuedErasures, channel, orderKey(erasure)];
+    if (
+      (await device.kv.read([stores.expiries], (tx) => tx.get(stores.expiries, key))) !== undefined
+    )
+      return true;
+    await device.kv.write([stores.expiries, stores.amendments], "relaxed", (tx) =>
+      queueErasure(tx, tag, channel, erasure),
+    );
+    core.tellFilled(channel);
+    return true;
+  }
+  const isAuthor = core.mayWrite && authors.memberOf(stamp.id.replica) === core.me;
+  if (stored === undefined || !(rules.mayModerate || isAuthor)) return true;
+  const { owners } = core.membership.get();
+  const isByFormerOwner = amended.amendments.some(
+    ({ id, op }) =>
+      op.kind === "erase" && owners.some((owner) => owner === authors.memberOf(id.replica)),
+  );
+  const isDue =
+    (rules.mayModerate && mayErase && amended.isRemovedByOwner) ||
+    (isByFormerOwner && (stored.text === "" || (await isErasedAtRelay(sessions, stored.id))));
+  if (isDue === true) await appendDeletions(core, channel, [amended], true);
+  return isDue !== undefined;
+}
+
+/** A relay erases only for the holder of the current admin key. Undefined if it does not answer now. */
+async function isErasedAtRelay(
+  sessions: Sessions,
+  { replica, seq }: OpId,
+): Promise<boolean | undefined> {
+  const relay = [...sessions()].find(({ withRelay, isFollowing }) => withRelay && isFollowing);
+  if (relay === undefined || relay.reader !== undefined) return undefined;
+  if (!relay.mayLend(replica, seq)) return false;
+  const run = await fetchEntries(relay, replica, seq, seq);
+  return run && run.entries[0]?.body.kind === "hollow";
+}

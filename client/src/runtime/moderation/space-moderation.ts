@@ -1,0 +1,79 @@
+/** Implements `Moderation`. Loaded on first use. */
+import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { draftPost } from "@skein/shared/chat/post.ts";
+import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
+import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import { blockKey, blockValue } from "../../model/settings/blocking.ts";
+import type { Moderation } from "../api/moderation.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { SpaceRecords } from "../core/space-records.ts";
+import { authorsIn } from "../messages/channel-amendments.ts";
+import { allSupportModeration } from "../messages/deletion.ts";
+import type { Settings } from "../unread/unread-flags.ts";
+import { appendDeletions, appendSteps } from "./owner-actions.ts";
+
+const pageMessages = 500;
+
+export const moderationOf = (core: SpaceCore, settings: Settings): Moderation => ({
+  setAnnouncementOnly: (channel, isOn) => setAnnouncementOnly(core, channel, isOn),
+  deleteMessagesOf: (member) => deleteMessagesOf(core, member),
+  async setBlocked(member, isBlocked) {
+    if (member === core.me) throw new RangeError("You cannot block yourself.");
+    if (isBlocked === core.rules.isBlocked(member)) return;
+    const records = await new SpaceRecords(core.device.kv).all();
+    const earlier = records.flatMap(({ key, value }) => (value.within === undefined ? [] : [key]));
+    await settings.setSetting(blockKey(member), isBlocked ? blockValue(earlier) : "");
+  },
+});
+
+async function requireOwner(core: SpaceCore): Promise<void> {
+  await core.ready;
+  if (!core.rules.mayModerate) throw new Error("Only an owner of the space can do this.");
+}
+
+async function setAnnouncementOnly(
+  core: SpaceCore,
+  channel: DocumentId,
+  isOn: boolean,
+): Promise<void> {
+  await requireOwner(core);
+  if (isOn === core.rules.isAnnouncementOnly(channel)) return;
+  // A device that is behind would cut off messages that others have read. The leader adds the cut later.
+  const cut = core.catchUp.isInSync.get() ? (["cut"] as const) : [];
+  await appendSteps(core, channel, isOn ? ["restrict", ...cut] : ["open"]);
+  if (allSupportModeration(core)) return;
+  const notice = draftPost(
+    isOn
+      ? "This channel is now announcement-only. Only owners’ messages are shown."
+      : "Everyone can post in this channel again.",
+    core.device.env.clock.now(),
+  );
+  if (notice.kind === "ready") await core.append(channel, () => [notice.operation]);
+}
+
+async function deleteMessagesOf(core: SpaceCore, member: MemberId): Promise<number> {
+  await requireOwner(core);
+  const { tag } = core;
+  const { models } = core.device;
+  if ((await models.pending(tag)).length > 0) throw new Error("The history is still loading.");
+  const authors = authorsIn(core);
+  let count = 0;
+  for (const [channel, counts] of await models.channels(tag)) {
+    if (![...counts.authors.keys()].some((log) => authors.memberOf(log) === member)) continue;
+    let before: OrderKey | undefined;
+    do {
+      const { messages, hasMore } = await models.messagesBefore(tag, channel, before, pageMessages);
+      const [first, last] = [messages[0], messages.at(-1)];
+      if (first === undefined || last === undefined) break;
+      const amendments = await models.amendments(tag, channel, first.lamport, last.lamport);
+      const theirs = messages
+        .filter(({ id }) => authors.memberOf(id.replica) === member)
+        .map((message) => new AmendedMessage(message, amendments, authors))
+        .filter(({ isDeleted }) => !isDeleted);
+      await appendDeletions(core, channel, theirs, allSupportModeration(core));
+      count += theirs.length;
+      before = hasMore ? orderKey(first) : undefined;
+    } while (before !== undefined);
+  }
+  return count;
+}

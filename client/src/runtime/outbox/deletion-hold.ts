@@ -1,0 +1,46 @@
+/** Holds back this device's entries while the deletion of an unsent message can be undone or is being written. */
+import { namesBeside } from "../core/beside-database.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+/** Starts the names of deletions that are noted beside the database. */
+export const deletionMark = "deleted ";
+
+const pollMs = 50;
+/** A stalled tab or a failing deletion must not stop sending for good. */
+const holdMsMax = 30_000;
+
+const lockOf = ({ device, tag }: SpaceCore): string => `${device.name}/deleting/${tag}`;
+
+const releases = new WeakMap<SpaceCore, Set<() => void>>();
+
+/** For a space that closes. Whoever opens it next finishes the noted deletions. */
+export function releaseHolds(core: SpaceCore): void {
+  for (const release of releases.get(core) ?? []) release();
+}
+
+/** Holds until the result is called or the page closes. */
+export function holdSending(core: SpaceCore): () => void {
+  const { promise, resolve } = Promise.withResolvers<void>();
+  core.device.platform.locks
+    .request(lockOf(core), { mode: "shared" }, () => promise)
+    .catch(() => {});
+  const all = releases.get(core) ?? new Set();
+  releases.set(core, all.add(resolve));
+  void promise.then(() => all.delete(resolve));
+  return resolve;
+}
+
+/** @param includesNoted also waits for the deletions that closed pages left. */
+export async function untilNoHold(core: SpaceCore, includesNoted: boolean): Promise<void> {
+  const { locks } = core.device.platform;
+  for (let waitedMs = 0; waitedMs < holdMsMax; waitedMs += pollMs) {
+    const isFree = await locks.request(
+      lockOf(core),
+      { ifAvailable: true },
+      (lock) => lock !== null,
+    );
+    if (isFree && !(includesNoted && core.mayWrite && namesBeside(core, deletionMark).length > 0))
+      return;
+    await new Promise((done) => setTimeout(done, pollMs));
+  }
+}

@@ -1,0 +1,87 @@
+/**
+ * What a new member posts before reaching anybody has a Lamport time below the whole history. Before it leaves the
+ * device, it is written again with a later time, and the originals are cancelled.
+ */
+import { toHex } from "@skein/shared/bytes/bytes.ts";
+import { fileKind } from "@skein/shared/chat/file.ts";
+import { postKind } from "@skein/shared/chat/post.ts";
+import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import { canBeHollow, makeHollow, readUnhanded } from "@skein/shared/device/hollowing.ts";
+import { type Move, withMessagesMoved } from "@skein/shared/device/snapshot/unsent.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { tellHollow } from "./hollow-entries.ts";
+import { openOwn } from "./own-entries.ts";
+
+const pollMs = 20;
+const waitMsMax = 5_000;
+
+/** The caller ensures that no tab sends meanwhile. */
+export async function moveEarlyPosts(core: SpaceCore): Promise<void> {
+  const { device, tag, catchUp } = core;
+  if ((await readUnhanded(device.kv, tag))?.from !== 1) return;
+  const isHistoryKnown = (): boolean =>
+    catchUp.historyEnd > 0 || [...core.vector.get().keys()].some((log) => log !== core.log);
+  await until(() => core.pending === 0 && isHistoryKnown());
+  const entries = await chatEntries(core);
+  if (!entries.some(({ plain, seq }) => plain?.lamport === seq)) return;
+  const last = entries.at(-1)?.seq ?? 0;
+  await core.untilApplied(last, waitMsMax);
+  // Only applied entries can be cancelled.
+  if ((core.vector.get().get(core.log) ?? 0) < last) return;
+  await copy(core, entries);
+  const hollow = await makeHollow(device.kv, device.suite, tag, entries);
+  // The copies still need the files.
+  tellHollow(
+    core,
+    hollow.map(({ plain, ...entry }) => ({
+      ...entry,
+      plain: plain && {
+        ...plain,
+        operations: plain.operations.filter(({ kind }) => kind !== fileKind),
+      },
+    })),
+  );
+}
+
+async function copy(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<void> {
+  const moves = new Map<number, Move>();
+  // An interrupted run leaves a post and its copy.
+  const copied = new Map<string, Move>();
+  for (const entry of entries) {
+    const { plain, seq } = entry;
+    if (plain === undefined) continue;
+    const post = plain.operations.find(({ kind }) => kind === postKind);
+    const name = post === undefined ? `entry ${seq}` : toHex(post.payload);
+    let move = plain.lamport === seq ? undefined : copied.get(name);
+    if (move === undefined) {
+      // With `disappears` the writer adds no clock, so every operation keeps its index.
+      const { head, lamport } = await core.append(
+        plain.document,
+        () => plain.operations.map((each) => withMessagesMoved(each, core.replica, moves)),
+        { after: core.catchUp.historyEnd, disappears: true },
+      );
+      move = { seq: head.to, lamport, oldLamport: undefined };
+    }
+    copied.set(name, move);
+    moves.set(seq, move);
+  }
+}
+
+/** Those in the general channel, the only one that a newcomer knows. */
+async function chatEntries(core: SpaceCore): Promise<OpenedEntry[]> {
+  const all: OpenedEntry[] = [];
+  while (all.length < core.head.get()) {
+    const opened = await openOwn(core, all.length + 1);
+    if (opened.length === 0) break;
+    all.push(...opened);
+  }
+  return all.filter(
+    (entry) => entry.plain?.document === core.documents.general && canBeHollow(entry),
+  );
+}
+
+async function until(isTrue: () => boolean): Promise<void> {
+  for (let waitedMs = 0; waitedMs < waitMsMax && !isTrue(); waitedMs += pollMs) {
+    await new Promise((done) => setTimeout(done, pollMs));
+  }
+}

@@ -1,0 +1,89 @@
+/** The setting that lets only owners post in a channel (docs/protocol/moderation.md). */
+import { fromHex, toHex } from "../bytes/bytes.ts";
+import { isMalformed, Malformed } from "../bytes/malformed.ts";
+import { decode } from "../bytes/reader.ts";
+import { Writer } from "../bytes/writer.ts";
+import type { VersionVector } from "../clock/version-vector.ts";
+import { compareStamps, type OpId, type RawOperation, type Stamp } from "../crdt/crdt.ts";
+import { type DocumentId, prefixOf } from "../id/id.ts";
+import { encodeSetting, understandSetting } from "../space/setting.ts";
+
+const keyPrefix = "announce/";
+const steps = ["open", "restrict", "cut"] as const;
+const prefixBytes = 8;
+/** So that one setting's value holds them. Further logs go into further operations. */
+const logsPerOperationMax = 1_000;
+
+export type AnnouncementStep = (typeof steps)[number];
+
+/** Seqs by the prefix of a log's signer. */
+type Positions = Map<string, number>;
+
+/** A time during which a channel was announcement-only. */
+export interface Restriction {
+  /** Posts up to here came in time. Undefined until an owner's device has been in sync. */
+  cut?: Positions;
+  /** Posts beyond here came after the channel was opened again. Undefined while it is restricted. */
+  end?: Positions;
+}
+
+/** The operations of one entry. `applied` is keyed by signer. */
+export function encodeAnnouncement(
+  channel: DocumentId,
+  step: AnnouncementStep,
+  applied: VersionVector,
+): RawOperation[] {
+  const logs = step === "restrict" ? [] : [...applied];
+  const operations: RawOperation[] = [];
+  do {
+    const value = new Writer()
+      .u8(steps.indexOf(step))
+      .list(logs.splice(0, logsPerOperationMax), (to, [log, seq]) =>
+        to.raw(fromHex(prefixOf(log))).varint(seq),
+      )
+      .finish();
+    operations.push(encodeSetting({ key: keyPrefix + channel, value }));
+  } while (logs.length > 0);
+  return operations;
+}
+
+/** Each channel's restrictions, oldest first, from the settings that owners wrote, in any order. */
+export function restrictionsIn(
+  operations: readonly (Stamp & RawOperation)[],
+): ReadonlyMap<string, readonly Restriction[]> {
+  const channels = new Map<string, Restriction[]>();
+  for (const operation of operations.toSorted(compareStamps)) {
+    const setting = understandSetting(operation);
+    if (setting.kind !== "known" || !setting.op.key.startsWith(keyPrefix)) continue;
+    const change = decode(setting.op.value ?? new Uint8Array(0), (reader) => {
+      const step = steps[reader.u8()];
+      if (step === undefined) throw new Malformed("unknown announcement step", "version");
+      const logs = reader.list(
+        logsPerOperationMax,
+        (from) => [toHex(from.raw(prefixBytes)), from.varint()] as const,
+      );
+      return { step, logs };
+    });
+    if (isMalformed(change)) continue;
+    const channel = setting.op.key.slice(keyPrefix.length);
+    const all = channels.get(channel) ?? [];
+    const last = all.at(-1);
+    if (change.step === "restrict") {
+      if (last === undefined || last.end !== undefined) channels.set(channel, [...all, {}]);
+    } else if (last !== undefined) {
+      const positions = (last[change.step === "cut" ? "cut" : "end"] ??= new Map<string, number>());
+      for (const [log, seq] of change.logs)
+        positions.set(log, Math.max(seq, positions.get(log) ?? 0));
+    }
+  }
+  return channels;
+}
+
+/** Whether only an owner could post at this position of a signer's log. */
+export const isRestricted = (all: readonly Restriction[], { replica, seq }: OpId): boolean =>
+  all.some(
+    ({ cut, end }) =>
+      cut !== undefined &&
+      seq > (cut.get(prefixOf(replica)) ?? 0) &&
+      (end === undefined || seq <= (end.get(prefixOf(replica)) ?? 0)),
+  );

@@ -1,0 +1,91 @@
+/** Messages that are deleted or moved before they first leave the device. */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import {
+  another,
+  arrive,
+  eventually,
+  inviteFrom,
+  joined,
+  openGeneral,
+  type Talker,
+  talking,
+  textsIn,
+  untilAlone,
+} from "../support/app-people.ts";
+import { AppWorld } from "../support/app-world.ts";
+import { idle, keyOf, expectShown } from "../support/chatting.ts";
+
+let world: AppWorld;
+beforeEach(() => {
+  world = new AppWorld();
+  world.relay();
+});
+afterEach(() => world.end());
+
+it.each(["stands", "is undone", "is made in another tab", "outlives its page"])(
+  "sends nothing of a deleted message early, if the deletion %s",
+  async (how) => {
+    const [first, ben] = await talking(world, "Ana", "Ben");
+    let ana = how === "is made in another tab" ? await another(first) : first;
+    const seen = new Set<string>();
+    ben.channel.messages.subscribe(() => textsIn(ben.channel).forEach((text) => seen.add(text)));
+    await ana.tab.app.setOffline(true);
+    await untilAlone(ana);
+    const note = await ben.space.createNote("Plan");
+    for (const text of ["earlier", "password", "later"]) await ana.channel.post(text);
+    await keyOf(ana, "later");
+    const undo = ana.channel.remove(await keyOf(ana, "password"));
+    if (how === "outlives its page") {
+      ana.tab.die();
+      ana = await another(ana);
+    }
+    await ana.tab.app.setOffline(false);
+    // Receiving goes on meanwhile.
+    await vi.waitFor(() => expect(ana.space.tree.get().get(note)).toBeDefined(), eventually);
+    const isUndone = how === "is undone" && undo();
+    ana.space.removals.finish();
+    const texts = isUndone ? ["earlier", "password", "later"] : ["earlier", "later"];
+    await expectShown([ana, ben], texts);
+    expect([...seen]).toEqual(texts);
+  },
+);
+
+const history = Array.from({ length: 20 }, (_, at) => `old ${at}`);
+
+async function invited() {
+  const [ana] = await talking(world, "Ana");
+  for (const text of history) await ana.channel.post(text);
+  await idle(ana);
+  return { ana, link: await inviteFrom(ana.space), ...(await arrive(world, "Ben")) };
+}
+
+it("puts what a newcomer writes at once below the history", async () => {
+  const { ana, link, browser, tab } = await invited();
+  const space = await joined(tab, link);
+  const ben: Talker = { browser, tab, space, channel: await openGeneral(space) };
+  await ben.channel.post("hello");
+  await expectShown([ana, ben], [...history, "hello"]);
+});
+
+it("moves what a newcomer wrote offline below the history, with edits, replies and files", async () => {
+  const { ana, link, browser, tab } = await invited();
+  await tab.app.setOffline(true);
+  const space = await joined(tab, link);
+  const ben: Talker = { browser, tab, space, channel: await openGeneral(space) };
+  const files = await space.files();
+  const object = await files.keep(new Blob(["1234"]), () => {}, new AbortController().signal);
+  const file = { name: "plan.txt", object, preview: undefined };
+  await files.say([file]);
+  await ben.channel.post("helo");
+  await ben.channel.edit(await keyOf(ben, "helo"), "hello");
+  await ben.channel.post("anyone?", await keyOf(ben, "hello"), [file]);
+  await keyOf(ben, "anyone?");
+  await tab.app.setOffline(false);
+  await expectShown([ana, ben], [...history, "hello", "anyone?"]);
+  const theirs = await ana.space.files();
+  theirs.fetch(object);
+  await vi.waitFor(async () => {
+    expect(ana.channel.messages.get().at(-1)?.answers?.text).toBe("hello");
+    expect(await (await theirs.open(object, ""))?.text()).toBe("1234");
+  }, eventually);
+});
