@@ -27,6 +27,7 @@ import {
   NewSpaceDialog,
   ShortcutsDialog,
 } from "../features/spaces/small-dialogs.tsx";
+import { ForwardDialog } from "../features/chat/forward-dialog.tsx";
 
 const StorageDialog = later(
   async () => (await import("../features/files/storage-dialog.tsx")).StorageDialog,
@@ -84,6 +85,8 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
   switch (overlay.kind) {
     case "invite":
       return <InviteDialog onClose={onClose} />;
+    case "forward":
+      return <ForwardDialog place={overlay} onClose={onClose} />;
     case "member history":
       return <MemberHistoryDialog onClose={onClose} />;
     case "settings":

@@ -16,6 +16,7 @@ import { NotesList } from "../features/notes/tree/notes-list.tsx";
 import type { Place } from "../model/places/place.ts";
 import { SpaceSwitcher } from "../features/spaces/space-switcher.tsx";
 import { UnreadLink } from "../features/unread/unread-link.tsx";
+import { SavedLink } from "../features/chat/saved-link.tsx";
 import "./sidebar.css";
 
 export function Sidebar({ children }: { readonly children: ReactNode }) {
@@ -35,6 +36,7 @@ export function SidebarContent({ place }: { readonly place: Place }) {
       </div>
       <div className="sidebar-lists">
         <UnreadLink place={place} />
+        <SavedLink place={place} />
         <NotesList place={place} />
         <ChannelsList place={place} />
         <DirectList place={place} />

@@ -27,6 +27,7 @@ import { SpaceSwitcher } from "../features/spaces/space-switcher.tsx";
 import { TroublesBar } from "../features/spaces/troubles-bar.tsx";
 import { UnreadLink } from "../features/unread/unread-link.tsx";
 import { Unread } from "../features/unread/unread.tsx";
+import { SavedLink } from "../features/chat/saved-link.tsx";
 import "./space-view.css";
 
 const loadSide = () => import("./side-content.tsx");
@@ -38,6 +39,7 @@ const ArchiveView = later(
 const TrashView = later(
   async () => (await import("../features/notes/tree/trash-view.tsx")).TrashView,
 );
+const SavedView = later(async () => (await import("../features/chat/saved-view.tsx")).SavedView);
 const UnreadView = later(
   async () => (await import("../features/unread/unread-view.tsx")).UnreadView,
 );
@@ -129,6 +131,7 @@ function Content({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
             {place.list === "trash" && <TrashView />}
             {place.list === "archive" && <ArchiveView />}
             {place.list === "unread" && <UnreadView />}
+            {place.list === "saved" && <SavedView />}
           </Meanwhile>
         </Failure>
       );
@@ -137,7 +140,7 @@ function Content({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
 
 /** What is a page of its own, on phones too. */
 const isPage = (list: List | undefined): boolean =>
-  list === "trash" || list === "archive" || list === "unread";
+  list === "trash" || list === "archive" || list === "unread" || list === "saved";
 
 function SidePart({
   side,
@@ -188,6 +191,7 @@ function PhoneList({ place }: { readonly place: Extract<Place, { kind: "space" }
     <div className="phone-list">
       {list === "notes" && <NotesList place={place} heading />}
       {list === "channels" && <UnreadLink place={place} />}
+      {list === "channels" && <SavedLink place={place} />}
       {list === "channels" && <ChannelsList place={place} heading />}
       {list === "channels" && <DirectList place={place} />}
       {list === "members" && <MembersList heading />}
@@ -229,7 +233,7 @@ function PhoneTabs({ place }: Pick<SpaceViewProps, "place">) {
       ? "notes"
       : place.kind === "channel"
         ? "channels"
-        : place.list === "archive" || place.list === "unread"
+        : place.list === "archive" || place.list === "unread" || place.list === "saved"
           ? "channels"
           : place.list === undefined || place.list === "trash"
             ? "notes"

@@ -3,7 +3,7 @@
  * text, and nothing typed is ever lost: the draft is kept with every keystroke and stays when sending is refused.
  */
 import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
-import { ArrowUp, Check, Mic, Paperclip } from "lucide-react";
+import { ArrowUp, ChartBar, Check, Mic, Paperclip } from "lucide-react";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { OpenChannel, PostResult } from "../../runtime/api/chat.ts";
@@ -35,12 +35,14 @@ import { type Completion, completed, completionAt } from "../../model/chat/menti
 import { MemberNames, nameId, pressInNames } from "./member-names.tsx";
 import { MentionContext } from "./message-words.tsx";
 import { saidNotes, spaceOfNotes, titlesOf, writtenNotes } from "../../runtime/api/note-links.ts";
-import { mayChange, useConversing } from "../common/writing.ts";
+import { mayEdit, useConversing } from "../common/writing.ts";
 import { useStrayKeys } from "./stray-keys.ts";
 import { WritingAbout } from "./writing-about.tsx";
+import { editableText } from "../../model/chat/member-mentions.ts";
 import "./composer.css";
 
 const ChosenList = later(async () => (await import("../files/chosen-list.tsx")).ChosenList);
+const PollDialog = later(async () => (await import("./poll-dialog.tsx")).PollDialog);
 const VoiceDialog = later(async () => (await import("../files/voice-dialog.tsx")).VoiceDialog);
 
 /** Channels in which a message waits for its files, which may take longer than its composer stays. */
@@ -63,7 +65,7 @@ export interface ComposerProps {
 export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const app = useApp();
   const space = useSpace();
-  const { names } = useContext(MentionContext);
+  const { names, roster } = useContext(MentionContext);
   const listId = useId();
   const { write } = useConversing();
   const draft = useObservable(channel.draft);
@@ -73,13 +75,15 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const { notes } = spaceOfNotes(app, space);
   const [before, setBefore] = useState<string>();
   // An edit that another tab has begun is here before its message is.
-  if (before === undefined && edited && about) setBefore(writtenNotes(about.text, notes.get()));
+  if (before === undefined && edited && about)
+    setBefore(writtenNotes(editableText(about, roster), notes.get()));
   const text = edited === undefined ? draft.text : (edited.text ?? before ?? "");
   const [completion, setCompletion] = useState<Completion>();
   const [chosen, setChosen] = useState(0);
   const [problem, setProblem] = useState<string>();
   const isWaiting = useObservable(waitingForFiles).has(channel.id);
   const [isRecording, setRecording] = useState(false);
+  const [isPolling, setPolling] = useState(false);
   const isBusy = useRef(false);
   const field = useRef<HTMLTextAreaElement>(null);
   const picker = useRef<HTMLInputElement>(null);
@@ -120,7 +124,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
     setCompletion(
       caret === undefined
         ? undefined
-        : completionAt(value, caret, names, () => titlesOf(notes.get())),
+        : completionAt(value, caret, roster?.offered ?? names, () => titlesOf(notes.get())),
     );
     setChosen(0);
   };
@@ -236,7 +240,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
       return true;
     }
     if (key !== "ArrowUp" || text !== "" || isAbout) return false;
-    const last = () => channel.messages.get().findLast(mayChange);
+    const last = () => channel.messages.get().findLast(mayEdit);
     const editLast = (message = last()) => message && write("edit", message);
     if (channel.hasNewer.get()) {
       attempt(
@@ -253,7 +257,8 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
       className="composer"
       onSubmit={(event) => {
         event.preventDefault();
-        send();
+        // The poll dialog's form bubbles here through its portal.
+        if (event.target === event.currentTarget) send();
       }}
     >
       {problem !== undefined && (
@@ -282,6 +287,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
           label={completion.of === "notes" ? "Notes" : "Members"}
           id={listId}
           names={completion.names}
+          roster={completion.of === "members" ? roster : undefined}
           chosen={chosen}
           onChoose={choose}
         />
@@ -350,9 +356,14 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
           <EmojiPanel label="Emoji" onPick={insert} />
         </div>
         {edited === undefined && text === "" && (
-          <IconButton label="Record voice" onPress={() => setRecording(true)}>
-            <Mic aria-hidden />
-          </IconButton>
+          <>
+            <IconButton label="Create poll" onPress={() => setPolling(true)}>
+              <ChartBar aria-hidden />
+            </IconButton>
+            <IconButton label="Record voice" onPress={() => setRecording(true)}>
+              <Mic aria-hidden />
+            </IconButton>
+          </>
         )}
         <BareButton
           type="submit"
@@ -365,6 +376,13 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
           {edited === undefined ? <ArrowUp aria-hidden /> : <Check aria-hidden />}
         </BareButton>
       </div>
+      {isPolling && (
+        <Failure what="This dialog" onClose={() => setPolling(false)}>
+          <Meanwhile>
+            <PollDialog channel={channel} onSent={onSent} onClose={() => setPolling(false)} />
+          </Meanwhile>
+        </Failure>
+      )}
       {isRecording && (
         <Failure what="The recorder" onClose={() => setRecording(false)}>
           <Meanwhile>

@@ -2,6 +2,7 @@
 import type { Place } from "../../model/places/place.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { OpenChannel } from "../../runtime/api/chat.ts";
+import { tell } from "../../ui/notices.tsx";
 
 const waitMs = 10_000;
 const pollMs = 200;
@@ -23,4 +24,6 @@ export async function goWhenOpen(
   go: (place: Place) => void,
 ): Promise<void> {
   if (await poll(() => app.space(place.space)?.conversation.get())) go(place);
+  else if (app.space(place.space) === undefined)
+    tell("That message is in a space or conversation that is not on this device.");
 }

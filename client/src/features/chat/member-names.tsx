@@ -3,8 +3,12 @@
  * chosen (`aria-activedescendant`); no element but one with a role can be that.
  */
 /* oxlint-disable jsx-a11y/prefer-tag-over-role, jsx-a11y/click-events-have-key-events */
+import type { Roster } from "../../model/chat/roster.ts";
+import { Avatar } from "../../ui/avatar.tsx";
 
 export interface MemberNamesProps {
+  /** Given if the names are members. */
+  readonly roster?: Roster | undefined;
   readonly id: string;
   readonly label: string;
   readonly names: readonly string[];
@@ -35,7 +39,7 @@ export function pressInNames(
   return true;
 }
 
-export function MemberNames({ id, label, names, chosen, onChoose }: MemberNamesProps) {
+export function MemberNames({ id, label, names, roster, chosen, onChoose }: MemberNamesProps) {
   return (
     <div className="composer-names" id={id} role="listbox" aria-label={label}>
       {names.map((name, index) => (
@@ -50,8 +54,23 @@ export function MemberNames({ id, label, names, chosen, onChoose }: MemberNamesP
           onClick={() => onChoose(index)}
         >
           {name}
+          <NamesakeHint roster={roster} label={name} />
         </div>
       ))}
     </div>
+  );
+}
+
+/** The avatar has the colour of that member's messages. */
+export function NamesakeHint({ roster, label }: Pick<MemberNamesProps, "roster" | "label">) {
+  const hint = roster?.hint(label);
+  const member = roster?.called(label)[0];
+  if (hint === undefined || member === undefined) return null;
+  return (
+    <span className="namesake-hint text-caption">
+      {" "}
+      {hint}
+      <Avatar id={member.id} name={member.name} size={20} />
+    </span>
   );
 }

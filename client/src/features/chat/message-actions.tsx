@@ -30,10 +30,12 @@ import { emojiSetting, frequentEmoji, rememberEmoji } from "./frequent-emoji.ts"
 import {
   markUnread,
   mayChange,
+  mayEdit,
   removeMessage,
   showThread,
   useConversing,
 } from "../common/writing.ts";
+import { useSharingActions } from "./sharing-actions.tsx";
 import "./message-actions.css";
 
 export interface MessageActionsProps {
@@ -49,6 +51,7 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
   const { write } = useConversing();
   const mayWrite = useMayWrite();
   const frequent = frequentEmoji(useObservable(useMemo(() => emojiSetting(app), [app])));
+  const sharing = useSharingActions(channel, message);
   const react = (emoji: string) => {
     const isGiven = message.reactions.some(
       (each) => bareEmoji(each.emoji) === bareEmoji(emoji) && each.isMine,
@@ -57,12 +60,16 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
     attempt(rememberEmoji(app, emoji), "Your recent emoji could not be saved.");
   };
   const mine: MenuEntry[] = [
-    {
-      id: "edit",
-      label: "Edit",
-      icon: <Pencil aria-hidden />,
-      onAction: () => write("edit", message),
-    },
+    ...(mayEdit(message)
+      ? [
+          {
+            id: "edit",
+            label: "Edit",
+            icon: <Pencil aria-hidden />,
+            onAction: () => write("edit", message),
+          },
+        ]
+      : []),
     {
       id: "delete",
       label: "Delete",
@@ -99,6 +106,7 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
               attempt(navigator.clipboard.writeText(message.text), "The text could not be copied."),
           },
         ]),
+    ...sharing,
     ...(message.answers === undefined && message.answered === 0
       ? []
       : [

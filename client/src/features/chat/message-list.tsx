@@ -25,7 +25,7 @@ import { rowsOf, type Row } from "./rows.ts";
 import { useMoves } from "./row-moves.ts";
 import { useUnreadLine } from "./unread-line.ts";
 import { useReadWatch } from "./use-read-watch.ts";
-import { markUnread, mayChange, removeMessage, useConversing } from "../common/writing.ts";
+import { markUnread, mayChange, mayEdit, removeMessage, useConversing } from "../common/writing.ts";
 import { afterFrames } from "../../ui/frames.ts";
 import "./message-list.css";
 
@@ -309,7 +309,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     if (key === "u" && !message.isMine) markUnread(channel, message);
     else if (!mayWrite) return;
     else if (key === "r") write("answer", message);
-    else if (key === "e" && mayChange(message)) write("edit", message);
+    else if (key === "e" && mayEdit(message)) write("edit", message);
     else if (isDelete(event.nativeEvent) && mayChange(message)) removeMessage(channel, message);
     else return;
     event.preventDefault();

@@ -1,5 +1,6 @@
 /** One message: what it answers, what it says, who reacted; on my own also how far it has come. */
-import { memo, useContext, useEffect, useMemo, useRef, useState } from "react";
+import { memo, useContext, useEffect, useId, useMemo, useRef, useState } from "react";
+import { isVote, pollOf } from "@skein/shared/chat/poll.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
 import { useWays } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
@@ -13,7 +14,8 @@ import { Shape } from "../../ui/shape.tsx";
 import { clockTime } from "../../ui/time-words.ts";
 import { Disappears } from "./channel-stays.tsx";
 import { MessageActions } from "./message-actions.tsx";
-import { MessageQuote } from "./message-quote.tsx";
+import { MessagePoll } from "./message-poll.tsx";
+import { MessageQuote, wordsOrFiles } from "./message-quote.tsx";
 import { MessageReactions } from "./message-reactions.tsx";
 import { MentionContext, MessageWords } from "./message-words.tsx";
 import { removeMessage, showThread } from "../common/writing.ts";
@@ -79,6 +81,9 @@ export const MessageRow = memo(function MessageRow({
   const { setSide, show } = useWays();
   const { namesakes } = useContext(MentionContext);
   const time = clockTime(atMs);
+  const textId = useId();
+  const poll = pollOf(message.text);
+  const reactions = message.reactions.filter(({ emoji }) => !isVote(poll, emoji));
   const unknown = author === undefined;
   const namesake = author && namesakes[author];
   return (
@@ -91,6 +96,9 @@ export const MessageRow = memo(function MessageRow({
       }`}
       data-message={key}
       aria-label={`${isFirstUnread ? "First unread. " : ""}${isMine ? "You" : authorName}, ${time}`}
+      {...(message.text === "" && !message.isDeleted
+        ? { "aria-description": wordsOrFiles(message) }
+        : { "aria-describedby": textId })}
       // A stop of the list, as the pattern for feeds has it.
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
       tabIndex={isStop ? 0 : -1}
@@ -147,12 +155,16 @@ export const MessageRow = memo(function MessageRow({
         <MessageQuote channel={channel.id} quote={message.answers} isStop={isStop} />
       )}
       {message.isDeleted ? (
-        <p className="message-gone">
+        <p className="message-gone" id={textId}>
           Message deleted
           {isMine && <ChangeWaiting channel={channel} message={key} />}
         </p>
+      ) : poll ? (
+        <MessagePoll id={textId} {...{ channel, message, poll, isStop }} />
       ) : (
-        message.text !== "" && <MessageWords text={message.text} />
+        message.text !== "" && (
+          <MessageWords id={textId} text={message.text} mentions={message.mentions} />
+        )
       )}
       {message.files.length > 0 && (
         <Failure what="The attachments">
@@ -193,8 +205,8 @@ export const MessageRow = memo(function MessageRow({
           )}
         </p>
       )}
-      {message.reactions.length > 0 && (
-        <MessageReactions channel={channel} message={message} isStop={isStop} />
+      {reactions.length > 0 && (
+        <MessageReactions channel={channel} message={{ ...message, reactions }} isStop={isStop} />
       )}
       {isMine && <TickButton channel={channel} message={key} isStop={isStop} />}
       {(isNear || isOpen) && !message.isDeleted && !message.pending && (

@@ -2,17 +2,29 @@
 import { createContext, memo, useContext, useMemo } from "react";
 import { useApp, useSpace } from "../common/app-context.ts";
 import { useShown } from "../../ui/observable.ts";
-import { calls, type Inline } from "../../model/chat/inlines.ts";
+import { calls, type Inline, slotName } from "../../model/chat/inlines.ts";
 import { linkWords } from "../../model/text/linkify.ts";
 import { type Block, blocksOf } from "../../model/chat/markdown.ts";
 import { NoteLink } from "./note-link.tsx";
 import { noteAt, spaceOfNotes } from "../../runtime/api/note-links.ts";
+import { isForwarded } from "../../model/chat/forwarded.ts";
+import {
+  inProse,
+  type MemberMention,
+  type MentionedText,
+  withSlots,
+} from "../../model/chat/member-mentions.ts";
+import type { Roster } from "../../model/chat/roster.ts";
+import { pathOf, placeOf } from "../../model/places/place.ts";
+import { parseUrl } from "../../platform/parse-url.ts";
+import { useRoster } from "../common/use-roster.ts";
 import "./message-words.css";
 
 /** Whom messages may mention. The same object while nobody comes, goes or is renamed. */
 export interface Mentionable {
   readonly names: readonly string[];
   readonly mine: string | undefined;
+  readonly roster?: Roster;
   /** Who is called like somebody before them, and has other keys, which this person has not compared. */
   readonly namesakes: Readonly<Record<string, "here" | "gone">>;
 }
@@ -24,7 +36,8 @@ export const MentionContext = createContext<Mentionable>({
 });
 
 export function useMentionable(): Mentionable {
-  return useShown(useSpace().members, (members) => ({
+  const roster = useRoster();
+  const shown = useShown(useSpace().members, (members) => ({
     names: members.map(({ name }) => name),
     mine: members.find(({ isMe }) => isMe)?.name,
     namesakes: Object.fromEntries(
@@ -33,17 +46,41 @@ export function useMentionable(): Mentionable {
       ),
     ),
   }));
+  return useMemo(() => ({ ...shown, roster }), [shown, roster]);
 }
 
-export const MessageWords = memo(function MessageWords({ text }: { readonly text: string }) {
+/** The bound mentions of the message being drawn, by slot name. Undefined if it mentions nobody. */
+const SlotContext = createContext<
+  ReadonlyMap<string, MemberMention & { readonly name: string }> | undefined
+>(undefined);
+
+export const MessageWords = memo(function MessageWords({
+  text,
+  mentions,
+  id,
+}: MentionedText & { readonly id?: string }) {
   const { names } = useContext(MentionContext);
-  const blocks = useMemo(() => blocksOf(text, names), [text, names]);
+  const { blocks, slots } = useMemo(() => {
+    if (isForwarded(text)) return { blocks: blocksOf(text, []) };
+    const bound = inProse(text, mentions ?? []);
+    return {
+      blocks: blocksOf(withSlots(text, bound), names),
+      slots: new Map(
+        bound.map((each, at) => [
+          slotName(at),
+          { ...each, name: text.slice(each.from + 1, each.to) },
+        ]),
+      ),
+    };
+  }, [text, mentions, names]);
   return (
-    <div className={/\p{M}/u.test(text) ? "message-text message-marked" : "message-text"}>
-      {/* A text's parts change only all at once, so their places are their keys. */}
-      {blocks.map((block, at) => (
-        <BlockOf key={at} block={block} />
-      ))}
+    <div id={id} className={/\p{M}/u.test(text) ? "message-text message-marked" : "message-text"}>
+      <SlotContext value={slots}>
+        {/* A text's parts change only all at once, so their places are their keys. */}
+        {blocks.map((block, at) => (
+          <BlockOf key={at} block={block} />
+        ))}
+      </SlotContext>
     </div>
   );
 });
@@ -84,7 +121,6 @@ function Inlines({ content }: { readonly content: readonly Inline[] }) {
 }
 
 function InlineOf({ inline }: { readonly inline: Inline }) {
-  const { mine } = useContext(MentionContext);
   switch (inline.kind) {
     case "text":
       return inline.text;
@@ -106,21 +142,41 @@ function InlineOf({ inline }: { readonly inline: Inline }) {
       return <WebLink {...inline} />;
     case "note":
       return <NoteLink {...inline} />;
-    case "mention": {
-      const isMe = calls(inline.name, mine);
-      return (
-        <bdi className={`mention${isMe ? " mention-me" : ""}`}>
-          {"@"}
-          {inline.name}
-        </bdi>
-      );
-    }
+    case "mention":
+      return <MentionOf name={inline.name} />;
   }
+}
+
+function MentionOf({ name }: { readonly name: string }) {
+  const { mine, roster } = useContext(MentionContext);
+  const slots = useContext(SlotContext);
+  if (slots === undefined) return `@${name}`;
+  const bound = slots.get(name);
+  const members = bound?.members.flatMap((id) => roster?.get(id) ?? []);
+  const isMe = members?.some((member) => member.isMe) ?? calls(name, mine);
+  const only = members?.length === 1 ? members[0] : undefined;
+  return (
+    <bdi
+      className={`mention${isMe ? " mention-me" : ""}`}
+      title={only?.label === only?.name ? undefined : only?.label}
+    >
+      @{only?.name ?? bound?.name ?? name}
+    </bdi>
+  );
 }
 
 function WebLink({ href, text }: { readonly href: string; readonly text: string }) {
   const note = noteAt(href, spaceOfNotes(useApp(), useSpace()));
   if (note !== undefined) return <NoteLink note={note} text={text} />;
+  const url = parseUrl(href);
+  const place = placeOf(url?.origin === location.origin ? url.hash.slice(1) : "");
+  if (place.kind === "channel" && place.message !== undefined) {
+    return (
+      <a href={`#${pathOf(place)}`}>
+        <bdi>{text === href ? "Link to a message" : linkWords(text, href)}</bdi>
+      </a>
+    );
+  }
   return (
     <a href={href} target="_blank" rel="noopener noreferrer nofollow">
       <bdi>{linkWords(text, href)}</bdi>

@@ -1,8 +1,6 @@
 /** Adds what another app has shared to the draft of a chosen channel. Nothing is sent until the user sends it. */
 import { useEffect, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { App } from "../../runtime/api/app.ts";
-import type { Space } from "../../runtime/api/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -11,17 +9,12 @@ import { tell } from "../../ui/notices.tsx";
 import { useNow } from "../../ui/observable.ts";
 import { useWays } from "../common/app-context.ts";
 import { choose } from "./choosing.ts";
+import { type Destination, destinationsIn } from "./destinations.ts";
 import "./share-dialog.css";
 
 interface Content {
   readonly text: string;
   readonly files: readonly File[];
-}
-
-interface Destination {
-  readonly space: Space;
-  readonly value: DocumentId;
-  readonly label: string;
 }
 
 export function ShareDialog({ shared }: { readonly shared: Promise<Response> }) {
@@ -48,7 +41,9 @@ function Chooser({
   const [chosen, setChosen] = useState<DocumentId>();
   const [isBusy, setBusy] = useState(false);
   const destination = destinations.find(({ value }) => value === chosen) ?? destinations[0];
-  const add = async ({ space, value: id }: Destination) => {
+  const add = async ({ space: tag, value: id }: Destination) => {
+    const space = app.space(tag);
+    if (space === undefined || space.isRemoved.get()) return tell("You can no longer write there.");
     setBusy(true);
     await choose(app, space, id, files);
     const channel = await space.openChannel(id);
@@ -110,26 +105,4 @@ async function contentOf(response: Response): Promise<Content> {
     .getAll("files")
     .filter((value): value is File => value instanceof File && value.name !== "");
   return { text: parts.join("\n").replaceAll("\r\n", "\n"), files };
-}
-
-function destinationsIn(app: App): Destination[] {
-  const spaces = app.spaces.get();
-  return spaces.flatMap(({ tag, name }) => {
-    const outer = app.space(tag);
-    if (outer === undefined) return [];
-    const inner = outer.conversations.get().flatMap((row) => app.space(row.space) ?? []);
-    const suffix = spaces.length > 1 ? ` (${name})` : "";
-    return [outer, ...inner]
-      .filter((space) => space.myRole.get() !== "reader" && !space.isRemoved.get())
-      .flatMap((space) =>
-        space.channels
-          .get()
-          .filter(({ archived }) => !archived)
-          .map((channel) => ({
-            space,
-            value: channel.id,
-            label: `${space === outer ? "#" : ""}${channel.name}${suffix}`,
-          })),
-      );
-  });
 }

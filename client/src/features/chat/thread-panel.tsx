@@ -143,7 +143,7 @@ const ThreadMessage = memo(function ThreadMessage({
         {isDeleted ? (
           <p className="message-gone">Message deleted</p>
         ) : (
-          text !== "" && <MessageWords text={text} />
+          text !== "" && <MessageWords text={text} mentions={message.mentions} />
         )}
         {files.length > 0 && (
           <Meanwhile>

@@ -31,7 +31,7 @@ export function CommentField({
   onSend,
   onCancel,
 }: CommentFieldProps) {
-  const { names } = useContext(MentionContext);
+  const { names, roster } = useContext(MentionContext);
   const listId = useId();
   const field = useRef<HTMLTextAreaElement>(null);
   const [text, setText] = useState(before);
@@ -96,6 +96,7 @@ export function CommentField({
           id={listId}
           label="Members"
           names={completion.names}
+          roster={roster}
           chosen={chosen}
           onChoose={choose}
         />
@@ -118,7 +119,9 @@ export function CommentField({
           setText(target.value);
           onText(target.value);
           setProblem(undefined);
-          setCompletion(completionAt(target.value, target.selectionStart, names));
+          setCompletion(
+            completionAt(target.value, target.selectionStart, roster?.offered ?? names),
+          );
           setChosen(0);
         }}
         onSelect={({ currentTarget: { selectionStart } }) =>

@@ -31,6 +31,7 @@ it("a resolved comment that is unread is shown, and stays when it has been read"
   };
   const space = {
     ...{ news, members: new Cell([]), myRole: new Cell("reader") },
+    authors: () => [],
     openComments: () => Promise.resolve(comments),
   };
   const root = createRoot(document.body.appendChild(document.createElement("div")));

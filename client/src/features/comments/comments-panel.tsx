@@ -1,5 +1,5 @@
 /** All comments on a note beside it: what they are about, who said what, and what is settled. */
-import { useCallback, useEffect, useRef, useState } from "react";
+import { useCallback, useContext, useEffect, useRef, useState } from "react";
 import { Check, MoreHorizontal, Pencil, RotateCcw, Trash2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
@@ -31,6 +31,7 @@ import {
 import { CommentField } from "./comment-field.tsx";
 import { type CommentThread, type NoteComments, draftName } from "../../runtime/api/comments.ts";
 import { PanelHead } from "../common/panel-head.tsx";
+import { editableText } from "../../model/chat/member-mentions.ts";
 import "./comments-panel.css";
 
 const close = (comments: NoteComments) => comments.close();
@@ -326,6 +327,7 @@ interface CommentProps extends Pick<ThreadProps, "comments" | "thread" | "watch"
 function Comment({ comments, thread, message, watch }: CommentProps) {
   const nowMs = useNow(30_000);
   const mayWrite = useMayWrite();
+  const { roster } = useContext(MentionContext);
   const { drafts, channel } = comments;
   const draft = draftName.edit(channel.nameOf(message.key) ?? message.key);
   /** `before`: as somebody left it when they were here last. */
@@ -356,12 +358,14 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
           {earlier.length > 0 && ", edited"}
         </p>
         {isDeleted && <p className="message-gone">Comment deleted</p>}
-        {!isDeleted && editing === undefined && <MessageWords text={text} />}
+        {!isDeleted && editing === undefined && (
+          <MessageWords text={text} mentions={message.mentions} />
+        )}
         {!isDeleted && editing !== undefined && (
           <CommentField
             label="Edit comment"
             action="Save"
-            before={drafts.of(draft) || text}
+            before={drafts.of(draft) || editableText(message, roster)}
             startsFocused={editing === "now"}
             onText={(next) => drafts.keep(draft, next)}
             onSend={async (next) => {

@@ -4,6 +4,7 @@ import type { DeviceId, DocumentId, MemberId, SpaceTag } from "@skein/shared/id/
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import type { Place } from "../../model/places/place.ts";
+import type { MessagePlace } from "../../model/settings/bookmarks.ts";
 
 export type SettingsSection = "profile" | "devices" | "notifications" | "privacy" | "appearance";
 
@@ -11,6 +12,7 @@ export type SettingsSection = "profile" | "devices" | "notifications" | "privacy
 export type Overlay =
   | { readonly kind: "invite" }
   | { readonly kind: "member history" }
+  | ({ readonly kind: "forward" } & MessagePlace)
   | { readonly kind: "settings"; readonly section?: SettingsSection }
   | { readonly kind: "storage" }
   /** `space`: that of the conversation, if one is open. */

@@ -1,5 +1,6 @@
 /** What the composer is for at the moment, and how the messages around it may change that. */
 import { createContext, useContext } from "react";
+import { pollOf } from "@skein/shared/chat/poll.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
 import type { Space } from "../../runtime/api/space.ts";
@@ -30,6 +31,9 @@ export function useConversing(): Conversing {
 
 export const mayChange = ({ isMine, isDeleted, pending }: Message): boolean =>
   isMine && !isDeleted && !pending;
+
+/** Editing a poll would change what people have voted for. */
+export const mayEdit = (message: Message): boolean => mayChange(message) && !pollOf(message.text);
 
 export function removeMessage(channel: OpenChannel, message: Message): void {
   const undo = channel.remove(message.key);

@@ -20,6 +20,7 @@ import {
 } from "../../model/export/note-markdown.ts";
 import { nodesOf, type SavedNode } from "../../model/export/space-file.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
+import { withPlainMentions } from "../../model/export/plain-mentions.ts";
 
 export interface SavedAs {
   readonly name: string;
@@ -40,7 +41,8 @@ async function read(space: Space, id: DocumentId): Promise<Read> {
   const note = await space.openNote(id);
   try {
     const live = new LiveContent(note.doc.getXmlFragment(note.fragment));
-    const { content } = live;
+    const names = new Map<string, string>(space.authors().map((each) => [each.id, each.name]));
+    const content = withPlainMentions(live.content, (member) => names.get(member));
     live.close();
     const files = new Map<string, AttachedFile>();
     for (const name of new Set(fileNamesIn(nodesOf(content)))) {

@@ -5,6 +5,7 @@ import { plainName } from "../../model/files/file-words.ts";
 import { hasVideoName, mediaHeadBytes, mediaType } from "../../model/files/media-kind.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
 import { useObservable } from "../../ui/observable.ts";
+import { playAlone } from "./playback.ts";
 
 interface Media {
   readonly src: string;
@@ -59,6 +60,7 @@ export function MediaPlayer({ files, file }: MediaPlayerProps): ReactNode {
           src={media?.src}
           controls
           playsInline
+          onPlay={({ currentTarget }) => playAlone(currentTarget)}
           onError={() => setMedia("unsupported")}
         />
       ))}

@@ -5,6 +5,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { recordingMinutesMax, recordVoice } from "./record-voice.ts";
 import { FormError } from "../../ui/form.tsx";
+import { silencePlayers } from "./playback.ts";
 
 interface VoiceDialogProps {
   /** There is audio to lose from now on. */
@@ -19,6 +20,7 @@ export function VoiceDialog(props: VoiceDialogProps): ReactNode {
   const [seconds, setSeconds] = useState<number>();
   const [problem, setProblem] = useState<string>();
   const isDiscarded = useRef(false);
+  useEffect(() => silencePlayers(), []);
   useEffect(() => {
     const stop = new AbortController();
     const { signal } = stop;

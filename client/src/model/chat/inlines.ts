@@ -98,7 +98,8 @@ class InlineReader {
     const text = this.#text;
     if (mark.startsWith("`")) return this.#readCode(mark, at);
     if (mark === "[") return readLink(text, at, this.#linkedTo);
-    return mark === "@" ? readMention(text, at, this.#names) : this.#readAddress(at);
+    if (mark === "@") return readSlot(text, at) ?? readMention(text, at, this.#names);
+    return this.#readAddress(at);
   }
 
   #readAddress(at: number): Read | undefined {
@@ -230,6 +231,33 @@ function readLink(text: string, at: number, behind: number | undefined): Read | 
   seam.lastIndex = behind ?? 0;
   const touches = behind !== undefined && seam.test(text) && seam.lastIndex === at;
   return { inline: { kind: "link", href, text: touches ? withHost(words, href) : words }, end };
+}
+
+/** Stands in for the name of a mention that is bound to a member (member-mentions.ts). */
+export const slotName = (index: number): string => `\uFDD0${index}m`;
+
+const slot = /\uFDD0\d{1,5}m/uy;
+
+function readSlot(text: string, at: number): Read | undefined {
+  slot.lastIndex = at + 1;
+  const [name] = slot.exec(text) ?? [];
+  return name === undefined
+    ? undefined
+    : { inline: { kind: "mention", name }, end: slot.lastIndex };
+}
+
+/** The range of every `@Name`, regardless of Markdown. */
+export function namesAfterAt(
+  text: string,
+  names: readonly string[],
+): { readonly from: number; readonly to: number; readonly name: string }[] {
+  const found = [];
+  for (let from = text.indexOf("@"); from >= 0;) {
+    const read = readMention(text, from, names);
+    if (read?.inline.kind === "mention") found.push({ from, to: read.end, name: read.inline.name });
+    from = text.indexOf("@", read?.end ?? from + 1);
+  }
+  return found;
 }
 
 /** The longest name that stands there, whatever its capitals. */

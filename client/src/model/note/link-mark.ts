@@ -6,6 +6,7 @@ import { Mark, mergeAttributes, PasteRule } from "@tiptap/core";
 import { Plugin } from "@tiptap/pm/state";
 import { segmentsOf } from "../text/linkify.ts";
 import { isLinkAddress, openLink } from "./links.ts";
+import { isMentionAddress } from "./mention-address.ts";
 
 declare module "@tiptap/core" {
   interface Commands<ReturnType> {
@@ -34,6 +35,11 @@ export const Link = Mark.create({
   }),
   parseHTML: () => [
     {
+      tag: "span[data-mention]",
+      getAttrs: ({ dataset: { mention: href } }) =>
+        isMentionAddress(href) && { href, class: null, title: null },
+    },
+    {
       tag: "a[href]",
       // How it opens is ours to say.
       getAttrs: (element) => {
@@ -44,6 +50,7 @@ export const Link = Mark.create({
   ],
   renderHTML({ HTMLAttributes }) {
     const { href } = HTMLAttributes as { readonly href?: string };
+    if (isMentionAddress(href)) return ["span", { class: "mention", "data-mention": href }, 0];
     return ["a", mergeAttributes(HTMLAttributes, isLinkAddress(href) ? {} : { href: "" }), 0];
   },
 

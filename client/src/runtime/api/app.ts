@@ -5,7 +5,7 @@
  */
 import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { NewConversation } from "./chat.ts";
+import type { NewConversation, SavedList } from "./chat.ts";
 import type { AskedRow, InvitePreview, InviteRefusal } from "./invites.ts";
 import type { Space } from "./space.ts";
 import type { Network } from "./sync.ts";
@@ -13,6 +13,7 @@ import type { NotifyPermission } from "../../platform/ports.ts";
 import type { Backup, BackupOptions } from "./transfer.ts";
 import type { OwnDevice, Linking, LinkingRefusal, Arrival } from "./devices.ts";
 import type { WorkJournal } from "./work.ts";
+import type { MessagePlace } from "../../model/settings/bookmarks.ts";
 
 /** The tab's whole app. Made once, before the first paint, from what IndexedDB holds. */
 export interface App {
@@ -107,6 +108,10 @@ export interface App {
   askToPersist(): Promise<boolean>;
   setting(key: string): Observable<string | undefined>;
   setSetting(key: string, value: string): Promise<void>;
+  /** The messages that this person has saved, in all spaces. Set `bookmarkKey` to change them. */
+  readonly bookmarks?: Observable<readonly MessagePlace[]>;
+  /** Includes the space's conversations. */
+  openSaved?(space: SpaceTag): Promise<SavedList>;
   /**
    * Whether the system may show notifications of this device. `asks` lets the browser put the question to the
    * person, which only a click of theirs may.

@@ -8,6 +8,8 @@ import type { Observable } from "../../platform/observable.ts";
 import type { Trouble } from "./app.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { TextRefusal } from "@skein/shared/chat/message-text.ts";
+import type { MemberMention } from "../../model/chat/member-mentions.ts";
+import type { MessagePlace } from "../../model/settings/bookmarks.ts";
 
 export interface NewConversation {
   readonly kind: "private" | "direct";
@@ -123,7 +125,7 @@ export interface OpenChannel {
    * or the channel goes away. Returns how to take that back until then; false when it is too late.
    */
   remove(message: string): () => boolean;
-  /** Gives this reaction, or takes it back. */
+  /** Gives this reaction, or takes it back. A vote in a poll replaces the previous vote. */
   react(message: string, emoji: string, given: boolean): Promise<void>;
   pin(message: string, pinned: boolean): Promise<void>;
   /**
@@ -180,6 +182,8 @@ export interface Message {
   readonly authorName: string;
   readonly isMine: boolean;
   readonly text: string;
+  /** The members that `text` mentions, under their current names. Any other `@Name` matches by name. */
+  readonly mentions?: readonly MemberMention[] | undefined;
   /** The author's wall clock: for display only, order never depends on it. */
   readonly atMs: number;
   /** Not committed yet: the moment between key and disk. */
@@ -202,6 +206,17 @@ export interface Message {
   readonly files: readonly AttachedFile[];
   /** When it disappears; undefined for what stays, and for what is not committed yet. */
   readonly expiresMs: number | undefined;
+}
+
+export interface SavedRow {
+  readonly place: MessagePlace;
+  readonly message: Message;
+}
+
+export interface SavedList {
+  /** Most recently saved first, without deleted and expired messages. Undefined until they are read. */
+  readonly rows: Observable<readonly SavedRow[] | undefined>;
+  close(): void;
 }
 
 /** A message with all that answers it, and answers the answers. */

@@ -12,6 +12,8 @@ import {
   type PlacedFile,
 } from "@skein/shared/chat/file.ts";
 import { draftPost, postOf } from "@skein/shared/chat/post.ts";
+import { alternativesTo, countedReactions } from "@skein/shared/chat/poll.ts";
+import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
 import { type Message as StoredMessage, messageOf } from "@skein/shared/crdt/op/channel.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
@@ -29,7 +31,7 @@ import {
   type Receipt,
   stampOfName,
 } from "../api/chat.ts";
-import { ChannelAmendments } from "../messages/channel-amendments.ts";
+import { authorsIn, ChannelAmendments } from "../messages/channel-amendments.ts";
 import { ChannelPages, firstPage } from "./channel-pages.ts";
 import { ChannelReceipts } from "../receipts/channel-receipts.ts";
 import type { Read } from "../messages/channel-reads.ts";
@@ -46,6 +48,7 @@ import { watchMoves } from "../core/rebased.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { allSupportModeration, deletionOf } from "../messages/deletion.ts";
 import { holdSending } from "../outbox/deletion-hold.ts";
+import { textToStore } from "../messages/mention-text.ts";
 
 /** Shown above where the person left off. */
 const unreadContext = 20;
@@ -260,7 +263,8 @@ export class LiveChannel implements OpenChannel {
     const { env } = core.device;
     const timeMs = env.clock.now();
     const standsIn = files.length > 0 && text.trim() === "";
-    const said = standsIn ? namesOf(files) : text;
+    const said = standsIn ? namesOf(files) : textToStore(core, text);
+    const typed = standsIn ? said : text;
     const drafted = draftPost(said, timeMs);
     if (drafted.kind === "refused") return Promise.resolve(drafted);
     const key = `${core.device.tabs.id}:${this.#written++}`;
@@ -295,7 +299,7 @@ export class LiveChannel implements OpenChannel {
     queueMicrotask(() => this.#changed());
     // It stands there; where that cannot be read it is on its way all the same.
     this.#meanwhile(this.toNewest());
-    core.device.troubles.startSaving(drafted, () => said);
+    core.device.troubles.startSaving(drafted, () => typed);
     const finish = (): void => core.device.troubles.finishSaving(drafted);
     appending.then(finish, finish);
     const cancelWarning =
@@ -303,8 +307,8 @@ export class LiveChannel implements OpenChannel {
         ? warnIfInterrupted(core, unsentWarning)
         : warnIfInterrupted(
             core,
-            () => unsentWarning(said),
-            () => said,
+            () => unsentWarning(typed),
+            () => typed,
           );
     appending.then(cancelWarning, cancelWarning);
     void appending.then(({ head, lamport, index }) => {
@@ -340,7 +344,11 @@ export class LiveChannel implements OpenChannel {
     }
     const stamp = this.#amendments.stampOf(stored);
     const said = text.trim() === "" ? namesOf(this.#amendments.filesOf(stored)) : text;
-    const drafted = draftEdit(stamp, said, core.device.env.clock.now());
+    const drafted = draftEdit(
+      stamp,
+      said === text ? textToStore(core, text) : said,
+      core.device.env.clock.now(),
+    );
     if (drafted.kind === "refused") return drafted;
     this.#options.onTyping(false);
     core.device.troubles.startSaving(drafted, () => said);
@@ -434,16 +442,20 @@ export class LiveChannel implements OpenChannel {
     const stored = this.#window.message(message);
     if (stored === undefined) return;
     const stamp = this.#amendments.stampOf(stored);
-    const observed = this.#amendments.of(stored).additionsOf(this.#options.core.me, emoji);
-    if (given === observed.length > 0) return;
-    await this.#append(
-      stored,
-      encodeAmendment(
-        given
-          ? { kind: "react", message: stamp, emoji }
-          : { kind: "unreact", message: stamp, emoji, observed },
-      ),
+    const { core } = this.#options;
+    const amended = this.#amendments.of(stored);
+    const isGiven = countedReactions(amended, authorsIn(core)).some(
+      (each) => bareEmoji(each.emoji) === bareEmoji(emoji) && each.members.includes(core.me),
     );
+    if (given === isGiven) return;
+    const operations = alternativesTo(amended, emoji).flatMap((each) => {
+      const observed = amended.additionsOf(core.me, each);
+      return observed.length === 0
+        ? []
+        : encodeAmendment({ kind: "unreact", message: stamp, emoji: each, observed });
+    });
+    if (given) operations.unshift(encodeAmendment({ kind: "react", message: stamp, emoji }));
+    await this.#append(stored, ...operations);
   }
 
   pin(message: string, pinned: boolean): Promise<void> {

@@ -1,7 +1,13 @@
 /** Implements the `App` interface by forwarding each member to the service that provides it. */
 import type { Kv } from "@skein/shared/device/kv.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { type Cell, nested, type Observable } from "../../platform/observable.ts";
+import {
+  type Cell,
+  derived,
+  nested,
+  type Observable,
+  sameValue,
+} from "../../platform/observable.ts";
 import type { NotifyPermission } from "../../platform/ports.ts";
 import type { DatabaseEnd } from "../../storage/idb-kv.ts";
 import type {
@@ -13,7 +19,7 @@ import type {
   TokenAnswer,
   Trouble,
 } from "../api/app.ts";
-import type { NewConversation } from "../api/chat.ts";
+import type { NewConversation, SavedList } from "../api/chat.ts";
 import type { LockedDoor, OwnDevice, Linking, LinkingRefusal, Arrival } from "../api/devices.ts";
 import type { AskedRow, InvitePreview, InviteRefusal } from "../api/invites.ts";
 import type { Network } from "../api/sync.ts";
@@ -33,6 +39,7 @@ import { warnUntilSaved } from "../core/database-watch.ts";
 import { openDevice } from "./open-device.ts";
 import type { LiveSpace } from "./space.ts";
 import { type WorkReport, workReportOf } from "../core/pending-work.ts";
+import { bookmarksIn, type MessagePlace } from "../../model/settings/bookmarks.ts";
 
 const writtenWithinMs = 3_000;
 
@@ -73,6 +80,7 @@ export class LiveApp implements App {
   readonly spaces: Observable<readonly SpaceSummary[]>;
   readonly asked: Observable<readonly AskedRow[]>;
   readonly lock: DeviceLock;
+  readonly bookmarks: Observable<readonly MessagePlace[]>;
   readonly away: Observable<readonly SpacePutAway[]>;
   readonly network: Observable<Network>;
   readonly relayOnly: Cell<boolean>;
@@ -96,6 +104,8 @@ export class LiveApp implements App {
     this.relayOnly = services.network.relayOnly;
     this.storage = services.storage.state;
     this.asked = askedRows(services.held.personal);
+    const settings = nested(services.held.personal, (personal) => personal?.all);
+    this.bookmarks = derived([settings], bookmarksIn, sameValue);
     this.troubles = device.troubles.all;
     this.unsaved = device.troubles.unsaved;
     this.saving = device.troubles.saving;
@@ -180,6 +190,11 @@ export class LiveApp implements App {
 
   setting(key: string): Observable<string | undefined> {
     return nested(this.#services.held.personal, (personal) => personal?.get(key));
+  }
+
+  async openSaved(space: SpaceTag): Promise<SavedList> {
+    const { openSavedList } = await import("../chat/saved-list.ts");
+    return openSavedList(this, space);
   }
 
   async setSetting(key: string, value: string): Promise<void> {

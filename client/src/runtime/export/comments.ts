@@ -12,6 +12,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { channelMarkdown } from "../../model/export/message-markdown.ts";
 import { savedName } from "./saved-name.ts";
 import type { SavedComment, SavedMessage } from "../../model/export/space-file.ts";
+import { textToShow } from "../messages/mention-text.ts";
 
 const pageMessages = 1_000;
 
@@ -48,7 +49,7 @@ export async function readComments(
     thread.push({
       at: new Date(shownMs(message.timeMs)).toISOString(),
       author: savedName(core, member),
-      text: textOf(amended),
+      text: textToShow(core, textOf(amended)).text,
     });
     threads.set(beginning, thread);
   }

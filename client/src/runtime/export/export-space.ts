@@ -5,7 +5,7 @@
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { type CommentMark, commentMarks } from "@skein/shared/note/comment-places.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
@@ -50,6 +50,7 @@ export {
   type Exported,
   ExportRefused,
 } from "../api/transfer.ts";
+import { withPlainMentions } from "../../model/export/plain-mentions.ts";
 
 /** A full disk or a read-only folder may never apply the newest own entries. */
 const appliedWithinMs = 5_000;
@@ -106,7 +107,9 @@ async function exportNotes(
     const path = paths.get(id) ?? `notes/${id}.md`;
     const createdMs = shownMs(note.createdMs);
     const read = await readNote(space.core, id);
-    const content = nodesOf(read.content);
+    const content = nodesOf(
+      withPlainMentions(read.content, (member) => space.core.nameOf(member as MemberId)),
+    );
     const comments = await readComments(space.core, id, read.marks);
     const files = await exportNoteFiles(space, id, content, writer);
     notes.push({

@@ -6,6 +6,7 @@ import {
   wordsSaid,
 } from "@skein/shared/chat/file.ts";
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { countedReactions } from "@skein/shared/chat/poll.ts";
 import { keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type AmendedMessage, pinnedIn, signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -16,6 +17,7 @@ import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { savedName } from "./saved-name.ts";
 import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";
+import { textToShow } from "../messages/mention-text.ts";
 
 const pageMessages = 1_000;
 
@@ -36,12 +38,12 @@ export async function savedMessages(
     for (const { file } of attached) files.push(await save(file));
     const edited = versions.length > 1;
     const said = wordsSaid(
-      textOf(amended),
+      textToShow(core, textOf(amended)).text,
       versions.length - 1,
       attached.map(({ file }) => file),
     );
     const answers = amended.answers && places.get(nameOf(amended.answers));
-    const reactions = amended.reactions.map(({ emoji, members }) => ({
+    const reactions = countedReactions(amended, authors).map(({ emoji, members }) => ({
       emoji,
       by: members.map((member) => savedName(core, member)),
     }));

@@ -4,6 +4,7 @@
  */
 import { compareStamps, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type FileOperation, wordsSaid } from "@skein/shared/chat/file.ts";
+import { countedReactions } from "@skein/shared/chat/poll.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
@@ -11,10 +12,11 @@ import { expiresAtMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import type { Message, Quote } from "../api/chat.ts";
-import type { ChannelAmendments } from "./channel-amendments.ts";
+import { authorsIn, type ChannelAmendments } from "./channel-amendments.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { textToShow } from "./mention-text.ts";
 
 /** @public */
 export { stampOfName } from "../api/chat.ts";
@@ -100,7 +102,7 @@ export class MessageViews {
       return { message, state: "deleted", authorName, text: "" };
     if (core.rules.isBlocked(author))
       return { message, state: "here", authorName, text: "Blocked message" };
-    const text = amended.versions.at(-1)?.text ?? "";
+    const { text } = textToShow(core, amended.versions.at(-1)?.text ?? "");
     const said = wordsSaid(text, amended.versions.length - 1, this.#amendments.filesOf(stored));
     return { message, state: "here", authorName, text: said || plainName(text) };
   }
@@ -124,15 +126,18 @@ export class MessageViews {
         files,
       };
     }
-    const { versions, reactions, message } = amended;
+    const { versions, message } = amended;
     const files = this.#amendments.filesOf(message);
     return {
       isDeleted,
       earlier: versions
         .slice(0, -1)
         .filter(({ text }, version) => wordsSaid(text, version, files) !== "")
-        .map((version) => ({ text: version.text, timeMs: shownMs(version.timeMs) })),
-      reactions: reactions.map(({ emoji, members }) => ({
+        .map((version) => ({
+          text: textToShow(core, version.text).text,
+          timeMs: shownMs(version.timeMs),
+        })),
+      reactions: countedReactions(amended, authorsIn(core)).map(({ emoji, members }) => ({
         emoji,
         names: members.map((member) => core.nameOf(member) || "somebody"),
         isMine: members.includes(core.me),
@@ -170,9 +175,12 @@ export class MessageViews {
       author,
       authorName: this.#nameOfAuthor(author),
       isMine: author === core.me,
-      text: more.isDeleted
-        ? ""
-        : wordsSaid(versions.at(-1)?.text ?? "", versions.length - 1, more.files),
+      ...textToShow(
+        core,
+        more.isDeleted
+          ? ""
+          : wordsSaid(versions.at(-1)?.text ?? "", versions.length - 1, more.files),
+      ),
       atMs: shownMs(timeMs),
       pending: stored === undefined,
       ...more,
@@ -183,7 +191,7 @@ export class MessageViews {
     };
     const shown =
       known !== undefined && sameValue(known.message, message) ? known.message : message;
-    const isPlain = amended?.amendments.length === 0;
+    const isPlain = amended?.amendments.length === 0 && message.mentions === undefined;
     this.#views.set(key, { message: shown, sources: isPlain ? sources : undefined });
     return shown;
   }

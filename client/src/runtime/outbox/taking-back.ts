@@ -16,6 +16,7 @@ import { nameOfStamp } from "../messages/message-views.ts";
 import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { stampOfName } from "../api/chat.ts";
+import { textToEdit } from "../messages/mention-text.ts";
 
 /** While a tab leads, entries of this device are applied within moments. */
 const appliedWithinMs = 1_500;
@@ -48,7 +49,7 @@ export async function takeBack(core: SpaceCore, seq: number): Promise<TakenBack>
   const edits = isMessage
     ? undefined
     : namedBy("edit", operations).find((name) => !editedLater.includes(name));
-  const text = isMessage || edits !== undefined ? (said.at(-1) ?? "") : undefined;
+  const text = isMessage || edits !== undefined ? textToEdit(core, said.at(-1) ?? "") : undefined;
   const isReplaced = edits === undefined ? undefined : () => isEditedAfter(core, edits, first);
   return { kind: "taken back", text, edits, isReplaced, answers, files };
 }

@@ -2,8 +2,7 @@
 import type { PushPreview } from "@skein/shared/chat/push-preview.ts";
 import { type AmendedMessage, signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { calls } from "../../model/chat/inlines.ts";
-import { mentionsIn } from "../../model/chat/markdown.ts";
+import { alerted } from "../../model/chat/member-mentions.ts";
 import { notificationWords } from "../../model/chat/notification-words.ts";
 import { isQuietIn } from "../../model/settings/push-preferences.ts";
 import { namesInWords } from "../../model/text/list-words.ts";
@@ -12,6 +11,7 @@ import { textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import type { Recipient } from "./recipients.ts";
+import { textToShow } from "../messages/mention-text.ts";
 
 export interface PlannedPush {
   readonly recipient: Recipient;
@@ -38,8 +38,8 @@ export function planPushes(
   const parsed = sent.map((each) => ({
     ...each.message,
     // A closed app could not remove the notification when the message disappears.
-    text: each.expiry === undefined ? textOf(each) : "",
-    mentions: mentionsIn(textOf(each), names),
+    text: each.expiry === undefined ? textToShow(core, textOf(each)).text : "",
+    alerts: alerted(textToShow(core, textOf(each)), names),
   }));
   return recipients.flatMap((recipient) => {
     const { member, target, muted, mentionsOnly, quiet } = recipient;
@@ -49,7 +49,7 @@ export function planPushes(
       .map((each) => ({
         ...each,
         author,
-        namesMe: each.mentions.some((name) => calls(name, core.nameOf(member))),
+        namesMe: each.alerts({ id: member, name: core.nameOf(member) }),
       }))
       .filter(({ namesMe }) => namesMe || !mentionsOnly.includes(channel));
     const newest = messages.at(-1);

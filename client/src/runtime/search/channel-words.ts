@@ -5,6 +5,7 @@
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { type OrderKey, orderKey, timeKey } from "@skein/shared/chat/order-key.ts";
+import { splitTrailer } from "@skein/shared/chat/mention-trailer.ts";
 import { keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
@@ -18,6 +19,7 @@ import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { textToShow } from "../messages/mention-text.ts";
 
 /** Of a stretch that is made. An edit costs the next search one. */
 export const stretchMessages = 500;
@@ -195,7 +197,11 @@ export class ChannelWords {
       .map((each) => {
         const { id, lamport, timeMs } = each.message;
         const names = filesByMessage.get(keyOfId(id))?.map(({ file }) => file.name);
-        return { id, lamport, atMs: shownMs(timeMs), text: textOf(each), files: names?.join(" ") };
+        // A mention is found by the name as written, and by the member's name now.
+        const { text: written } = splitTrailer(textOf(each));
+        const { text: shown } = textToShow(this.#core, textOf(each));
+        const text = shown === written ? written : `${written}\n${shown}`;
+        return { id, lamport, atMs: shownMs(timeMs), text, files: names?.join(" ") };
       });
   }
 

@@ -7,6 +7,7 @@ import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { linklessBlocks, linklessMarks } from "../../model/mentions/linkless.ts";
 import { propertiesLanguage, targetsOf } from "../../model/note/source-syntax.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { isMentionAddress } from "../../model/note/mention-address.ts";
 
 export interface NoteWords {
   /** Blocks stand on lines of their own. */
@@ -101,7 +102,7 @@ class Reading implements NoteWords {
       const from = this.text.length;
       this.text += typeof insert === "string" ? insert : " ";
       const address = wordsOf(attributes.link?.href);
-      if (address !== "") this.addresses += `${address} `;
+      if (address !== "" && !isMentionAddress(address)) this.addresses += `${address} `;
       if (!linklessMarks.some((mark) => mark in attributes)) continue;
       this.taken.push({ from, to: this.text.length, note: undefined });
     }

@@ -25,6 +25,7 @@ import type { NoteWords } from "./note-words.ts";
 import { updateKind } from "../core/operation-kinds.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { textToShow } from "../messages/mention-text.ts";
 
 /** At a step. */
 const notesAtOnce = 32;
@@ -220,7 +221,7 @@ export class SpaceSearch {
       message: nameOfStamp(signed),
       authorName: author === undefined ? "" : core.nameOf(author),
       atMs: shownMs(message.timeMs),
-      excerpt: excerptAround(plainWords(textOf(amended)), words),
+      excerpt: excerptAround(plainWords(textToShow(core, textOf(amended)).text), words),
     };
   }
 

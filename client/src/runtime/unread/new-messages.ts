@@ -9,14 +9,14 @@ import { signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { isImported } from "../../model/chat/imported.ts";
-import { calls } from "../../model/chat/inlines.ts";
-import { mentionsIn } from "../../model/chat/markdown.ts";
+import { alerted } from "../../model/chat/member-mentions.ts";
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import { farMessages } from "./far-messages.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { type Looking, unreadMessages } from "./unread-messages.ts";
+import { textToShow } from "../messages/mention-text.ts";
 
 export interface NewMessage {
   readonly stored: KeptMessage;
@@ -57,8 +57,8 @@ export async function newsIn(
   // Most channels have nothing new, and a space may have a thousand names.
   const members = amended.length === 0 ? [] : [...core.membership.get().members.keys()];
   const names = members.map((member) => core.nameOf(member));
-  const mine = core.nameOf(core.me);
-  const namesMe = (text: string) => mentionsIn(text, names).some((name) => calls(name, mine));
+  const me = { id: core.me, name: core.nameOf(core.me) };
+  const namesMe = (text: string) => alerted(textToShow(core, text), names)(me);
   const messages = amended
     .filter((each) => !each.isDeleted && !isImported(each.message.text))
     .filter((each) => !core.rules.isBlocked(core.memberOf(each.message.id.replica)))
@@ -77,7 +77,7 @@ export async function newsIn(
         stored,
         message: nameOfStamp({ id: signedId(authors, id), lamport }),
         author: core.memberOf(id.replica),
-        text,
+        text: textToShow(core, text).text,
         namesMe: isNamed,
         namedBy: edit?.id,
       };

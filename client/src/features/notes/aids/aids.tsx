@@ -27,6 +27,8 @@ import { SelectionTools } from "./selection-tools.tsx";
 import { giveTags, showTags } from "./tags-in-text.ts";
 import { addWritingKeys } from "./writing-keys.ts";
 import { useSource } from "../source/use-source.ts";
+import { useRoster } from "../../common/use-roster.ts";
+import { setRoster } from "../editor/member-mentions.ts";
 import "./aids.css";
 
 const AuthorsBar = later(async () => (await import("./authors-bar.tsx")).AuthorsBar);
@@ -54,6 +56,8 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
   const ofNotes = spaceOfNotes(useApp(), space);
   const notes = useObservable(ofNotes.notes);
   const names = useMemo(() => members.map(({ name }) => name), [members]);
+  const roster = useRoster();
+  useEffect(() => setRoster(editor, roster), [editor, roster]);
   useEffect(() => paintMentions(editor, names), [editor, names]);
   useTags(editor, note.id, readOnly, (tag) => show({ kind: "find", typed: `tag:${tag}` }));
   useCuts(editor, note, readOnly);
@@ -92,7 +96,8 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
       {always}
       <Completions
         editor={editor}
-        names={names}
+        names={roster.offered}
+        roster={roster}
         notes={notes}
         space={ofNotes}
         createNote={(title) => ofNotes.createNote(title)}

@@ -22,6 +22,9 @@ import type { Space } from "../../../runtime/api/space.ts";
 import { type Alias, useAliases } from "../source/aliases.ts";
 import { tableActions } from "./table-actions.tsx";
 import { matchingNames } from "../../../model/chat/mentions.ts";
+import type { Roster } from "../../../model/chat/roster.ts";
+import { mentionAddress } from "../../../model/note/mention-address.ts";
+import { NamesakeHint } from "../../chat/member-names.tsx";
 
 interface Entry {
   readonly key: string;
@@ -35,6 +38,7 @@ export interface CompletionsProps {
   readonly editor: Editor;
   /** Of members. */
   readonly names: readonly string[];
+  readonly roster?: Roster;
   readonly notes: readonly NoteRow[];
   /** Where aliases are looked up. */
   readonly space?: Space;
@@ -120,6 +124,9 @@ export function Completions({ editor, ...known }: CompletionsProps) {
           >
             {entry.icon}
             <span className="row-label">{entry.name}</span>
+            {completing.of === "member" && (
+              <NamesakeHint roster={known.roster} label={entry.name} />
+            )}
             {entry.aside !== undefined && <kbd className="completion-aside">{entry.aside}</kbd>}
           </div>
         ))}
@@ -169,7 +176,7 @@ function useCompleting(editor: Editor): readonly [Completing | undefined, stop: 
 
 function useEntries(
   completing: Completing | undefined,
-  { names, notes, space, createNote }: Omit<CompletionsProps, "editor">,
+  { names, roster, notes, space, createNote }: Omit<CompletionsProps, "editor">,
   isInTable: boolean,
 ): readonly Entry[] {
   const [emoji, setEmoji] = useState<readonly Entry[]>([]);
@@ -213,7 +220,7 @@ function useEntries(
     case "member": {
       return matchingNames(names, typed)
         .slice(0, shownMax)
-        .map((name) => ({ key: name, name, put: write(`@${name} `) }));
+        .map((name) => ({ key: name, name, put: mention(name, roster) }));
     }
   }
 }
@@ -288,3 +295,18 @@ function name(editor: Editor, note: DocumentId, title: string, place?: Place): v
 
 const write = (words: string) => (editor: Editor) =>
   void editor.commands.insertContent({ type: "text", text: words });
+
+const mention = (label: string, roster: Roster | undefined) => (editor: Editor) => {
+  const member = roster?.called(label)[0];
+  if (member === undefined) return write(`@${label} `)(editor);
+  const {
+    tr,
+    schema,
+    selection: { from },
+  } = editor.state;
+  const link = schema.mark("link", {
+    href: mentionAddress({ member: member.id, name: member.name }),
+  });
+  const text = `@${member.name}`;
+  editor.view.dispatch(tr.insertText(`${text} `).addMark(from, from + text.length, link));
+};

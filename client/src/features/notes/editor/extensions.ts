@@ -15,6 +15,7 @@ import { QuietBinding } from "./quiet-binding.ts";
 import { SettledCaret } from "./settled-caret.ts";
 import { BlockDirection } from "./text-direction.ts";
 import { UndoSelection } from "./undo-selection.ts";
+import { MemberMentions } from "./member-mentions.ts";
 
 export interface NoteParts {
   readonly fragment: Y.XmlFragment;
@@ -42,6 +43,7 @@ export function noteExtensions({
     InlineRules,
     UndoSelection,
     BlockDirection,
+    MemberMentions,
     EmptyNote,
     Stranger,
     StrangerMark,

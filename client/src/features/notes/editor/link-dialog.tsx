@@ -6,6 +6,7 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { isLinkAddress } from "../../../model/note/links.ts";
 import { Form } from "../../../ui/form.tsx";
+import { isMentionAddress } from "../../../model/note/mention-address.ts";
 
 export function LinkDialog({
   editor,
@@ -14,7 +15,8 @@ export function LinkDialog({
   readonly editor: Editor;
   readonly onClose: () => void;
 }) {
-  const before = editor.getAttributes("link")["href"] as unknown;
+  const current = editor.getAttributes("link")["href"] as unknown;
+  const before = isMentionAddress(current) ? undefined : current;
   const [address, setAddress] = useState(typeof before === "string" ? before : "");
   const [problem, setProblem] = useState<string>();
   const apply = () => {

@@ -1,0 +1,30 @@
+/** The channels and conversations that this person can post in, across all spaces. */
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { App } from "../../runtime/api/app.ts";
+
+export interface Destination {
+  /** A tag, because `App.space` would open an idle conversation. */
+  readonly space: SpaceTag;
+  readonly value: DocumentId;
+  readonly label: string;
+}
+
+export function destinationsIn(app: App): Destination[] {
+  const spaces = app.spaces.get();
+  return spaces.flatMap(({ tag, name }) => {
+    const outer = app.space(tag);
+    if (outer === undefined) return [];
+    const suffix = spaces.length > 1 ? ` (${name})` : "";
+    const role = outer.myRole.get();
+    const channels = role === "reader" ? [] : outer.channels.get();
+    return [
+      ...channels
+        .filter((row) => !row.archived && (role === "owner" || !row.isAnnouncementOnly))
+        .map((row) => ({ space: tag, value: row.id, label: `#${row.name}${suffix}` })),
+      ...outer.conversations
+        .get()
+        .filter((row) => !row.archived)
+        .map((row) => ({ space: row.space, value: row.channel, label: row.name + suffix })),
+    ];
+  });
+}

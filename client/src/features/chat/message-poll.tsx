@@ -1,0 +1,71 @@
+/** A poll with its results. Pressing an option votes for it, and pressing it again withdraws the vote. */
+import type { ReactNode } from "react";
+import { Circle, CircleCheck } from "lucide-react";
+import type { Poll } from "@skein/shared/chat/poll.ts";
+import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
+import { counted, namesInWords } from "../../model/text/list-words.ts";
+import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { useWays } from "../common/app-context.ts";
+import { useMayWrite } from "../common/may-write.ts";
+import { MessageWords } from "./message-words.tsx";
+import "./message-poll.css";
+
+interface MessagePollProps {
+  readonly id: string;
+  readonly channel: OpenChannel;
+  readonly message: Message;
+  readonly poll: Poll;
+  readonly isStop: boolean;
+}
+
+export function MessagePoll({ id, channel, message, poll, isStop }: MessagePollProps): ReactNode {
+  const { setSide } = useWays();
+  const mayVote = useMayWrite() && !message.pending;
+  const options = poll.options.map((option) => {
+    const votes = message.reactions.find(
+      ({ emoji }) => bareEmoji(emoji) === bareEmoji(option.emoji),
+    );
+    return { ...option, names: votes?.names ?? [], isMine: votes?.isMine === true };
+  });
+  const total = options.reduce((sum, { names }) => sum + names.length, 0);
+  const heading = message.text.slice(0, message.text.indexOf("\n"));
+  return (
+    <div className="poll" id={id}>
+      <MessageWords
+        text={heading}
+        mentions={message.mentions?.filter(({ to }) => to <= heading.length)}
+      />
+      {options.map(({ emoji, text, names, isMine }) => (
+        <BareButton
+          key={emoji}
+          className="poll-option"
+          aria-label={`${text}, ${counted(names.length, "vote")}`}
+          aria-pressed={isMine}
+          isDisabled={!mayVote}
+          excludeFromTabOrder={!isStop}
+          {...(names.length > 0 && { tip: { words: namesInWords(names, 12) } })}
+          onPress={() =>
+            attempt(channel.react(message.key, emoji, !isMine), "The vote could not be saved.")
+          }
+        >
+          {isMine ? <CircleCheck aria-hidden /> : <Circle aria-hidden />}
+          <bdi>{text}</bdi>
+          {names.length}
+          <span className="poll-bar" style={{ width: `${(100 * names.length) / (total || 1)}%` }} />
+        </BareButton>
+      ))}
+      <p className="message-marks">
+        <BareButton
+          className="message-edited"
+          excludeFromTabOrder={!isStop}
+          onPress={() => setSide({ kind: "message", message: message.key })}
+        >
+          {counted(total, "vote")}
+          <span className="visually-hidden">. Who voted</span>
+        </BareButton>
+      </p>
+    </div>
+  );
+}

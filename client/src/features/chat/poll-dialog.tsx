@@ -1,0 +1,66 @@
+/** Writes a poll. */
+import { type ReactNode, useState } from "react";
+import { pollOptionsMax, pollText } from "@skein/shared/chat/poll.ts";
+import type { OpenChannel } from "../../runtime/api/chat.ts";
+import { SubmitAction } from "../../ui/dialog-actions.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { TextField } from "../../ui/field.tsx";
+import { Form, FormError } from "../../ui/form.tsx";
+
+interface PollDialogProps {
+  readonly channel: OpenChannel;
+  readonly onSent: () => void;
+  readonly onClose: () => void;
+}
+
+export function PollDialog({ channel, onSent, onClose }: PollDialogProps): ReactNode {
+  const [question, setQuestion] = useState("");
+  const [fields, setFields] = useState<readonly string[]>(["", ""]);
+  const [problem, setProblem] = useState<string>();
+  const change = (at: number, text: string): void => {
+    const next = fields.with(at, text);
+    setFields(next.at(-1) !== "" && next.length < pollOptionsMax ? [...next, ""] : next);
+    setProblem(undefined);
+  };
+  const send = async (): Promise<void> => {
+    const options = fields.map((text) => text.trim()).filter(Boolean);
+    if (question.trim() === "") return setProblem("Enter a question.");
+    if (options.length < 2) return setProblem("Enter at least two options.");
+    if (new Set(options).size < options.length) return setProblem("Two options are the same.");
+    const result = await channel.post(
+      pollText(question, options).toWellFormed(),
+      channel.draft.get().answers,
+    );
+    if (result.kind !== "posted") return setProblem("The poll could not be saved.");
+    channel.changeDraft({ answers: undefined });
+    onSent();
+    onClose();
+  };
+  return (
+    <Dialog title="New poll" onClose={onClose}>
+      <Form className="dialog-content" onSubmit={() => void send()}>
+        <TextField
+          label="Question"
+          hint="Each person has one vote and can change it. Votes show names."
+          value={question}
+          onChange={setQuestion}
+          maxLength={300}
+          spellCheck
+          startsFocused
+        />
+        {fields.map((text, at) => (
+          <TextField
+            key={at}
+            label={`Option ${at + 1}`}
+            value={text}
+            onChange={(next) => change(at, next)}
+            maxLength={150}
+            spellCheck
+          />
+        ))}
+        <FormError>{problem}</FormError>
+        <SubmitAction>Post poll</SubmitAction>
+      </Form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,26 @@
+/** The link to the saved messages of a space. It appears with the first one. */
+import type { ReactNode } from "react";
+import { Bookmark } from "lucide-react";
+import { pathOf, type Place } from "../../model/places/place.ts";
+import { useMaybeObservable, useShown } from "../../ui/observable.ts";
+import { useApp, useSpace } from "../common/app-context.ts";
+
+export function SavedLink({ place }: { readonly place: Place }): ReactNode {
+  const { tag, conversations } = useSpace();
+  const tags = useShown(conversations, (rows) => [tag, ...rows.map(({ space }) => space)]);
+  const hasAny = useMaybeObservable(useApp().bookmarks)?.some(({ space }) => tags.includes(space));
+  const isCurrent = place.kind === "space" && place.list === "saved";
+  if (!hasAny && !isCurrent) return null;
+  return (
+    <div className="row">
+      <a
+        className="row-link"
+        href={`#${pathOf({ kind: "space", space: tag, list: "saved" })}`}
+        {...(isCurrent && { "aria-current": "page" as const })}
+      >
+        <Bookmark aria-hidden />
+        <span className="row-label">Saved</span>
+      </a>
+    </div>
+  );
+}

@@ -1,0 +1,78 @@
+/** The page of saved messages. */
+import { type ReactNode, useCallback } from "react";
+import { Bookmark, BookmarkX } from "lucide-react";
+import { bookmarkKey } from "../../model/settings/bookmarks.ts";
+import type { SavedList } from "../../runtime/api/chat.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Avatar } from "../../ui/avatar.tsx";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { IconButton } from "../../ui/button.tsx";
+import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
+import { momentWords } from "../../ui/time-words.ts";
+import { useOpen } from "../../ui/use-open.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { whereWords } from "../unread/inbox.ts";
+import { excerpt, wordsOrFiles } from "./message-quote.tsx";
+import "../unread/while-away.css";
+import "./saved-view.css";
+
+const close = (list: SavedList | undefined): void => list?.close();
+
+export function SavedView(): ReactNode {
+  const { app, go } = useWays();
+  const space = useSpace();
+  const channels = useObservable(space.channels);
+  const conversations = useObservable(space.conversations);
+  const nowMs = useNow(60_000);
+  const open = useCallback(async () => app.openSaved?.(space.tag), [app, space]);
+  const list = useOpen(open, close);
+  const rows = useMaybeObservable(list.kind === "open" ? list.value?.rows : undefined);
+  if (list.kind === "failed") throw list.error;
+  const where = (channel: string): string => {
+    const row = conversations.find((each) => each.channel === channel);
+    return whereWords(
+      row?.name ?? `#${channels.find(({ id }) => id === channel)?.name ?? ""}`,
+      row,
+    );
+  };
+  return (
+    <>
+      <header className="bar">
+        <Bookmark className="bar-icon" aria-hidden />
+        <h1 className="bar-title">Saved</h1>
+      </header>
+      <div className="away-page">
+        {rows?.length === 0 && (
+          <p className="panel-quiet">
+            No saved messages. Choose “Save for later” in a message’s menu. Messages that are
+            deleted or disappear leave this list.
+          </p>
+        )}
+        <ul aria-label="Saved messages">
+          {rows?.map(({ place, message }) => (
+            <li key={bookmarkKey(place)} className="saved-row">
+              <BareButton className="away-line" onPress={() => go({ kind: "channel", ...place })}>
+                <Avatar id={message.author} name={message.authorName} size={24} />
+                <span className="away-words">
+                  <span className="text-aside">
+                    <bdi className="away-name">{message.authorName}</bdi>{" "}
+                    <bdi>{where(place.channel)}</bdi>, {momentWords(message.atMs, nowMs)}
+                  </span>
+                  <bdi className="away-excerpt">{excerpt(wordsOrFiles(message))}</bdi>
+                </span>
+              </BareButton>
+              <IconButton
+                label="Remove from Saved"
+                onPress={() =>
+                  attempt(app.setSetting(bookmarkKey(place), ""), "It could not be removed.")
+                }
+              >
+                <BookmarkX aria-hidden />
+              </IconButton>
+            </li>
+          ))}
+        </ul>
+      </div>
+    </>
+  );
+}

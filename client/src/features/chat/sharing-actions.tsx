@@ -1,0 +1,49 @@
+/** The menu entries that link to, forward and save a message. */
+import { useMemo } from "react";
+import { Bookmark, BookmarkX, Forward, Link } from "lucide-react";
+import { pathOf } from "../../model/places/place.ts";
+import { bookmarkKey, bookmarkValue } from "../../model/settings/bookmarks.ts";
+import { clock } from "../../platform/clock.ts";
+import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { copyText } from "../../ui/clipboard.ts";
+import type { MenuEntry } from "../../ui/menu.tsx";
+import { tell } from "../../ui/notices.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+
+export function useSharingActions(channel: OpenChannel, { key }: Message): MenuEntry[] {
+  const { app, show } = useWays();
+  const space = useSpace();
+  const place = { space: space.tag, channel: channel.id, message: channel.nameOf(key) ?? key };
+  const setting = bookmarkKey(place);
+  const isSaved = Boolean(useObservable(useMemo(() => app.setting(setting), [app, setting])));
+  const copyLink = async (): Promise<void> => {
+    const { origin, pathname, search } = location;
+    const link = `${origin}${pathname}${search}#${pathOf({ kind: "channel", ...place })}`;
+    tell(
+      (await copyText(link))
+        ? `Link copied. It works for members of this ${space.within ? "conversation" : "space"}.`
+        : "The link could not be copied.",
+    );
+  };
+  const toggleSaved = async (): Promise<void> => {
+    await app.setSetting(setting, isSaved ? "" : bookmarkValue(clock.now()));
+    tell(isSaved ? "Removed from Saved." : "Added to Saved. Only you can see that list.");
+  };
+  return [
+    { id: "link", label: "Copy link", icon: <Link aria-hidden />, onAction: () => void copyLink() },
+    {
+      id: "forward",
+      label: "Forward",
+      icon: <Forward aria-hidden />,
+      onAction: () => show({ kind: "forward", ...place }),
+    },
+    {
+      id: "save",
+      label: isSaved ? "Remove from Saved" : "Save for later",
+      icon: isSaved ? <BookmarkX aria-hidden /> : <Bookmark aria-hidden />,
+      onAction: () => attempt(toggleSaved(), "That could not be saved."),
+    },
+  ];
+}

@@ -1,0 +1,111 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { splitTrailer, withTrailer } from "@skein/shared/chat/mention-trailer.ts";
+import type { MemberId } from "@skein/shared/id/id.ts";
+import { forwardedText } from "./forwarded.ts";
+import { blocksOf, mentionsIn, plainWords } from "./markdown.ts";
+import { alerted, bindMentions, editableText, resolveMentions } from "./member-mentions.ts";
+import { Roster, type RosterMember } from "./roster.ts";
+
+const people = (...names: string[]): RosterMember[] =>
+  names.map((name, at) => ({
+    id: String(at).repeat(32) as MemberId,
+    name,
+    hasLeft: false,
+    isMe: false,
+  }));
+const bind = (typed: string, all: RosterMember[]) =>
+  bindMentions(typed, new Roster(all), () => false);
+const show = (stored: string, all: RosterMember[]) =>
+  resolveMentions(stored, (prefix) => all.find(({ id }) => id.startsWith(prefix)));
+const alerts = (stored: string, all: RosterMember[]) =>
+  all.map(alerted(show(stored, all), new Roster(all).names));
+
+it("follows a rename, except in code and links, and does not pass to the name's next holder", () => {
+  const stored = bind("**@ben**, `@Ben` [@Ben](https://example.org) @Ben", people("Ben"));
+  const later = people("`B*", "Ben");
+  expect(show(stored, later).text).toBe("**@`B***, `@Ben` [@Ben](https://example.org) @`B*");
+  expect(alerts(stored, later)).toEqual([true, false]);
+});
+
+it("numbers namesakes, skipping a number that is somebody's name", () => {
+  const all = people("Ben", "Ben", "Ben (2)");
+  expect(new Roster(all).offered).toEqual(["Ben (1)", "Ben (3)", "Ben (2)"]);
+  const stored = bind("@Ben (3), go", all);
+  expect(show(stored, all).text).toBe("@Ben, go");
+  expect(alerts(stored, all)).toEqual([false, true, false]);
+  expect(alerts(bind("@Ben, go", all), all)).toEqual([true, true, false]);
+});
+
+it("keeps a former member's mention through an edit", () => {
+  const stored = bind("Thanks @Ben", people("Ben"));
+  const later = people("Ben", "Ben").map((each, at) => ({ ...each, hasLeft: at === 0 }));
+  expect(bind(editableText(show(stored, later), new Roster(later)), later)).toBe(stored);
+  expect(alerts(bind("@Ben", later), later)).toEqual([false, true]);
+});
+
+it("shows exactly what was typed while nobody is renamed", () => {
+  const all = people("Ana", "Ana Maria", "a@b", "李");
+  const parts = fc.constantFrom(
+    "@",
+    "@ana",
+    " Maria",
+    "@a@b",
+    "@李",
+    "`",
+    "*",
+    "\n",
+    " ",
+    "🌱",
+    "\u200A",
+  );
+  fc.assert(
+    fc.property(fc.array(parts), (pieces) => {
+      expect(show(bind(pieces.join(""), all), all).text).toBe(pieces.join(""));
+    }),
+  );
+});
+
+it("reads the same to a parser that does not know the trailer", () => {
+  for (const typed of [
+    "Hi @Ben",
+    "@Ben **now**",
+    "@Ben https://example.org",
+    "@Ben\n```\nx\n```",
+  ]) {
+    const stored = bind(typed, people("Ben"));
+    expect(stored).not.toBe(typed);
+    expect(stored.trim()).toBe(typed);
+    expect(plainWords(stored)).toBe(plainWords(typed));
+    expect(mentionsIn(stored, ["Ben"])).toEqual(["Ben"]);
+    expect(JSON.stringify(blocksOf(stored, []))).not.toContain("%EF");
+  }
+});
+
+it("matches by name for an outdated member, in a full message and after an older version's edit", () => {
+  const all = people("Ben", "Ana");
+  expect(bindMentions("@Ben ping", new Roster(all), () => true)).toBe("@Ben ping");
+  const full = "@Ben ".padEnd(16_384, "x");
+  expect(bind(full, all)).toBe(full);
+  expect(alerts(full, all)).toEqual([true, false]);
+  expect(alerts(bind("@Ben go", all).replace("Ben", "Ana"), all)).toEqual([false, true]);
+});
+
+it("alerts nobody from a forwarded message", () => {
+  const all = people("Ben");
+  expect(alerts(bind(forwardedText("@Ben @channel", "*Ana*"), all), all)).toEqual([false]);
+});
+
+it("writes the trailer as specified, and ignores ranges that are not mentions", () => {
+  const member = "80000001";
+  const valid = { from: 0, to: 2, member };
+  expect(withTrailer("@B", [valid]).replaceAll("\uFEFF", "0").replaceAll("\u200A", "1")).toBe(
+    `@B${0x000002_80000001_01_0802n.toString(2).padStart(80, "0")}`,
+  );
+  const invalid = [
+    { from: 0, to: 3, member },
+    { from: 2, to: 4, member },
+    { from: 3, to: 9, member },
+  ];
+  expect(splitTrailer(withTrailer("@B @C", [valid, ...invalid])).bindings).toEqual([valid]);
+});

@@ -1,0 +1,127 @@
+/** Converts mentions between the typed, the stored and the displayed text of a message. */
+import {
+  type MentionBinding,
+  splitTrailer,
+  withTrailer,
+} from "@skein/shared/chat/mention-trailer.ts";
+import type { MemberId } from "@skein/shared/id/id.ts";
+import { isForwarded } from "./forwarded.ts";
+import { calls, everybody, namesAfterAt, slotName } from "./inlines.ts";
+import { mentionsIn } from "./markdown.ts";
+import type { Roster, RosterMember } from "./roster.ts";
+
+interface Range {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The range of `@Name`. It has several members if a shared name was typed, and none if the member is unknown here. */
+export interface MemberMention extends Range {
+  readonly members: readonly MemberId[];
+}
+
+export interface MentionedText {
+  readonly text: string;
+  readonly mentions?: readonly MemberMention[] | undefined;
+}
+
+type Named = Pick<RosterMember, "id" | "name">;
+
+/** Replaces the name in each range, and moves the ranges to match. */
+function renamed<R extends Range>(
+  source: string,
+  ranges: readonly R[],
+  nameOf: (range: R, written: string, index: number) => string,
+): { readonly text: string; readonly ranges: R[] } {
+  let [text, end] = ["", 0];
+  const moved = ranges.map((range, index) => {
+    text += source.slice(end, range.from);
+    const from = text.length;
+    text += `@${nameOf(range, source.slice(range.from + 1, range.to), index)}`;
+    end = range.to;
+    return { ...range, from, to: text.length };
+  });
+  return { text: text + source.slice(end), ranges: moved };
+}
+
+/** Puts `slotName(index)` in each range, so that the Markdown parser never reads a name as markup. */
+export const withSlots = (text: string, ranges: readonly Range[]): string =>
+  renamed(text, ranges, (_range, _written, index) => slotName(index)).text;
+
+/** Without the ranges that are inside code or a link. */
+export function inProse<R extends Range>(text: string, ranges: readonly R[]): readonly R[] {
+  if (ranges.length === 0) return ranges;
+  const parsed = new Set(mentionsIn(withSlots(text, ranges), []));
+  return ranges.filter((_, index) => parsed.has(slotName(index)));
+}
+
+/** Keeps the author's capitals unless the name has changed. */
+const currentName = (written: string, members: readonly Named[]): string =>
+  members.some(({ name }) => name.toLowerCase() === written.toLowerCase())
+    ? written
+    : members[0]?.name || written;
+
+/**
+ * The text to store for what was typed.
+ * @param isOutdated such a member gets exactly the typed text, unless they have a namesake: a bot may compare it.
+ */
+export function bindMentions(
+  typed: string,
+  roster: Roster,
+  isOutdated: (member: MemberId) => boolean,
+): string {
+  if (isForwarded(typed)) return typed;
+  const found = inProse(typed, namesAfterAt(typed, roster.names)).filter(
+    ({ name }) => name !== everybody,
+  );
+  const { text, ranges } = renamed(typed, found, ({ name }, written) =>
+    currentName(written, roster.called(name)),
+  );
+  const bindings = ranges.flatMap(({ from, to, name }): MentionBinding[] =>
+    roster
+      .called(name)
+      .filter((member) => member.label !== member.name || !isOutdated(member.id))
+      .map(({ id }) => ({ from, to, member: id })),
+  );
+  return withTrailer(text, bindings);
+}
+
+/** The stored text with current names. */
+export function resolveMentions(
+  stored: string,
+  find: (idPrefix: string) => Named | undefined,
+): MentionedText {
+  const { text: written, bindings } = splitTrailer(stored);
+  if (bindings.length === 0) return { text: written };
+  const grouped = [...Map.groupBy(bindings, ({ from }) => from)].map(([from, same]) => ({
+    from,
+    to: same[0]?.to ?? from,
+    members: same.flatMap(({ member }) => find(member) ?? []),
+  }));
+  const { text, ranges } = renamed(written, grouped, ({ members }, name) =>
+    currentName(name, members),
+  );
+  return {
+    text,
+    mentions: ranges.map((range) => ({ ...range, members: range.members.map(({ id }) => id) })),
+  };
+}
+
+/** The text to edit. Sending it mentions the same members. */
+export const editableText = ({ text, mentions = [] }: MentionedText, roster?: Roster): string =>
+  renamed(text, mentions, ({ members: [id, other] }, written) => {
+    const member = id && !other ? roster?.get(id) : undefined;
+    return member && member.label !== member.name ? member.label : written;
+  }).text;
+
+/** Tests whether a message alerts a member. @param names for mentions without a binding. */
+export function alerted(
+  { text, mentions = [] }: MentionedText,
+  names: readonly string[],
+): (member: Named) => boolean {
+  if (isForwarded(text)) return () => false;
+  const unbound = mentionsIn(withSlots(text, mentions), names);
+  return ({ id, name }) =>
+    mentions.some(({ members }) => members.includes(id)) ||
+    unbound.some((each) => calls(each, name));
+}

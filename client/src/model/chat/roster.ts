@@ -1,0 +1,66 @@
+/** The members that `@` can mention, each under a label that tells namesakes apart. */
+import type { MemberId } from "@skein/shared/id/id.ts";
+
+export interface RosterMember {
+  readonly id: MemberId;
+  readonly name: string;
+  readonly hasLeft: boolean;
+  readonly isMe: boolean;
+}
+
+interface LabelledMember extends RosterMember {
+  /** The name, with a number if the name alone would not identify this member. */
+  readonly label: string;
+}
+
+export class Roster {
+  /** Every name and label. */
+  readonly names: readonly string[];
+  /** The labels of current members. */
+  readonly offered: readonly string[];
+  readonly #byId = new Map<string, LabelledMember>();
+  readonly #byName = new Map<string, readonly LabelledMember[]>();
+
+  /** @param members in the order of joining, including former ones. */
+  constructor(members: readonly RosterMember[]) {
+    const groups = Map.groupBy(members, ({ name }) => name.toLowerCase());
+    groups.delete("");
+    for (const [name, group] of groups) {
+      const isMeant = ({ hasLeft }: RosterMember): boolean =>
+        !hasLeft || group.every((each) => each.hasLeft);
+      const isUnique = group.filter(isMeant).length === 1;
+      let number = 0;
+      const labelled = group.map((member) => {
+        do number++;
+        while (groups.has(`${name} (${number})`));
+        const label = isUnique && isMeant(member) ? member.name : `${member.name} (${number})`;
+        return { ...member, label };
+      });
+      for (const member of labelled) {
+        this.#byId.set(member.id, member);
+        this.#byName.set(member.label.toLowerCase(), [member]);
+      }
+      this.#byName.set(name, labelled.filter(isMeant));
+    }
+    const all = [...this.#byId.values()];
+    this.names = [...new Set(all.flatMap(({ name, label }) => [name, label]))];
+    this.offered = all.flatMap(({ hasLeft, label }) => (hasLeft ? [] : label));
+  }
+
+  get(id: string): LabelledMember | undefined {
+    return this.#byId.get(id);
+  }
+
+  /** A name without a number means every current member who has it. */
+  called(name: string): readonly LabelledMember[] {
+    return this.#byName.get(name.toLowerCase()) ?? [];
+  }
+
+  /** How to recognise a namesake in a list. Undefined if the name is enough. */
+  hint(label: string): string | undefined {
+    const [member] = this.called(label);
+    if (member === undefined || member.label === member.name) return undefined;
+    if (member.isMe) return "you";
+    return this.called(member.name)[0] === member ? "joined first" : "joined later";
+  }
+}

@@ -1,0 +1,28 @@
+/**
+ * In a note, a mention is the text `@Name` under a link to `member:<id>:<Name>`. Older versions and other editors
+ * keep the mark, and export the text alone.
+ */
+
+export interface NoteMention {
+  readonly member: string;
+  /** As it was written. */
+  readonly name: string;
+}
+
+export const mentionAddress = ({ member, name }: NoteMention): string => `member:${member}:${name}`;
+
+export const isMentionAddress = (href: unknown): href is `member:${string}` =>
+  typeof href === "string" && /^member:[0-9a-f]{32}:./su.test(href);
+
+/** Undefined if the text was edited. It repeats if two devices have written a new name concurrently. */
+export function mentionOf(href: unknown, text: string): NoteMention | undefined {
+  if (!isMentionAddress(href)) return undefined;
+  const [, member = "", ...rest] = href.split(":");
+  const name = rest.join(":");
+  return text.replaceAll(`@${name}`, "") === "" ? { member, name } : undefined;
+}
+
+/** The text to show in place of a mention, or undefined if its own text is current. */
+export function renamedMention(text: string, name: string | undefined): string | undefined {
+  return name && `@${name}`.toLowerCase() !== text.toLowerCase() ? `@${name}` : undefined;
+}

@@ -1,0 +1,45 @@
+/** Binds and resolves the mentions of a message against the members of its space. */
+import {
+  bindMentions,
+  editableText,
+  type MentionedText,
+  resolveMentions,
+} from "../../model/chat/member-mentions.ts";
+import { Roster } from "../../model/chat/roster.ts";
+import { supports } from "../core/features.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+const rosterOf = (core: SpaceCore): Roster =>
+  new Roster(
+    Array.from(core.membership.get().members.values(), ({ id, hasLeft }) => ({
+      id,
+      name: core.nameOf(id),
+      hasLeft,
+      isMe: id === core.me,
+    })),
+  );
+
+export function textToStore(core: SpaceCore, typed: string): string {
+  if (!typed.includes("@")) return typed;
+  // A member can be in a conversation before any of their devices is.
+  const space = core.outer?.() ?? core;
+  return bindMentions(typed, rosterOf(core), (id) => {
+    const member = space.membership.get().members.get(id);
+    return (
+      member?.hasLeft === false &&
+      !member.replicas.some((replica) => supports(space, replica, "mentions"))
+    );
+  });
+}
+
+export const textToShow = (core: SpaceCore, stored: string): MentionedText =>
+  resolveMentions(stored, (prefix) => {
+    // In the order of joining, so a later member with the same prefix gains nothing.
+    for (const id of core.membership.get().members.keys()) {
+      if (id.startsWith(prefix)) return { id, name: core.nameOf(id) };
+    }
+    return undefined;
+  });
+
+export const textToEdit = (core: SpaceCore, stored: string): string =>
+  editableText(textToShow(core, stored), rosterOf(core));

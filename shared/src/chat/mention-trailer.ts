@@ -1,0 +1,76 @@
+/**
+ * Records which member each `@Name` in a message means (docs/protocol/messages.md).
+ *
+ * The record is part of the text, because version 0.2.0 does not erase an entry that has any further operation. It is
+ * written as trailing white space, which that version's display, Markdown parser and search ignore.
+ */
+import { limits } from "../protocol/limits.ts";
+
+export interface MentionBinding {
+  /** The range of `@Name`, in UTF-16 units. */
+  readonly from: number;
+  readonly to: number;
+  /** A member id. Only its first eight digits are stored. */
+  readonly member: string;
+}
+
+const [zero, one] = ["\uFEFF", "\u200A"];
+const bytesPerBit = 3;
+const bindingBits = 56;
+const footerBits = 24;
+
+const bitsOf = (value: number, width: number): string =>
+  value.toString(2).padStart(width, "0").replaceAll("0", zero).replaceAll("1", one);
+
+const valueOf = (bits: string): number =>
+  /^[\uFEFF\u200A]+$/u.test(bits)
+    ? Number.parseInt(bits.replaceAll(zero, "0").replaceAll(one, "1"), 2)
+    : Number.NaN;
+
+function checksum(text: string): number {
+  let sum = 0;
+  for (let at = 0; at < text.length; at++) sum = (sum * 31 + text.charCodeAt(at)) % 65_536;
+  return sum;
+}
+
+/** Bindings that would make the message too long are left out, and those mentions match by name. */
+export function withTrailer(text: string, bindings: readonly MentionBinding[]): string {
+  const freeBits = (limits.postBytesMax - new TextEncoder().encode(text).length) / bytesPerBit;
+  const records = bindings
+    .slice(0, Math.max(0, Math.floor((freeBits - footerBits) / bindingBits)))
+    .map(
+      ({ from, to, member }) =>
+        bitsOf(from, 14) +
+        bitsOf(to - from, 10) +
+        bitsOf(Number.parseInt(member.slice(0, 8), 16), 32),
+    );
+  if (records.length === 0) return text;
+  return text + records.join("") + bitsOf(records.length, 8) + bitsOf(checksum(text), 16);
+}
+
+/** The bindings are in order, and their ranges are equal or disjoint. */
+export function splitTrailer(stored: string): {
+  readonly text: string;
+  readonly bindings: readonly MentionBinding[];
+} {
+  const count = valueOf(stored.slice(-footerBits, -16));
+  const start = stored.length - footerBits - count * bindingBits;
+  if (!(count > 0 && start > 0) || Number.isNaN(valueOf(stored.slice(start))))
+    return { text: stored, bindings: [] };
+  const text = stored.slice(0, start);
+  const bindings: MentionBinding[] = [];
+  // An older version can edit the text and leave the trailer in place.
+  if (valueOf(stored.slice(-16)) !== checksum(text)) return { text, bindings };
+  for (let at = start; at < stored.length - footerBits; at += bindingBits) {
+    const from = valueOf(stored.slice(at, at + 14));
+    const to = from + valueOf(stored.slice(at + 14, at + 24));
+    const member = valueOf(stored.slice(at + 24, at + bindingBits))
+      .toString(16)
+      .padStart(8, "0");
+    const last = bindings.at(-1);
+    const isInOrder = !last || from >= last.to || (from === last.from && to === last.to);
+    if (isInOrder && text[from] === "@" && to > from + 1 && to <= text.length)
+      bindings.push({ from, to, member });
+  }
+  return { text, bindings };
+}

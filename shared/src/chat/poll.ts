@@ -1,0 +1,78 @@
+/** A poll is a post in a fixed layout, and a vote is a reaction with an option's number. Any version can take part. */
+import { keyOfId } from "../crdt/crdt.ts";
+import {
+  type AmendedMessage,
+  type Authors,
+  bareEmoji,
+  type Reaction,
+  signedId,
+} from "../crdt/op/amendment.ts";
+import type { MemberId } from "../id/id.ts";
+
+export interface Poll {
+  readonly question: string;
+  readonly options: readonly { readonly emoji: string; readonly text: string }[];
+}
+
+const heading = "📊 ";
+const numbers = ["1️⃣", "2️⃣", "3️⃣", "4️⃣", "5️⃣", "6️⃣", "7️⃣", "8️⃣", "9️⃣", "🔟"];
+
+export const pollOptionsMax: number = numbers.length;
+
+const oneLine = (text: string): string => text.replaceAll(/\s+/gu, " ").trim();
+
+export const pollText = (question: string, options: readonly string[]): string =>
+  [
+    heading + oneLine(question),
+    ...options.map((option, at) => `${numbers[at]} ${oneLine(option)}`),
+  ].join("\n");
+
+/** Undefined if the text is an ordinary message. */
+export function pollOf(text: string): Poll | undefined {
+  if (!text.startsWith(heading)) return undefined;
+  const [question = "", ...lines] = text.slice(heading.length).trimEnd().split("\n");
+  const options = lines.flatMap((line, at) => {
+    const emoji = numbers[at];
+    return emoji && line.startsWith(`${emoji} `)
+      ? { emoji, text: line.slice(emoji.length + 1) }
+      : [];
+  });
+  return options.length >= 2 && options.length === lines.length ? { question, options } : undefined;
+}
+
+export const isVote = (poll: Poll | undefined, emoji: string): boolean =>
+  poll?.options.some((option) => bareEmoji(option.emoji) === bareEmoji(emoji)) === true;
+
+const pollIn = ({ versions }: AmendedMessage): Poll | undefined =>
+  pollOf(versions.at(-1)?.text ?? "");
+
+/** The reactions that giving or removing `emoji` replaces: for a vote, all options. */
+export function alternativesTo(amended: AmendedMessage, emoji: string): readonly string[] {
+  const poll = pollIn(amended);
+  return poll && isVote(poll, emoji) ? poll.options.map((option) => option.emoji) : [emoji];
+}
+
+/** A message's reactions, with only the last vote of each member. */
+export function countedReactions(amended: AmendedMessage, authors: Authors): readonly Reaction[] {
+  const { reactions } = amended;
+  const poll = reactions.length > 1 ? pollIn(amended) : undefined;
+  if (poll === undefined) return reactions;
+  const votes = reactions.filter(({ emoji }) => isVote(poll, emoji));
+  const counts = (member: MemberId, emoji: string): boolean => {
+    const own = votes.filter(({ members }) => members.includes(member));
+    if (own.length === 1) return true;
+    const ids = new Set(
+      own.flatMap((vote) => amended.additionsOf(member, vote.emoji)).map(keyOfId),
+    );
+    const last = amended.amendments.findLast(
+      ({ id, op }) =>
+        op.kind === "react" && isVote(poll, op.emoji) && ids.has(keyOfId(signedId(authors, id))),
+    );
+    return last?.op.kind === "react" && bareEmoji(last.op.emoji) === bareEmoji(emoji);
+  };
+  return reactions.flatMap((reaction) => {
+    if (!votes.includes(reaction)) return reaction;
+    const members = reaction.members.filter((member) => counts(member, reaction.emoji));
+    return members.length === 0 ? [] : { ...reaction, members };
+  });
+}

@@ -1,0 +1,30 @@
+/** Steps for the message menu, polls and forwarding. */
+import { expect, type Locator } from "@playwright/test";
+import type { DeviceTab } from "./device.ts";
+
+export async function chooseFor(message: Locator, action: string): Promise<void> {
+  await message.hover();
+  await message.getByRole("button", { name: "More actions" }).click();
+  await message.page().getByRole("menuitem", { name: action, exact: true }).click();
+}
+
+export async function postPoll(
+  { page }: DeviceTab,
+  question: string,
+  options: readonly string[],
+): Promise<void> {
+  await page.getByRole("button", { name: "Create poll" }).click();
+  await page.getByLabel("Question").fill(question);
+  for (const [at, option] of options.entries())
+    await page.getByLabel(`Option ${at + 1}`).fill(option);
+  await page.getByRole("button", { name: "Post poll" }).click();
+  await expect(page.getByRole("dialog")).toBeHidden();
+}
+
+/** Returns the button that sends it. */
+export async function prepareForward(message: Locator, to: string): Promise<Locator> {
+  await chooseFor(message, "Forward");
+  const dialog = message.page().getByRole("dialog", { name: "Forward message" });
+  await dialog.getByLabel("Forward to").selectOption({ label: to });
+  return dialog.getByRole("button", { name: "Forward", exact: true });
+}
