@@ -6,10 +6,11 @@ import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { entriesWithin, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { Role } from "@skein/shared/crypto/access-keys.ts";
-import type { Identity } from "@skein/shared/crypto/identity.ts";
+import { deviceIdOf, type Identity, publicKeysOf } from "@skein/shared/crypto/identity.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
 import { type DeliveredEntry, Delivery, type OpenedEntry } from "@skein/shared/device/delivery.ts";
 import {
+  type DeviceId,
   type DocumentId,
   type EpochId,
   type MemberId,
@@ -18,7 +19,8 @@ import {
 } from "@skein/shared/id/id.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import type { Forger } from "./forger.ts";
-import { closingFor } from "@skein/shared/space/closing.ts";
+import { passBound } from "@skein/shared/space/membership-bound.ts";
+import { closingBy } from "@skein/shared/space/membership-closing.ts";
 import {
   inviteCodeHash,
   type InviteToken,
@@ -35,6 +37,7 @@ import {
 import { sha256 } from "@skein/shared/crypto/sha256.ts";
 import { unsaidSight, withSight } from "@skein/shared/space/membership-sight.ts";
 import {
+  invitableRole,
   mayGiveRole,
   mayInvite,
   mayRemove,
@@ -83,7 +86,10 @@ export interface Link {
 }
 
 export class Device {
-  readonly person: Person;
+  /** Changes when the device is stolen. */
+  person: Person;
+  readonly id: DeviceId;
+  readonly identity: Identity;
   readonly replica: ReplicaId;
   readonly gate: MembershipGate;
   readonly keys: DeviceKeys;
@@ -107,6 +113,8 @@ export class Device {
     const replica = replicaIdOf(world.suite, pair.publicKey);
     this.#world = world;
     this.person = person;
+    this.identity = device;
+    this.id = deviceIdOf(world.suite, publicKeysOf(device));
     this.replica = replica;
     this.#introduction = introduction;
     this.gate = new MembershipGate(world.context);
@@ -115,8 +123,11 @@ export class Device {
       entry.replica === replica ? "through" : this.gate.passes(entry),
     );
     world.logs.set(replica, []);
+    const isHonest = (): boolean => !this.person.cheats;
     const holder = {
-      makesKeys: !person.cheats,
+      get makesKeys() {
+        return isHonest();
+      },
       ...{ me: person.member, replica, pair, device, membershipDocument: world.membership },
       append: (operations: readonly RawOperation[]) => this.#append(world.membership, operations),
       withSight: (operation: MembershipOperation) => this.#withSight(operation),
@@ -201,11 +212,13 @@ export class Device {
   }
 
   get drawn(): string {
-    const { members, reach } = this.gate.membership;
+    const { members, reach, ranks, onlyOwnersInvite } = this.gate.membership;
     const lines = [...members.values()].map(({ id, role, hasLeft, removedBy }) =>
       [id, role, hasLeft, removedBy].join(),
     );
-    return [...lines, ...[...reach].map(String).sort()].join("\n");
+    return [ranks?.primary, onlyOwnersInvite, ...lines, ...[...reach].map(String).sort()].join(
+      "\n",
+    );
   }
 
   get shown(): string {
@@ -220,8 +233,8 @@ export class Device {
     await coming?.();
   }
 
-  comeIn(coming: MembershipOperation, past?: Past): Promise<void> {
-    const operations = [{ kind: "introduce", payload: this.#introduction } as const, coming];
+  comeIn(coming: readonly MembershipOperation[] = [], past?: Past): Promise<void> {
+    const operations = [{ kind: "introduce", payload: this.#introduction } as const, ...coming];
     return this.#append(this.#world.membership, operations.map(encodeMembershipOperation), past);
   }
 
@@ -236,7 +249,7 @@ export class Device {
     const renewedWith = new Set<string>();
     links.push({ pair, role, codeHash, by: this, keys, firstKeys: keys, token, renewedWith });
     if (token !== undefined) this.keys.keepUp(inviteId(pair.publicKey), token);
-    await this.#word({
+    await this.word({
       ...{ kind: "invite", publicKey: pair.publicKey, role, codeHash },
       ...{ expiresMs: undefined, uses: undefined },
     });
@@ -262,11 +275,17 @@ export class Device {
 
   /** Something that the app offers to this person. */
   async act(): Promise<void> {
-    const { dice, people, devices, links } = this.#world;
+    const { dice, people, devices, links, fault, trust } = this.#world;
+    if (this.#me?.role === "owner" && this.isHere)
+      await passBound(
+        () => this.gate.membership,
+        (filler) => this.word(filler),
+      );
     const { membership } = this.gate;
     const { member } = this.person;
     const me = this.#me;
     if (me === undefined || me.hasLeft) return;
+    if (fault.ranks === true && dice.chance(0.1)) return trust.act(this);
     const whom = dice.pick(people).member;
     const what = dice.fraction();
     if (what < 0.45) {
@@ -279,7 +298,7 @@ export class Device {
       }
     } else if (what < 0.82) {
       const role = dice.pick(roles);
-      if (!mayGiveRole(membership, member, whom) || !this.#world.mayBe(whom, role)) return;
+      if (!mayGiveRole(membership, member, whom, role) || !this.#world.mayBe(whom, role)) return;
       const wasOut = membership.members.get(whom)?.hasLeft === true;
       const { read } = this;
       if (!(await this.keys.change({ kind: "role", member: whom, role }))) return;
@@ -295,7 +314,8 @@ export class Device {
       }
     } else if (what < 0.9) {
       const role = dice.pick(roles);
-      if (mayInvite(me.role, role)) await this.invite(role);
+      if (mayInvite(invitableRole(membership, member, me.role) ?? "reader", role))
+        await this.invite(role);
     } else if (what < 0.97) {
       if (devices.length < devicesMax) {
         const isNew = dice.chance(0.5);
@@ -309,12 +329,14 @@ export class Device {
           await this.#world.join(person, this, link);
         }
       }
-    } else await this.keys.leave();
+    } else if (await trust.handOver(this)) await this.keys.leave();
   }
 
   /** Something that only a modified app does, whatever this person may. */
   async cheat(): Promise<void> {
-    const { dice, people, logs, fault, forger } = this.#world;
+    const { dice, people, logs, fault, forger, trust } = this.#world;
+    if ((fault.ranks === true || fault.steals === true) && dice.chance(0.15))
+      return trust.cheat(this);
     if (fault.forges === true && forger.dice.chance(0.6)) return this.#forge(forger);
     if (fault.tricks === true && forger.dice.chance(0.5)) return this.#trick(forger);
     const whom = dice.pick(people).member;
@@ -389,16 +411,16 @@ export class Device {
     if (!this.mayWrite) return false;
     const unsaid = this.#world.fault.unsaidSight ?? unsaidSight;
     const logs = unsaid(this.gate.membership, this.#applied);
-    if (logs.length > 0) await this.#word({ kind: "seen", logs });
+    if (logs.length > 0) await this.word({ kind: "seen", logs });
     // Where there are keys the app itself sees to it.
     const isOwner = this.#me?.role === "owner" && this.#world.fault.withoutKeys === true;
-    const close = this.#world.fault.closingFor ?? closingFor;
-    const closing = isOwner ? close(this.gate.membership) : undefined;
-    if (closing !== undefined) await this.#word(closing);
+    const close = this.#world.fault.closingFor ?? closingBy;
+    const closing = isOwner ? close(this.gate.membership, this.person.member, 0) : undefined;
+    if (closing !== undefined) await this.word(closing);
     return logs.length > 0 || closing !== undefined;
   }
 
-  #word(operation: MembershipOperation): Promise<void> {
+  word(operation: MembershipOperation): Promise<void> {
     return this.#append(this.#world.membership, this.#withSight(operation));
   }
 
@@ -413,9 +435,13 @@ export class Device {
 
   async #write(past: Forged = {}): Promise<void> {
     const { honest, tooLate, logs, channel } = this.#world;
-    const isOut = ({ gate, mayWrite }: Device) => {
-      const author = gate.membership.members.get(this.person.member);
-      return mayWrite && (author === undefined || author.role === "reader");
+    const isOut = (device: Device) => {
+      const author = device.gate.membership.members.get(this.person.member);
+      return (
+        author === undefined ||
+        author.role === "reader" ||
+        this.#world.trust.knowsRevoked(device, this)
+      );
     };
     const others = honest.filter(({ mayWrite }) => mayWrite);
     const seq = (logs.get(this.replica)?.length ?? 0) + 1;
@@ -521,6 +547,7 @@ export class Device {
 
   async #takeInNow(): Promise<void> {
     const delivered: DeliveredEntry[] = [];
+    this.gate.holds(entriesWithin(this.#held));
     for (let isNew = true; isNew;) {
       isNew = false;
       for (const [log, held] of this.#held) {

@@ -10,6 +10,7 @@ import { entriesWithin, type VersionVector } from "@skein/shared/clock/version-v
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Role } from "@skein/shared/crypto/access-keys.ts";
 import {
+  type Identity,
   introductionPayload,
   makeDeviceCertificate,
   makeReplicaCertificate,
@@ -23,7 +24,7 @@ import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { knownDocument } from "@skein/shared/log/known-document.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access.ts";
 import { signAdmission } from "@skein/shared/space/admission.ts";
-import type { closingFor } from "@skein/shared/space/closing.ts";
+import type { closingBy } from "@skein/shared/space/membership-closing.ts";
 import { openKeys } from "@skein/shared/space/invite-bundle.ts";
 import type { MembershipContext } from "@skein/shared/space/membership-fact.ts";
 import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
@@ -39,6 +40,7 @@ import { toySuite } from "@skein/shared/simulated/toy-suite.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { Forger } from "./forger.ts";
 import { Broken, Device, type Link, nameOf, type Past, type Person } from "./membership-device.ts";
+import { Trust } from "./membership-trust.ts";
 
 const rounds = 8;
 /** Its dice are its own, so that what it learns leaves other worlds as they are. */
@@ -57,9 +59,13 @@ export interface MembershipFault {
    * code that ships, and whoever is removed fetches theirs again.
    */
   readonly tricks?: boolean;
+  /** The space has a primary owner, from the start or by an upgrade. Owners also restrict inviting. */
+  readonly ranks?: boolean;
+  /** The one who cheats is no member, but has stolen a member's device, which is later revoked. */
+  readonly steals?: boolean;
   readonly withSight?: typeof withSight;
   readonly unsaidSight?: typeof unsaidSight;
-  readonly closingFor?: typeof closingFor;
+  readonly closingFor?: typeof closingBy;
 }
 
 /** What one seed shows to be wrong; undefined if nothing. */
@@ -91,6 +97,7 @@ export class World {
   readonly stage: KeyStage;
   readonly relay: KeyRelay;
   readonly forger: Forger;
+  readonly trust: Trust = new Trust(this);
   /** How much of each log the relay has. */
   readonly atRelay = new Map<ReplicaId, number>();
   /** Under which content key each entry was sealed. */
@@ -131,20 +138,24 @@ export class World {
     const admission = { space: world.space.tag, member: founder.member, replica: device.replica };
     const signature = await signAdmission(suite, admin.secret, "skein/genesis", admission);
     const name = "Ana";
-    await device.comeIn({
-      kind: "genesis",
-      spaceKind: "shared",
-      spaceName: "Garden",
-      name,
-      signature,
-    });
+    const ranked = fault.ranks === true && dice.chance(0.8) ? [{ kind: "ranked" } as const] : [];
+    await device.comeIn([
+      { kind: "genesis", spaceKind: "shared", spaceName: "Garden", name, signature },
+      ...ranked,
+    ]);
     const cheater = fault.tricks === true ? 3 : dice.between(1, 3);
     for (const role of ["owner", "owner", "editor", "editor"] as const) {
       await device.invite(role);
-      const person = await world.newPerson(world.people.length === cheater);
+      const person = await world.newPerson(
+        fault.steals !== true && world.people.length === cheater,
+      );
       await world.join(person, device, world.links.at(-1));
     }
     await world.settle();
+    if (fault.ranks === true || fault.steals === true) {
+      await world.trust.begin();
+      await world.settle();
+    }
     return world;
   }
 
@@ -193,9 +204,9 @@ export class World {
     return person;
   }
 
-  async newDevice(person: Person, held: HeldKeys): Promise<Device> {
+  async newDevice(person: Person, held: HeldKeys, identity?: Identity): Promise<Device> {
     const { suite, space } = this;
-    const [device, pair] = [await newIdentity(suite), await suite.newSigningPair()];
+    const [device, pair] = [identity ?? (await newIdentity(suite)), await suite.newSigningPair()];
     const introduction = introductionPayload(
       await makeDeviceCertificate(suite, person.identity, publicKeysOf(device)),
       await makeReplicaCertificate(suite, device.signing, space.tag, pair.publicKey),
@@ -224,7 +235,7 @@ export class World {
     const admission = { space: this.space.tag, member: person.member, replica };
     const signature = await signAdmission(this.suite, pair.secret, "skein/join", admission);
     const { publicKey } = pair;
-    await device.comeIn({ kind: "join", publicKey, name: "Ben", signature }, past);
+    await device.comeIn([{ kind: "join", publicKey, name: "Ben", signature }], past);
   }
 
   given(member: MemberId, { keys }: Device, read: VersionVector): void {
@@ -233,6 +244,7 @@ export class World {
 
   async run(): Promise<void> {
     for (let round = 0; round < rounds; round++) {
+      await this.trust.beforeRound(round);
       // Apart from each other, as people are who work offline: only so do their words cross.
       for (const device of [...this.devices]) {
         for (let left = this.dice.between(0, 2); left > 0; left--) {
@@ -254,6 +266,7 @@ export class World {
       if (this.dice.chance(0.2)) await this.settle();
     }
     await this.settle();
+    await this.trust.checkOwners();
     await this.#comeAgain();
   }
 
@@ -558,6 +571,7 @@ export class World {
       if (first !== undefined && device.drawn !== first.drawn) {
         throw new Broken("two see other members");
       }
+      this.trust.check(device.gate.membership);
       for (const [log, seq] of this.tooLate) {
         if (log !== device.replica && device.appliedTo(log) >= seq) {
           const where = `${log.slice(0, 4)}:${seq} on ${device.replica.slice(0, 4)}`;

@@ -6,10 +6,18 @@ import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import { type LwwState, mergeLww } from "../crdt/lattice/last-write.ts";
 import { numberOfRole, type Role } from "../crypto/access-keys.ts";
 import { idBytes, type MemberId, prefixOf, replicaId, type ReplicaId } from "../id/id.ts";
+import { type Done, doneBy, type DoneBy } from "./membership-acts.ts";
 import { inOrder, type MembershipEvent } from "./membership-events.ts";
-import type { MembershipClaim, MembershipFact } from "./membership-fact.ts";
+import type { MembershipFact } from "./membership-fact.ts";
 import type { InviteId } from "./membership-operation.ts";
 import { type Act, type Case, Judgement, type Rank, type Reason } from "./membership-judgement.ts";
+import { InvitePolicy } from "./membership-policy.ts";
+import {
+  isForbiddenPromotion,
+  overruledMembers,
+  withoutForbidden,
+  withRanks,
+} from "./membership-ranks.ts";
 import { RevokedLogs } from "./membership-revoked.ts";
 import {
   actEntriesOf,
@@ -25,10 +33,9 @@ import {
   witnessedBy,
   witnessLists,
 } from "./membership-sorted.ts";
+import { type Term, Terms } from "./membership-terms.ts";
 import type { Invite, Member, Membership } from "./membership.ts";
 
-/** Something that a member did, as a fact. */
-type Done<Kind extends MembershipClaim["kind"]> = FactOf<Kind> & Act;
 type Offer = Done<"invited">;
 
 /** One reason why somebody is a member. */
@@ -53,8 +60,13 @@ export function evaluateMembership(
   signers: ReadonlyMap<ReplicaId, ReplicaId> = new Map(),
 ): Membership {
   const sorted = sortFacts(facts);
-  const { membership, words, isInDoubt } = evaluate(sorted, signers, []);
-  return isInDoubt ? evaluate(sorted, signers, words).membership : membership;
+  const settle = (given: SortedFacts, terms: readonly Term[] = []): Membership => {
+    const { membership, words, isInDoubt } = evaluate(given, signers, terms, []);
+    return isInDoubt ? evaluate(given, signers, terms, words).membership : membership;
+  };
+  const terms = new Terms(sorted, signers, settle);
+  const membership = settle(sorted, terms.all);
+  return { ...membership, proposals: terms.openProposals(membership) };
 }
 
 /**
@@ -65,6 +77,7 @@ export function evaluateMembership(
 function evaluate(
   written: SortedFacts,
   signers: ReadonlyMap<ReplicaId, ReplicaId>,
+  terms: readonly Term[],
   sure: readonly Act[],
 ): {
   readonly membership: Membership;
@@ -74,9 +87,11 @@ function evaluate(
   const signerOf = (log: ReplicaId) => signers.get(log) ?? log;
   const revoked = new RevokedLogs(written, signerOf);
   const isWitnessed = witnessedBy(written, sure);
-  const introductions = introductionsOf(written.introduced, (fact) =>
-    isWitnessed(fact) ? 2 : Number(revoked.keeps(fact.op.introduction.memberId, fact)),
-  );
+  const introductions = introductionsOf(written.introduced, (fact) => {
+    const { memberId } = fact.op.introduction;
+    if (terms.some(({ primary }) => primary === memberId)) return 3;
+    return isWitnessed(fact) ? 2 : Number(revoked.keeps(memberId, fact));
+  });
   const authorOf: AuthorOf = (log) => introductions.get(signerOf(log))?.op.introduction.memberId;
   // A removed or demoted member cannot undo their past by revoking their own device.
   const isSettled = witnessLists(
@@ -85,7 +100,14 @@ function evaluate(
   );
   const sorted = revoked.surviving(written, (fact) => {
     const author = authorOf(fact.id.replica);
-    return revoked.keeps(author, fact) || isSettled(author, fact);
+    return (
+      revoked.keeps(author, fact) ||
+      isSettled(author, fact) ||
+      terms.some(
+        ({ pinned }, at) =>
+          pinned.has(fact.entry) && (at === 0 || terms[at - 1]?.primary === author),
+      )
+    );
   });
   const isSilent = (log: ReplicaId) => {
     const introduced = introductions.get(signerOf(log));
@@ -93,10 +115,6 @@ function evaluate(
   };
   const sights = new Sights(sorted, { signerOf, authorOf });
   const knows = (later: Stamp, earlier: Stamp) => sights.knows(later, earlier);
-  const done = doneBy(sorted, authorOf);
-  const acts = Object.values(done).flat<Act[][]>().sort(compareStamps);
-
-  const all = admissionsOf(sorted, done);
   const leavings = leavingsOf(sorted.removed, authorOf);
   const sureOf = Map.groupBy(sure, ({ about }) => about?.member);
   const cameFirst = (act: Act, leaving: Stamp) =>
@@ -105,14 +123,36 @@ function evaluate(
     leavings
       .get(act.by)
       ?.findLast((leaving) => isAfter(act, leaving, knows) && !cameFirst(act, leaving));
-  const given = { acts, knows, leftBefore };
-  const revocations = revocationsOf(done, new Judgement({ ...given, reasons: all }), sights);
-  const reasons = all.filter(({ join }) => join === undefined || !isVoid(join, revocations));
-  const judgement = judge({ ...given, reasons }, leavings);
+  const caseOf = (of: DoneBy): Case<Admission> => ({
+    acts: Object.values(of).flat<Act[][]>().sort(compareStamps),
+    reasons: admissionsOf(sorted, of),
+    knows,
+    leftBefore,
+  });
+  const term = terms.at(-1);
+  const attempted = withRanks(doneBy(sorted, authorOf), terms);
+  const { done, forbidden } = withoutForbidden(attempted, () =>
+    judgeInTerm(caseOf(attempted), leavings, term),
+  );
+  const given = caseOf(done);
+  const revocations = revocationsOf(done, new Judgement(given), sights);
+  const reasons = given.reasons.filter(
+    ({ join }) => join === undefined || !isVoid(join, revocations),
+  );
+  const unrestricted = judgeInTerm({ ...given, reasons }, leavings, term);
+  const policy = new InvitePolicy(done.policy, unrestricted, knows);
+  const judgement =
+    done.policy.length === 0
+      ? unrestricted
+      : judgeInTerm(
+          { ...given, reasons: reasons.map((each) => restricted(each, policy)) },
+          leavings,
+          term,
+        );
   const counting = <Each extends Act>(each: readonly Each[]) =>
     each.filter((act) => judgement.counts(act));
 
-  const said = [...done.removed, ...done.appointed, ...done.closed];
+  const said = [...attempted.removed, ...attempted.appointed, ...done.closed, ...done.policy];
   const words = counting(said);
   const members = membersOf(judgement, introductions, leavings, revoked);
   const logs = [...introductions.keys(), ...signers.keys()].flatMap((log) => {
@@ -131,7 +171,7 @@ function evaluate(
       written.deviceRevoked.some(({ op }) => op.member === about?.member),
     ) ||
     sorted.introduced.some(hasRival) ||
-    acts.some((act) => leftBefore(act) !== undefined);
+    given.acts.some((act) => leftBefore(act) !== undefined);
   const reach = reachOf(
     memberByReplica,
     strangers,
@@ -149,18 +189,32 @@ function evaluate(
     reach,
     revoked: revoked.list({ members, memberByReplica, reach }),
     signers: new Map(signers),
-    words: lastOf(words),
+    ranks: term && {
+      primary: term.primary,
+      term: terms.length,
+      isContested: terms.some(({ isContested }) => isContested === true),
+      contenders: terms.flatMap(({ predecessors }) => predecessors),
+      overruled: overruledMembers(forbidden, words, knows).filter(
+        (id) => id !== term.primary && members.get(id)?.hasLeft === false,
+      ),
+    },
+    onlyOwnersInvite: policy.isRestricted,
+    // 0.2.0 counts forbidden rulings, so later ones must name them too.
+    words: lastOf([...words, ...forbidden]),
     actEntries: actEntriesOf(sorted).filter(({ replica }) => memberByReplica.has(replica)),
-    spokenAt: [...said, ...judgement.reasons.map(({ since }) => since), ...devicesSince].reduce(
-      (latest, { lamport }) => Math.max(latest, lamport),
-      0,
-    ),
+    spokenAt: [
+      ...said,
+      ...terms.map(({ since }) => since),
+      ...judgement.reasons.map(({ since }) => since),
+      ...devicesSince,
+    ].reduce((latest, { lamport }) => Math.max(latest, lamport), 0),
     invites: invitesOf(
       counting(done.invited),
       judgement,
       revocations,
       closingsOf(counting(done.closed)),
-    ).map((invite) => (revoked.has(invite.id.replica) ? { ...invite, revoked: true } : invite)),
+      (offer) => revoked.has(offer.id.replica) || policy.against(offer).length > 0,
+    ),
     owners: judgement.bySeniority(owner),
     events: inOrder([
       ...judgement.reasons.flatMap((reason) => comingOf(reason, judgement)),
@@ -177,40 +231,6 @@ function evaluate(
   };
   return { membership, words, isInDoubt };
 }
-
-/** What members did that asks for a right; what somebody says of themselves is no such thing. */
-function doneBy(
-  { invited, revoked, removed, appointed, named, seen, closed, deviceRevoked }: SortedFacts,
-  authorOf: AuthorOf,
-) {
-  const by = <Fact extends Stamp>(
-    facts: readonly Fact[],
-    rest: (fact: Fact) => Omit<Act, keyof Stamp | "by">,
-  ) =>
-    facts.flatMap((fact) => {
-      const author = authorOf(fact.id.replica);
-      return author === undefined ? [] : [{ ...fact, by: author, ...rest(fact) }];
-    });
-  const isOfAnother = ({ by, about }: Act) => by !== about?.member;
-  return {
-    invited: by(invited, ({ op }) => ({ needs: op.role === "owner" ? owner : editor })),
-    revoked: by(revoked, () => ({ needs: owner })),
-    removed: by(removed, ({ op }) => ({
-      needs: owner,
-      about: { member: op.member, rank: 0 },
-    })).filter(isOfAnother),
-    appointed: by(appointed, ({ op }) => ({
-      needs: owner,
-      about: { member: op.member, rank: numberOfRole[op.role] },
-    })).filter(isOfAnother),
-    named: by(named, () => ({ needs: owner })),
-    seen: by(seen, () => ({ needs: editor })),
-    cut: by(deviceRevoked, () => ({ needs: editor })),
-    closed: by(closed, () => ({ needs: owner, about: { member: undefined, rank: 0 } })),
-  };
-}
-
-type DoneBy = ReturnType<typeof doneBy>;
 
 /** Whatever could make somebody a member, whether it counts or not. */
 function admissionsOf(
@@ -236,11 +256,20 @@ function admissionsOf(
         return { member, rank, act: offer, since, said, name, join: { offer, fact }, against };
       }),
     ),
-    ...appointed.map((word): Admission => {
-      const [said, { member, role }] = [stampOf(word), word.op];
-      return { member, rank: numberOfRole[role], act: word, since: said, said, name: "" };
-    }),
+    ...appointed
+      .filter((word) => !isForbiddenPromotion(word))
+      .map((word): Admission => {
+        const [said, { member, role }] = [stampOf(word), word.op];
+        return { member, rank: numberOfRole[role], act: word, since: said, said, name: "" };
+      }),
   ];
+}
+
+function restricted(admission: Admission, policy: InvitePolicy): Admission {
+  const { join, member, against = [] } = admission;
+  return join === undefined
+    ? admission
+    : { ...admission, against: [...against, ...policy.against(join.offer, member)] };
 }
 
 interface Closing {
@@ -283,7 +312,9 @@ function revocationsOf(
         (act) => act.by === offer.by || judgement.counts(act),
       ),
       ...(byMember.get(offer.by) ?? []).filter((act) => judgement.counts(act)),
-    ];
+    ].filter(
+      (act) => act.isSubordinate !== true || offer.op.role !== "owner" || act.by === offer.by,
+    );
     const genuine = against.filter((act) => !isForged(act));
     if (against.length > 0) revocations.set(offer, genuine);
   }
@@ -311,6 +342,21 @@ function isAfter(act: Stamp, leaving: FactOf<"removed">, knows: Case["knows"]): 
   if (isOfRegister(leaving) || knows(leaving, act)) return false;
   // The first leavings named no logs.
   return leaving.op.logs.length > 0 || compareStamps(leaving, act) < 0;
+}
+
+/** The primary owner is an owner even if the admission that made them one has become invalid. */
+function judgeInTerm(
+  given: Case<Admission>,
+  leavings: Leavings,
+  term: Term | undefined,
+): Judgement<Admission> {
+  const judgement = judge(given, leavings);
+  if (term === undefined || judgement.rankOf(term.primary) === owner) return judgement;
+  const { primary: member, since } = term;
+  // Dated at the start, so that it does not bring back someone who has left.
+  const said = { ...since, lamport: 0 };
+  const reason: Admission = { member, rank: owner, act: "heir", since, said, name: "" };
+  return judge({ ...given, reasons: [...given.reasons, reason] }, leavings);
 }
 
 /** A space is never without an owner: where all have left, the most senior of who was still there is one. */
@@ -493,6 +539,7 @@ function invitesOf(
   judgement: Judgement<Admission>,
   revocations: Revocations,
   closings: ReadonlyMap<InviteId, unknown>,
+  isBarred: (offer: Offer) => boolean,
 ): Invite[] {
   const uses = Map.groupBy(judgement.reasons, ({ join }) => join?.offer);
   return offers.map((offer) => {
@@ -500,7 +547,7 @@ function invitesOf(
     // Whose role changes says it twice: in their log, and in a register.
     const usesMade = new Set(uses.get(offer)?.map(({ said }) => said.id.replica)).size;
     const closed = closings.has(invite);
-    const revoked = closed || revocations.has(offer);
+    const revoked = closed || revocations.has(offer) || isBarred(offer);
     const terms = { invite, by: offer.by, role, codeHash, expiresMs, usesAllowed };
     return { ...stampOf(offer), ...terms, usesMade, revoked, closed };
   });

@@ -7,7 +7,7 @@
 import { toHex } from "../bytes/bytes.ts";
 import type { Delivered, RawOperation } from "../crdt/crdt.ts";
 import type { Role } from "../crypto/access-keys.ts";
-import { type Introduction, verifyIntroduction } from "../crypto/identity.ts";
+import { type Introduction, memberIdOf, verifyIntroduction } from "../crypto/identity.ts";
 import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "../id/id.ts";
 import type { PlainDependency } from "../log/plain.ts";
 import { isRefusal } from "../log/refusal.ts";
@@ -15,6 +15,9 @@ import type { VerifyingSuite } from "../log/suite.ts";
 import { type AdmissionLabel, verifyAdmission } from "./admission.ts";
 import { type Founding, mayFound } from "./founder.ts";
 import {
+  type Charter,
+  charterLabel,
+  charterMessage,
   type InviteId,
   inviteId,
   type MembershipOperation,
@@ -26,6 +29,14 @@ import {
 import { verifyRevocation } from "./membership-revocation.ts";
 
 export type MembershipClaim =
+  | Extract<MembershipOperation, { kind: "ranked" | "policy" }>
+  /** `member` has signed the charter, which `digest` identifies. */
+  | {
+      readonly kind: "chartered";
+      readonly member: MemberId;
+      readonly charter: Charter;
+      readonly digest: string;
+    }
   | { readonly kind: "introduced"; readonly introduction: Introduction }
   | {
       readonly kind: "founded";
@@ -207,6 +218,17 @@ async function claimOf(
       return { kind: "closed", invites: operation.invites, members: operation.members };
     case "witness":
       return { kind: "witnessed", member: operation.member, entries: operation.entries };
+    case "ranked":
+    case "policy":
+      return operation;
+    case "charter": {
+      const { charter, keys, signature } = operation;
+      const message = charterMessage(space, charter);
+      const digest = toHex(suite.hash(charterLabel, message));
+      return (await suite.verify(keys.signing, charterLabel, message, signature))
+        ? { kind: "chartered", member: memberIdOf(suite, keys), charter, digest }
+        : "a charter that its member has not signed for this space";
+    }
     case "revokeDevice": {
       const { proof, cut, entries } = operation;
       const revoked = await verifyRevocation(suite, proof);

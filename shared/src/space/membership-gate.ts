@@ -83,6 +83,14 @@ export class MembershipGate {
   }
 
   /**
+   * So many entries are stored, applied or not. Devices with the same entries can have applied
+   * different ones, so this count decides what is heard.
+   */
+  holds(entries: number): void {
+    this.#record.hearAhead(lamportHeardAfter(entries));
+  }
+
+  /**
    * Which entries may be applied: of who may write all; of others up to where their log counts. What somebody had
    * applied who may write is applied by everybody, since what they wrote builds on it.
    */

@@ -33,6 +33,10 @@ export interface Act extends Stamp {
    * (`Reason.against`).
    */
   readonly about?: { readonly member: MemberId | undefined; readonly rank: Rank };
+  /** In a ranked space, it lacks the primary owner's authority and cannot take an owner's role. */
+  readonly isSubordinate?: boolean;
+  /** It also applies to admissions granted with knowledge of it. */
+  readonly isStanding?: boolean;
 }
 
 export interface Reason {
@@ -92,6 +96,30 @@ export class Judgement<Why extends Reason = Reason> {
 
   counts(act: Act): boolean {
     return this.#counting.has(act);
+  }
+
+  /** Whether the act's author had that role for it. */
+  held(act: Act, rank: Rank): boolean {
+    return this.#holds(act.by, rank, this.#counting, this.#counting, act);
+  }
+
+  /** Whether the member has an ownership that neither began after the act nor ended before it. */
+  isOwnerDuring(member: MemberId, act: Act): boolean {
+    const { knows } = this.#case;
+    const { owner } = numberOfRole;
+    const ends = (word: Act, reason: Reason): boolean =>
+      word.isSubordinate !== true &&
+      word.about?.rank !== owner &&
+      this.counts(word) &&
+      !follows(reason, word, knows);
+    return (this.#reasons.get(member) ?? []).some(
+      (reason) =>
+        reason.rank === owner &&
+        rests(reason, this.#counting) &&
+        !follows(reason, act, knows) &&
+        reason.against?.some((word) => ends(word, reason)) !== true &&
+        this.#words.get(member)?.some((word) => ends(word, reason) && knows(act, word)) !== true,
+    );
   }
 
   /** The greatest role for which a reason stands. */
@@ -226,7 +254,9 @@ export class Judgement<Why extends Reason = Reason> {
     if (act?.about !== undefined && !this.#isEarlier(reason.since, act)) return false;
     const survives = (word: Act) => {
       if ((word.about?.rank ?? 0) >= rank || !feared.has(word)) return true;
+      if (word.isSubordinate === true && rank === numberOfRole.owner) return true;
       if (act !== undefined && this.#restsOn(word, act)) return true;
+      if (word.isStanding === true) return false;
       return follows(reason, word, knows) && (act === undefined || knows(act, word));
     };
     const words = this.#words.get(reason.member) ?? [];

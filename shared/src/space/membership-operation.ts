@@ -12,7 +12,7 @@ import { decode, type Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import type { RawOperation, Understood } from "../crdt/crdt.ts";
 import { numberOfRole, readRole, type Role } from "../crypto/access-keys.ts";
-import { introductionBytes } from "../crypto/identity.ts";
+import { type IdentityKeys, introductionBytes, readKeys } from "../crypto/identity.ts";
 import {
   bytesOfId,
   idBytes,
@@ -20,6 +20,7 @@ import {
   type MemberId,
   replicaId,
   type ReplicaId,
+  type SpaceTag,
 } from "../id/id.ts";
 import { signatureBytes } from "../log/entry.ts";
 import { plainBytesMax } from "../log/plain.ts";
@@ -43,13 +44,18 @@ export const membershipKinds = {
   close: 0x19,
   witness: 0x1b,
   revokeDevice: 0x1c,
+  charter: 0x1d,
+  policy: 0x1e,
+  ranked: 0x1f,
 } as const;
 
 /** Of an entry's hash. */
 export const witnessedBytes = 16;
 /** So many fit into an entry beside a removal and its keys. */
 export const witnessedMax = 512;
-/** Entry hashes in an operation that has its entry to itself. */
+/** Ids and hashes in a charter or policy. */
+export const listedMax = 3_000;
+/** Entry hashes in a device revocation. */
 export const pinnedMax = 2_000;
 const revocationProofBytes = 2 * publicKeyBytes + idBytes.device + signatureBytes;
 
@@ -118,7 +124,34 @@ export type MembershipOperation =
       readonly cut: readonly SeenLog[];
       /** The device's entries whose membership operations stay valid, named as in `witness`. */
       readonly entries: readonly string[];
+    }
+  /** Beside a genesis: the founder is the primary owner. */
+  | { readonly kind: "ranked" }
+  /** One member's signature under a charter. */
+  | {
+      readonly kind: "charter";
+      readonly charter: Charter;
+      readonly keys: IdentityKeys;
+      readonly signature: Uint8Array;
+    }
+  /** Who may invite. A restriction spares joins by `members` through the invites in `entries`. */
+  | {
+      readonly kind: "policy";
+      readonly ownersOnly: boolean;
+      readonly members: readonly MemberId[];
+      readonly entries: readonly string[];
     };
+
+/** Names a primary owner. */
+export interface Charter {
+  /** 1 upgrades an unranked space. Each hand-over counts on. */
+  readonly term: number;
+  readonly primary: MemberId;
+  /** Ascending. All owners for an upgrade, and the previous primary owner for a hand-over. */
+  readonly signers: readonly MemberId[];
+  /** Entries that keep the authority they had before, named as in `witness`. */
+  readonly entries: readonly string[];
+}
 
 /** Up to which entry somebody had applied a log. */
 export interface SeenLog {
@@ -179,9 +212,35 @@ export function encodeMembershipOperation(operation: MembershipOperation): RawOp
       writeLogs(writer.fixed(operation.proof, revocationProofBytes), operation.cut);
       writeHashes(writer, operation.entries);
       break;
+    case "ranked":
+      break;
+    case "charter":
+      writeCharter(writer, operation.charter)
+        .fixed(operation.keys.signing, publicKeyBytes)
+        .fixed(operation.keys.agreement, publicKeyBytes)
+        .fixed(operation.signature, signatureBytes);
+      break;
+    case "policy":
+      writeMembers(writer.u8(Number(operation.ownersOnly)), operation.members);
+      writeHashes(writer, operation.entries);
+      break;
   }
   return { kind: membershipKinds[operation.kind], payload: writer.finish() };
 }
+
+export const charterLabel = "skein/charter/1";
+
+export const charterMessage = (space: SpaceTag, charter: Charter): Uint8Array<ArrayBuffer> =>
+  writeCharter(new Writer().raw(bytesOfId(space)), charter).finish();
+
+const writeCharter = (writer: Writer, { term, primary, signers, entries }: Charter): Writer =>
+  writeHashes(writeMembers(writer.varint(term).raw(bytesOfId(primary)), signers), entries);
+
+const writeMembers = (writer: Writer, members: readonly MemberId[]): Writer =>
+  writer.list(members, (to, member) => to.raw(bytesOfId(member)));
+
+const readMembers = (reader: Reader): MemberId[] =>
+  reader.list(listedMax, (from) => memberId(from.raw(idBytes.member)));
 
 const writeHashes = (writer: Writer, hashes: readonly string[]): Writer =>
   writer.list(hashes, (to, hash) => to.fixed(fromHex(hash), witnessedBytes));
@@ -286,6 +345,34 @@ const readersOfKind = new Map<number, (reader: Reader) => MembershipOperation>([
       cut: readLogs(reader),
       entries: readHashes(reader, pinnedMax),
     }),
+  ],
+  [membershipKinds.ranked, () => ({ kind: "ranked" })],
+  [
+    membershipKinds.charter,
+    (reader) => ({
+      kind: "charter",
+      charter: {
+        term: reader.varint(),
+        primary: memberId(reader.raw(idBytes.member)),
+        signers: readMembers(reader),
+        entries: readHashes(reader, listedMax),
+      },
+      keys: readKeys(reader),
+      signature: reader.raw(signatureBytes),
+    }),
+  ],
+  [
+    membershipKinds.policy,
+    (reader) => {
+      const policy = reader.u8();
+      if (policy > 1) throw new Malformed(`invite policy ${policy}`);
+      return {
+        kind: "policy",
+        ownersOnly: policy === 1,
+        members: readMembers(reader),
+        entries: readHashes(reader, listedMax),
+      };
+    },
   ],
 ]);
 

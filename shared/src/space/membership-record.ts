@@ -1,7 +1,7 @@
 /** The facts of the membership record that a device holds and hears. What they say is `membership-evaluation.ts`. */
 import type { OpBased, Stamp } from "../crdt/crdt.ts";
 import type { ReplicaId } from "../id/id.ts";
-import { lamportHeardAfter } from "../log/plain.ts";
+import { lamportAfter, lamportHeardAfter } from "../log/plain.ts";
 import { evaluateMembership } from "./membership-evaluation.ts";
 import type { MembershipClaim, MembershipFact } from "./membership-fact.ts";
 import { isOfRegister } from "./membership-sorted.ts";
@@ -20,6 +20,9 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
   readonly #readers = new Map<ReplicaId, { number: number; facts: readonly MembershipFact[] }>();
   readonly #signers = new Map<ReplicaId, ReplicaId>();
   #evaluated: Membership | undefined;
+  #atBound: Membership | undefined;
+  /** An entry just after this time can be applied at once. A later one could stall its log. */
+  #answerableTo = lamportHeardAfter(0);
   /** Up to which Lamport time facts are heard. */
   #heardTo = lamportHeardAfter(0);
   /** The earliest of those that are not. */
@@ -30,8 +33,14 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
     if (this.#evaluated === undefined) {
       const heard = this.#heardOf(this.#facts);
       this.#evaluated = evaluateMembership(heard, this.#signers);
+      this.#atBound = undefined;
     }
-    return this.#evaluated;
+    const spokenAt = Math.min(this.#evaluated.spokenAt, this.#answerableTo);
+    const isNextHeard = this.#unheardFrom <= this.#heardTo + lamportAfter(0);
+    if (spokenAt === this.#evaluated.spokenAt && !isNextHeard) return this.#evaluated;
+    if (this.#atBound?.spokenAt !== spokenAt)
+      this.#atBound = { ...this.#evaluated, spokenAt, isAtBound: true };
+    return this.#atBound;
   }
 
   /** What it would say if it held these facts, too. */
@@ -45,6 +54,12 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
    * time after which there is none, where no word could follow theirs.
    */
   hear(lamport: number): void {
+    this.#answerableTo = Math.max(this.#answerableTo, lamport);
+    this.hearAhead(lamport);
+  }
+
+  /** Like `hear`, for a time that this device's own entries cannot have yet. */
+  hearAhead(lamport: number): void {
     // Where everything is applied anew there are fewer entries for a while, and nobody is forgotten for it.
     this.#heardTo = Math.max(this.#heardTo, lamport);
     if (this.#heardTo >= this.#unheardFrom) this.#evaluated = undefined;

@@ -33,6 +33,10 @@ export function withSight(
     }
     return sight(seen);
   }
+  if (operation.kind === "policy") {
+    // The empty `close` makes 0.2.0 name and witness this entry like any ruling.
+    return [operation, { kind: "close", invites: [], members: [] }, ...sight(seen)];
+  }
   const isJudged = ["invite", "revoke", "role", "name", "close", "revokeDevice"].includes(
     operation.kind,
   );

@@ -36,6 +36,9 @@ function byKind(facts: readonly MembershipFact[]): SortedFacts {
     closed: [],
     witnessed: [],
     deviceRevoked: [],
+    ranked: [],
+    chartered: [],
+    policy: [],
   };
   for (const fact of facts) {
     // Each list holds the kind that it is called after.
@@ -110,6 +113,7 @@ const witnessedKinds = [
   "named",
   "closed",
   "deviceRevoked",
+  "policy",
 ] as const;
 
 const witnessedFactsOf = (sorted: SortedFacts): readonly MembershipFact[] =>

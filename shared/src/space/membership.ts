@@ -37,13 +37,15 @@
  * 10. Who may only read has no log. Their introduction and join stand in a register, of which the newest
  *     version counts, and admit them as readers, whatever the invite would give. Of a log that does not
  *     introduce itself nothing counts.
+ * 11. Device revocations (`membership-revoked.ts`), owner ranks (`membership-ranks.ts`) and the invite
+ *     policy (`membership-policy.ts`) narrow these rules.
  */
 import type { Stamp } from "../crdt/crdt.ts";
 import type { Role } from "../crypto/access-keys.ts";
 import type { IdentityKeys } from "../crypto/identity.ts";
 import type { DeviceId, MemberId, ReplicaId } from "../id/id.ts";
 import type { MembershipEvent } from "./membership-events.ts";
-import type { InviteId, SpaceKind } from "./membership-operation.ts";
+import type { Charter, InviteId, SpaceKind } from "./membership-operation.ts";
 import type { ActEntry } from "./membership-sorted.ts";
 
 export interface Membership {
@@ -80,6 +82,34 @@ export interface Membership {
   readonly revoked?: readonly RevokedDevice[];
   /** The replica that signs each branch. */
   readonly signers?: ReadonlyMap<ReplicaId, ReplicaId>;
+  /** Undefined where all owners are equal. */
+  readonly ranks?: Ranks | undefined;
+  /** Upgrades to ranks that wait for owners' signatures. */
+  readonly proposals?: readonly RankProposal[];
+  readonly onlyOwnersInvite?: boolean;
+  /**
+   * Someone has dated an operation at the Lamport bound, so the next entry cannot be later than all
+   * that count once it is written. See `membership-bound.ts`.
+   */
+  readonly isAtBound?: boolean;
+}
+
+interface Ranks {
+  readonly primary: MemberId;
+  /** 1 for the first primary owner. */
+  readonly term: number;
+  /** A primary owner has handed the role to two different members. */
+  readonly isContested: boolean;
+  /** Former primary owners, and owners from before the upgrade. They could sign a rival charter. */
+  readonly contenders: readonly MemberId[];
+  /** Members whose role 0.2.0 sees differently until the primary owner states it again. */
+  readonly overruled: readonly MemberId[];
+}
+
+export interface RankProposal {
+  readonly charter: Charter;
+  /** Owners who have not signed it. */
+  readonly awaited: readonly MemberId[];
 }
 
 export interface RevokedDevice {
@@ -148,16 +178,52 @@ export interface Invite extends Stamp {
 export const mayInvite = (own: Role, given: Role): boolean =>
   own === "owner" || (own === "editor" && given !== "owner");
 
+/** The greatest role that `by` may put on an invite, or undefined if they may not invite. */
+export function invitableRole(membership: Membership, by: MemberId, role: Role): Role | undefined {
+  if (role === "owner") return managesOwners(membership, by) ? "owner" : "editor";
+  return role === "editor" && membership.onlyOwnersInvite !== true ? role : undefined;
+}
+
 /** Whether `by` may remove that member; leaving oneself is another thing. */
-export const mayRemove = ({ members }: Membership, by: MemberId, whom: MemberId): boolean =>
-  by !== whom &&
-  isOwner(members.get(by)) &&
-  members.get(whom)?.removedBy === undefined &&
-  members.has(whom);
+export const mayRemove = (membership: Membership, by: MemberId, whom: MemberId): boolean =>
+  mayGiveRole(membership, by, whom) && membership.members.get(whom)?.removedBy === undefined;
 
 /** Whether `by` may make that member something else. Who was removed comes back by this as well. */
-export const mayGiveRole = ({ members }: Membership, by: MemberId, whom: MemberId): boolean =>
-  by !== whom && isOwner(members.get(by)) && members.has(whom);
+export function mayGiveRole(
+  membership: Membership,
+  by: MemberId,
+  whom: MemberId,
+  role?: Role,
+): boolean {
+  const { members } = membership;
+  return (
+    by !== whom &&
+    isOwner(members.get(by)) &&
+    members.has(whom) &&
+    outranks(membership, by, whom, role)
+  );
+}
+
+/** False if ranks keep the owner `by` from removing that member or giving them the role. */
+export const outranks = (
+  membership: Membership,
+  by: MemberId,
+  whom: MemberId,
+  role?: Role,
+): boolean =>
+  managesOwners(membership, by) ||
+  (role !== "owner" && membership.members.get(whom)?.role !== "owner");
+
+/** Whether ranks let the owner `by` appoint and remove owners, and end owner links. */
+export const managesOwners = ({ ranks }: Pick<Membership, "ranks">, by: MemberId): boolean =>
+  ranks === undefined || ranks.primary === by;
+
+/** Ascending by id. */
+export const currentOwners = ({ members }: Pick<Membership, "members">): MemberId[] =>
+  [...members.values()]
+    .filter(isOwner)
+    .map(({ id }) => id)
+    .sort();
 
 const isOwner = (member: Member | undefined): boolean =>
   member?.role === "owner" && !member.hasLeft;

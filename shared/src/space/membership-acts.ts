@@ -1,0 +1,50 @@
+/** Turns membership facts into acts: who did each, and which role it takes. */
+import type { Stamp } from "../crdt/crdt.ts";
+import { numberOfRole } from "../crypto/access-keys.ts";
+import type { MembershipClaim } from "./membership-fact.ts";
+import type { Act } from "./membership-judgement.ts";
+import type { Authorship, FactOf, SortedFacts } from "./membership-sorted.ts";
+
+/** Something that a member did, as a fact. */
+export type Done<Kind extends MembershipClaim["kind"]> = FactOf<Kind> & Act;
+
+const { owner, editor } = numberOfRole;
+
+/** What members did that asks for a right; what somebody says of themselves is no such thing. */
+export function doneBy(
+  { invited, revoked, removed, appointed, named, seen, closed, deviceRevoked, policy }: SortedFacts,
+  authorOf: Authorship["authorOf"],
+) {
+  const by = <Fact extends Stamp>(
+    facts: readonly Fact[],
+    rest: (fact: Fact) => Omit<Act, keyof Stamp | "by">,
+  ) =>
+    facts.flatMap((fact) => {
+      const author = authorOf(fact.id.replica);
+      return author === undefined ? [] : [{ ...fact, by: author, ...rest(fact) }];
+    });
+  const isOfAnother = ({ by, about }: Act) => by !== about?.member;
+  return {
+    invited: by(invited, ({ op }) => ({ needs: op.role === "owner" ? owner : editor })),
+    revoked: by(revoked, () => ({ needs: owner })),
+    removed: by(removed, ({ op }) => ({
+      needs: owner,
+      about: { member: op.member, rank: 0 },
+    })).filter(isOfAnother),
+    appointed: by(appointed, ({ op }) => ({
+      needs: owner,
+      about: { member: op.member, rank: numberOfRole[op.role] },
+    })).filter(isOfAnother),
+    named: by(named, () => ({ needs: owner })),
+    seen: by(seen, () => ({ needs: editor })),
+    cut: by(deviceRevoked, () => ({ needs: editor })),
+    policy: by(policy, () => ({
+      needs: owner,
+      about: { member: undefined, rank: 0 },
+      isStanding: true,
+    })),
+    closed: by(closed, () => ({ needs: owner, about: { member: undefined, rank: 0 } })),
+  };
+}
+
+export type DoneBy = ReturnType<typeof doneBy>;

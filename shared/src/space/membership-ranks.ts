@@ -1,0 +1,90 @@
+/**
+ * What ranks forbid. An act without the primary owner's authority is *subordinate*: it neither makes
+ * nor unmakes an owner. Who is an owner therefore never depends on other owners' rulings.
+ */
+import { numberOfRole } from "../crypto/access-keys.ts";
+import type { MemberId } from "../id/id.ts";
+import type { DoneBy } from "./membership-acts.ts";
+import type { MembershipFact } from "./membership-fact.ts";
+import type { Act, Case, Judgement } from "./membership-judgement.ts";
+import type { Term } from "./membership-terms.ts";
+
+const { owner } = numberOfRole;
+
+/** Marks subordinate acts, turns their owner links into editor links, and keeps them from closing owner links. */
+export function withRanks(done: DoneBy, terms: readonly Term[]): DoneBy {
+  if (terms.length === 0) return done;
+  const hasAuthority = ({ by, entry, lamport }: Act & MembershipFact): boolean =>
+    terms[0]?.pinned.has(entry) === true ||
+    terms.some(
+      ({ primary, since }, at) =>
+        by === primary && lamport > since.lamport && terms[at + 1]?.pinned.has(entry) !== false,
+    );
+  const marked = <Each extends Act & MembershipFact>(
+    acts: readonly Each[],
+    limit = (op: Each["op"]): Each["op"] => op,
+  ): Each[] =>
+    acts.map((act) =>
+      hasAuthority(act) ? act : { ...act, op: limit(act.op), isSubordinate: true },
+    );
+  const invited = marked(done.invited, (op) =>
+    op.role === "owner" ? { ...op, role: "editor" } : op,
+  );
+  const ownerLinks = new Set(invited.flatMap(({ op }) => (op.role === "owner" ? op.invite : [])));
+  return {
+    ...done,
+    invited,
+    revoked: marked(done.revoked),
+    removed: marked(done.removed),
+    appointed: marked(done.appointed),
+    closed: marked(done.closed, (op) => ({
+      ...op,
+      invites: op.invites.filter((invite) => !ownerLinks.has(invite)),
+    })),
+  };
+}
+
+export const isForbiddenPromotion = ({ isSubordinate, about }: Act): boolean =>
+  isSubordinate === true && about?.rank === owner;
+
+/**
+ * Drops subordinate rulings that promote to owner, or concern someone who was an owner at the time.
+ * `forbidden` has those among them that an owner wrote.
+ */
+export function withoutForbidden(
+  attempted: DoneBy,
+  judge: () => Judgement,
+): { readonly done: DoneBy; readonly forbidden: readonly Act[] } {
+  const { removed, appointed } = attempted;
+  const subordinate = [...removed, ...appointed].filter((act) => act.isSubordinate === true);
+  if (subordinate.length === 0) return { done: attempted, forbidden: [] };
+  const judgement = judge();
+  const dropped = new Set<Act>(
+    subordinate.filter(
+      (act) => isForbiddenPromotion(act) || judgement.isOwnerDuring(act.op.member, act),
+    ),
+  );
+  const isKept = (act: Act): boolean => !dropped.has(act);
+  return {
+    done: { ...attempted, removed: removed.filter(isKept), appointed: appointed.filter(isKept) },
+    forbidden: [...dropped].filter((act) => judgement.counts(act)),
+  };
+}
+
+/** Targets of forbidden rulings that no ruling of the primary owner has answered yet. */
+export function overruledMembers(
+  forbidden: readonly Act[],
+  rulings: readonly Act[],
+  knows: Case["knows"],
+): MemberId[] {
+  const open = forbidden.filter(
+    (act) =>
+      !rulings.some(
+        (each) =>
+          each.isSubordinate !== true &&
+          each.about?.member === act.about?.member &&
+          knows(each, act),
+      ),
+  );
+  return [...new Set(open.flatMap(({ about }) => about?.member ?? []))];
+}

@@ -1,0 +1,181 @@
+/** Who has been a space's primary owner: its founder or the owners' choice, then each successor. */
+import type { Stamp } from "../crdt/crdt.ts";
+import type { MemberId, ReplicaId } from "../id/id.ts";
+import type { MembershipFact } from "./membership-fact.ts";
+import type { Charter } from "./membership-operation.ts";
+import { RevokedLogs } from "./membership-revoked.ts";
+import { type FactOf, filterFacts, type SortedFacts } from "./membership-sorted.ts";
+import { currentOwners, type Membership, type RankProposal } from "./membership.ts";
+
+/** One member's time as primary owner. */
+export interface Term {
+  readonly primary: MemberId;
+  readonly since: Stamp;
+  /** Entries that keep the authority they had before this term. */
+  readonly pinned: ReadonlySet<string | undefined>;
+  /** Who held or had held the top rank before, and could sign a rival charter. */
+  readonly predecessors: readonly MemberId[];
+  /** The previous primary owner also named someone else. */
+  readonly isContested?: boolean;
+}
+
+interface Proposal extends RankProposal {
+  readonly since: Stamp;
+}
+
+/** Checking an upgrade takes two evaluations, so one owner gets only this many. */
+const upgradesMax = 8;
+
+export class Terms {
+  /** Oldest first. Empty in an unranked space. */
+  readonly all: readonly Term[];
+  readonly #sorted: SortedFacts;
+  readonly #unranked: (facts: SortedFacts) => Membership;
+  readonly #wrote: (member: MemberId, fact: Stamp) => boolean;
+  readonly #charters: readonly FactOf<"chartered">[];
+
+  /** @param unranked evaluates facts without ranks. */
+  constructor(
+    sorted: SortedFacts,
+    signers: ReadonlyMap<ReplicaId, ReplicaId>,
+    unranked: (facts: SortedFacts) => Membership,
+  ) {
+    this.#sorted = sorted;
+    this.#unranked = unranked;
+    const introduced = Map.groupBy(sorted.introduced, ({ op }) => op.introduction.replica);
+    this.#wrote = (member, { id }) =>
+      introduced
+        .get(signers.get(id.replica) ?? id.replica)
+        ?.some(({ op }) => op.introduction.memberId === member) === true;
+    this.#charters = sorted.chartered.filter((fact) => this.#wrote(fact.op.member, fact));
+    const all: Term[] = [];
+    for (let term = this.#founding(signers) ?? this.#upgrade(); term !== undefined;) {
+      all.push(term);
+      term = this.#successor(term.primary, all.length + 1);
+    }
+    this.all = all;
+  }
+
+  /** Each owner's latest proposal that the current owners can still complete. */
+  openProposals(membership: Membership): RankProposal[] {
+    if (this.all.length > 0 || this.#charters.length === 0) return [];
+    const owners = currentOwners(membership).join();
+    // Nobody is asked to sign for entries that they have not seen.
+    const known = new Set(membership.actEntries.map(({ entry }) => entry));
+    const open = this.#proposals().filter(
+      ({ charter, awaited }) =>
+        awaited.length > 0 &&
+        charter.signers.join() === owners &&
+        charter.entries.every((entry) => known.has(entry)),
+    );
+    return [...new Map(open.map((each) => [each.charter.primary, each])).values()];
+  }
+
+  #founding(signers: ReadonlyMap<ReplicaId, ReplicaId>): Term | undefined {
+    const { ranked } = this.#sorted;
+    if (ranked.length === 0) return undefined;
+    // The founder's stolen device can write a second genesis.
+    const revoked = new RevokedLogs(this.#sorted, (log) => signers.get(log) ?? log);
+    const { founded } = revoked.surviving(
+      this.#sorted,
+      (fact) => fact.op.kind === "founded" && revoked.keeps(fact.op.member, fact),
+    );
+    const genesis = founded.find(
+      ({ id, op }) =>
+        op.spaceKind === "shared" &&
+        op.member === founded[0]?.op.member &&
+        ranked.some((mark) => mark.id.replica === id.replica && mark.id.seq === id.seq),
+    );
+    return (
+      genesis && {
+        primary: genesis.op.member,
+        since: { id: genesis.id, lamport: 0 },
+        pinned: new Set(),
+        predecessors: [],
+      }
+    );
+  }
+
+  #successor(primary: MemberId, term: number): Term | undefined {
+    const [first, ...rivals] = this.#charters.filter(
+      ({ op }) => op.member === primary && op.charter.term === term,
+    );
+    if (first === undefined) return undefined;
+    const isContested = rivals.some(({ op }) => op.charter.primary !== first.op.charter.primary);
+    return { ...termOf(first.op.charter, first, [primary]), isContested };
+  }
+
+  #proposals(): Proposal[] {
+    if (this.#sorted.founded[0]?.op.spaceKind !== "shared") return [];
+    const upgrades = this.#charters.filter(({ op }) => op.charter.term === 1);
+    return [...Map.groupBy(upgrades, ({ op }) => op.digest).values()].flatMap((signatures) => {
+      const since = signatures.find(({ op }) => op.member === op.charter.primary);
+      if (since?.op.charter.signers.includes(since.op.member) !== true) return [];
+      const { charter } = since.op;
+      const signed = new Set(signatures.map(({ op }) => op.member));
+      return { charter, since, awaited: charter.signers.filter((each) => !signed.has(each)) };
+    });
+  }
+
+  #upgrade(): Term | undefined {
+    let signed = this.#proposals().filter(({ awaited }) => awaited.length === 0);
+    if (signed.length > 1) {
+      // The one with the more senior signers wins, so some owners cannot replace what all signed.
+      const { owners } = this.#unranked(this.#sorted);
+      const byPrimary = Map.groupBy(signed, ({ charter }) => charter.primary);
+      signed = owners
+        .flatMap((owner) => byPrimary.get(owner)?.slice(0, upgradesMax) ?? [])
+        .sort(({ charter: a }, { charter: b }) => {
+          const decider = owners.find((id) => a.signers.includes(id) !== b.signers.includes(id));
+          if (decider === undefined) return 0;
+          return a.signers.includes(decider) ? -1 : 1;
+        });
+    }
+    for (const proposal of signed) {
+      const before = this.#agreedOn(proposal);
+      if (before !== undefined) return termOf(proposal.charter, proposal.since, before.owners);
+    }
+    return undefined;
+  }
+
+  /** The pinned membership, if the signers were entitled to upgrade it. */
+  #agreedOn({ charter: { signers, entries }, since }: Proposal): Membership | undefined {
+    const pinned = new Set<string | undefined>(entries);
+    const pinnedWith = (counts: (fact: MembershipFact) => boolean): Membership =>
+      this.#unranked(
+        filterFacts(
+          this.#sorted,
+          (fact) => (pinned.has(fact.entry) && fact.lamport < since.lamport) || counts(fact),
+        ),
+      );
+    const before = pinnedWith(() => false);
+    if (currentOwners(before).join() !== signers.join()) return undefined;
+    // A removed owner could pin a history without their removal. So the signers must also be owners
+    // given what everyone else wrote, apart from newcomers and people whom they could invent.
+    const isBySigner = (fact: Stamp): boolean => signers.some((each) => this.#wrote(each, fact));
+    const othersLinks = new Set(
+      this.#sorted.invited.flatMap((fact) =>
+        isBySigner(fact) || fact.op.role !== "owner" ? [] : fact.op.invite,
+      ),
+    );
+    const disputed = pinnedWith(
+      (fact) =>
+        !isBySigner(fact) &&
+        (fact.op.kind !== "joined" ||
+          (fact.lamport < since.lamport && othersLinks.has(fact.op.invite))),
+    );
+    const owners = currentOwners(disputed);
+    return signers.every((each) => owners.includes(each)) ? before : undefined;
+  }
+}
+
+const termOf = (
+  { primary, entries }: Charter,
+  { id, lamport }: Stamp,
+  predecessors: readonly MemberId[],
+): Term => ({
+  predecessors,
+  primary,
+  since: { id, lamport },
+  pinned: new Set(entries),
+});
