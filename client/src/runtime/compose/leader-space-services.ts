@@ -15,6 +15,7 @@ import { LeaderServices } from "../core/leader-service.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { LeaderFiles } from "../files/leader-files.ts";
 import { LeaderKeys } from "../keys/leader-keys.ts";
+import { RevocationDelivery } from "../keys/revocation-delivery.ts";
 import { ComingIn } from "../members/coming-in.ts";
 import { FirstDevices } from "../members/further-devices.ts";
 import { LeaderSight } from "../members/leader-sight.ts";
@@ -218,6 +219,14 @@ export class LeaderSpaceServices extends LeaderServices {
     this.keys = new LeaderKeys({
       core,
       parent: host.parentOf(core),
+      revocations: new RevocationDelivery({
+        core,
+        desk,
+        parent: host.parentOf(core),
+        replica: this.replica,
+        isCurrent: () => this.broadcast.pending === 0,
+        onDue: () => host.onDue(),
+      }),
       onAccess: () => host.onAccess(space),
       reconsider: () => this.replica.reconsider(),
       othersFirst: (but) => this.devices.ownersFirst(but),

@@ -26,6 +26,7 @@ import { trackTask } from "../core/pending-work.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
+import { isRevokedDevice, isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { Deferral, Offer } from "./judge-offer.ts";
 import { pendingReadmissions, readmissionId } from "./readmissions.ts";
 import { WaitingOffers } from "./waiting-offers.ts";
@@ -140,6 +141,7 @@ export class HandingOver {
     if (core.record.get().left !== undefined) return true;
     // Who is no member here is nobody's friend; they may become one.
     if (from === core.replica || core.memberOf(from) === undefined) return true;
+    if (isRevokedLog(core.membership.get(), from)) return true;
     return (this.#seen.get(`${core.replica} ${from}`) ?? -1) >= number;
   }
 
@@ -305,6 +307,8 @@ function recipientsOutside(
       absent.set(id, member.keys.agreement);
     }
     for (const { device, deviceKeys } of member?.replicas ?? []) {
+      // The conversation can learn of a revocation before its space does.
+      if (isRevokedDevice(conversation.membership.get(), id, device)) continue;
       const isIn = replicas.some((each) => each.device === device);
       const isThis = device === core.identity().deviceId;
       if (!isIn && !isThis) outside.set(device, deviceKeys.agreement);

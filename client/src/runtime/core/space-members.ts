@@ -4,6 +4,7 @@ import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Roster } from "@skein/shared/receipt/receipt.ts";
 import { displayName } from "@skein/shared/space/member.ts";
 import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
+import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { Events } from "../../platform/observable.ts";
 import { foundingOf } from "./founding.ts";
 import type { SpaceCore } from "./space-core.ts";
@@ -61,21 +62,26 @@ export class SpaceMembers {
     this.publish();
   }
 
-  /** False for a device of a read-only member. */
+  /** False for a revoked device, and for a device of a read-only member. */
   hasVoice(replica: ReplicaId): boolean {
+    if (isRevokedLog(this.#core.membership.get(), replica)) return false;
     const { memberByReplica, members } = this.#core.membership.get();
     const member = memberByReplica.get(replica);
     return member === undefined || members.get(member)?.role !== "reader";
   }
 
   ownReplicas(): ReadonlySet<ReplicaId> {
-    const own = new Set<ReplicaId>([this.#core.replica]);
-    for (const { replica } of this.#core.membership.get().members.get(this.#core.me)?.replicas ??
-      []) {
-      own.add(replica);
-    }
+    const own = new Set<ReplicaId>([this.#core.replica, ...this.#everyReplicaOf(this.#core.me)]);
     for (const [branch, signer] of this.#signers) if (own.has(signer)) own.add(branch);
     return own;
+  }
+
+  /** Includes revoked ones: what the member wrote and read on those stays theirs. */
+  #everyReplicaOf(member: MemberId): readonly ReplicaId[] {
+    const { members, revoked = [] } = this.#core.membership.get();
+    return [members.get(member), ...revoked.filter((each) => each.member === member)].flatMap(
+      (each) => each?.replicas.map(({ replica }) => replica) ?? [],
+    );
   }
 
   signerOf(log: ReplicaId): ReplicaId {
@@ -100,7 +106,7 @@ export class SpaceMembers {
       me: this.#core.me,
       self: this.#core.replica,
       signerOf: (log) => this.signerOf(log),
-      replicasOf,
+      replicasOf: (member) => this.#everyReplicaOf(member),
       hasLeft: (member) => members.get(member)?.hasLeft ?? false,
       sharesReads: (member) => this.#core.board.sharesReads(replicasOf(member)),
     };

@@ -15,12 +15,12 @@ export const furtherDevices = (core: SpaceCore): Observable<readonly FurtherDevi
       if (known?.by !== core.replica) return [];
       return [...members.values()].flatMap((member) => {
         const { id, hasLeft, replicas } = member;
-        if (hasLeft || replicas.length < 2) return [];
+        if (hasLeft || replicas.length + revokedCount(core, id) < 2) return [];
         const isMe = id === core.me;
         const devices = devicesOf(member);
         const isMore = isMe
           ? devices.some((device) => !known.own.includes(device))
-          : devices.length > (known.counts[id] ?? 1);
+          : devices.length + revokedCount(core, id) > (known.counts[id] ?? 1);
         return isMore ? [{ id, name: core.nameOf(id), isMe }] : [];
       });
     },
@@ -35,7 +35,7 @@ export function knowDevices(core: SpaceCore, coming: readonly DeviceId[] = []): 
   const { members } = core.membership.get();
   const counts: Record<MemberId, number> = {};
   for (const member of members.values()) {
-    const { length } = devicesOf(member);
+    const length = devicesOf(member).length + revokedCount(core, member.id);
     if (length > 1) counts[member.id] = length;
   }
   return core.changeRecord((record) => {
@@ -81,3 +81,9 @@ export class FirstDevices {
 const devicesOf = (member: Member | undefined): readonly DeviceId[] => [
   ...new Set(member?.replicas.map(({ device }) => device)),
 ];
+
+/** They stay in the count, or a device that replaces one would go unannounced. */
+const revokedCount = ({ membership }: SpaceCore, id: MemberId): number =>
+  (membership.get().revoked ?? []).filter(
+    ({ member, replicas }) => member === id && replicas.length > 0,
+  ).length;

@@ -20,6 +20,7 @@ import {
   truncationStatement,
 } from "@skein/shared/log/truncation.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
+import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { LeaderBackfill } from "../backfill/leader-backfill.ts";
 import { mayOrderDrops } from "../chat/body-drops.ts";
 import { lacksOldKeys } from "../core/key-record.ts";
@@ -199,6 +200,7 @@ export class LeaderSnapshots {
 
   /** Who was removed has no voice. */
   readonly #memberOf: MemberOf = (replica) => {
+    if (isRevokedLog(this.#options.core.membership.get(), replica)) return undefined;
     const { memberByReplica, members } = this.#options.core.membership.get();
     const member = memberByReplica.get(replica);
     return member && members.get(member)?.removedBy === undefined ? member : undefined;
