@@ -11,6 +11,7 @@ import { pushWorker, subscribeToPush, subscribingTo, untilPublished } from "./ha
 import { RelayProcess } from "./harness/relay-process.ts";
 import { test } from "./harness/test.ts";
 import { atSecondRelay, hasFleetPrograms, startTwoRelays } from "./harness/two-relays.ts";
+import { chooseInMemberMenu } from "./harness/menus.ts";
 
 // The headless shell has no notifications.
 test.use({ launchOptions: chromiumLaunchOptions() });
@@ -121,7 +122,26 @@ test("a message reaches a closed app once, and a muted channel does not", async 
     await tab.page.close();
   });
 
+  await test.step("a blocked member's push leaves no notification", async () => {
+    const tab = await openTab(ben.context, relay.origin);
+    await tab.unlock("correct horse battery");
+    await tab.openChannel();
+    await tab.page.getByRole("button", { name: "Members (2)" }).click();
+    await chooseInMemberMenu(tab, "Ana", "Block");
+    await expect(tab.page.getByRole("button", { name: "Unblock Ana" })).toBeVisible();
+    await untilPublished(tab, ana);
+    await tab.page.close();
+    await ana.say("And the figs");
+    // Pushes are handled in order, so the check below covers this one.
+    await deliver(await payload(3));
+  });
+
   await deliver("unreadable");
+  await expect
+    .poll(() =>
+      inWorker(`registration.getNotifications().then((all) => all.map(({ tag }) => tag).join())`),
+    )
+    .toBe("push");
   await expect.poll(shown).toMatchObject([{ title: "New message", body: "" }]);
 });
 

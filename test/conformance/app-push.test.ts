@@ -28,6 +28,7 @@ import {
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 import { alsoOn } from "../support/second-device.ts";
 import { untilIdle } from "../support/idle.ts";
+import { isBlockedPush } from "@skein/client/model/settings/block-filter.ts";
 
 let world: AppWorld;
 let relay: RelayHost;
@@ -66,6 +67,8 @@ beforeEach(async () => {
     for (const { data } of pushes) {
       const seed = phone?.spaces[space]?.seed ?? new Uint8Array(32);
       const preview = await openPreview(ana.space.core.device.suite, seed, fromBase64Url(data));
+      const { secret = "", ids = [] } = phone?.blocking ?? {};
+      if (preview && isBlockedPush(secret + space, ids, preview)) continue;
       pushed.push(`${preview?.title}|${preview?.body}`);
     }
     return new Response("");
@@ -275,4 +278,17 @@ it("replaces an expired endpoint, and forgets its keys when switched off or eras
   await anaKnows({});
   await ben.tab.app.lock.erase();
   expect(phone).toBeUndefined();
+});
+
+it("lets a closed phone drop the pushes of a member who was blocked on another device", async () => {
+  const laptop = await alsoOn(world, ben);
+  await closePhone();
+  const moderation = await laptop.space.moderation();
+  for (const isBlocked of [true, false]) {
+    await moderation.setBlocked(ana.space.core.me, isBlocked);
+    await untilIdle(laptop.browser, ana.browser);
+    expect(JSON.stringify(recipientsIn(ana.space.core))).not.toContain(ana.space.core.me);
+    await say(isBlocked ? "blocked" : "unblocked");
+  }
+  expect(pushed).toEqual(["Ana in #general|unblocked"]);
 });

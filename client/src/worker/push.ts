@@ -12,6 +12,7 @@ import {
   showNotification,
 } from "../platform/show-notification.ts";
 import { webSuite } from "../runtime/crypto/web-suite.ts";
+import { isBlockedPush } from "../model/settings/block-filter.ts";
 
 declare const self: ServiceWorkerGlobalScope;
 
@@ -42,6 +43,7 @@ export function listenForPushes(): void {
 async function announce(payload: string): Promise<void> {
   const { registration } = self;
   const content = await contentOf(payload);
+  if (content.isDismissed === true) return showNotification(registration, content, false);
   const { tag, newest, address } = content;
   const isRepeat = newest !== "" && (await claimMessages("push", tag, [newest])) !== undefined;
   const { search } = new URL(address, self.location.href);
@@ -63,7 +65,7 @@ async function contentOf(payload: string): Promise<NotificationContent> {
   const subscribed = payload.slice(0, 2 * idBytes.space);
   const devices = await withPushDatabase((database) => database.getAll("devices"));
   let fallback = generic;
-  for (const { name, page, shows, spaces } of devices) {
+  for (const { name, page, shows, spaces, blocking } of devices) {
     const keys = spaces[subscribed];
     if (keys === undefined) continue;
     fallback = {
@@ -77,6 +79,9 @@ async function contentOf(payload: string): Promise<NotificationContent> {
       fromBase64Url(payload.slice(subscribed.length)),
     );
     if (preview === undefined) continue;
+    if (blocking && isBlockedPush(blocking.secret + subscribed, blocking.ids, preview)) {
+      return { ...generic, tag: "blocked", title: "Skein", isDismissed: true };
+    }
     const { space, channel, note, message, title, body } = preview;
     const path = pathOf(
       note === undefined

@@ -1,5 +1,5 @@
 /** What a push says about a message. It is sealed to one device, and all previews have the same length. */
-import { concatBytes } from "../bytes/bytes.ts";
+import { concatBytes, fromHex, toHex } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
@@ -17,6 +17,7 @@ import {
 const format = 1;
 const previewBytes = 1_152;
 const ephemeralBytes = 32;
+export const blockFilterBytes = 64;
 const label = new TextEncoder().encode("skein/push-preview/1");
 
 export interface PushPreview {
@@ -29,19 +30,25 @@ export interface PushPreview {
   readonly message: string;
   readonly title: string;
   readonly body: string;
+  /** The author's member id and the recipient's block filter, in hexadecimal. Older senders omit both. */
+  readonly sender?: { readonly member: string; readonly filter: string };
 }
 
 /** Undefined if `publicKey` is not a usable X25519 key. */
 export async function sealPreview(
   suite: Suite,
   publicKey: Uint8Array,
-  { space, channel, note, message, title, body }: PushPreview,
+  { space, channel, note, message, title, body, sender }: PushPreview,
 ): Promise<Uint8Array | undefined> {
   // At most three bytes for each UTF-16 unit, so both fit.
-  const clip = (text: string): string => text.slice(0, 165).toWellFormed();
+  const clip = (text: string, units = 165): string => text.slice(0, units).toWellFormed();
   const writer = new Writer(previewBytes).u8(format).raw(bytesOfId(space)).raw(bytesOfId(channel));
   writer.list(note === undefined ? [] : [note], (to, id) => to.raw(bytesOfId(id)));
-  writer.text(message).text(clip(title)).text(clip(body));
+  writer
+    .text(message)
+    .text(clip(title, sender && 135))
+    .text(clip(body));
+  if (sender) writer.u8(1).raw(fromHex(sender.member + sender.filter));
   const box = await sealToKey(
     suite,
     publicKey,
@@ -75,8 +82,12 @@ export async function openPreview(
     const message = reader.text(previewBytes);
     if (!/^[0-9a-f@:]+$/.test(message)) throw new Malformed("invalid message name");
     const [title, body] = [reader.text(previewBytes), reader.text(previewBytes)];
+    const sender = reader.u8() === 1 && {
+      member: toHex(reader.raw(idBytes.member)),
+      filter: toHex(reader.raw(blockFilterBytes)),
+    };
     reader.rest();
-    return { space, channel, note, message, title, body };
+    return { space, channel, note, message, title, body, ...(sender && { sender }) };
   });
   return isMalformed(preview) ? undefined : preview;
 }

@@ -24,6 +24,7 @@ import { useMayWrite } from "../common/may-write.ts";
 import { markAllRead, markNewestUnread } from "../common/writing.ts";
 import { type ChannelTarget, mayMoveIn, useChannelGestures } from "./channel-gestures.ts";
 import { useNotifyEntries } from "./channel-notify.tsx";
+import { useAnnouncementEntries } from "./announcement-entries.tsx";
 
 interface PopoverProps extends Opened {
   readonly label: string;
@@ -51,6 +52,7 @@ function Entries({
   const { id, unread, pinned, archived } = channel;
   const { describe, pin, archive, bringBack, leave } = useChannelGestures(channel, isCurrent);
   const notify = useNotifyEntries(channel);
+  const announcements = useAnnouncementEntries(channel);
   const entry = (label: string, icon: MenuEntry["icon"], onAction: () => void): MenuEntry => ({
     ...{ id: label, label, icon, onAction },
   });
@@ -82,6 +84,7 @@ function Entries({
               entry("Disappearing messages", <Timer aria-hidden />, () =>
                 show({ kind: "stays", space: space.tag, channel: id }),
               ),
+              ...announcements,
               ...(conversation?.kind === "private"
                 ? [
                     entry("Add members", <UserPlus aria-hidden />, () =>

@@ -1,6 +1,6 @@
 /** A channel: its messages, who is typing, and the composer. */
 import { memo, useCallback, useEffect, useMemo, useState } from "react";
-import { ChevronLeft, Hash, Paperclip, Users } from "lucide-react";
+import { ChevronLeft, Hash, Megaphone, Paperclip, Users } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelRow, Message, OpenChannel } from "../../runtime/api/chat.ts";
 import { bringBack } from "../common/bring-back.ts";
@@ -28,6 +28,7 @@ import { placeIn } from "../common/reading-place.ts";
 import { soughtMessage } from "../common/sought-message.ts";
 import { typingWords } from "./typing-words.ts";
 import { answerWanted, ConversingContext, turnTo, type WritingKind } from "../common/writing.ts";
+import { useMayPost } from "../common/moderating.tsx";
 import "./channel-view.css";
 
 const PinnedMessages = later(async () => (await import("./pinned-messages.tsx")).PinnedMessages);
@@ -106,7 +107,9 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
             <ChevronLeft aria-hidden />
           </BareButton>
         )}
-        {conversation === undefined ? (
+        {row?.isAnnouncementOnly === true ? (
+          <Megaphone className="bar-icon" aria-label="Announcement-only" />
+        ) : conversation === undefined ? (
           <Hash className="bar-icon" aria-hidden />
         ) : (
           <ConversationIcon row={conversation} />
@@ -239,6 +242,7 @@ const Conversation = memo(function Conversation({
 }: ConversationProps) {
   const conversation = useObservable(useSpace().conversation);
   const mayWrite = useMayWrite();
+  const mayPost = useMayPost(channel.id);
   const [sent, setSent] = useState(0);
   const [asked, setAsked] = useState(0);
   const edited = useShown(channel.draft, ({ edit }) => edit?.message);
@@ -281,7 +285,7 @@ const Conversation = memo(function Conversation({
           className="conversation"
           data-dropping={isDropping || undefined}
           onDragOver={(event) => {
-            if (!mayWrite || !bringsFiles(event.dataTransfer)) return;
+            if (!mayPost || !bringsFiles(event.dataTransfer)) return;
             event.preventDefault();
             setDropping(true);
           }}
@@ -290,7 +294,7 @@ const Conversation = memo(function Conversation({
           }}
           onDrop={(event) => {
             setDropping(false);
-            if (!mayWrite || !bringsFiles(event.dataTransfer)) return;
+            if (!mayPost || !bringsFiles(event.dataTransfer)) return;
             event.preventDefault();
             const taking = choose(app, space, channel.id, event.dataTransfer.files);
             attempt(taking, "The file could not be read.");
@@ -298,7 +302,7 @@ const Conversation = memo(function Conversation({
         >
           <MessageList {...{ channel, name, conversation, sent, sought }} />
           <TypingLine channel={channel.id} />
-          {mayWrite ? (
+          {mayPost || (mayWrite && edited !== undefined) ? (
             <Composer
               // An edit has a text of its own; the draft waits for it to end.
               key={edited}
@@ -307,6 +311,8 @@ const Conversation = memo(function Conversation({
               asked={asked}
               onSent={() => setSent((count) => count + 1)}
             />
+          ) : mayWrite ? (
+            <p className="channel-readers">Only owners can post in this channel.</p>
           ) : (
             <ForReaders />
           )}

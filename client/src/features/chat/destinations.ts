@@ -19,6 +19,7 @@ export function destinationsIn(app: App): Destination[] {
     const channels = role === "reader" ? [] : outer.channels.get();
     return [
       ...channels
+        .filter((row) => row.isAnnouncementOnly !== true || outer.myRole.get() === "owner")
         .filter((row) => !row.archived && (role === "owner" || !row.isAnnouncementOnly))
         .map((row) => ({ space: tag, value: row.id, label: `#${row.name}${suffix}` })),
       ...outer.conversations

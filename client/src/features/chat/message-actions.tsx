@@ -36,6 +36,7 @@ import {
   useConversing,
 } from "../common/writing.ts";
 import { useSharingActions } from "./sharing-actions.tsx";
+import { useMayModerate, useMayPost } from "../common/moderating.tsx";
 import "./message-actions.css";
 
 export interface MessageActionsProps {
@@ -52,6 +53,8 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
   const mayWrite = useMayWrite();
   const frequent = frequentEmoji(useObservable(useMemo(() => emojiSetting(app), [app])));
   const sharing = useSharingActions(channel, message);
+  const mayModerate = useMayModerate();
+  const mayPost = useMayPost(channel.id);
   const react = (emoji: string) => {
     const isGiven = message.reactions.some(
       (each) => bareEmoji(each.emoji) === bareEmoji(emoji) && each.isMine,
@@ -85,6 +88,7 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
       icon: <MessageSquareDot aria-hidden />,
       onAction: () => markUnread(channel, message),
     },
+    ...(mayModerate ? mine.filter(({ id }) => id === "delete") : []),
   ];
   const pin: MenuEntry = {
     id: "pin",
@@ -140,9 +144,11 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
       {mayWrite && (
         <>
           <EmojiPanel label="Other reactions" onPick={react} onOpenChange={onOpenChange} />
-          <IconButton label="Reply" keys="R" onPress={() => write("answer", message)}>
-            <Reply aria-hidden />
-          </IconButton>
+          {mayPost && (
+            <IconButton label="Reply" keys="R" onPress={() => write("answer", message)}>
+              <Reply aria-hidden />
+            </IconButton>
+          )}
         </>
       )}
       <Menu

@@ -27,6 +27,7 @@ import { useUnreadLine } from "./unread-line.ts";
 import { useReadWatch } from "./use-read-watch.ts";
 import { markUnread, mayChange, mayEdit, removeMessage, useConversing } from "../common/writing.ts";
 import { afterFrames } from "../../ui/frames.ts";
+import { useMayModerate } from "../common/moderating.tsx";
 import "./message-list.css";
 
 export interface MessageListProps {
@@ -63,6 +64,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   const { tag: space } = useSpace();
   const { write, seek } = useConversing();
   const mayWrite = useMayWrite();
+  const mayModerate = useMayModerate();
   const messages = useObservable(channel.messages);
   const hasOlder = useObservable(channel.hasOlder);
   const hasNewer = useObservable(channel.hasNewer);
@@ -310,7 +312,8 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     else if (!mayWrite) return;
     else if (key === "r") write("answer", message);
     else if (key === "e" && mayEdit(message)) write("edit", message);
-    else if (isDelete(event.nativeEvent) && mayChange(message)) removeMessage(channel, message);
+    else if (isDelete(event.nativeEvent) && (mayChange(message) || mayModerate))
+      removeMessage(channel, message);
     else return;
     event.preventDefault();
   };

@@ -21,6 +21,7 @@ import { MentionContext, MessageWords } from "./message-words.tsx";
 import { removeMessage, showThread } from "../common/writing.ts";
 import type { ReadWatch } from "./read-watch.ts";
 import { tickOf } from "../common/tick.ts";
+import { deletedText, UnlessBlocked } from "../common/moderating.tsx";
 import "./message-row.css";
 
 const MessageFiles = later(async () => (await import("../files/message-files.tsx")).MessageFiles);
@@ -96,7 +97,7 @@ export const MessageRow = memo(function MessageRow({
       }`}
       data-message={key}
       aria-label={`${isFirstUnread ? "First unread. " : ""}${isMine ? "You" : authorName}, ${time}`}
-      {...(message.text === "" && !message.isDeleted
+      {...(message.text === "" && !message.isDeleted && message.isBlocked !== true
         ? { "aria-description": wordsOrFiles(message) }
         : { "aria-describedby": textId })}
       // A stop of the list, as the pattern for feeds has it.
@@ -151,63 +152,65 @@ export const MessageRow = memo(function MessageRow({
           {message.expiresMs !== undefined && <Disappears />}
         </p>
       )}
-      {message.answers && (
-        <MessageQuote channel={channel.id} quote={message.answers} isStop={isStop} />
-      )}
-      {message.isDeleted ? (
-        <p className="message-gone" id={textId}>
-          Message deleted
-          {isMine && <ChangeWaiting channel={channel} message={key} />}
-        </p>
-      ) : poll ? (
-        <MessagePoll id={textId} {...{ channel, message, poll, isStop }} />
-      ) : (
-        message.text !== "" && (
-          <MessageWords id={textId} text={message.text} mentions={message.mentions} />
-        )
-      )}
-      {message.files.length > 0 && (
-        <Failure what="The attachments">
-          <Meanwhile fallback={<div className="message-files-coming" />}>
-            <MessageFiles attached={message.files} isStop={isStop} />
-          </Meanwhile>
-        </Failure>
-      )}
-      {isMine && message.files.length > 0 && <FilesWaiting {...{ channel, message, isStop }} />}
-      {/* Words that were added to files have no earlier version. */}
-      {isMine && message.files.length > 0 && message.earlier.length === 0 && (
-        <ChangeWaiting channel={channel} message={key} />
-      )}
-      {(message.earlier.length > 0 || message.isPinned || message.answered > 0) && (
-        <p className="message-marks">
-          {message.isPinned && "Pinned"}
-          {message.earlier.length > 0 && (
-            <BareButton
-              className="message-edited"
-              excludeFromTabOrder={!isStop}
-              onPress={() => setSide({ kind: "message", message: key })}
-            >
-              edited<span className="visually-hidden">. Earlier versions</span>
-            </BareButton>
-          )}
-          {message.earlier.length > 0 && isMine && (
-            <ChangeWaiting channel={channel} message={key} />
-          )}
-          {message.answered > 0 && (
-            <BareButton
-              className="message-edited"
-              excludeFromTabOrder={!isStop}
-              onPress={() => showThread(channel, key, setSide)}
-            >
-              {message.answered === 1 ? "1 reply" : `${message.answered} replies`}
-              <span className="visually-hidden">. View thread</span>
-            </BareButton>
-          )}
-        </p>
-      )}
-      {reactions.length > 0 && (
-        <MessageReactions channel={channel} message={{ ...message, reactions }} isStop={isStop} />
-      )}
+      <UnlessBlocked message={message} id={textId} isStop={isStop}>
+        {message.answers && (
+          <MessageQuote channel={channel.id} quote={message.answers} isStop={isStop} />
+        )}
+        {message.isDeleted ? (
+          <p className="message-gone" id={textId}>
+            {deletedText(message)}
+            {isMine && <ChangeWaiting channel={channel} message={key} />}
+          </p>
+        ) : poll ? (
+          <MessagePoll id={textId} {...{ channel, message, poll, isStop }} />
+        ) : (
+          message.text !== "" && (
+            <MessageWords id={textId} text={message.text} mentions={message.mentions} />
+          )
+        )}
+        {message.files.length > 0 && (
+          <Failure what="The attachments">
+            <Meanwhile fallback={<div className="message-files-coming" />}>
+              <MessageFiles attached={message.files} isStop={isStop} />
+            </Meanwhile>
+          </Failure>
+        )}
+        {isMine && message.files.length > 0 && <FilesWaiting {...{ channel, message, isStop }} />}
+        {/* Words that were added to files have no earlier version. */}
+        {isMine && message.files.length > 0 && message.earlier.length === 0 && (
+          <ChangeWaiting channel={channel} message={key} />
+        )}
+        {(message.earlier.length > 0 || message.isPinned || message.answered > 0) && (
+          <p className="message-marks">
+            {message.isPinned && "Pinned"}
+            {message.earlier.length > 0 && (
+              <BareButton
+                className="message-edited"
+                excludeFromTabOrder={!isStop}
+                onPress={() => setSide({ kind: "message", message: key })}
+              >
+                edited<span className="visually-hidden">. Earlier versions</span>
+              </BareButton>
+            )}
+            {message.earlier.length > 0 && isMine && (
+              <ChangeWaiting channel={channel} message={key} />
+            )}
+            {message.answered > 0 && (
+              <BareButton
+                className="message-edited"
+                excludeFromTabOrder={!isStop}
+                onPress={() => showThread(channel, key, setSide)}
+              >
+                {message.answered === 1 ? "1 reply" : `${message.answered} replies`}
+                <span className="visually-hidden">. View thread</span>
+              </BareButton>
+            )}
+          </p>
+        )}
+        {reactions.length > 0 && (
+          <MessageReactions channel={channel} message={{ ...message, reactions }} isStop={isStop} />
+        )}
+      </UnlessBlocked>
       {isMine && <TickButton channel={channel} message={key} isStop={isStop} />}
       {(isNear || isOpen) && !message.isDeleted && !message.pending && (
         <MessageActions channel={channel} message={message} onOpenChange={setOpen} />

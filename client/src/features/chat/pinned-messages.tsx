@@ -35,7 +35,9 @@ export function PinnedMessages({ channel, seek }: PinnedMessagesProps) {
                   <bdi className="row-author">{message.authorName}</bdi>{" "}
                   {momentWords(message.atMs, nowMs)}
                 </span>
-                <bdi className="pinned-words">{excerpt(wordsOrFiles(message))}</bdi>
+                <bdi className="pinned-words">
+                  {message.isBlocked === true ? "Blocked message" : excerpt(wordsOrFiles(message))}
+                </bdi>
               </BareButton>
             </li>
           ))}

@@ -7,7 +7,7 @@ import type { Message, OpenThread } from "../../runtime/api/chat.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
-import { useMayWrite } from "../common/may-write.ts";
+import { deletedText, UnlessBlocked, useMayPost } from "../common/moderating.tsx";
 import { useNarrow } from "../../ui/media.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { momentWords } from "../../ui/time-words.ts";
@@ -69,7 +69,7 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
   const space = useSpace();
   const { go, setSide } = useWays();
   const isNarrow = useNarrow();
-  const mayWrite = useMayWrite();
+  const mayPost = useMayPost(channel);
   const messages = useObservable(thread.messages);
   const isCut = useObservable(thread.isCut);
   const [first] = messages;
@@ -106,7 +106,7 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
         ))}
       </ol>
       {isCut && <p className="panel-quiet">There may be more replies in the channel.</p>}
-      {mayWrite && first?.isDeleted === false && (
+      {mayPost && first?.isDeleted === false && (
         <Button icon={<Reply aria-hidden />} onPress={answer}>
           Reply
         </Button>
@@ -140,16 +140,18 @@ const ThreadMessage = memo(function ThreadMessage({
           <bdi className="row-author">{authorName}</bdi>{" "}
           <span className="thread-moment">{momentWords(atMs, nowMs)}</span>
         </p>
-        {isDeleted ? (
-          <p className="message-gone">Message deleted</p>
-        ) : (
-          text !== "" && <MessageWords text={text} mentions={message.mentions} />
-        )}
-        {files.length > 0 && (
-          <Meanwhile>
-            <MessageFiles attached={files} isStop />
-          </Meanwhile>
-        )}
+        <UnlessBlocked message={message}>
+          {isDeleted ? (
+            <p className="message-gone">{deletedText(message)}</p>
+          ) : (
+            text !== "" && <MessageWords text={text} mentions={message.mentions} />
+          )}
+          {files.length > 0 && (
+            <Meanwhile>
+              <MessageFiles attached={files} isStop />
+            </Meanwhile>
+          )}
+        </UnlessBlocked>
         {reactions.length > 0 && (
           <p className="thread-head">
             {reactions

@@ -32,6 +32,7 @@ import { CommentField } from "./comment-field.tsx";
 import { type CommentThread, type NoteComments, draftName } from "../../runtime/api/comments.ts";
 import { PanelHead } from "../common/panel-head.tsx";
 import { editableText } from "../../model/chat/member-mentions.ts";
+import { deletedText, UnlessBlocked, useMayModerate } from "../common/moderating.tsx";
 import "./comments-panel.css";
 
 const close = (comments: NoteComments) => comments.close();
@@ -328,6 +329,7 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
   const nowMs = useNow(30_000);
   const mayWrite = useMayWrite();
   const { roster } = useContext(MentionContext);
+  const mayModerate = useMayModerate();
   const { drafts, channel } = comments;
   const draft = draftName.edit(channel.nameOf(message.key) ?? message.key);
   /** `before`: as somebody left it when they were here last. */
@@ -357,9 +359,11 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
           <bdi className="row-author">{authorName}</bdi> {momentWords(atMs, nowMs)}
           {earlier.length > 0 && ", edited"}
         </p>
-        {isDeleted && <p className="message-gone">Comment deleted</p>}
+        {isDeleted && <p className="message-gone">{deletedText(message, "Comment")}</p>}
         {!isDeleted && editing === undefined && (
-          <MessageWords text={text} mentions={message.mentions} />
+          <UnlessBlocked message={message}>
+            <MessageWords text={text} mentions={message.mentions} />
+          </UnlessBlocked>
         )}
         {!isDeleted && editing !== undefined && (
           <CommentField
@@ -380,7 +384,7 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
           />
         )}
       </div>
-      {isMine && mayWrite && !pending && !isDeleted && editing === undefined && (
+      {(isMine || mayModerate) && mayWrite && !pending && !isDeleted && editing === undefined && (
         <Menu
           label="This comment"
           placement="bottom end"
@@ -399,7 +403,7 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
                 isDangerous: true,
                 onAction: remove,
               },
-            ],
+            ].filter(({ id }) => isMine || id === "delete"),
           ]}
         >
           <BareButton className="icon-button" aria-label="Comment options">

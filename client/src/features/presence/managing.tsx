@@ -12,6 +12,7 @@ import type { MenuEntry } from "../../ui/menu.tsx";
 import { tell } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useAction } from "../../ui/use-action.ts";
+import { Switch } from "../../ui/field.tsx";
 
 const roles: readonly Role[] = ["owner", "editor", "reader"];
 
@@ -95,8 +96,13 @@ export function RemoveMemberDialog({
   // As they are called now: they are gone from the list before the dialog is.
   const [name] = useState(() => space.members.get().find(({ id }) => id === member)?.name ?? "");
   const where = conversation === undefined ? spaceName : conversation.name;
+  const [deletes, setDeletes] = useState(false);
+  const isLoading = useObservable(space.sync).coming > 0;
   const { busy, failed, run } = useAction(async () => {
-    await space.removeMember(member);
+    // A second attempt may only have messages left to delete.
+    if (!space.removedMembers.get().some(({ id }) => id === member))
+      await space.removeMember(member);
+    if (deletes) await (await space.moderation()).deleteMessagesOf(member);
     onClose();
     tell(`${name} was removed.`);
   });
@@ -105,15 +111,26 @@ export function RemoveMemberDialog({
       <div className="dialog-content">
         <p>
           {name} will no longer be able to write here, or read what others write once their devices
-          have synced. They keep what they have already received, and what they wrote stays here.
-          The invite links they used will stop working. Someone who is or was an owner may be able
-          to reverse their removal.
+          have synced. They keep what they have already received
+          {!deletes && ", and what they wrote stays here"}. The invite links they used will stop
+          working. Someone who is or was an owner may be able to reverse their removal.
         </p>
         {conversation === undefined && (
           <p>
             They will also be removed from this space’s private channels. One-to-one conversations
             with them can continue.
           </p>
+        )}
+        {conversation === undefined && (
+          <div className="field">
+            <Switch isOn={deletes} onChange={setDeletes}>
+              Also delete their messages and comments
+            </Switch>
+            <p className="field-hint">
+              This cannot be undone. Notes and private conversations stay.
+              {isLoading && " Wait until the history has loaded."}
+            </p>
+          </div>
         )}
         {failed && <p className="field-problem">{notSaved}</p>}
         <div className="dialog-actions">

@@ -5,10 +5,12 @@ import { useWays } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { useManaging } from "./managing.tsx";
+import { useBlockEntry } from "./blocking.tsx";
 
 export function MemberMenu({ member }: { readonly member: MemberRow }) {
   const { show } = useWays();
   const managing = useManaging(member);
+  const block = useBlockEntry(member);
   const { id, name } = member;
   return (
     <Menu
@@ -22,6 +24,7 @@ export function MemberMenu({ member }: { readonly member: MemberRow }) {
             icon: <ShieldCheck aria-hidden />,
             onAction: () => show({ kind: "compare", member: id }),
           },
+          block,
         ],
         ...managing,
       ]}

@@ -17,6 +17,7 @@ import { MemberMenu } from "./member-menu.tsx";
 import { inOrder } from "./members-list.tsx";
 import { pathWords, presenceWords } from "./presence-words.ts";
 import { PanelHead } from "../common/panel-head.tsx";
+import { BlockedMembers } from "./blocking.tsx";
 import "./members-panel.css";
 
 const Askers = later(async () => (await import("./askers.tsx")).Askers);
@@ -87,6 +88,7 @@ export function MembersPanel() {
           })}
         </ul>
         {role === "owner" && conversation === undefined && <RemovedMembers />}
+        <BlockedMembers />
         {role === "owner" && members.length > 1 && (
           <Button
             look="quiet"
@@ -135,7 +137,8 @@ function TalkButton({ member: { id, name } }: { readonly member: MemberRow }) {
   const { app, go } = useWays();
   const space = useSpace();
   const isRemoved = useMaybeObservable(app.space(space.within ?? space.tag)?.isRemoved);
-  if (isRemoved === true) return null;
+  const isBlocked = useObservable(space.blocked).has(id);
+  if (isRemoved === true || isBlocked) return null;
   const talk = async () => {
     const others = [id];
     const tag = await app.converse(space.within ?? space.tag, { kind: "direct", others });

@@ -23,6 +23,8 @@ export interface PushPreferences {
   /** The value of the quiet hours setting. */
   readonly quiet: string;
   readonly signedOut: readonly string[];
+  /** See block-filter.ts. */
+  readonly filter?: string | undefined;
   readonly target?: PushTarget | undefined;
 }
 
@@ -39,6 +41,7 @@ export function decodePreferences(bytes: Uint8Array): PushPreferences | undefine
       format === 1 &&
       typeof version === "number" &&
       typeof quiet === "string" &&
+      (preferences.filter === undefined || isHex(preferences.filter, 64)) &&
       [muted, mentionsOnly, signedOut].every((list) => Array.isArray(list)) &&
       (target === undefined ||
         (isHex(target.id, 16) && isHex(target.key, 32) && typeof target.timeZone === "string"));

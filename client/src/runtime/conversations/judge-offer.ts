@@ -23,7 +23,7 @@ const unaskedMax = { total: 256, perSender: 64 };
 
 /** Calls `enter` if the offer is to be taken now. Undefined once nothing is left to do. */
 export async function judgeOffer(
-  { kv, store }: Device,
+  { kv, store, privacy }: Device,
   personal: PersonalSettings,
   { tag, entrance, readmission }: Offer,
   enter: (entrance: Offer["entrance"]) => Promise<void>,
@@ -49,7 +49,10 @@ export async function judgeOffer(
     const isGone = held.left === "gone" && held.isLeftTold === true;
     if (!isGone || (await store.heads(tag)).length > 0) return "leaving";
   }
-  if (needsConsent(records, tag, entrance)) return "request";
+  if (needsConsent(records, tag, entrance)) {
+    const { handedBy } = entrance;
+    return handedBy !== undefined && privacy.blocks.get().has(handedBy) ? "later" : "request";
+  }
   await enter(usedKey === undefined ? entrance : { ...entrance, isAnew: true });
   if (usedKey !== undefined) await personal.set(usedKey, "1");
   return undefined;

@@ -49,6 +49,11 @@ export class ReadPrivacy {
     });
   }
 
+  /** Known to all of the user's devices and to no other member. */
+  get blockSecret(): string {
+    return this.#core?.tag ?? "";
+  }
+
   belongs(conversation: SpaceTag, within: SpaceTag): void {
     this.#within.set(conversation, within);
   }

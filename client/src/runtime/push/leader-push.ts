@@ -15,7 +15,7 @@ import type { Device } from "../core/device.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { LeaderStatus } from "../core/status.ts";
-import { ownPreferences } from "./own-preferences.ts";
+import { blockedIds, ownPreferences } from "./own-preferences.ts";
 import { preferencesOf, subscribedSpaceOf } from "./recipients.ts";
 import { isTemporary, requestPush } from "./relay-request.ts";
 import { RetryingTask } from "./retrying-task.ts";
@@ -153,6 +153,10 @@ export class LeaderPush {
       page: platform.replica === undefined ? "/" : `/?replica=${platform.replica}`,
       shows: app.lock?.state.get().hasPassphrase === true ? "nothing" : notifies,
       spaces: keys,
+      blocking: {
+        secret: device.privacy.blockSecret,
+        ids: [...new Set(spaces.get().flatMap(({ core }) => blockedIds(core)))],
+      },
     };
     if (!sameValue(before, own) && !this.#publishing.isClosed) await port.write(own);
     this.#own = own;

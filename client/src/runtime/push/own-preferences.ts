@@ -3,6 +3,8 @@ import type { PushPreferences } from "../../model/settings/push-preferences.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { goneKey, isSignedOut, outKey } from "../devices/signed-out.ts";
+import { blockFilter } from "../../model/settings/block-filter.ts";
+import { blockKey } from "../../model/settings/blocking.ts";
 
 /** Of each list, so that both fit a register. */
 const channelsMax = 1_500;
@@ -27,13 +29,31 @@ export function ownPreferences(
       .get()
       .members.get(core.me)
       ?.replicas.map(({ device }) => device) ?? [];
-  const keys = [quietKey, ...levels, ...devices.map(outKey), ...devices.map(goneKey)];
+  const members =
+    core.record.get().within === undefined ? [...core.membership.get().members.keys()] : [];
+  const blocked = members.filter((member) => core.rules.isBlocked(member)).reverse();
+  const keys = [
+    quietKey,
+    ...members.map(blockKey),
+    ...levels,
+    ...devices.map(outKey),
+    ...devices.map(goneKey),
+  ];
   return {
     // A device that knows more changes arrives at a higher sum.
     version: keys.reduce((sum, key) => sum + (settings.written(key)?.lamport ?? 0), 0),
     muted: channelsAt("none", "left"),
     mentionsOnly: channelsAt("mentions"),
+    ...(members.length > 0 && {
+      filter: blockFilter(core.device.privacy.blockSecret + core.tag, blocked),
+    }),
     quiet: all.get(quietKey) ?? "",
     signedOut: devices.filter((device) => isSignedOut(all, device)),
   };
 }
+
+/** The blocked members, and their replicas for pushes that do not name a member. */
+export const blockedIds = (core: SpaceCore): string[] =>
+  [...core.membership.get().memberByReplica]
+    .filter(([, member]) => core.rules.isBlocked(member))
+    .flat();

@@ -69,6 +69,9 @@ export function planPushes(
       space: core.tag,
       channel,
       note: note?.id,
+      ...(recipient.filter !== undefined && {
+        sender: { member: core.me, filter: recipient.filter },
+      }),
       message: nameOfStamp({ id: signedId(authorsIn(core), newest.id), lamport: newest.lamport }),
       ...(target.shows === "nothing" ? { title: "", body: "" } : text),
     };

@@ -7,7 +7,10 @@ import {
 } from "../../model/settings/push-preferences.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-export interface Recipient extends Pick<PushPreferences, "muted" | "mentionsOnly" | "quiet"> {
+export interface Recipient extends Pick<
+  PushPreferences,
+  "muted" | "mentionsOnly" | "quiet" | "filter"
+> {
   readonly member: MemberId;
   /** The device's replica in the space or conversation; undefined until it has opened a new conversation. */
   readonly replica: ReplicaId | undefined;
@@ -45,7 +48,17 @@ export function recipientsIn(core: SpaceCore): Recipient[] {
       return published.flatMap(({ device, target }) => {
         if (target === undefined || newest.signedOut.includes(device)) return [];
         const replica = replicas.findLast((each) => each.device === device)?.replica;
-        return [{ member, replica, target, muted, mentionsOnly, quiet: newest.quiet }];
+        return [
+          {
+            member,
+            replica,
+            target,
+            muted,
+            mentionsOnly,
+            quiet: newest.quiet,
+            filter: newest.filter,
+          },
+        ];
       });
     },
   );

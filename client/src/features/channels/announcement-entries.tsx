@@ -1,0 +1,29 @@
+import { Megaphone, MegaphoneOff } from "lucide-react";
+import type { ChannelRow } from "../../runtime/api/chat.ts";
+import { attempt } from "../../ui/attempt.ts";
+import type { MenuEntry } from "../../ui/menu.tsx";
+import { tell } from "../../ui/notices.tsx";
+import { useSpace } from "../common/app-context.ts";
+import { useMayModerate } from "../common/moderating.tsx";
+
+/** An owner's menu entry for who can post in a channel. */
+export function useAnnouncementEntries({
+  id,
+  name,
+  isAnnouncementOnly = false,
+}: ChannelRow): MenuEntry[] {
+  const space = useSpace();
+  if (!useMayModerate()) return [];
+  const toggle = async (): Promise<void> => {
+    await (await space.moderation()).setAnnouncementOnly(id, !isAnnouncementOnly);
+    tell(`${isAnnouncementOnly ? "Owners and editors" : "Only owners"} can post in #${name} now.`);
+  };
+  return [
+    {
+      id: "announcements",
+      label: isAnnouncementOnly ? "Let editors post" : "Make announcement-only",
+      icon: isAnnouncementOnly ? <MegaphoneOff aria-hidden /> : <Megaphone aria-hidden />,
+      onAction: () => attempt(toggle(), "The setting could not be saved."),
+    },
+  ];
+}

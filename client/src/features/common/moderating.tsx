@@ -1,0 +1,59 @@
+/** What views of messages need for owners' deletions, announcement channels and blocking. */
+import { type ReactNode, useState } from "react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { Message } from "../../runtime/api/chat.ts";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { useObservable, useShown } from "../../ui/observable.ts";
+import { useSpace } from "./app-context.ts";
+
+/** False in a conversation, although every participant has the owner's role there. */
+export function useMayModerate(): boolean {
+  const space = useSpace();
+  return useObservable(space.myRole) === "owner" && space.within === undefined;
+}
+
+export function useMayPost(channel: DocumentId): boolean {
+  const space = useSpace();
+  const role = useObservable(space.myRole);
+  const isRestricted = useShown(space.channels, (rows) =>
+    rows.some(({ id, isAnnouncementOnly }) => id === channel && isAnnouncementOnly === true),
+  );
+  return role === "owner" || (role === "editor" && !isRestricted);
+}
+
+export const deletedText = (message: Message, noun = "Message"): string =>
+  `${noun} ${message.isRemovedByOwner === true ? "removed by an owner" : "deleted"}`;
+
+interface UnlessBlockedProps {
+  readonly message: Message;
+  /** Of the line that replaces the content. */
+  readonly id?: string;
+  readonly isStop?: boolean;
+  readonly children: ReactNode;
+}
+
+/** Collapses a blocked member's message until the user asks for it. */
+export function UnlessBlocked({
+  message,
+  id,
+  isStop = true,
+  children,
+}: UnlessBlockedProps): ReactNode {
+  const [isShown, setShown] = useState(false);
+  if (message.isBlocked !== true || message.isDeleted) return children;
+  return (
+    <>
+      <p className="message-marks" id={isShown ? undefined : id}>
+        Blocked message
+        <BareButton
+          className="message-edited"
+          excludeFromTabOrder={!isStop}
+          onPress={() => setShown(!isShown)}
+        >
+          {isShown ? "Hide" : "Show"}
+        </BareButton>
+      </p>
+      {isShown && children}
+    </>
+  );
+}

@@ -1,0 +1,69 @@
+/** Blocking and unblocking members. */
+import { Ban } from "lucide-react";
+import type { ReactNode } from "react";
+import type { MemberRow } from "../../runtime/api/members.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import type { MenuEntry } from "../../ui/menu.tsx";
+import { tell } from "../../ui/notices.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+
+const notSaved = "The setting could not be saved.";
+
+async function setBlocked(
+  space: Space,
+  { id, name }: Pick<MemberRow, "id" | "name">,
+  isBlocked: boolean,
+): Promise<void> {
+  await (await space.moderation()).setBlocked(id, isBlocked);
+  tell(isBlocked ? `You blocked ${name}. They are not told.` : `You unblocked ${name}.`);
+}
+
+export function useBlockEntry(member: MemberRow): MenuEntry {
+  const space = useSpace();
+  const { go } = useWays();
+  const isBlocked = useObservable(space.blocked).has(member.id);
+  const toggle = async (): Promise<void> => {
+    await setBlocked(space, member, !isBlocked);
+    if (space.within !== undefined && space.conversation.get() === undefined) {
+      go({ kind: "space", space: space.within, list: "channels" });
+    }
+  };
+  return {
+    id: "block",
+    label: isBlocked ? "Unblock" : "Block",
+    icon: <Ban aria-hidden />,
+    onAction: () => attempt(toggle(), notSaved),
+  };
+}
+
+/** Includes former members, with whom a direct conversation can continue. */
+export function BlockedMembers(): ReactNode {
+  const space = useSpace();
+  const blocked = useObservable(space.blocked);
+  const members = space.authors().filter(({ id }) => blocked.has(id));
+  if (members.length === 0) return null;
+  return (
+    <section className="panel-section" aria-label="Blocked by you">
+      <h3 className="panel-heading">Blocked by you</h3>
+      <ul className="members stack">
+        {members.map((member) => (
+          <li key={member.id} className="member">
+            <div className="row-text">
+              <bdi className="truncated member-name">{member.name}</bdi>
+            </div>
+            <Button
+              size="small"
+              label={`Unblock ${member.name}`}
+              onPress={() => attempt(setBlocked(space, member, false), notSaved)}
+            >
+              Unblock
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
