@@ -11,6 +11,7 @@ import { invite, member, replica, Story } from "./membership-story.contract.ts";
 import { newSpace, type NewSpace } from "./new-space.ts";
 import { newKeys, type NewKeys, saltOf } from "./rotation.ts";
 import { isSplit, joinedKeys, writingKey } from "./writing-key.ts";
+import { isExposed } from "./denials.ts";
 
 let next = 1;
 const random = {
@@ -264,4 +265,65 @@ it("is found at once, however often keys have changed", async () => {
   }));
   expect(writingKey(suite, story.membership, row, keys)).toEqual(keys.at(-1));
   expect(joinedKeys(suite, row, keys)).toEqual([]);
+});
+
+const phone = "f".repeat(32) as DeviceId;
+
+/** The membership once `a` has revoked a device that wrote the log of `d`. */
+function withRevoked(device = phone) {
+  const { membership } = story;
+  const replicas = membership.members.get(people.d)?.replicas ?? [];
+  const since = { id: { replica: log("a"), seq: 1, index: 0 }, lamport: 1 };
+  const proof = new Uint8Array();
+  const revoked = {
+    member: people.a,
+    device,
+    proof,
+    replicas,
+    since,
+    isLogged: true,
+    isConfirmed: true,
+  };
+  return { ...membership, revoked: [revoked] };
+}
+
+function denied(by: Name, { contentKey }: NewKeys): Epoch | undefined {
+  const epoch = epochs.all.find(({ salt }) => salt === toHex(saltOf(suite, contentKey)));
+  return (
+    epoch && Object.assign(epoch, { denials: [{ device: phone, reason: "revoked", by: log(by) }] })
+  );
+}
+
+const writesRevoked = (...keys: readonly NewKeys[]) =>
+  writingKey(
+    suite,
+    withRevoked(),
+    epochs.all,
+    [space, ...keys].map(({ contentKey }) => contentKey),
+  );
+
+it.each([0, 1] as const)("is rival %i if that one denies a revoked device", async (at) => {
+  const rivals = [await change(first(), "abc"), await change(first(), "abc")] as const;
+  denied("a", rivals[at]);
+  expect(writesRevoked(...rivals)).toEqual(rivals[at].contentKey);
+});
+
+it("is a revoked device's key only until another denies it, however long its chain", async () => {
+  const one = await change(first(), "abc");
+  const two = await change(one, "abc");
+  const three = await change(two, "abc");
+  for (const keys of [two, three]) saidBy("d", keys, story.name(log("d"), "Garden"));
+  expect(writesRevoked(one, two, three)).toEqual(three.contentKey);
+  const safe = await change(one, "abc");
+  denied("a", safe);
+  expect(writesRevoked(one, two, three, safe)).toEqual(safe.contentKey);
+});
+
+it("trusts no denial by the revoked device or a non-owner, and no revocation of another member's device", async () => {
+  const keys = await change(first(), "abc");
+  const membership = { ...withRevoked(), owners: [people.a, people.d] };
+  const exposed = (["a", "b", "d"] as const).map((by) => isExposed(membership, denied(by, keys)));
+  expect(exposed).toEqual([false, true, true]);
+  const bens = membership.members.get(people.b)?.replicas[0]?.device;
+  expect(isExposed(withRevoked(bens), undefined)).toBe(false);
 });
