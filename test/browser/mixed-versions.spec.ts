@@ -10,6 +10,7 @@ import { confirmSnapshot, prune } from "../upgrade/snapshots.ts";
 import type { DeviceTab } from "./harness/device.ts";
 import { test } from "./harness/test.ts";
 import { openDeviceOf, startRelayOf } from "./harness/versions.ts";
+import { chooseInChannelMenu, deleteMessage } from "./harness/menus.ts";
 
 const lastRelease = "cf74387b";
 const versions = ["released", "current"] as const;
@@ -181,3 +182,26 @@ async function exchange(first: DeviceTab, second: DeviceTab, text: string): Prom
   await second.say(`${text}!`);
   await expect(first.message(`${text}!`)).toBeVisible();
 }
+
+test("a released device keeps syncing and confirms snapshots after moderation", async ({
+  browser,
+}) => {
+  await using relay = await startRelayOf(checkouts.current);
+  const owner = await openDeviceOf(checkouts.current, browser, relay, "Ana");
+  const member = await openDeviceOf(checkouts.released, browser, relay, "Ben");
+  await owner.createSpace("Garden");
+  await member.join(await owner.invite());
+  await exchange(owner, member, "Free cruise");
+  await deleteMessage(owner, "Free cruise!");
+  await chooseInChannelMenu(owner, "Make announcement-only");
+  await expect(member.message("This channel is now announcement-only")).toBeVisible();
+  await member.say("Refused");
+  await expect(
+    owner.page.getByRole("article").getByText("Message removed by an owner"),
+  ).toBeVisible({ timeout: 30_000 });
+  await owner.say("News");
+  await expect(member.message("News")).toBeVisible();
+  await expect(member.message("Free cruise!")).toBeVisible();
+  await confirmSnapshot(relay.data, owner.page, member.page);
+  await expect(owner.message("Refused")).toHaveCount(0);
+});
