@@ -30,6 +30,7 @@ import {
 import { query, type Store } from "../upgrade/query.ts";
 import { frequentSweeps, prune } from "../upgrade/snapshots.ts";
 import { type DeviceTab, keepToRelays, openTab } from "./harness/device.ts";
+import { protectWords, readWords, recoverWith, revokeOther } from "./harness/own-devices.ts";
 import { pushWorker, subscribingTo } from "./harness/push.ts";
 import { test } from "./harness/test.ts";
 
@@ -159,6 +160,19 @@ for (const release of releases) {
       await expect(ben.editor).toContainText("Written offline.");
       await ben.openChannel();
       await expect(ben.message("Not sent yet")).toBeVisible();
+    });
+
+    test("an identity, whose words recover it and revoke its first device", async ({ browser }) => {
+      await serveStore("sqlite");
+      const first = await open(browser, "device");
+      const words = await readWords(first);
+      const second = await open(browser);
+      await recoverWith(second, words);
+      await expectWhole(second, await fixture("device-export"));
+      await protectWords(second, words);
+      await expect(second.page.getByText("Can be fully revoked")).toHaveCount(2);
+      await revokeOther(second, words);
+      await expect(first.page.getByText("This device was revoked")).toBeVisible();
     });
 
     test("a PostgreSQL store", async ({ browser }) => {

@@ -4,8 +4,8 @@ import { eventually, openGeneral, type Person, spaceOf, type Talker } from "./ap
 import type { AppWorld, Browser, Tab } from "./app-world.ts";
 import type { Linking } from "@skein/client/runtime/api/devices.ts";
 
-async function begun({ app }: Tab, carried?: string): Promise<Linking> {
-  const linking = await app.link(carried);
+async function begun({ app }: Tab, carried?: string, secret?: string): Promise<Linking> {
+  const linking = await app.link(carried, secret);
   if (linking === "restored" || linking.kind !== "linking") throw new Error("no linking");
   return linking;
 }
@@ -17,9 +17,9 @@ async function digits({ state }: Linking): Promise<string> {
 }
 
 /** A tab in a new browser that is one of whoever is at `tab`. */
-export async function linked(tab: Tab, browser: Browser): Promise<Tab> {
+export async function linked(tab: Tab, browser: Browser, secret?: string): Promise<Tab> {
   const other = await browser.tab();
-  const here = await begun(tab);
+  const here = await begun(tab, undefined, secret);
   const there = await begun(other, here.shown?.link);
   expect(await digits(there)).toBe(await digits(here));
   here.compared(true);

@@ -62,6 +62,13 @@ const NewKeysDialog = later(
   async () => (await import("../features/devices/new-keys-dialog.tsx")).NewKeysDialog,
 );
 
+const RevokeDialog = later(
+  async () => (await import("../features/devices/revoke-dialog.tsx")).RevokeDialog,
+);
+const ProtectDialog = later(
+  async () => (await import("../features/devices/protect-dialog.tsx")).ProtectDialog,
+);
+
 const LeaveSpaceDialog = later(
   async () => (await import("../features/spaces/leave-space.tsx")).LeaveSpaceDialog,
 );
@@ -123,6 +130,10 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
       return <LinkDeviceDialog link={overlay.link} onClose={onClose} />;
     case "sign out":
       return <SignOutDialog device={overlay.device} name={overlay.name} onClose={onClose} />;
+    case "revoke device":
+      return <RevokeDialog {...overlay} onClose={onClose} />;
+    case "protect words":
+      return <ProtectDialog onClose={onClose} />;
     case "new keys":
       return <NewKeysDialog onClose={onClose} />;
     case "backup":

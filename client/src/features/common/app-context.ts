@@ -2,6 +2,7 @@
 import { createContext, useContext } from "react";
 import type { DeviceId, DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "../../runtime/api/app.ts";
+import type { OwnDevice } from "../../runtime/api/devices.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import type { Place } from "../../model/places/place.ts";
 import type { MessagePlace } from "../../model/settings/bookmarks.ts";
@@ -34,6 +35,8 @@ export type Overlay =
   /** `device`: another one of this person's. */
   | { readonly kind: "sign out"; readonly device: DeviceId; readonly name: string }
   | { readonly kind: "new keys" }
+  | ({ readonly kind: "revoke device" } & Pick<OwnDevice, "device" | "name" | "custody">)
+  | { readonly kind: "protect words" }
   | { readonly kind: "recovery words" }
   | { readonly kind: "install" }
   | { readonly kind: "backup" }

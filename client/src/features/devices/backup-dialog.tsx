@@ -7,12 +7,15 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { isoDay } from "../../ui/time-words.ts";
+import { Unlocked } from "./unlocked.tsx";
 import { damageWords } from "./backup-words.ts";
 import { Form, FormError } from "../../ui/form.tsx";
 import { DoneAction } from "../../ui/dialog-actions.tsx";
 
 /** Four short words have as many. */
 const lettersMin = 12;
+
+const fileName = (): string => `skein-${isoDay(Date.now())}.backup`;
 
 type State =
   | { readonly kind: "asking"; readonly problem?: string }
@@ -25,16 +28,16 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
   const [passphrase, setPassphrase] = useState("");
   const [state, setState] = useState<State>({ kind: "asking" });
   const isWriting = state.kind === "writing";
-  const make = async () => {
+  const make = async (secret: string | undefined) => {
     setState({ kind: "writing", what: "the keys" });
-    if ((await app.recoveryWords()) === undefined) {
+    if ((await app.recoveryWords(secret)) === undefined) {
       const problem =
         "Your identity was created before Skein supported backups. Link a second device or export your spaces instead.";
       return setState({ kind: "asking", problem });
     }
     const onSpace = (what: string) => setState({ kind: "writing", what });
-    const backup = await app.backUp({ passphrase, onSpace });
-    saveBlob(backup.file, `skein-${isoDay(Date.now())}.backup`);
+    const backup = await app.backUp({ passphrase, onSpace }, secret);
+    saveBlob(backup.file, fileName());
     setState({ kind: "done", damage: damageWords(backup) });
   };
   return (
@@ -49,50 +52,54 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
           <DoneAction onPress={onClose} />
         </div>
       ) : (
-        <Form
-          className="dialog-content"
-          onSubmit={() => {
-            if (isWriting || passphrase.trim().length < lettersMin) return;
-            make().catch(() =>
-              setState({
-                kind: "asking",
-                problem: "The backup could not be saved. Check that there is enough storage.",
-              }),
-            );
-          }}
-        >
-          <p className="panel-quiet">
-            Save your keys and all spaces on this device, including private conversations and files,
-            in one encrypted file. Use it to continue as {me?.name} on a new device, even without a
-            relay.
-          </p>
-          <TextField
-            label="Passphrase"
-            value={passphrase}
-            onChange={setPassphrase}
-            startsFocused
-            hint="Use at least 12 characters, such as four unrelated words."
-            problem={state.kind === "asking" ? state.problem : undefined}
-          />
-          {isWriting && (
-            <output className="field-hint">
-              Backing up <bdi>{state.what}</bdi> …
-            </output>
-          )}
-          <div className="dialog-actions">
-            <Button look="quiet" onPress={onClose}>
-              Not now
-            </Button>
-            <Button
-              submits
-              look="primary"
-              isBusy={isWriting}
-              isDisabled={passphrase.trim().length < lettersMin}
+        <Unlocked to="make a backup" onClose={onClose}>
+          {(secret) => (
+            <Form
+              className="dialog-content"
+              onSubmit={() => {
+                if (isWriting || passphrase.trim().length < lettersMin) return;
+                make(secret).catch(() =>
+                  setState({
+                    kind: "asking",
+                    problem: "The backup could not be saved. Check that there is enough storage.",
+                  }),
+                );
+              }}
             >
-              Create backup
-            </Button>
-          </div>
-        </Form>
+              <p className="panel-quiet">
+                Save your keys and all spaces on this device, including private conversations and
+                files, in one encrypted file. Use it to continue as {me?.name} on a new device, even
+                without a relay.
+              </p>
+              <TextField
+                label="Passphrase"
+                value={passphrase}
+                onChange={setPassphrase}
+                startsFocused
+                hint="Use at least 12 characters, such as four unrelated words."
+                problem={state.kind === "asking" ? state.problem : undefined}
+              />
+              {isWriting && (
+                <output className="field-hint">
+                  Backing up <bdi>{state.what}</bdi> …
+                </output>
+              )}
+              <div className="dialog-actions">
+                <Button look="quiet" onPress={onClose}>
+                  Not now
+                </Button>
+                <Button
+                  submits
+                  look="primary"
+                  isBusy={isWriting}
+                  isDisabled={passphrase.trim().length < lettersMin}
+                >
+                  Create backup
+                </Button>
+              </div>
+            </Form>
+          )}
+        </Unlocked>
       )}
     </Dialog>
   );

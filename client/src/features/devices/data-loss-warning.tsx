@@ -1,4 +1,4 @@
-/** Warns that Safari erases unused sites, and asks users with a single device to save their recovery words. */
+/** Warns that Safari erases unused sites, and asks users to save recovery words that only one device stores. */
 import { useEffect, useState } from "react";
 import { X } from "lucide-react";
 import type { Observable } from "../../platform/observable.ts";
@@ -23,10 +23,12 @@ export function DataLossWarning() {
   useEffect(() => {
     if (areWordsDue && !hasSeenWords) app.ownDevices().then(setSource, () => {});
   }, [app, areWordsDue, hasSeenWords]);
-  const isOnlyDevice = useMaybeObservable(source)?.filter(({ isTold }) => !isTold).length === 1;
+  const devices = useMaybeObservable(source)?.filter(({ isTold }) => !isTold) ?? [];
+  const isOnlyDevice = devices.length === 1;
+  const hasOnlyCopy = devices.filter(({ custody = "words" }) => custody === "words").length === 1;
 
   const isToInstall = isWebKit && !isInstalled && isInstallDue;
-  if (!isToInstall && (!areWordsDue || hasSeenWords || !isOnlyDevice)) return null;
+  if (!isToInstall && (!areWordsDue || hasSeenWords || !(isOnlyDevice || hasOnlyCopy))) return null;
   return (
     <BarLine>
       <Shape of="alert" />
@@ -38,7 +40,10 @@ export function DataLossWarning() {
           </>
         ) : (
           <>
-            <b>This is your only device.</b> Save your recovery words in case you lose it.
+            <b>
+              {isOnlyDevice ? "This is your only device." : "You have only one managing device."}
+            </b>{" "}
+            Save your recovery words in case you lose it.
           </>
         )}
       </span>

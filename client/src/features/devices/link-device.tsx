@@ -11,6 +11,7 @@ import { Button } from "../../ui/button.tsx";
 import { copyShown } from "../../ui/clipboard.ts";
 import { TextField } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
+import { Unlocked } from "./unlocked.tsx";
 import { RestoreForm } from "./restore-form.tsx";
 import { endedWords, refusedWords } from "./linking-words.ts";
 import type { Linking } from "../../runtime/api/devices.ts";
@@ -25,7 +26,22 @@ export interface LinkDeviceProps {
   readonly onClose: () => void;
 }
 
-export function LinkDevice({ link, onClose }: LinkDeviceProps) {
+export function LinkDevice(props: LinkDeviceProps) {
+  // A new device gets its identity while this is shown.
+  const [wasNew] = useState(useApp().me.get() === undefined);
+  if (wasNew) return <LinkingFlow {...props} secret={undefined} />;
+  return (
+    <Unlocked to="link a device" onClose={props.onClose}>
+      {(secret) => <LinkingFlow {...props} secret={secret} />}
+    </Unlocked>
+  );
+}
+
+function LinkingFlow({
+  link,
+  onClose,
+  secret,
+}: LinkDeviceProps & { readonly secret: string | undefined }) {
   const app = useApp();
   const isNew = useObservable(app.me) === undefined;
   const [linking, setLinking] = useState<Linking>();
@@ -50,7 +66,7 @@ export function LinkDevice({ link, onClose }: LinkDeviceProps) {
   const begin = (carried: string | undefined) => {
     setBusy(true);
     setProblem(undefined);
-    follow(app.link(carried));
+    follow(app.link(carried, secret));
   };
   useEffect(() => {
     isGone.current = false;
@@ -61,8 +77,8 @@ export function LinkDevice({ link, onClose }: LinkDeviceProps) {
   }, []);
   const shows = !isNew && link === undefined;
   useEffect(() => {
-    if (shows) follow(app.link());
-  }, [shows, follow, app]);
+    if (shows) follow(app.link(undefined, secret));
+  }, [shows, follow, app, secret]);
 
   if (linking !== undefined) {
     return (

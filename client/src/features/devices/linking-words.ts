@@ -34,6 +34,6 @@ export function refusedWords(refusal: LinkingRefusal): string {
     case "not here":
       return "These are recovery words. They only work on a device that has not been set up yet.";
     case "not from here":
-      return "Your identity was created before Skein supported linking. Only your first device can link others.";
+      return "Linking needs your recovery words or a managing device, usually the one you set up first.";
   }
 }

@@ -5,11 +5,16 @@ import { useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { useMaybeObservable, useNow } from "../../ui/observable.ts";
+import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
 import { agoWords } from "../../ui/time-words.ts";
 import { outKey, deviceNameKey, type OwnDevice } from "../../runtime/api/devices.ts";
 import { Form } from "../../ui/form.tsx";
+import { later, Meanwhile } from "../../ui/later.tsx";
+import { custodyWords } from "./custody-words.ts";
+import { RevokedHere } from "./revoked-here.tsx";
 import "./own-devices.css";
+
+const FormerDevices = later(async () => (await import("./former-devices.tsx")).FormerDevices);
 
 export function OwnDevices() {
   const { app, show } = useWays();
@@ -21,31 +26,44 @@ export function OwnDevices() {
     );
   }, [app]);
   const devices = useMaybeObservable(source) ?? [];
+  const custody = useObservable(app.custody);
+  const isRevoked = useObservable(app.troubles).some(
+    (each) => each.kind === "access ended" && each.why === "revoked",
+  );
+  if (isRevoked) return <RevokedHere />;
   return (
-    <section className="field" aria-labelledby="own-devices">
-      <h3 className="field-label" id="own-devices">
-        Your devices
-      </h3>
-      <ul className="own-devices">
-        {devices.map((device) => (
-          <Row key={device.device} device={device} />
-        ))}
-      </ul>
-      <div className="button-row">
-        <Button onPress={() => show({ kind: "link device", link: undefined })}>
-          Link a device
-        </Button>
-        <Button onPress={() => show({ kind: "recovery words" })}>Recovery words</Button>
-        <Button onPress={() => show({ kind: "backup" })}>Back up</Button>
-      </div>
-      <p className="field-hint">
-        Anyone who has unlocked one of your devices or has your recovery words can act as you, even
-        after you sign that device out. If that happens, reset your identity.
-      </p>
-      <div className="button-row">
-        <Button onPress={() => show({ kind: "new keys" })}>Reset identity …</Button>
-      </div>
-    </section>
+    <>
+      <section className="field" aria-labelledby="own-devices">
+        <h3 className="field-label" id="own-devices">
+          Your devices
+        </h3>
+        <ul className="own-devices">
+          {devices.map((device) => (
+            <Row key={device.device} device={device} />
+          ))}
+        </ul>
+        <div className="button-row">
+          <Button onPress={() => show({ kind: "link device", link: undefined })}>
+            Link a device
+          </Button>
+          <Button onPress={() => show({ kind: "recovery words" })}>Recovery words</Button>
+          <Button onPress={() => show({ kind: "backup" })}>Back up</Button>
+        </div>
+        <p className="field-hint">
+          Revoke a device that is lost or stolen. Protect your recovery words so that managing
+          devices can be fully revoked too. If someone else has the words, reset your identity.
+        </p>
+        <div className="button-row">
+          {custody !== "keys" && (
+            <Button onPress={() => show({ kind: "protect words" })}>Protect words …</Button>
+          )}
+          <Button onPress={() => show({ kind: "new keys" })}>Reset identity …</Button>
+        </div>
+      </section>
+      <Meanwhile>
+        <FormerDevices />
+      </Meanwhile>
+    </>
   );
 }
 
@@ -83,6 +101,7 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
       <span className="own-device-words">
         <bdi>{name}</bdi>
         <span className="text-aside">{asideWords(own, nowMs)}</span>
+        <span className="text-aside">{custodyWords(own)}</span>
       </span>
       <Button size="small" look="quiet" label={`Rename ${name}`} onPress={() => setDraft(name)}>
         Rename
@@ -105,6 +124,16 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
           onPress={() => attempt(app.setSetting(outKey(device), ""), "That could not be saved.")}
         >
           Cancel sign-out
+        </Button>
+      )}
+      {!isThis && own.custody !== "keys" && (
+        <Button
+          size="small"
+          look="quiet"
+          label={`Revoke ${name}`}
+          onPress={() => show({ kind: "revoke device", device, name, custody: own.custody })}
+        >
+          Revoke …
         </Button>
       )}
     </li>

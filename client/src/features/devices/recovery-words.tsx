@@ -3,6 +3,9 @@ import { useState } from "react";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { DoneAction } from "../../ui/dialog-actions.tsx";
+import { Unlocked } from "./unlocked.tsx";
 import { recoverySeenKey } from "./installation.ts";
 import { FormError } from "../../ui/form.tsx";
 import "./recovery-words.css";
@@ -15,10 +18,10 @@ type Shown =
 export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
   const app = useApp();
   const [shown, setShown] = useState<Shown>({ kind: "asking" });
-  const show = () => {
+  const show = (secret: string | undefined) => {
     // If this is not saved, the reminder just appears again.
     app.setSetting(recoverySeenKey, "1").catch(() => {});
-    app.recoveryWords().then(
+    app.recoveryWords(secret).then(
       (words) =>
         setShown(
           words === undefined ? { kind: "none" } : { kind: "words", words: words.split(" ") },
@@ -26,44 +29,62 @@ export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
       () => setShown({ kind: "none" }),
     );
   };
+  if (useObservable(app.custody) === "none") {
+    return (
+      <Dialog title="Recovery words" onClose={onClose}>
+        <div className="dialog-content">
+          <p>
+            This device does not store your recovery words, so that you can revoke it if it is lost.
+            View them on a managing device, usually the one you set up first.
+          </p>
+          <DoneAction onPress={onClose} />
+        </div>
+      </Dialog>
+    );
+  }
   return (
     <Dialog title="Recovery words" onClose={onClose}>
-      <div className="dialog-content">
-        <p className="panel-quiet">
-          If you lose all your devices, these twelve words restore your identity and every space
-          your relay still has. Write them on paper. Anyone who has them can read and write as you.
-        </p>
-        {shown.kind === "words" && app.isRecoveryRefused() && (
-          <FormError>
-            The relay does not store your list of spaces yet, so these words would restore only your
-            identity. Join a space on this relay, or make a backup.
-          </FormError>
+      <Unlocked to="see the words" onClose={onClose}>
+        {(secret) => (
+          <div className="dialog-content">
+            <p className="panel-quiet">
+              If you lose all your devices, these twelve words restore your identity and every space
+              your relay still has. Write them on paper. Anyone who has them can read and write as
+              you.
+            </p>
+            {shown.kind === "words" && app.isRecoveryRefused() && (
+              <FormError>
+                The relay does not store your list of spaces yet, so these words would restore only
+                your identity. Join a space on this relay, or make a backup.
+              </FormError>
+            )}
+            {shown.kind === "words" && (
+              <ol className="recovery-words" aria-label="Recovery words">
+                {shown.words.map((word, at) => (
+                  // Words may come twice; their places do not change.
+                  <li key={at}>{word}</li>
+                ))}
+              </ol>
+            )}
+            {shown.kind === "none" && (
+              <FormError>
+                Your identity was created before Skein supported recovery words. Link a second
+                device in case you lose this one.
+              </FormError>
+            )}
+            <div className="dialog-actions">
+              {shown.kind === "asking" && (
+                <Button look="primary" startsFocused onPress={() => show(secret)}>
+                  Show the words
+                </Button>
+              )}
+              <Button look={shown.kind === "asking" ? "quiet" : "primary"} onPress={onClose}>
+                {shown.kind === "asking" ? "Not now" : "Done"}
+              </Button>
+            </div>
+          </div>
         )}
-        {shown.kind === "words" && (
-          <ol className="recovery-words" aria-label="Recovery words">
-            {shown.words.map((word, at) => (
-              // Words may come twice; their places do not change.
-              <li key={at}>{word}</li>
-            ))}
-          </ol>
-        )}
-        {shown.kind === "none" && (
-          <FormError>
-            Your identity was created before Skein supported recovery words. Link a second device in
-            case you lose this one.
-          </FormError>
-        )}
-        <div className="dialog-actions">
-          {shown.kind === "asking" && (
-            <Button look="primary" startsFocused onPress={show}>
-              Show the words
-            </Button>
-          )}
-          <Button look={shown.kind === "asking" ? "quiet" : "primary"} onPress={onClose}>
-            {shown.kind === "asking" ? "Not now" : "Done"}
-          </Button>
-        </div>
-      </div>
+      </Unlocked>
     </Dialog>
   );
 }

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { type Overlay, useWays } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { outKey } from "../../runtime/api/devices.ts";
+import { Unlocked } from "./unlocked.tsx";
 import { FormError } from "../../ui/form.tsx";
 
 export interface SignOutDialogProps extends Omit<Extract<Overlay, { kind: "sign out" }>, "kind"> {
@@ -13,41 +13,45 @@ export interface SignOutDialogProps extends Omit<Extract<Overlay, { kind: "sign 
 export function SignOutDialog({ device, name, onClose }: SignOutDialogProps) {
   const { app, show } = useWays();
   const [state, setState] = useState<"asking" | "busy" | "failed">("asking");
-  const signOut = () => {
+  const signOut = (secret: string | undefined) => {
     setState("busy");
-    app.setSetting(outKey(device), String(Date.now())).then(
-      () => show({ kind: "settings", section: "devices" }),
-      () => setState("failed"),
-    );
+    app
+      .deviceManager()
+      .then((manager) => manager.signOut(device, secret))
+      .then(
+        () => show({ kind: "settings", section: "devices" }),
+        () => setState("failed"),
+      );
   };
   return (
     <Dialog title={`Sign out ${name}?`} onClose={onClose}>
-      <div className="dialog-content">
-        <p>
-          The next time Skein connects on that device, it erases all its spaces, keys, notes and
-          messages. It first tries for up to a minute to send unsent changes. Your other devices
-          keep everything.
-        </p>
-        <p className="panel-quiet">
-          Until then, anyone who can unlock that device can read its data. Signing out does not
-          change your keys, so anyone who copied them can still read and write as you. If that is a
-          risk, also reset your identity.
-        </p>
-        {state === "failed" && (
-          <FormError>That could not be saved on this device. Please try again.</FormError>
+      <Unlocked to="sign out a device" onClose={onClose}>
+        {(secret) => (
+          <div className="dialog-content">
+            <p>
+              The next time Skein connects on that device, it erases all its spaces, keys, notes and
+              messages. It first tries for up to a minute to send unsent changes. Your other devices
+              keep everything.
+            </p>
+            <p className="panel-quiet">
+              Until then, anyone who can unlock that device can read its data. Signing out does not
+              change your keys, so anyone who copied them can still read and write as you. If the
+              device is lost or stolen, revoke it.
+            </p>
+            {state === "failed" && (
+              <FormError>That could not be saved on this device. Please try again.</FormError>
+            )}
+            <div className="dialog-actions">
+              <Button startsFocused onPress={() => show({ kind: "settings", section: "devices" })}>
+                Not now
+              </Button>
+              <Button look="danger" isBusy={state === "busy"} onPress={() => signOut(secret)}>
+                Sign out
+              </Button>
+            </div>
+          </div>
         )}
-        <div className="dialog-actions">
-          <Button look="quiet" onPress={() => show({ kind: "new keys" })}>
-            Reset identity …
-          </Button>
-          <Button startsFocused onPress={() => show({ kind: "settings", section: "devices" })}>
-            Not now
-          </Button>
-          <Button look="danger" isBusy={state === "busy"} onPress={signOut}>
-            Sign out
-          </Button>
-        </div>
-      </div>
+      </Unlocked>
     </Dialog>
   );
 }

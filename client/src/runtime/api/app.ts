@@ -11,7 +11,14 @@ import type { Space } from "./space.ts";
 import type { Network } from "./sync.ts";
 import type { NotifyPermission } from "../../platform/ports.ts";
 import type { Backup, BackupOptions } from "./transfer.ts";
-import type { OwnDevice, Linking, LinkingRefusal, Arrival } from "./devices.ts";
+import type {
+  OwnDevice,
+  Linking,
+  LinkingRefusal,
+  Arrival,
+  Custody,
+  DeviceManager,
+} from "./devices.ts";
 import type { WorkJournal } from "./work.ts";
 import type { MessagePlace } from "../../model/settings/bookmarks.ts";
 
@@ -44,19 +51,22 @@ export interface App {
   rename(name: string): Promise<void>;
   /**
    * Makes two devices one person's. `carried`: what the other one shows, as a link or twelve words; without it this
-   * one shows something. Who has no name yet comes back by their recovery words, too.
+   * one shows something. Who has no name yet comes back by their recovery words, too. For `secret`, see `DeviceManager`.
    */
-  link(carried?: string): Promise<Linking | LinkingRefusal | "restored">;
+  link(carried?: string, secret?: string): Promise<Linking | LinkingRefusal | "restored">;
+  readonly custody: Observable<Custody>;
+  deviceManager(): Promise<DeviceManager>;
   /** This one first. */
   ownDevices(): Promise<Observable<readonly OwnDevice[]>>;
   /**
-   * Twelve words by which this person comes back on a new device. Undefined for who came before there were any.
+   * Twelve words by which this person comes back on a new device. Undefined for who came before there were any,
+   * if `secret` is wrong, and without it unless `custody` is `words`.
    */
-  recoveryWords(): Promise<string | undefined>;
+  recoveryWords(secret?: string): Promise<string | undefined>;
   /** Whether the relay refuses the list of spaces that recovery words lead to. */
   isRecoveryRefused(): boolean;
   /** Everything that this device has, sealed under a passphrase. Only for who has recovery words. */
-  backUp(options: BackupOptions): Promise<Backup>;
+  backUp(options: BackupOptions, secret?: string): Promise<Backup>;
   /** On a device that nobody uses yet. Rejects with `CannotOpen` where the file or the passphrase is wrong. */
   restore(file: Blob, options: BackupOptions): Promise<void>;
   /** What a further device knows of its person's spaces, before the first of them is open. */
@@ -197,8 +207,8 @@ export type Trouble =
       readonly space: SpaceTag;
       readonly code: number;
       readonly detail: string;
-      /** An owner removed this person, whose name may not be known; or this device lacks the space's new keys. */
-      readonly why?: "removed" | "new keys";
+      /** An owner removed this person, whose name may not be known; this device lacks new keys; or it was revoked. */
+      readonly why?: "removed" | "new keys" | "revoked";
       readonly by?: string;
     }
   /** The relay takes new spaces only with its operator's token, and this one is new to it. */

@@ -95,6 +95,15 @@ export function troubleWords(
         action: reload,
       };
     case "access ended":
+      if (trouble.why === "revoked") {
+        return {
+          title: "This device was revoked",
+          advice:
+            "It can no longer sync. To use it again, erase it in Settings and link it as a new device.",
+          weight: "serious",
+          action: openSync,
+        };
+      }
       if (trouble.why === "removed") {
         return {
           title: `${trouble.by ?? "An owner"} removed you from ${space}`,

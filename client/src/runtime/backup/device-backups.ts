@@ -32,9 +32,10 @@ export class DeviceBackups {
     this.#network = network;
   }
 
-  async backUp(options: BackupOptions): Promise<Backup> {
+  async backUp(options: BackupOptions, secret?: string): Promise<Backup> {
     const { makeBackup } = await import("./backup.ts");
-    const backup = await makeBackup(this.#device, this.#account.current, options, {
+    const me = await this.#account.unlocked(secret);
+    const backup = await makeBackup(this.#device, me, options, {
       mend: (space, replica, seq) => this.#link.wish({ kind: "mend", space, replica, seq }),
       isAlone: (space) =>
         (this.#held.space(space)?.core ?? this.#held.core(space))?.isAlone() ?? true,

@@ -42,6 +42,7 @@ export async function restoreErased(
       identityRecords(kv).put(tx, "identity", {
         name: me.name,
         ...(me.seed && { seed: me.seed }),
+        ...(me.sealedSeed && { sealedSeed: me.sealedSeed }),
         ...(me.member && { member: storeKeys(suite, me.member) }),
         device: storeKeys(suite, me.device),
         deviceCertificate: me.deviceCertificate,

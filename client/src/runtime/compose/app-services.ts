@@ -67,6 +67,7 @@ export class AppServices {
       person: {
         me: () => this.account.current,
         called: (name) => this.account.called(name),
+        reload: () => this.account.readRecords(),
         forget: () => {
           const signedOutAtMs = device.env.clock.now();
           return lock.erase((tx) => this.settingsRecord.begin(tx, { signedOutAtMs }));

@@ -20,7 +20,15 @@ import type {
   Trouble,
 } from "../api/app.ts";
 import type { NewConversation, SavedList } from "../api/chat.ts";
-import type { LockedDoor, OwnDevice, Linking, LinkingRefusal, Arrival } from "../api/devices.ts";
+import type {
+  LockedDoor,
+  OwnDevice,
+  Linking,
+  LinkingRefusal,
+  Arrival,
+  Custody,
+  DeviceManager,
+} from "../api/devices.ts";
 import type { AskedRow, InvitePreview, InviteRefusal } from "../api/invites.ts";
 import type { Network } from "../api/sync.ts";
 import type { Backup, BackupOptions } from "../api/transfer.ts";
@@ -79,6 +87,7 @@ export class LiveApp implements App {
   readonly me: Observable<Me | undefined>;
   readonly spaces: Observable<readonly SpaceSummary[]>;
   readonly asked: Observable<readonly AskedRow[]>;
+  readonly custody: Observable<Custody>;
   readonly lock: DeviceLock;
   readonly bookmarks: Observable<readonly MessagePlace[]>;
   readonly away: Observable<readonly SpacePutAway[]>;
@@ -97,6 +106,7 @@ export class LiveApp implements App {
     this.#services = services;
     this.lock = lock;
     this.me = services.account.me;
+    this.custody = services.account.custody;
     this.spaces = services.held.summaries;
     this.away = services.held.away;
     this.isWhole = services.held.isWhole;
@@ -159,16 +169,16 @@ export class LiveApp implements App {
     return this.#services.account.introduce(name);
   }
 
-  recoveryWords(): Promise<string | undefined> {
-    return this.#services.account.recoveryWords();
+  recoveryWords(secret?: string): Promise<string | undefined> {
+    return this.#services.account.recoveryWords(secret);
   }
 
   isRecoveryRefused(): boolean {
     return this.#services.account.isRecoveryRefused();
   }
 
-  link(carried?: string): Promise<Linking | LinkingRefusal | "restored"> {
-    return this.#services.account.link(carried);
+  link(carried?: string, secret?: string): Promise<Linking | LinkingRefusal | "restored"> {
+    return this.#services.account.link(carried, secret);
   }
 
   async rename(name: string): Promise<void> {
@@ -181,6 +191,10 @@ export class LiveApp implements App {
   async ownDevices(): Promise<Observable<readonly OwnDevice[]>> {
     const { ownDevices } = await import("../devices/own-devices.ts");
     return ownDevices(...personalSpace(this.#services.held), this.#services.link.status);
+  }
+
+  deviceManager(): Promise<DeviceManager> {
+    return this.#services.account.manager();
   }
 
   async arrival(): Promise<Observable<Arrival>> {
@@ -197,10 +211,8 @@ export class LiveApp implements App {
     return openSavedList(this, space);
   }
 
-  async setSetting(key: string, value: string): Promise<void> {
-    const personal = this.#services.held.personal.get();
-    if (personal === undefined) throw new Error("settings before the first name");
-    await personal.set(key, value);
+  setSetting(key: string, value: string): Promise<void> {
+    return this.#services.account.setSetting(key, value);
   }
 
   async notifyPermission(asks: boolean): Promise<NotifyPermission> {
@@ -273,8 +285,8 @@ export class LiveApp implements App {
 
   // Storage
 
-  backUp(options: BackupOptions): Promise<Backup> {
-    return this.#services.backups.backUp(options);
+  backUp(options: BackupOptions, secret?: string): Promise<Backup> {
+    return this.#services.backups.backUp(options, secret);
   }
 
   restore(file: Blob, options: BackupOptions): Promise<void> {

@@ -24,7 +24,7 @@ export interface TabRoleOptions {
   readonly offline: Cell<boolean>;
   readonly relayOnly: Cell<boolean>;
   /** What the person's other devices may have done to this one. */
-  readonly person: Pick<OwnSpacesHost, "me" | "called" | "forget">;
+  readonly person: Pick<OwnSpacesHost, "me" | "called" | "forget" | "reload">;
 }
 
 export class TabRole {

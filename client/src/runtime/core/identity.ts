@@ -1,7 +1,7 @@
 /**
  * Who this device is: the person's name and member keys, and this device's own keys with their certificate.
  * The device's secrets are handles that the browser keeps to itself (web-suite.ts); the member's are bytes, a seed,
- * because they go to the person's other devices and are shown as words. Written once, when the person gives a
+ * because they are shown as words. Only managing devices store it (custody.ts). First written when the person gives a
  * name (beginnings.ts) or links the device to another one (linking.ts).
  */
 import type { AgreementPair, SigningPair } from "@skein/shared/crypto/suite.ts";
@@ -17,15 +17,18 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
+import type { Custody } from "../api/devices.ts";
 import type { StorableKey, WebSuite } from "../crypto/web-suite.ts";
 
 export interface OwnIdentity {
   readonly name: string;
   /**
-   * What the member keys follow from. Undefined for people who came before there were seeds: then `member` has
-   * their keys, on the first of their devices alone.
+   * What the member keys follow from. Undefined on a linked device, and for people who came before there were
+   * seeds: then `member` has their keys, on the first of their devices alone.
    */
   readonly seed: Uint8Array<ArrayBuffer> | undefined;
+  /** The seed under a passphrase, in the format of a backup file. */
+  readonly sealedSeed?: Uint8Array<ArrayBuffer> | undefined;
   readonly member: Identity | undefined;
   readonly memberKeys: IdentityKeys;
   /** The person had another device before this one. */
@@ -49,11 +52,18 @@ interface StoredKeys {
 export interface StoredIdentity {
   readonly name: string;
   readonly seed?: Uint8Array<ArrayBuffer>;
+  readonly sealedSeed?: Uint8Array<ArrayBuffer>;
   /** In form 1 always, and since then never of a new one. */
   readonly member?: StoredKeys;
   readonly device: StoredKeys;
   readonly deviceCertificate: Uint8Array;
   readonly isFurther?: boolean;
+}
+
+export function custodyOf(me: OwnIdentity | undefined): Custody {
+  if (me?.seed !== undefined) return "words";
+  if (me?.sealedSeed !== undefined) return "passphrase";
+  return me?.member === undefined ? "none" : "keys";
 }
 
 const key = "identity";
@@ -96,11 +106,11 @@ export async function restoreIdentity(
     stored.member && restoreKeys(suite, stored.member),
     restoreKeys(suite, stored.device),
   ]);
-  const { name, seed, deviceCertificate } = stored;
+  const { name, seed, sealedSeed, deviceCertificate } = stored;
   const certificate = parseDeviceCertificate(deviceCertificate);
   if (isMalformed(certificate)) throw certificate;
   return {
-    ...{ name, seed, member, device, deviceCertificate },
+    ...{ name, seed, sealedSeed, member, device, deviceCertificate },
     memberKeys: certificate.member,
     isFurther: stored.isFurther ?? false,
     memberId: memberIdOf(suite, certificate.member),

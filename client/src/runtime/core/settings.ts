@@ -47,6 +47,15 @@ export class PersonalSettings {
     this.ready = this.load();
   }
 
+  get core(): SpaceCore {
+    return this.#core;
+  }
+
+  /** The log that holds the current value. */
+  logOf(key: string): Stamp["id"]["replica"] | undefined {
+    return this.#settings.get(key)?.id.replica;
+  }
+
   get(key: string): Observable<string | undefined> {
     let setting = this.#byKey.get(key);
     if (setting === undefined) {

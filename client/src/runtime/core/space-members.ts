@@ -26,6 +26,7 @@ export class SpaceMembers {
       suite: device.suite,
       space: tag,
       ...foundingOf(record.get()),
+      ...(record.get().kind === "personal" && { soleMember: core.me }),
     });
     this.gate = {
       know: (branch, signer) => this.knowBranch(branch, signer),

@@ -5,7 +5,9 @@
  */
 import type { AccessSeeds } from "@skein/shared/crypto/access-keys.ts";
 import { makeReplicaCertificate } from "@skein/shared/crypto/identity.ts";
-import type { Kv } from "@skein/shared/device/kv.ts";
+import { beginningWith } from "@skein/shared/device/key.ts";
+import type { Kv, Writing } from "@skein/shared/device/kv.ts";
+import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
@@ -63,6 +65,10 @@ export interface SpaceRecord extends Stay {
     readonly counts: Readonly<Record<MemberId, number>>;
     readonly own: readonly DeviceId[];
   };
+  /** Left from another device: its rows and former record stay until then (retained-spaces.ts). */
+  readonly retained?: { readonly untilMs: number; readonly record: SpaceRecord } | undefined;
+  /** It was retained once, and goes on with the same rows. */
+  readonly isReopened?: boolean;
   /** Links made on this device, which nobody else can show again. */
   readonly links: readonly OwnLink[];
 }
@@ -99,10 +105,22 @@ export interface OwnLink {
 
 export const spaceRecords = (kv: Kv): Records<SpaceTag, SpaceRecord> => new Records(kv, "spaces");
 
+/** Everything but its record. */
+export function deleteSpaceRows(tx: Writing, tag: SpaceTag): void {
+  const kept: readonly string[] = [stores.meta, stores.spaces, stores.leadership];
+  const { from, before } = beginningWith(tag);
+  for (const store of deviceStores.filter((each) => !kept.includes(each))) {
+    tx.delete(store, tag);
+    tx.deleteRange(store, from, before);
+  }
+}
+
 export class SpaceRecords {
+  readonly #kv: Kv;
   readonly #records: Records<SpaceTag, SpaceRecord>;
 
   constructor(kv: Kv) {
+    this.#kv = kv;
     this.#records = spaceRecords(kv);
   }
 
@@ -115,10 +133,21 @@ export class SpaceRecords {
    * is there again.
    */
   async add(tag: SpaceTag, record: SpaceRecord): Promise<SpaceRecord> {
+    // Retained rows belong to the former replica.
+    if ((await this.#records.get(tag))?.retained !== undefined) await this.endRetention(tag);
     const kept = await this.#records.update(tag, (held) =>
       held === undefined || isLetGo(held) ? record : held,
     );
     return kept ?? record;
+  }
+
+  endRetention(tag: SpaceTag): Promise<void> {
+    return this.#kv.write(deviceStores, "strict", async (tx) => {
+      const held = await this.#records.read(tx, tag);
+      if (held?.retained === undefined) return;
+      deleteSpaceRows(tx, tag);
+      this.#records.put(tx, tag, { ...held, retained: undefined });
+    });
   }
 
   /** Undefined if the space is not kept any more. */

@@ -1,10 +1,10 @@
 /** Manages the identity of this device's user, from the first name or link to signing out. */
-import { Cell, derived, type Observable } from "../../platform/observable.ts";
+import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { Me, Trouble } from "../api/app.ts";
-import type { Linking, LinkingRefusal } from "../api/devices.ts";
+import type { Custody, DeviceManager, Linking, LinkingRefusal } from "../api/devices.ts";
 import { assertName } from "../core/assert-name.ts";
 import type { Device } from "../core/device.ts";
-import { IdentityRecord, type OwnIdentity } from "../core/identity.ts";
+import { custodyOf, IdentityRecord, type OwnIdentity } from "../core/identity.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import { type SpaceDirectory, personalSpace } from "../core/space-directory.ts";
 import type { StorageWatch } from "../core/storage-state.ts";
@@ -13,9 +13,16 @@ import type { StorageWatch } from "../core/storage-state.ts";
 const isOfNobody = ({ kind }: Trouble): boolean =>
   kind === "storage evicted" || kind === "signed out";
 
+const changeable = (me: OwnIdentity | undefined): unknown => [
+  me?.name,
+  custodyOf(me),
+  me?.sealedSeed?.join(),
+];
+
 export class Account {
   readonly identity = new Cell<OwnIdentity | undefined>(undefined);
   readonly me: Observable<Me | undefined>;
+  readonly custody: Observable<Custody> = derived([this.identity], custodyOf);
   readonly record: IdentityRecord;
   readonly #device: Device;
   readonly #held: SpaceDirectory;
@@ -70,8 +77,33 @@ export class Account {
     this.#link.wish({ kind: "name", name });
   }
 
-  async recoveryWords(): Promise<string | undefined> {
-    const { seed } = this.current;
+  /** The identity with its seed, for one action. Rejects if `secret` is wrong. */
+  async unlocked(secret: string | undefined): Promise<OwnIdentity> {
+    const seed = await this.#seed(secret);
+    if (secret !== undefined && seed === undefined)
+      throw new Error("wrong recovery words or passphrase");
+    return { ...this.current, seed };
+  }
+
+  async #seed(secret: string | undefined): Promise<OwnIdentity["seed"]> {
+    if (secret === undefined) return this.current.seed;
+    return (await import("./custody.ts")).unlockSeed(this.#device, this.current, secret);
+  }
+
+  async manager(): Promise<DeviceManager> {
+    const { LiveDeviceManager } = await import("./device-manager.ts");
+    return new LiveDeviceManager(this, personalSpace(this.#held)[1], this.#link.status);
+  }
+
+  async setSetting(key: string, value: string): Promise<void> {
+    const personal = this.#held.personal.get();
+    if (personal === undefined) throw new Error("settings before the first name");
+    if (value === "" || !/^device\/\w+\/out$/u.test(key)) return personal.set(key, value);
+    await (await import("./signed-settings.ts")).setSigned(personal, this.current, key, value);
+  }
+
+  async recoveryWords(secret?: string): Promise<string | undefined> {
+    const seed = await this.#seed(secret);
     return seed && (await import("@skein/shared/space/linking-secret.ts")).wordsOf(seed);
   }
 
@@ -82,13 +114,14 @@ export class Account {
     );
   }
 
-  async link(carried?: string): Promise<Linking | LinkingRefusal | "restored"> {
+  async link(carried?: string, secret?: string): Promise<Linking | LinkingRefusal | "restored"> {
     const { beginLinking } = await import("./linking.ts");
-    const identity = this.identity.get();
+    const identity = this.identity.get() && (await this.unlocked(secret));
     return beginLinking(
       {
         ...{ device: this.#device, identity },
         personal: identity && personalSpace(this.#held)[0].record.get(),
+        settings: this.#held.personal.get(),
         onLinked: () => this.linked(),
       },
       carried,
@@ -108,7 +141,8 @@ export class Account {
   async readRecords(): Promise<void> {
     const [identity, records] = await Promise.all([this.record.read(), this.#held.records()]);
     const before = this.identity.get();
-    if (identity !== undefined && identity.name !== before?.name) this.identity.set(identity);
+    if (identity !== undefined && !sameValue(changeable(identity), changeable(before)))
+      this.identity.set(identity);
     if (identity !== undefined) this.#device.troubles.over(isOfNobody);
     await this.#held.follow(records);
     this.#device.troubles.storage("records", undefined);

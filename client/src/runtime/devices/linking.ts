@@ -3,8 +3,8 @@
  * a name hands over, who has none takes. Both meet at the relay for as long as it takes.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
-import { makeDeviceCertificate, newIdentity } from "@skein/shared/crypto/identity.ts";
-import { memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
+import { deviceIdOf, makeDeviceCertificate, newIdentity } from "@skein/shared/crypto/identity.ts";
+import { seedsForRole } from "@skein/shared/crypto/access-keys.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { verifyCertificateChain } from "@skein/shared/protocol/access.ts";
 import type { LinkingGrant } from "@skein/shared/space/linking-message.ts";
@@ -24,6 +24,9 @@ import { type NewSpace, spaceOfSecret } from "@skein/shared/space/new-space.ts";
 import { type RelayOrigin, relayName, relayOrigin } from "../../transport/address.ts";
 import { Meeting } from "../../transport/meeting.ts";
 import { newPerson } from "./beginnings.ts";
+import { memberOf } from "./custody.ts";
+import { custodyKey } from "./device-requests.ts";
+import type { PersonalSettings } from "../core/settings.ts";
 import type { Device } from "../core/device.ts";
 import {
   identityRecords,
@@ -47,6 +50,7 @@ export interface LinkingPlace {
   readonly identity: OwnIdentity | undefined;
   /** Of the personal space. */
   readonly personal: SpaceRecord | undefined;
+  readonly settings?: PersonalSettings | undefined;
   /** This device has a person now. */
   readonly onLinked: () => Promise<void>;
 }
@@ -210,7 +214,7 @@ const askAgainMs = 10_000;
 const tryAgainMs = 2_000;
 
 async function partyOf(
-  { device, identity, personal, onLinked }: LinkingPlace,
+  { device, identity, personal, settings, onLinked }: LinkingPlace,
   options: LinkingOptions,
 ): Promise<LinkingHost | LinkingGuest> {
   const { suite } = device;
@@ -230,15 +234,20 @@ async function partyOf(
     });
   }
   if (personal === undefined) throw new Error("a person without a personal space");
-  const { seed, memberKeys, name } = identity;
-  const member = seed === undefined ? identity.member : await memberOfSeed(suite, seed);
-  if (member === undefined) throw new Error("a person without member keys");
+  const { memberKeys, name } = identity;
+  const member = await memberOf(device, identity);
   return new LinkingHost({
     ...{ ...options, member: memberKeys },
-    grant: async (keys) => ({
-      deviceCertificate: await makeDeviceCertificate(suite, member, keys),
-      ...{ seed, name, personal: keysOf(personal) },
-    }),
+    grant: async (keys) => {
+      // Recorded first, so that the new device can never pass for an older app with the seed.
+      await settings?.set(custodyKey(deviceIdOf(suite, keys)), "none");
+      const opens = keysOf(settings?.core.record.get() ?? personal);
+      return {
+        deviceCertificate: await makeDeviceCertificate(suite, member, keys),
+        ...{ seed: undefined, name },
+        personal: { ...opens, seeds: seedsForRole(opens.seeds, "editor") },
+      };
+    },
   });
 }
 

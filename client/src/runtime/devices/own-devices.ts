@@ -3,10 +3,11 @@ import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { Device } from "../core/device.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import { goneKey } from "./signed-out.ts";
+import { custodyKey, forgetKey, hasErasedItself } from "./device-requests.ts";
+import { authorOf } from "./signed-settings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
-import { outKey, deviceNameKey, type OwnDevice } from "../api/devices.ts";
+import { type Custody, outKey, deviceNameKey, type OwnDevice } from "../api/devices.ts";
 
 /** @public */
 export { deviceNameKey, type OwnDevice } from "../api/devices.ts";
@@ -42,9 +43,10 @@ export function ownDevices(
       const facts = spaces.get(core.tag)?.presence ?? [];
       const own = new Map<DeviceId, OwnDevice>();
       for (const { device, replica } of members.get(core.me)?.replicas ?? []) {
-        if (settings.has(goneKey(device))) continue;
+        if (hasErasedItself(personal, device)) continue;
         const heard = facts.find((fact) => fact.replica === replica);
         const times = [Number(settings.get(seenKey(device)) ?? 0), heard?.heardAtMs ?? 0];
+        const custody = reportedCustody(personal, device);
         own.set(device, {
           device,
           name: settings.get(deviceNameKey(device)) ?? "A device",
@@ -52,12 +54,21 @@ export function ownDevices(
           isHere: replica === core.replica || (heard?.presence ?? "offline") !== "offline",
           isTold: settings.has(outKey(device)),
           seenAtMs: Math.max(...times) || undefined,
+          custody,
+          isForgetting: (custody ?? "words") === "words" && settings.has(forgetKey(device)),
         });
       }
       return [...own.values()].sort((a, b) => Number(b.isThis) - Number(a.isThis));
     },
     sameValue,
   );
+}
+
+export function reportedCustody(personal: PersonalSettings, device: DeviceId): Custody | undefined {
+  const key = custodyKey(device);
+  if (authorOf(personal, key) !== device) return undefined;
+  const value = personal.get(key).get();
+  return (["words", "passphrase", "none", "keys"] as const).find((each) => each === value);
 }
 
 const browsers = [

@@ -17,17 +17,21 @@ import {
   ownSpaceKey,
   tagOfOwnSpace,
 } from "@skein/shared/space/own-space.ts";
-import { nextStep } from "@skein/shared/space/parting.ts";
+import { isLetGo, nextStep } from "@skein/shared/space/parting.ts";
 import { relayOrigin } from "../../transport/address.ts";
 import type { Device } from "../core/device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
-import { copySeeds } from "../invites/invites.ts";
+import { copySeeds, fits } from "../invites/invites.ts";
 import { addressesToHand, keysToHand, shownKeys, withKeysOfRelay } from "../core/key-record.ts";
 import { type Observable, sameValue, Soon } from "../../platform/observable.ts";
 import { awaitsAddress, movedRecord } from "../relays/moved-record.ts";
 import { tellOfDevice } from "./own-devices.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import { isSignedOut } from "./signed-out.ts";
+import { cancelForgedSignOuts, mustSignOut, updateCustody } from "./device-requests.ts";
+import { updateAdminKey } from "./personal-keys.ts";
+import { reopenSpace, retainSpace } from "./retained-spaces.ts";
+import { mayListKeys } from "./safe-listing.ts";
+import { isByRevoked, isSigned, setSigned } from "./signed-settings.ts";
 import { signOut } from "./signing-out.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
@@ -49,6 +53,8 @@ export interface OwnSpacesHost {
   readonly status: Observable<LeaderStatus>;
   /** Another device has signed this one out: nothing stays on it. */
   forget(): Promise<void>;
+  /** Reads the identity and the space records again. */
+  reload?(): Promise<void>;
 }
 
 const lookEveryMs = 100;
@@ -61,6 +67,8 @@ export class OwnSpaces {
   readonly #look = Soon.serial(lookEveryMs, () => this.#run());
   readonly #followed = new Map<SpaceCore, () => void>();
   readonly #undo: (() => void)[] = [];
+  /** Spaces whose keys wait to be listed. */
+  readonly #withheld = new Set<SpaceTag>();
   #unfollowSettings: () => void = () => {};
   #closed = false;
 
@@ -72,6 +80,7 @@ export class OwnSpaces {
     this.#records = new SpaceRecords(device.kv);
     this.#undo.push(
       cores.subscribe(() => this.#follow()),
+      host.status.subscribe(() => this.#retryWithheld()),
       host.personal.subscribe(() => this.#follow()),
     );
     this.#follow();
@@ -86,11 +95,24 @@ export class OwnSpaces {
   #follow(): void {
     const ask = () => this.#look.ask();
     for (const core of this.#cores.get()) {
-      if (!this.#followed.has(core)) this.#followed.set(core, core.record.subscribe(ask));
+      if (this.#followed.has(core)) continue;
+      const stops = [
+        core.record.subscribe(ask),
+        core.membership.subscribe(ask),
+        core.onApplied.on((entries) => {
+          if (entries.some(({ document }) => document === core.documents.membership))
+            this.#retryWithheld();
+        }),
+      ];
+      this.#followed.set(core, () => stops.forEach((stop) => stop()));
     }
     this.#unfollowSettings();
     this.#unfollowSettings = this.#host.personal.get()?.changed.subscribe(ask) ?? (() => {});
     ask();
+  }
+
+  #retryWithheld(): void {
+    if (this.#withheld.size > 0) this.#look.ask();
   }
 
   async #run(): Promise<void> {
@@ -107,37 +129,84 @@ export class OwnSpaces {
   }
 
   async #compare(personal: PersonalSettings): Promise<void> {
+    await updateCustody(personal, () => this.#reload());
+    await updateAdminKey(personal.core);
+    // This device was revoked.
+    if (!personal.core.mayWrite) return;
+    await cancelForgedSignOuts(personal);
     const me = this.#host.me();
-    if (isSignedOut(personal.all.get(), me.deviceId)) {
-      await signOut({
-        ...{ device: this.#device, me: me.deviceId, cores: this.#cores, personal },
-        status: this.#host.status,
-        forget: () => this.#host.forget(),
-        isClosed: () => this.#closed,
-      });
-      if (this.#closed) return;
-    }
     await tellOfDevice(this.#device, personal, me.deviceId);
     const name = personal.get(nameKey).get();
     if (name !== undefined) await this.#host.called(name);
     // A further device waits for what the first one says.
     else if (!me.isFurther) await personal.setFirst(nameKey, me.name);
+    const isOut = await mustSignOut(personal, me.deviceId);
+    const isConnected =
+      this.#host.status.get().spaces.get(personal.core.tag)?.network.kind === "connected";
+    await this.#compareSpaces(personal, isOut);
+    // A space that was created offline must be listed before this device is erased.
+    if (!isOut || this.#closed || (this.#withheld.size > 0 && !isConnected)) return;
+    await signOut({
+      ...{ device: this.#device, me: me.deviceId, cores: this.#cores, personal },
+      status: this.#host.status,
+      forget: () => this.#host.forget(),
+      isClosed: () => this.#closed,
+    });
+  }
+
+  async #compareSpaces(personal: PersonalSettings, isOut: boolean): Promise<void> {
+    this.#withheld.clear();
     const records = await this.#records.all();
     const recordByTag = new Map(records.map(({ key, value }) => [key, value]));
     const listed = [...personal.bytes.keys()].flatMap((key) => tagOfOwnSpace(key) ?? []);
     for (const tag of new Set([...recordByTag.keys(), ...listed])) {
       if (this.#closed) return;
-      const [record, there] = [recordByTag.get(tag), listedIn(personal, tag)];
+      const record = recordByTag.get(tag);
+      const there = trustedListing(personal, tag, record);
       // What a newer version has written stays as it is.
       if (record?.kind === "personal" || there === "unknown") continue;
       const within = record?.within ?? (there?.state === "in" ? there.within : undefined);
       const step = nextStep(record, there?.state ?? "nothing", within && recordByTag.get(within));
-      if (step === "list as left") await this.#list(personal, tag, { state: "left" });
+      if (step === "enter" && there?.state === "in" && !isOut) {
+        if (record?.retained === undefined) await this.#enter(tag, there);
+        else await this.#reopen(tag, there.keys);
+      }
+      if (record === undefined || record.retained !== undefined) continue;
+      if (step === "list") await this.#level(personal, tag, record, there);
+      else if (step === "list as left") await this.#listAsLeft(personal, tag, record);
+      // It changes the records of conversations too.
+      else if (step === "follow" && (await this.#retains(personal, tag, record)))
+        return this.#compareSpaces(personal, isOut);
       if (step === "list as left" || step === "follow") await this.#host.follow(tag);
-      else if (step === "enter" && there?.state === "in") await this.#enter(tag, there);
-      else if (step === "list" && record !== undefined)
-        await this.#level(personal, tag, record, there);
     }
+  }
+
+  /** Signs only what was decided on this device. */
+  #listAsLeft(personal: PersonalSettings, tag: SpaceTag, record: SpaceRecord): Promise<void> {
+    const [key, value] = [ownSpaceKey(tag), encodeOwnSpace({ state: "left" })];
+    if (record.isLeftTold === true) return personal.set(key, value);
+    return setSigned(personal, this.#host.me(), key, value);
+  }
+
+  async #retains(personal: PersonalSettings, tag: SpaceTag, record: SpaceRecord): Promise<boolean> {
+    const isHere = record.left === undefined || record.left === "putting away";
+    if (!isHere || (await isSigned(personal, ownSpaceKey(tag)))) return false;
+    await retainSpace(this.#device, this.#cores.get(), tag);
+    await this.#reload();
+    return true;
+  }
+
+  /** With its old keys alone, the relay would report the person as gone. */
+  async #reopen(tag: SpaceTag, keys: InviteKeys): Promise<void> {
+    const opens = await this.#opens(keys, tag);
+    await reopenSpace(this.#device, tag, (record) =>
+      opens && isAhead(keys, record) ? withOwnKeys(record, keys) : record,
+    );
+    await this.#reload();
+  }
+
+  async #reload(): Promise<void> {
+    await this.#host.reload?.();
   }
 
   async #enter(tag: SpaceTag, space: Extract<OwnSpace, { state: "in" }>): Promise<void> {
@@ -157,12 +226,14 @@ export class OwnSpaces {
     const core = this.#cores.get().find((each) => each.tag === tag);
     // Listed once per move: two devices that disagree would otherwise overwrite each other for ever.
     const hasMoved = record.isMoveUnlisted === true && core !== undefined;
-    if (there?.state !== "in" || isAhead(here.keys, there.keys))
-      await this.#list(personal, tag, here);
-    else {
+    if (there?.state !== "in" || isAhead(here.keys, there.keys)) {
+      if (!(await this.#list(personal, tag, record, here))) return;
+    } else {
       const { addresses } = here.keys;
-      if (hasMoved && !sameValue(addresses, there.keys.addresses))
-        await this.#list(personal, tag, { ...there, keys: { ...there.keys, addresses } });
+      if (hasMoved && !sameValue(addresses, there.keys.addresses)) {
+        const moved = { ...there, keys: { ...there.keys, addresses } };
+        if (!(await this.#list(personal, tag, record, moved))) return;
+      }
       await this.#take(tag, there.keys);
       // A new device can enter a space from the list before the rest of the list has arrived.
       const { relay } = this.#device;
@@ -181,9 +252,11 @@ export class OwnSpaces {
     await core?.changeRecord((held) => ({ ...held, isAnew: undefined }));
   }
 
-  async #opens({ certificates }: InviteKeys, tag: SpaceTag): Promise<boolean> {
-    const chain = await verifyCertificateChain(this.#device.suite, certificates);
-    return chain.kind !== "refused" && chain.space === tag;
+  async #opens(keys: InviteKeys, tag: SpaceTag): Promise<boolean> {
+    const chain = await verifyCertificateChain(this.#device.suite, keys.certificates);
+    return (
+      chain.kind !== "refused" && chain.space === tag && fits(this.#device, keys, chain.newest)
+    );
   }
 
   /** Keys have changed, and another device of this person was given the new ones. */
@@ -196,9 +269,37 @@ export class OwnSpaces {
     await core.changeRecord((record) => (isNewer(record) ? withOwnKeys(record, keys) : record));
   }
 
-  #list(personal: PersonalSettings, tag: SpaceTag, space: OwnSpace): Promise<void> {
-    return personal.set(ownSpaceKey(tag), encodeOwnSpace(space));
+  /** False if the keys have to wait. */
+  async #list(
+    personal: PersonalSettings,
+    tag: SpaceTag,
+    record: SpaceRecord,
+    space: OwnSpace,
+  ): Promise<boolean> {
+    // Added first, so that a change during the check leads to another look.
+    this.#withheld.add(tag);
+    const isSafe = await mayListKeys({
+      ...{ tag, record, personal: personal.core },
+      ...{ cores: this.#cores.get(), status: this.#host.status.get() },
+      isUpdate: record.isAnew !== true && listedIn(personal, tag) !== undefined,
+    });
+    if (!isSafe) return false;
+    this.#withheld.delete(tag);
+    await personal.set(ownSpaceKey(tag), encodeOwnSpace(space));
+    return true;
   }
+}
+
+/** A device that has the space replaces whatever keys a revoked device listed. */
+function trustedListing(
+  personal: PersonalSettings,
+  tag: SpaceTag,
+  record: SpaceRecord | undefined,
+): OwnSpace | "unknown" | undefined {
+  const there = listedIn(personal, tag);
+  const isLeft = there !== "unknown" && there?.state === "left";
+  const isHere = record !== undefined && !isLetGo(record);
+  return isHere && !isLeft && isByRevoked(personal, ownSpaceKey(tag)) ? undefined : there;
 }
 
 /** What opens it, as far as relays know: no replica's secret, and no links. */
@@ -226,7 +327,7 @@ function withOwnKeys(record: SpaceRecord, keys: InviteKeys): SpaceRecord {
   });
 }
 
-function ownSpaceOf(record: SpaceRecord): Extract<OwnSpace, { state: "in" }> | undefined {
+export function ownSpaceOf(record: SpaceRecord): Extract<OwnSpace, { state: "in" }> | undefined {
   const { kind, name, sinceMs, within } = record;
   if (kind === "personal") return undefined;
   return { state: "in", kind, name, sinceMs, within, keys: keysOf(record) };

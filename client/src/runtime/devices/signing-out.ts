@@ -8,7 +8,8 @@ import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { Device } from "../core/device.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import { goneKey, isSignedOut } from "./signed-out.ts";
+import { cancelForgedSignOuts, mustSignOut } from "./device-requests.ts";
+import { goneKey } from "./signed-out.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { outKey } from "../api/devices.ts";
@@ -36,6 +37,7 @@ export async function signOut(place: SigningOut): Promise<void> {
   const core = cores.get().find(({ record }) => record.get().kind === "personal");
   if (core === undefined) return;
   if (!(await untilSent(place, core, () => cores.get()))) return;
+  await cancelForgedSignOuts(personal);
   const { replicas = [] } = core.membership.get().members.get(core.me) ?? {};
   const devices = replicas.map((each) => each.device);
   if (whoStays(devices, personal.all.get()) === me) return personal.set(outKey(me), "");
@@ -51,7 +53,7 @@ async function untilSent(
 ): Promise<boolean> {
   const { clock } = device.env;
   let [leftMs, beforeMs] = [sendsForMs, 0];
-  while (!isClosed() && isSignedOut(personal.all.get(), me)) {
+  while (!isClosed() && (await mustSignOut(personal, me))) {
     const beganAtMs = clock.now();
     const there = status.get().spaces.get(core.tag);
     if (leftMs <= 0 || (there?.equal === true && (await areSent(device, cores())))) return true;

@@ -368,6 +368,8 @@ export class LeaderKeys {
 
   async #seeTo(epochs: Epochs): Promise<void> {
     const { core } = this.#options;
+    // Its devices hold editor keys on purpose, and only the seed rotates it (personal-keys.ts).
+    if (core.record.get().kind === "personal") return;
     const { certificates, seeds, removed: isOver, left, ahead } = core.record.get();
     const epoch = epochs.get(hashOf(core.device.suite, certificates.at(-1)));
     const isUntold = epoch === undefined && certificates.length > 1;

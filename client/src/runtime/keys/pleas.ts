@@ -228,7 +228,8 @@ function roleOf(
   const { members, invites, memberByReplica, events } = core.membership.get();
   const nowMs = core.device.env.clock.now();
   const known = members.get(member);
-  if (known?.hasLeft === false) return known.role;
+  if (known?.hasLeft === false)
+    return core.record.get().kind === "personal" ? "editor" : known.role;
   // Who was removed themselves, and not somebody who had named them: they may have come by a link as well.
   const isRemoved = events.some((event) => event.kind === "removed" && event.member === member);
   if (isRemoved || memberByReplica.has(from)) return undefined;

@@ -4,6 +4,7 @@ import { limits } from "@skein/shared/protocol/limits.ts";
 import { isLetGo } from "@skein/shared/space/parting.ts";
 import type { Network } from "../api/sync.ts";
 import { hashOf, shownKeys } from "../core/key-record.ts";
+import { deriveNextKeys } from "../devices/personal-keys.ts";
 import { sealPlea } from "./pleas.ts";
 import { type LeaderKeysOptions, pleaMsMax, never } from "./key-options.ts";
 
@@ -21,6 +22,9 @@ export class RelayReentry {
   #getInAtMs = never;
   /** What the relay was shown when it refused. */
   #refused = "";
+  #isOutdated = false;
+  /** The keys that the relay called outdated before the last key request. */
+  #outdated = "";
   plea: Uint8Array | undefined;
 
   constructor(options: LeaderKeysOptions) {
@@ -30,6 +34,8 @@ export class RelayReentry {
   seen(network: Network): Network {
     const isShutOut = network.kind === "refused" && network.code === codes.unproven;
     this.#isShutOut = isShutOut;
+    this.#isOutdated = isShutOut && network.reason === "keys have changed";
+    if (network.kind === "connected") this.#outdated = "";
     if (this.#isShutOut && this.#getInAtMs === never && this.#mayPlead) {
       this.#refused = this.shown;
       this.#getInAtMs =
@@ -90,6 +96,13 @@ export class RelayReentry {
       await core.changeRecord((record) => ({ ...record, ahead: undefined }));
       return;
     }
+    // Presenting a derived certificate too early would rotate the relay, so wait for a second refusal.
+    const isCertain = this.#isOutdated && this.#outdated === this.shown;
+    if (isCertain && certificates.length < limits.certificatesMax && (await deriveNextKeys(core))) {
+      this.pleas = 0;
+      return;
+    }
+    this.#outdated = this.#isOutdated ? this.shown : "";
     this.pleas++;
     this.plea = await sealPlea(core);
     if (this.#isShutOut) onAccess();

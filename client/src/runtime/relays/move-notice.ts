@@ -40,6 +40,8 @@ export async function writeMoveNotice(core: SpaceCore, to: RelayOrigin): Promise
 
 /** The latest notice by a current owner. */
 export async function readMoveNotice(core: SpaceCore): Promise<MoveNotice | undefined> {
+  // The personal space follows the others. A notice there could only come from a stolen device.
+  if (core.record.get().kind === "personal") return undefined;
   const operations = await core.device.models.operations(core.tag, core.documents.settings);
   const { memberByReplica } = core.membership.get();
   for (const operation of operations.toSorted(compareStamps).toReversed()) {

@@ -1,14 +1,13 @@
 /** How a device parts with a space. */
 import { outgoingFiles } from "@skein/shared/device/file-shelf.ts";
-import { beginningWith } from "@skein/shared/device/key.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
-import { deviceStores, stores } from "@skein/shared/device/stores.ts";
+import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { BlobId, SpaceTag } from "@skein/shared/id/id.ts";
+import { isLetGo } from "@skein/shared/space/parting.ts";
 import { forgetBeside, namesBeside } from "../core/beside-database.ts";
 import type { Device } from "../core/device.ts";
+import { deleteSpaceRows, SpaceRecords, spaceRecords } from "../core/space-records.ts";
 import { placeKeysOf } from "../../platform/place-keys.ts";
-
-const kept: readonly string[] = [stores.meta, stores.spaces, stores.leadership];
 
 const lookEveryMs = 1_000;
 
@@ -23,16 +22,17 @@ export async function untilFilesAreSent(
   }
 }
 
-/** Takes away all that the device keeps of it, but for the record that says so. */
+/** Takes away all that the device keeps of it, but for the record that says so. A retained space waits. */
 export async function forgetSpace(device: Device, tag: SpaceTag): Promise<void> {
+  const record = await spaceRecords(device.kv).get(tag);
+  // A retained space may have been reopened by another tab since this one closed it.
+  if (record?.isReopened === true && !isLetGo(record)) return;
+  const { retained } = record ?? {};
+  if (retained !== undefined) {
+    if (device.env.clock.now() < retained.untilMs) return;
+    await new SpaceRecords(device.kv).endRetention(tag);
+  }
   for (const name of namesBeside({ device, tag }, "")) forgetBeside({ device, tag }, name);
   for (const key of Object.values(placeKeysOf(tag))) device.platform.marks?.removeItem(key);
-  const scope = deviceStores.filter((store) => !kept.includes(store));
-  await device.kv.write(scope, "strict", async (tx) => {
-    const { from, before } = beginningWith(tag);
-    for (const store of scope) {
-      tx.delete(store, tag);
-      tx.deleteRange(store, from, before);
-    }
-  });
+  await device.kv.write(deviceStores, "strict", async (tx) => deleteSpaceRows(tx, tag));
 }

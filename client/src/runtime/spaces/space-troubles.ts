@@ -6,7 +6,12 @@ import type { SpaceCore } from "../core/space-core.ts";
 import type { HoleFact, SpaceStatus } from "../core/status.ts";
 
 /** @param isSeen false for what others handed over, and is no conversation that anybody sees. */
-export function tellTroubles(core: SpaceCore, status: SpaceStatus, isSeen: boolean): void {
+export function tellTroubles(
+  core: SpaceCore,
+  status: SpaceStatus,
+  isSeen: boolean,
+  isRevoked = false,
+): void {
   const { troubles, env } = core.device;
   const { tag: space } = core;
   if (!status.forks.some(({ isStranded }) => isStranded)) {
@@ -33,10 +38,10 @@ export function tellTroubles(core: SpaceCore, status: SpaceStatus, isSeen: boole
     if (relay !== undefined) troubles.raise({ kind, atMs: env.clock.now(), space, relay });
   }
   tellDamage(core, status.holes);
-  tellRefusal(core, status.network, isSeen);
+  tellRefusal(core, status.network, isSeen, isRevoked);
 }
 
-function tellRefusal(core: SpaceCore, network: Network, isSeen: boolean): void {
+function tellRefusal(core: SpaceCore, network: Network, isSeen: boolean, isRevoked: boolean): void {
   const { troubles, env } = core.device;
   const { tag: space } = core;
   const kind =
@@ -59,7 +64,7 @@ function tellRefusal(core: SpaceCore, network: Network, isSeen: boolean): void {
   // Who leaves is shut out by their own wish.
   if (kind === "access ended" && left !== "leaving" && left !== "gone") {
     const by = removed?.by && core.nameOf(removed.by);
-    const why = removed !== undefined ? "removed" : "new keys";
+    const why = isRevoked ? "revoked" : removed !== undefined ? "removed" : "new keys";
     const reason = code === codes.unproven ? ({ why, ...(by && { by }) } as const) : {};
     troubles.raise({ kind, atMs, space, code, detail, ...reason });
   }

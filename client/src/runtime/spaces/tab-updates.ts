@@ -52,6 +52,7 @@ export function applyStatus(
   { spaces }: LeaderStatus,
   isLeading: boolean,
 ): void {
+  const isRevoked = held.personal.get()?.core.record.get().removed !== undefined;
   for (const core of held.cores.get()) {
     const status = spaces.get(core.tag);
     if (status === undefined) continue;
@@ -62,6 +63,6 @@ export function applyStatus(
     }
     const { within } = core.record.get();
     const isSeen = within === undefined || !!held.space(core.tag)?.conversation.get();
-    tellTroubles(core, status, isSeen);
+    tellTroubles(core, status, isSeen, isRevoked);
   }
 }

@@ -1,0 +1,25 @@
+/** Explains whether a device can be fully revoked. */
+import type { Custody, OwnDevice } from "../../runtime/api/devices.ts";
+
+export const wrongWords = "These are not your recovery words. Check their order and spelling.";
+
+const byCustody: Readonly<Record<Custody | "older", string>> = {
+  none: "Can be fully revoked",
+  passphrase: "Managing device with a recovery passphrase. Can be fully revoked",
+  words: "Managing device. Stores your recovery words, so it cannot be fully revoked",
+  keys: "Managing device. Stores your identity’s keys, so it cannot be revoked",
+  older: "May store your recovery words, so it cannot be fully revoked. Update Skein on it",
+};
+
+export const custodyWords = ({ custody, isForgetting }: OwnDevice): string =>
+  isForgetting === true
+    ? `Deletes your recovery words once it is ${custody === undefined ? "updated and " : ""}online`
+    : byCustody[custody ?? "older"];
+
+/** What revoking does not take from this device. */
+export function remainingRisk(custody: Custody | undefined): string | undefined {
+  if (custody === "none") return undefined;
+  return custody === "passphrase"
+    ? "It stores your recovery words under a passphrase. If someone could guess that, also reset your identity."
+    : `It ${custody === undefined ? "may store" : "stores"} your recovery words. Anyone who can unlock it can use them to get back in. If that is a risk, also reset your identity.`;
+}

@@ -1,0 +1,83 @@
+/** Chooses where the recovery words are stored. Typing them shows that the person has a copy. */
+import { type ReactNode, useState } from "react";
+import type { Protection } from "../../runtime/api/devices.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { Choice, Switch, TextField } from "../../ui/field.tsx";
+import { Form, FormError } from "../../ui/form.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { useWays } from "../common/app-context.ts";
+import { wrongWords } from "./custody-words.ts";
+
+const charactersMin = 12;
+const options = [
+  { value: "passphrase", label: "Store them under a passphrase" },
+  { value: "none", label: "Do not store them" },
+  { value: "words", label: "Store them unprotected" },
+] as const;
+
+export function ProtectDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
+  const { app, show } = useWays();
+  const custody = useObservable(app.custody);
+  const [words, setWords] = useState("");
+  const [kind, setKind] = useState<Protection["here"]["kind"]>(
+    custody === "none" ? "none" : "passphrase",
+  );
+  const [passphrase, setPassphrase] = useState("");
+  const [removesElsewhere, setRemovesElsewhere] = useState(true);
+  const [state, setState] = useState<"asking" | "busy" | "wrong" | "failed">("asking");
+  const isComplete =
+    words !== "" && (kind !== "passphrase" || passphrase.trim().length >= charactersMin);
+  const back = (): void => show({ kind: "settings", section: "devices" });
+  const save = (): void => {
+    if (state === "busy" || !isComplete) return;
+    setState("busy");
+    const here = kind === "passphrase" ? { kind, passphrase } : { kind };
+    app
+      .deviceManager()
+      .then((manager) => manager.protect(words, { here, removesElsewhere }))
+      .then((isSaved) => (isSaved ? back() : setState("wrong")))
+      .catch(() => setState("failed"));
+  };
+  return (
+    <Dialog title="Protect recovery words" onClose={onClose}>
+      <Form className="dialog-content" onSubmit={save}>
+        <p className="panel-quiet">
+          A device can be fully revoked only if a thief cannot read your recovery words from it.
+          Once they are protected, Skein asks for them or their passphrase to link, revoke, sign out
+          or back up.
+        </p>
+        <TextField
+          label="Your twelve words"
+          value={words}
+          onChange={setWords}
+          startsFocused
+          hint="Type them from your paper copy. It may be the only one afterwards."
+          problem={state === "wrong" ? wrongWords : undefined}
+        />
+        <Choice label="On this device" value={kind} options={options} onChange={setKind} />
+        {kind === "passphrase" && (
+          <TextField
+            label="Recovery passphrase"
+            value={passphrase}
+            onChange={setPassphrase}
+            isSecret
+            hint="Use at least 12 characters, and do not save it on this device. If you forget it, use the words."
+          />
+        )}
+        <Switch isOn={removesElsewhere} onChange={setRemovesElsewhere}>
+          Delete unprotected copies on my other devices
+        </Switch>
+        {state === "failed" && <FormError>That could not be saved. Please try again.</FormError>}
+        <div className="dialog-actions">
+          <Button look="quiet" onPress={back}>
+            Not now
+          </Button>
+          <Button submits look="primary" isBusy={state === "busy"} isDisabled={!isComplete}>
+            Save
+          </Button>
+        </div>
+      </Form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,62 @@
+/** Confirms the revocation of one of the person's devices. */
+import { type ReactNode, useState } from "react";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { FormError } from "../../ui/form.tsx";
+import { type Overlay, useWays } from "../common/app-context.ts";
+import { remainingRisk } from "./custody-words.ts";
+import { Unlocked } from "./unlocked.tsx";
+
+interface RevokeDialogProps extends Extract<Overlay, { kind: "revoke device" }> {
+  readonly onClose: () => void;
+}
+
+const problems = {
+  offline:
+    "Nothing was revoked, because this device is not connected to your relay. Connect and try again.",
+  failed: "That could not be saved on this device. Please try again.",
+};
+
+export function RevokeDialog({ device, name, custody, onClose }: RevokeDialogProps): ReactNode {
+  const { app, show } = useWays();
+  const [state, setState] = useState<"asking" | "busy" | keyof typeof problems>("asking");
+  const back = (): void => show({ kind: "settings", section: "devices" });
+  const revoke = (secret: string | undefined): void => {
+    setState("busy");
+    app
+      .deviceManager()
+      .then((manager) => manager.revoke(device, secret))
+      .then((outcome) => (outcome === "revoked" ? back() : setState(outcome)))
+      .catch(() => setState("failed"));
+  };
+  return (
+    <Dialog title={`Revoke ${name}?`} onClose={onClose}>
+      <Unlocked to="revoke a device" onClose={back}>
+        {(secret) => (
+          <div className="dialog-content">
+            <p>
+              Your spaces and conversations get new keys. That device can then read nothing new and
+              write nothing. You keep your identity, roles, history and recovery words.
+            </p>
+            <p className="panel-quiet">
+              It keeps what it already has, and its unsent changes are never delivered. Spaces that
+              you do not own get new keys when an owner is online. Revoking cannot be undone.
+            </p>
+            <FormError>{remainingRisk(custody)}</FormError>
+            {(state === "offline" || state === "failed") && (
+              <FormError>{problems[state]}</FormError>
+            )}
+            <div className="dialog-actions">
+              <Button startsFocused onPress={back}>
+                Not now
+              </Button>
+              <Button look="danger" isBusy={state === "busy"} onPress={() => revoke(secret)}>
+                Revoke device
+              </Button>
+            </div>
+          </div>
+        )}
+      </Unlocked>
+    </Dialog>
+  );
+}

@@ -1,0 +1,69 @@
+/** Stores the member seed on a managing device, and unlocks it for one action. */
+import type { Identity } from "@skein/shared/crypto/identity.ts";
+import { isSeedOf, memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
+import { parseCarried } from "@skein/shared/space/linking-secret.ts";
+import { CannotOpen, openSealedFile, SealingFile } from "../../model/backup/sealed-file.ts";
+import type { Protection } from "../api/devices.ts";
+import type { Device } from "../core/device.ts";
+import { identityRecords, type OwnIdentity, type StoredIdentity } from "../core/identity.ts";
+
+type Seed = Uint8Array<ArrayBuffer>;
+
+/** Undefined unless these are this person's recovery words. */
+export async function seedOfWords(
+  { suite }: Device,
+  { memberKeys }: OwnIdentity,
+  words: string,
+): Promise<Seed | undefined> {
+  const typed = parseCarried(words);
+  if (typed.kind !== "recovery") return undefined;
+  return (await isSeedOf(suite, typed.seed, memberKeys)) ? typed.seed : undefined;
+}
+
+/** @param secret the recovery words, or the passphrase that they are stored under. */
+export async function unlockSeed(
+  device: Device,
+  me: OwnIdentity,
+  secret: string,
+): Promise<Seed | undefined> {
+  const typed = await seedOfWords(device, me, secret);
+  if (typed !== undefined || me.sealedSeed === undefined) return typed;
+  try {
+    const first = await openSealedFile(device.suite, new Blob([me.sealedSeed]), secret).next();
+    return first.done === true ? undefined : first.value.slice();
+  } catch (error) {
+    if (error instanceof CannotOpen && error.fault === "wrong passphrase") return undefined;
+    throw error;
+  }
+}
+
+/** Rejects without the seed or, for an identity that has none, the member keys. */
+export async function memberOf({ suite }: Device, me: OwnIdentity): Promise<Identity> {
+  const member = me.seed === undefined ? me.member : await memberOfSeed(suite, me.seed);
+  if (member === undefined) throw new Error("this needs the recovery words or a managing device");
+  return member;
+}
+
+export async function storeSeed(
+  device: Device,
+  seed: Seed,
+  how: Protection["here"],
+): Promise<void> {
+  if (how.kind !== "passphrase") return replaceSeed(device, how.kind === "words" ? { seed } : {});
+  const file = await SealingFile.begin(device.suite, device.env.random, how.passphrase, how.cost);
+  await file.add(seed);
+  const sealedSeed = new Uint8Array(await (await file.finish()).arrayBuffer());
+  await replaceSeed(device, { sealedSeed });
+}
+
+export async function replaceSeed(
+  { kv, tabs }: Device,
+  next: Pick<StoredIdentity, "seed" | "sealedSeed">,
+): Promise<void> {
+  await identityRecords(kv).update("identity", (held) => {
+    if (held === undefined) return undefined;
+    const { seed: _seed, sealedSeed: _sealedSeed, ...rest } = held;
+    return { ...rest, ...next };
+  });
+  tabs.post({ kind: "records" });
+}

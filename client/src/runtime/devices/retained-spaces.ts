@@ -1,0 +1,44 @@
+/**
+ * A space that was left without the member's signature may have been left by a thief. The other
+ * devices close it but keep its data and keys for 30 days, and do not announce the departure.
+ */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { isLetGo } from "@skein/shared/space/parting.ts";
+import type { Device } from "../core/device.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { recordAfter, type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
+import { untilWritten } from "../core/until-written.ts";
+
+const retentionMs = 30 * 86_400_000;
+const writtenWithinMs = 3_000;
+
+/** Includes its conversations. The caller reloads this tab's records. */
+export async function retainSpace(
+  { kv, env, tabs }: Device,
+  cores: readonly SpaceCore[],
+  tag: SpaceTag,
+): Promise<void> {
+  const records = new SpaceRecords(kv);
+  const untilMs = env.clock.now() + retentionMs;
+  const retain = (record: SpaceRecord): SpaceRecord => {
+    if (isLetGo(record) || record.left === "leaving") return record;
+    const gone = recordAfter(recordAfter(record, "listed as left"), "over");
+    return { ...gone, retained: { untilMs, record } };
+  };
+  await untilWritten(cores, writtenWithinMs);
+  const inner = (await records.all()).filter(({ value }) => value.within === tag);
+  for (const key of [...inner.map((each) => each.key), tag]) await records.change(key, retain);
+  tabs.post({ kind: "records" });
+}
+
+/** The device continues its own log, as if it had been offline. */
+export async function reopenSpace(
+  { kv, tabs }: Device,
+  tag: SpaceTag,
+  update: (record: SpaceRecord) => SpaceRecord,
+): Promise<void> {
+  await new SpaceRecords(kv).change(tag, (held) =>
+    held.retained === undefined ? held : { ...update(held.retained.record), isReopened: true },
+  );
+  tabs.post({ kind: "records" });
+}

@@ -1,0 +1,43 @@
+/** Steps under Settings, Devices and recovery. */
+import { expect } from "@playwright/test";
+import type { DeviceTab } from "./device.ts";
+
+const press = ({ page }: DeviceTab, name: string | RegExp): Promise<void> =>
+  page.getByRole("button", { name, exact: true }).last().click();
+
+export async function readWords(tab: DeviceTab): Promise<string> {
+  await tab.openSettings("Devices and recovery");
+  await press(tab, "Recovery words");
+  await press(tab, "Show the words");
+  const items = tab.page.getByRole("list", { name: "Recovery words" }).getByRole("listitem");
+  await expect(items).toHaveCount(12);
+  const words = await items.allTextContents();
+  await press(tab, "Done");
+  return words.join(" ");
+}
+
+export async function recoverWith(tab: DeviceTab, words: string): Promise<void> {
+  await press(tab, "I use Skein on another device");
+  await tab.page.getByLabel("Link or twelve words").fill(words);
+  await press(tab, "Continue");
+}
+
+/** Removes the words from every device, and ends at the device list. */
+export async function protectWords(tab: DeviceTab, words: string): Promise<void> {
+  await tab.openSettings("Devices and recovery");
+  await press(tab, "Protect words …");
+  await tab.page.getByLabel("Your twelve words").fill(words);
+  await tab.page.getByRole("combobox", { name: "On this device" }).selectOption("none");
+  await press(tab, "Save");
+}
+
+/** Revokes the last device of the open device list. */
+export async function revokeOther(tab: DeviceTab, words?: string): Promise<void> {
+  await press(tab, /^Revoke /);
+  if (words !== undefined) {
+    await tab.page.getByLabel("Your twelve words").fill(words);
+    await press(tab, "Continue");
+  }
+  await press(tab, "Revoke device");
+  await expect(tab.page.getByRole("region", { name: "Former devices" })).toContainText("Revoked.");
+}
