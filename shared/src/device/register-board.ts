@@ -40,6 +40,8 @@ export type RegisterTopic =
   | { readonly kind: "past" }
   /** Keys of conversations, for other members' devices. */
   | { readonly kind: "handovers" }
+  /** Old content keys. The leader reads them from the stored registers, not from this board. */
+  | { readonly kind: "keys"; readonly page: number }
   /** Web Push preferences. */
   | { readonly kind: "push" }
   /** Who somebody is who may only read. */
@@ -53,8 +55,10 @@ interface HeldItems {
   readonly items: readonly Uint8Array[];
 }
 
-export const topicName = (topic: RegisterTopic): string =>
-  topic.kind === "read" ? `read/${topic.document}` : topic.kind;
+export const topicName = (topic: RegisterTopic): string => {
+  if (topic.kind === "keys") return `keys/${topic.page}`;
+  return topic.kind === "read" ? `read/${topic.document}` : topic.kind;
+};
 
 /** Each of them with its name on the wire. */
 export const namesOf = (keyring: Keyring, topics: readonly RegisterTopic[]) =>

@@ -42,6 +42,7 @@ import {
   type Sharing,
 } from "./register-values.ts";
 import { decodeHandovers, encodeHandovers, type Handover } from "../space/handover.ts";
+import { decodeKeyPage, encodeKeyPage } from "../space/key-pages.ts";
 import {
   decodeNotice,
   encodeNotice,
@@ -251,6 +252,13 @@ export class RegisterDesk {
     return true;
   }
 
+  setKeyPage(page: number, value: Uint8Array): void {
+    const desk = this.#desk({ kind: "keys", page });
+    if (isSame(desk.value, value)) return;
+    desk.value = value;
+    desk.dirty = true;
+  }
+
   /** Of who may only read. Undefined: nobody has heard of them yet, after `readBack`. */
   get introduction(): Plain | undefined {
     const { value } = this.#desk({ kind: "introduction" });
@@ -453,6 +461,7 @@ function firstValue({ kind }: RegisterTopic): Value {
     case "handovers":
       return [];
     case "introduction":
+    case "keys":
     case "push":
       return new Uint8Array(0);
     case "features":
@@ -489,6 +498,10 @@ function decodeValue({ kind }: RegisterTopic, plain: Uint8Array): Value | Malfor
     case "features": {
       const items = decodeItems(plain);
       return isMalformed(items) ? items : encodeItems(items);
+    }
+    case "keys": {
+      const keys = decodeKeyPage(plain);
+      return isMalformed(keys) ? keys : encodeKeyPage(keys);
     }
     case "introduction": {
       const introduction = decodeIntroduction(plain);

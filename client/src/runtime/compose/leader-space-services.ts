@@ -14,6 +14,7 @@ import { CarriedSignals } from "../conversations/carried-signals.ts";
 import { LeaderServices } from "../core/leader-service.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { LeaderFiles } from "../files/leader-files.ts";
+import { KeyArchive } from "../keys/key-archive.ts";
 import { LeaderKeys } from "../keys/leader-keys.ts";
 import { RevocationDelivery } from "../keys/revocation-delivery.ts";
 import { ComingIn } from "../members/coming-in.ts";
@@ -276,6 +277,7 @@ export class LeaderSpaceServices extends LeaderServices {
       this.files,
       this.expiry,
       this.keys,
+      new KeyArchive(this, () => host.onDue()),
       this.carried,
       {
         wakeAtMs: () => (this.progress.isMet ? this.receipts.wakeAtMs() : Infinity),

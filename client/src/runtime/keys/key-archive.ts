@@ -1,0 +1,166 @@
+/**
+ * Invites, handovers and personal records hold only the newest 90 content keys. Owners and inviters publish the older
+ * ones in registers, so that a new device reads the whole history while nobody else is online.
+ */
+import { concatBytes, equalBytes } from "@skein/shared/bytes/bytes.ts";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
+import { openRegister } from "@skein/shared/crypto/sealed-register.ts";
+import { type RegisterTopic, topicName } from "@skein/shared/device/register-board.ts";
+import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { EpochId } from "@skein/shared/id/id.ts";
+import type { StoredRegister } from "@skein/shared/log/store.ts";
+import type { Replica } from "@skein/shared/replica.ts";
+import {
+  archivedCount,
+  archivePagesMax,
+  decodeKeyPage,
+  keyPages,
+} from "@skein/shared/space/key-pages.ts";
+import { isLetGo } from "@skein/shared/space/parting.ts";
+import { contentKeyOf } from "@skein/shared/space/rotation.ts";
+import { type Events, Soon } from "../../platform/observable.ts";
+import { hashOf, knownCertificate } from "../core/key-record.ts";
+import { keysAside } from "../core/keys-aside.ts";
+import type { LeaderService } from "../core/leader-service.ts";
+import { trackTask } from "../core/pending-work.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { readEpochs } from "./key-change.ts";
+
+interface KeyArchiveOptions {
+  readonly core: SpaceCore;
+  readonly replica: Replica;
+  readonly desk: RegisterDesk;
+  readonly registers: { readBack(topic: RegisterTopic, replica: Replica): Promise<void> };
+  readonly broadcast: { readonly onRegister: Events<void> };
+}
+
+const lookAfterMs = 50;
+
+export class KeyArchive implements LeaderService {
+  readonly #options: KeyArchiveOptions;
+  readonly #onDue: () => void;
+  readonly #look = Soon.serial(lookAfterMs, () => this.#run());
+  readonly #undo: readonly (() => void)[];
+  readonly #opened = new WeakMap<StoredRegister, ReadonlyMap<EpochId, Uint8Array>>();
+  /** The archived keys as last published, concatenated. */
+  #published: Uint8Array = new Uint8Array();
+  #isClosed = false;
+
+  /** @param onDue a register is waiting to be written. */
+  constructor(options: KeyArchiveOptions, onDue: () => void) {
+    const { core, broadcast } = options;
+    this.#options = options;
+    this.#onDue = onDue;
+    trackTask(core.device, "key archive", this.#look);
+    const look = (): void => {
+      if (archivedCount(core.record.get().contentKeys.length) > 0) this.#look.ask();
+    };
+    this.#undo = [
+      core.record.subscribe(look),
+      core.onApplied.on(look),
+      broadcast.onRegister.on(look),
+    ];
+    look();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const undo of this.#undo) undo();
+  }
+
+  get #isOver(): boolean {
+    return this.#isClosed || isLetGo(this.#options.core.record.get());
+  }
+
+  async #run(): Promise<void> {
+    const { device, tag } = this.#options.core;
+    try {
+      for (const register of await this.#pages()) if (!this.#isOver) await this.#take(register);
+      if (!this.#isOver) await this.#publish();
+      device.troubles.storage(`key archive ${tag}`, undefined);
+    } catch (error) {
+      if (!this.#isOver) device.troubles.storage(`key archive ${tag}`, error);
+    }
+  }
+
+  /** Of all devices, newest first: a full page stays encrypted under a key in the next one. */
+  async #pages(): Promise<StoredRegister[]> {
+    const { core, replica } = this.#options;
+    const pages: StoredRegister[] = [];
+    for (let page = 0; page < archivePagesMax; page++) {
+      const name = await core.keyring.registerName(topicName({ kind: "keys", page }));
+      const found = [...replica.exchange.holdings.registers].filter((each) => each.name === name);
+      if (found.length === 0) break;
+      pages.unshift(...found);
+    }
+    return pages;
+  }
+
+  async #take(register: StoredRegister): Promise<void> {
+    const { core, replica } = this.#options;
+    const missing = [...(await this.#keysIn(register))].filter(
+      ([epoch]) => !core.keyring.has(epoch),
+    );
+    if (missing.length === 0 || this.#isOver) return;
+    const { certificates, contentKeys } = core.record.get();
+    // Any member can publish invented keys. Beyond a plausible number, a key must be needed for a log.
+    const rotations = knownCertificate(core.device.suite, certificates.at(-1)).n;
+    const isPlausible = contentKeys.length + missing.length <= 2 * rotations;
+    const needed = new Set(replica.unknownEpochs.values());
+    const keys = missing
+      .filter(([epoch]) => isPlausible || needed.has(epoch))
+      .map(([, key]) => key);
+    if (keys.length === 0) return;
+    // Right after the first key, because invites take the end of the list.
+    await core.changeRecord((record) => ({
+      ...record,
+      contentKeys: record.contentKeys.toSpliced(1, 0, ...keys),
+    }));
+  }
+
+  async #keysIn(register: StoredRegister): Promise<ReadonlyMap<EpochId, Uint8Array>> {
+    const { keyring } = this.#options.core;
+    const known = this.#opened.get(register);
+    if (known !== undefined) return known;
+    const plain = await openRegister(keyring, register.bytes);
+    const page = typeof plain === "string" ? [] : decodeKeyPage(plain);
+    const all = (isMalformed(page) ? [] : page).map(
+      (key) => [epochIdOf(keyring.suite, key), key] as const,
+    );
+    const keys = new Map(all.filter(([epoch]) => !keyring.has(epoch)));
+    if (plain !== "unknown epoch") this.#opened.set(register, keys);
+    return keys;
+  }
+
+  async #publish(): Promise<void> {
+    const { core, replica, desk, registers } = this.#options;
+    const { suite } = core.device;
+    const { certificates, contentKeys, seeds, links, ahead, removed } = core.record.get();
+    if (
+      (seeds.role !== "owner" && links.length === 0) ||
+      ahead !== undefined ||
+      removed !== undefined
+    )
+      return;
+    const old = contentKeys.slice(0, archivedCount(contentKeys.length));
+    const joined = concatBytes(...old);
+    if (equalBytes(joined, this.#published)) return;
+    // Only under the newest key, and knowing whom it excludes. Former members hold the others.
+    const certificate = certificates.at(-1);
+    const newest = certificate && contentKeyOf(suite, certificate, contentKeys);
+    if (newest === undefined || epochIdOf(suite, newest) !== core.keyring.current) return;
+    const epochs = await readEpochs(core);
+    if (epochs.get(hashOf(suite, certificate)) === undefined) return;
+    const aside = keysAside(core, epochs, true);
+    const withheld = aside.against.size > 0 ? aside.keys : [];
+    const keys = old.filter((key) => !withheld.some((each) => equalBytes(each, key)));
+    for (const [page, value] of keyPages(keys).entries()) {
+      await registers.readBack({ kind: "keys", page }, replica);
+      if (this.#isOver) return;
+      desk.setKeyPage(page, value);
+    }
+    this.#published = joined;
+    this.#onDue();
+  }
+}

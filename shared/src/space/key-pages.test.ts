@@ -1,0 +1,22 @@
+import { expect, it } from "vitest";
+import { isMalformed } from "../bytes/malformed.ts";
+import { archivedCount, decodeKeyPage, encodeKeyPage, keyPages } from "./key-pages.ts";
+
+const key = (byte: number): Uint8Array => new Uint8Array(32).fill(byte);
+
+it("archives all but the newest 32 to 63 keys", () => {
+  expect([1, 63, 64, 95, 96, 201].map(archivedCount)).toEqual([0, 0, 32, 32, 64, 160]);
+});
+
+it("splits keys into pages of 1,024", () => {
+  const keys = Array.from({ length: 1_025 }, (_, at) => key(at));
+  expect(keyPages(keys).map(decodeKeyPage)).toEqual([keys.slice(0, -1), keys.slice(-1)]);
+});
+
+it("reads the documented bytes with their padding, and nothing else", () => {
+  const page = Uint8Array.of(1, 1, ...key(7));
+  expect(encodeKeyPage([key(7)])).toEqual(page);
+  expect(decodeKeyPage(Uint8Array.of(...page, 0))).toEqual([key(7)]);
+  for (const bad of [Uint8Array.of(2, 0), page.slice(0, -1), Uint8Array.of(...page, 1)])
+    expect(isMalformed(decodeKeyPage(bad))).toBe(true);
+});
