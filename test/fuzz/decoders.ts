@@ -101,6 +101,7 @@ import {
   arbitraryRun,
   arbitraryWhisper,
 } from "../support/arbitrary-frames.ts";
+import { decodeKeyPage, encodeKeyPage } from "@skein/shared/space/key-pages.ts";
 import { toySuite } from "@skein/shared/simulated/toy-suite.ts";
 import { bytesOf, type Field, loadVectors } from "../support/vectors.ts";
 import { Broken, type Outcome, type TargetEntry } from "./target.ts";
@@ -391,6 +392,12 @@ export const decoders: readonly TargetEntry[] = [
     seeds: () => [encodeVectorRegister(clock), encodeVectorRegister(new Map())],
     // Padding may follow: what has one form stands before it.
     decode: (bytes) => sameAgain(bytes, decodeVectorRegister, encodeVectorRegister),
+  }),
+  target({
+    name: "key-page",
+    about: "old content keys inside a register",
+    seeds: () => [[], [zeroHash, new Uint8Array(32).fill(7)]].map(encodeKeyPage),
+    decode: (bytes) => sameAgain(bytes, decodeKeyPage, encodeKeyPage),
   }),
   target({
     name: "profile",

@@ -375,8 +375,9 @@ export class Exchange implements SessionOwner, IntakeHost {
 
   onRun(session: Session, publicKey: Uint8Array, run: Run): void {
     if (!this.holdings.head(run.replica)) {
-      if (this.holdings.logs.size + this.#publicKeys.size >= limits.logsMax) {
-        return session.leave(codes.tooLarge, 0, `${limits.logsMax} logs are the most in a space`);
+      const isCounted = this.#publicKeys.has(run.replica);
+      if (!isCounted && this.holdings.logs.size + this.#publicKeys.size >= limits.logsMax) {
+        return session.leave(codes.tooLarge, 0, `${limits.logsMax} ${tooManyLogs}`);
       }
       this.#publicKeys.set(run.replica, publicKey);
     }
@@ -871,3 +872,6 @@ export class Exchange implements SessionOwner, IntakeHost {
 const moved: SplitOff = { kind: "moved" };
 /** No session has ever listed a log so often. */
 const outdated = -1;
+
+/** Devices recognise the refusal by this text, since its code has other causes too. */
+export const tooManyLogs = "logs are the most in a space";

@@ -35,6 +35,7 @@ export function TroublesBar({
   readonly open?: Space;
 }) {
   const waiting = useObservable(useSpace().waitingForFirst);
+  const logsUsed = useShown(useSpace().sync, (sync) => sync.logsUsed);
   return (
     <Troubles hasDetails>
       <EndingLine />
@@ -54,6 +55,7 @@ export function TroublesBar({
       <MissedLine />
       <Meanwhile>
         <DataLossWarning />
+        {logsUsed !== undefined && <DeviceLimitWarning used={logsUsed} />}
         {open && <QuotaWarning space={open} />}
       </Meanwhile>
     </Troubles>
@@ -91,6 +93,12 @@ const UnfinishedWorkLines = later(() =>
       (part) => part.UnfinishedWorkLines,
       () => () => null,
     ),
+);
+const DeviceLimitWarning = later<{ readonly used: number }>(() =>
+  import("./device-limit.tsx").then(
+    (part) => part.DeviceLimitWarning,
+    () => () => null,
+  ),
 );
 const RelayQuestion = later(async () => (await import("../sync/relay-question.tsx")).RelayQuestion);
 

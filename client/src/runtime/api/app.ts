@@ -73,6 +73,8 @@ export interface App {
   arrival(): Promise<Observable<Arrival>>;
   /** An empty space: the welcome note and *general* are words, and come from the views. */
   createSpace(name: string): Promise<SpaceTag>;
+  /** A new space with the notes and open channels of `source`. Rejects with `ExportRefused` while that is syncing. */
+  copySpace?(source: Space, name: string): Promise<CopiedSpace>;
   /**
    * A conversation that only some members of a space can read. A direct one with the same people is there
    * once: it is found instead.
@@ -259,3 +261,11 @@ export type Trouble =
       /** Another durable party is known to have had them. */
       readonly sent: boolean;
     };
+
+export interface CopiedSpace {
+  readonly tag: SpaceTag;
+  /** Files that could not be downloaded. */
+  readonly missing: number;
+  /** Some changes had not arrived. */
+  readonly isBehind: boolean;
+}

@@ -99,6 +99,8 @@ export interface SyncState {
   readonly unknownDevices: number;
   /** Parts of the space's history that are on their way: this device is new to it, or was long away. */
   readonly coming: number;
+  /** Set once the space has used four fifths of `limits.logsMax`. */
+  readonly logsUsed?: number;
 }
 
 export interface OutboxItem {

@@ -12,6 +12,7 @@ import type { NotifyPermission } from "../../platform/ports.ts";
 import type { DatabaseEnd } from "../../storage/idb-kv.ts";
 import type {
   App,
+  CopiedSpace,
   Me,
   SpacePutAway,
   SpaceSummary,
@@ -29,6 +30,7 @@ import type {
   Custody,
   DeviceManager,
 } from "../api/devices.ts";
+import type { Space } from "../api/space.ts";
 import type { AskedRow, InvitePreview, InviteRefusal } from "../api/invites.ts";
 import type { Network } from "../api/sync.ts";
 import type { Backup, BackupOptions } from "../api/transfer.ts";
@@ -225,6 +227,10 @@ export class LiveApp implements App {
 
   space(tag: SpaceTag): LiveSpace | undefined {
     return this.#services.held.space(tag);
+  }
+
+  async copySpace(source: Space, name: string): Promise<CopiedSpace> {
+    return (await import("../import/copy-space.ts")).copySpace(this, source, name);
   }
 
   async createSpace(name: string): Promise<SpaceTag> {

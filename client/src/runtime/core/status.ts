@@ -21,6 +21,8 @@ export interface LeaderStatus {
 
 export interface SpaceStatus {
   readonly network: Network;
+  /** See `SyncState`. */
+  readonly logsUsed?: number;
   /** An owner has moved the space to this relay, which this device cannot reach. */
   readonly movedTo?: string | undefined;
   /** The space is new here and names this relay, which this page cannot use. */

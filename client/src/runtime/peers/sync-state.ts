@@ -30,6 +30,7 @@ export function syncStateOf(
         devicesDirect: space?.peers.direct.length ?? 0,
         unknownDevices: space?.unknownDevices ?? 0,
         coming: space?.snapshots.coming ?? 0,
+        ...(space?.logsUsed !== undefined && { logsUsed: space.logsUsed }),
       };
     },
     sameValue,

@@ -1,5 +1,7 @@
 /** Derives the sync status of a space from the leader's services. */
 import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
+import { tooManyLogs } from "@skein/shared/sync/exchange.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { Network } from "../api/sync.ts";
@@ -14,6 +16,8 @@ import type { LeaderBroadcast } from "./leader-broadcast.ts";
 import type { LeaderSnapshots } from "./leader-snapshots.ts";
 import type { LogDamage } from "./log-damage.ts";
 import type { SyncProgress } from "./sync-progress.ts";
+
+const logsWarningShare = 0.8;
 
 interface StatusSources {
   readonly core: SpaceCore;
@@ -55,8 +59,12 @@ export function isIdle(space: StatusSources): boolean {
 export function statusOf(space: StatusSources, network: Network, peers: PeerFacts): SpaceStatus {
   const sessions = [...space.replica.exchange.sessions];
   const { missing, unknownDevices } = space.progress.backlog();
+  // A device that does not fit is refused before it has all the logs.
+  const isRefused = network.kind === "waiting" && network.reason.endsWith(tooManyLogs);
+  const logsUsed = isRefused ? limits.logsMax : space.replica.exchange.holdings.logs.size;
   return {
     network,
+    ...(logsUsed >= logsWarningShare * limits.logsMax && { logsUsed }),
     sent: space.core.sent.get(),
     missing: Math.max(0, ...sessions.map((session) => session.missing)) + missing,
     equal:

@@ -1,0 +1,124 @@
+/** Warns when a space is running out of logs, and lets an owner continue in a copy of it. */
+import { type ReactNode, useState } from "react";
+import { X } from "lucide-react";
+import { limits } from "@skein/shared/protocol/limits.ts";
+import { counted } from "../../model/text/list-words.ts";
+import type { CopiedSpace } from "../../runtime/api/app.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { ExportRefused } from "../../runtime/api/transfer.ts";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { TextField } from "../../ui/field.tsx";
+import { Form, FormError } from "../../ui/form.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { Shape } from "../../ui/shape.tsx";
+import { useSpace, useWays } from "../common/app-context.ts";
+import { BarLine } from "../common/bar-line.tsx";
+import { beginWork } from "../common/work.ts";
+
+const inDigits = (count: number): string => count.toLocaleString("en-GB");
+
+export function DeviceLimitWarning({ used }: { readonly used: number }): ReactNode {
+  const space = useSpace();
+  const isOwner = useObservable(space.myRole) === "owner";
+  const isFull = used >= limits.logsMax;
+  const [dismissed, setDismissed] = useState<string>();
+  const [toCopy, setToCopy] = useState<Space>();
+  const key = `${space.tag} ${isFull}`;
+  if (dismissed === key || !(isOwner || isFull)) return null;
+  return (
+    <BarLine weight="serious">
+      <Shape of="alert" />
+      <span className="trouble-words">
+        <b>
+          {isFull
+            ? `This space has reached its limit of ${inDigits(limits.logsMax)} devices.`
+            : `This space has had ${inDigits(used)} of at most ${inDigits(limits.logsMax)} devices.`}
+        </b>{" "}
+        Former devices count too. Devices beyond the limit cannot sync.
+        {!isOwner && " Ask an owner to continue in a new space."}
+      </span>
+      {isOwner && (
+        <Button size="small" onPress={() => setToCopy(space)}>
+          Continue in a new space
+        </Button>
+      )}
+      <IconButton label="Close" onPress={() => setDismissed(key)}>
+        <X aria-hidden />
+      </IconButton>
+      {toCopy && <CopyDialog space={toCopy} onClose={() => setToCopy(undefined)} />}
+    </BarLine>
+  );
+}
+
+function CopyDialog({
+  space,
+  onClose,
+}: {
+  readonly space: Space;
+  readonly onClose: () => void;
+}): ReactNode {
+  const { app, go } = useWays();
+  const [name, setName] = useState(`${space.name.get()} 2`);
+  const [isBusy, setBusy] = useState(false);
+  const [problem, setProblem] = useState<string>();
+  const [copied, setCopied] = useState<CopiedSpace>();
+  const isTooLong = new TextEncoder().encode(name.trim()).length > limits.nameBytesMax;
+  const isValid = name.trim() !== "" && !isTooLong;
+  const copy = async (): Promise<void> => {
+    const unfinished = `Copying to “${name.trim()}” did not finish. Delete that space if it exists, and try again.`;
+    const work = beginWork(app, space, unfinished);
+    setBusy(true);
+    setProblem(undefined);
+    try {
+      setCopied(await app.copySpace?.(space, name.trim()));
+    } catch (error) {
+      setProblem(error instanceof ExportRefused ? error.message : unfinished);
+    }
+    work.end();
+    setBusy(false);
+  };
+  return (
+    <Dialog title="Continue in a new space" onClose={() => isBusy || onClose()}>
+      {copied === undefined ? (
+        <Form className="dialog-content" onSubmit={() => void (isValid && !isBusy && copy())}>
+          <p>
+            Skein copies the notes, open channels and their files. You become their author, and
+            messages start with the original author’s name. Members, private conversations,
+            reactions and note history stay in this space, which does not change.
+          </p>
+          <TextField
+            label="Name"
+            value={name}
+            onChange={setName}
+            problem={isTooLong ? "This name is too long." : undefined}
+            startsFocused
+          />
+          <FormError>{problem}</FormError>
+          <div className="dialog-actions">
+            <Button submits look="primary" isDisabled={!isValid} isBusy={isBusy}>
+              {isBusy ? "Copying …" : "Copy"}
+            </Button>
+          </div>
+        </Form>
+      ) : (
+        <div className="dialog-content">
+          <output>
+            The copy is ready. Create an invite there and post it in this space.
+            {copied.missing > 0 && ` ${counted(copied.missing, "file")} could not be downloaded.`}
+            {copied.isBehind && " Some changes were still syncing and are not included."}
+          </output>
+          <div className="dialog-actions">
+            <Button
+              look="primary"
+              startsFocused
+              onPress={() => go({ kind: "space", space: copied.tag, list: undefined })}
+            >
+              Open the new space
+            </Button>
+          </div>
+        </div>
+      )}
+    </Dialog>
+  );
+}

@@ -1,0 +1,32 @@
+/** Copies a space's notes and open channels into a new space, by exporting and importing them in one step. */
+import { readSpaceFile, spaceFileName } from "../../model/export/space-file.ts";
+import { bringer } from "../api/bring-file.ts";
+import type { CopiedSpace } from "../api/app.ts";
+import type { Space } from "../api/space.ts";
+import { ExportRefused } from "../api/transfer.ts";
+import { createFromSaved, type SpaceMaker } from "./saved-space.ts";
+
+export async function copySpace(
+  app: SpaceMaker,
+  source: Space,
+  name: string,
+): Promise<CopiedSpace> {
+  // Browsers keep large blobs on disk.
+  const written = new Map<string, Blob>();
+  const write = async (path: string, bytes: string | AsyncIterable<Uint8Array>): Promise<void> => {
+    const parts: Blob[] = [];
+    for await (const piece of typeof bytes === "string" ? [bytes] : bytes)
+      parts.push(new Blob([piece.slice()]));
+    written.set(path, new Blob(parts));
+  };
+  const { missing, isBehind } = await source.exportTo(
+    { write },
+    { bring: bringer(), after: (files, object) => files.free([object]) },
+  );
+  const file = readSpaceFile((await written.get(spaceFileName)?.text()) ?? "");
+  if (typeof file === "string") throw new ExportRefused(`This space cannot be copied: ${file}`);
+  const { tag } = await createFromSaved(app, { ...file, name }, async (path) => written.get(path), {
+    namesAuthors: true,
+  });
+  return { tag, missing, isBehind };
+}

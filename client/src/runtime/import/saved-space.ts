@@ -1,0 +1,172 @@
+/**
+ * Makes a new space of an export. New, because entries are signed by those who wrote them: in the old one they
+ * would stand a second time, as somebody else's words, and who still has the old space needs no import, since
+ * any device of it brings everything back by syncing. For the same reason everything in the new space is by
+ * whoever imports it; times stay what they were.
+ */
+import { type AttachedFile, fileNameOf, nameOfObject } from "@skein/shared/chat/file.ts";
+import { type ObjectRef, pieceBytes } from "@skein/shared/crypto/sealed-object.ts";
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { tagOf } from "@skein/shared/space/catalog-view.ts";
+import { LiveContent } from "../../model/content/live-content.ts";
+import type { SpaceCatalog, NotePlan } from "../catalog/catalog.ts";
+import type { Space } from "../api/space.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { SpaceFiles } from "../api/files.ts";
+import {
+  contentOf,
+  type SavedFile,
+  type SavedFolder,
+  type SavedNode,
+  type SavedNote,
+  type SpaceFile,
+} from "../../model/export/space-file.ts";
+import { placeSaid, sayComments } from "./saved-comments.ts";
+import { sayMessages, timeOf } from "./saved-messages.ts";
+
+type NewSpace = Space & { readonly core: SpaceCore; readonly catalog: SpaceCatalog };
+
+export interface SpaceMaker<Made extends NewSpace = NewSpace> {
+  createSpace(name: string): Promise<SpaceTag>;
+  space(tag: SpaceTag): Made | undefined;
+}
+
+/** Undefined for a path that is not in the export. */
+type ReadFile = (path: string) => Promise<Blob | undefined>;
+
+export interface ImportOptions {
+  /** Writes before others' words who said them. */
+  readonly namesAuthors: boolean;
+}
+
+/** Resolves once everything is on this device's disk. */
+export async function createFromSaved<Made extends NewSpace>(
+  app: SpaceMaker<Made>,
+  file: SpaceFile,
+  read: ReadFile,
+  options: ImportOptions,
+): Promise<Made> {
+  const tag: SpaceTag = await app.createSpace(file.name);
+  const space = app.space(tag);
+  if (space === undefined) throw new Error(`no space ${tag}`);
+  const notes = new Map<string, DocumentId>();
+  // All of them first: they name each other.
+  const made = new Map<SavedNote, DocumentId>();
+  const plans: NotePlan[] = [];
+  const trashed: DocumentId[] = [];
+  const place = ({
+    parent,
+    icon,
+    archived,
+  }: Pick<SavedFolder, "parent" | "icon" | "archived">) => ({
+    ...{ parent: parent === undefined ? undefined : notes.get(parent), icon, archived },
+  });
+  for (const folder of file.folders ?? []) {
+    const id = space.catalog.newNoteId();
+    notes.set(folder.id, id);
+    plans.push({ id, title: folder.title, kind: "folder", ...place(folder) });
+    if (folder.trashed === true) trashed.push(id);
+  }
+  for (const note of file.notes) {
+    const { title, createdAt, template, tags = [] } = note;
+    const id = space.catalog.newNoteId();
+    made.set(note, id);
+    if (note.id !== undefined) notes.set(note.id, id);
+    const known = { tags: tags.flatMap((tag) => tagOf(tag) ?? []), template };
+    plans.push({ id, title, createdMs: timeOf(createdAt), ...known, ...place(note) });
+  }
+  await space.catalog.createNotes(plans);
+  for (const id of trashed) await space.trashNote(id, true);
+  for (const [note, id] of made) await fillNote(space, id, note, read, notes, options);
+  const files = await space.files();
+  const keep = (each: SavedFile) => keepFile(files, each, read);
+  // A space has its first channel from the start.
+  const first = space.channels.get().find(({ general }) => general);
+  const savedFirst =
+    file.channels.find((each) => each.first === true) ??
+    file.channels.find(({ name, archived }) => name === first?.name && archived !== true);
+  for (const saved of file.channels) {
+    const { name, topic, archived, pinned, disappearAfterDays = 0, messages } = saved;
+    const known = saved === savedFirst ? first?.id : undefined;
+    const channel = known ?? (await space.createChannel(name, topic));
+    if (known !== undefined) await space.describeChannel(known, { name, ...(topic && { topic }) });
+    if (archived === true) await space.archiveChannel(channel, true);
+    if (pinned === true) await space.pinChannel(channel, true);
+    // Devices that load a snapshot learn from the channel's past settings how long to spare files.
+    const longestDays = messages.reduce(
+      (days, each) => Math.max(days, each.disappearsAfterDays ?? 0),
+      0,
+    );
+    if (longestDays > disappearAfterDays) await space.setStays(channel, longestDays);
+    if (longestDays > 0 || disappearAfterDays > 0)
+      await space.setStays(channel, disappearAfterDays);
+    await sayMessages(space.core, channel, { messages, notes, keep, ...options });
+  }
+  return space;
+}
+
+async function fillNote(
+  space: NewSpace,
+  id: DocumentId,
+  { content, files = [], trashed, comments = [] }: SavedNote,
+  read: ReadFile,
+  notes: ReadonlyMap<string, DocumentId>,
+  { namesAuthors }: ImportOptions,
+): Promise<void> {
+  const said = await sayComments(space.core, id, { comments, notes, namesAuthors });
+  const open = await space.openNote(id);
+  try {
+    const names = new Map<string, string>(notes);
+    const kept = await space.files();
+    for (const file of files) {
+      const attached = await keepFile(kept, file, read);
+      // What was missing in the export is still named in the text.
+      if (attached === undefined) continue;
+      await open.files.attach([attached]);
+      names.set(file.id, nameOfObject(attached.object));
+    }
+    const live = new LiveContent(open.doc.getXmlFragment(open.fragment));
+    live.put(contentOf(content.map((node) => leadingTo(names, node))), undefined);
+    live.close();
+    placeSaid(open.doc, said);
+  } finally {
+    await open.close();
+  }
+  // With its folder it is there already.
+  if (trashed && !space.tree.get().is("trashed", id)) await space.trashNote(id, true);
+}
+
+/** Notes and files that it names have other ids in the new space. */
+function leadingTo(names: ReadonlyMap<string, string>, node: SavedNode): SavedNode {
+  const { type, attrs, content } = node;
+  const field = { noteLink: "note", file: "file" }[type];
+  const moved = field && names.get(String(attrs?.[field]));
+  return {
+    ...node,
+    ...(field && moved !== undefined && { attrs: { ...attrs, [field]: moved } }),
+    ...(content !== undefined && { content: content.map((each) => leadingTo(names, each)) }),
+  };
+}
+
+/** It goes out from then on. Undefined if it is not in the export. */
+async function keepFile(
+  files: SpaceFiles,
+  { name, path, preview }: SavedFile,
+  read: ReadFile,
+): Promise<AttachedFile | undefined> {
+  const source = path === undefined ? undefined : await read(path);
+  if (source === undefined) return undefined;
+  const small = preview?.path === undefined ? undefined : await read(preview.path);
+  const isSmall = small !== undefined && small.size <= pieceBytes;
+  const file = {
+    name: fileNameOf(name),
+    object: await sealed(files, source),
+    preview: preview && isSmall ? { ...preview, object: await sealed(files, small) } : undefined,
+  };
+  await files.say([file]);
+  return file;
+}
+
+/** Sealed on this device, piece by piece. */
+const sealed = (files: SpaceFiles, source: Blob): Promise<ObjectRef> =>
+  files.keep(source, () => {}, new AbortController().signal);
