@@ -104,6 +104,7 @@ export class EditorSession {
   #showPaste(news: PasteNews): void {
     this.paste.set(news);
     if (news.kind === "refused") this.#reportIfAway("The text was too large to paste.");
+    else if (news.kind === "full") this.#reportIfAway("What you added did not fit in the note.");
     else if ("imagesLost" in news) this.#reportIfAway("The text was pasted without its images.");
   }
 

@@ -11,6 +11,7 @@ import { plainTextOf } from "./bindable.ts";
 import { nameCaret } from "./carets.ts";
 import { EditorSession } from "./editor-session.ts";
 import { Tools } from "./tools.tsx";
+import { LargeNoteGate } from "./large-note-gate.tsx";
 import "./editor.css";
 
 const PasteLine = later(async () => (await import("./paste-line.tsx")).PasteLine);
@@ -28,7 +29,15 @@ export interface EditorViewProps {
   readonly onUp: () => void;
 }
 
-export function EditorView({ note, me, readOnly, onStranger, onReady, onUp }: EditorViewProps) {
+export function EditorView(props: EditorViewProps): React.ReactNode {
+  return (
+    <LargeNoteGate note={props.note}>
+      <OpenEditor {...props} />
+    </LargeNoteGate>
+  );
+}
+
+function OpenEditor({ note, me, readOnly, onStranger, onReady, onUp }: EditorViewProps) {
   const app = useApp();
   const space = useSpace();
   const host = useRef<HTMLDivElement>(null);

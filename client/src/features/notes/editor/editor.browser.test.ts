@@ -22,6 +22,7 @@ import { moveBlocks } from "../aids/move-blocks.ts";
 import { giveTags, showTags } from "../aids/tags-in-text.ts";
 import { noteEditor, type NoteEditor } from "./note-editor.ts";
 import type { PasteNews } from "./paste.ts";
+import { LargeNoteGate } from "./large-note-gate.tsx";
 import "./editor.css";
 
 interface Bench {
@@ -1010,6 +1011,17 @@ describe("a large paste", () => {
     expect(at.written()).toEqual([]);
   });
 
+  it.each([
+    ["characters", 4_950_000, "y".repeat(100_000)],
+    ["characters, as Markdown", 4_950_000, "# Title\n\nSome text\n\n".repeat(4_000)],
+    ["paragraphs", 1, "\n".repeat(2_000_000)],
+  ])("past the note's limit of %s is refused whole", async (_, length, text) => {
+    const at = hiddenNote(length);
+    paste(at, { "text/plain": text });
+    await expect.poll(() => at.news, { timeout: 20_000 }).toEqual([{ kind: "full" }]);
+    expect(at.written()).toEqual([]);
+  });
+
   it("and a small one keeps what its style attributes say", () => {
     const at = bench();
     const html =
@@ -1036,5 +1048,44 @@ describe("a large paste", () => {
       '<u>a</u><a>b</a><mark data-color="yellow">c</mark><mark data-color="plum">d</mark>' +
         '<span data-color="teal">e</span>f',
     );
+  });
+});
+
+/** With text from another device. Hidden, because laying out millions of characters is slow. */
+function hiddenNote(length: number): Bench {
+  const at = bench();
+  at.element.hidden = true;
+  remotely(at.doc, (content) => {
+    const line = new Y.XmlElement("paragraph");
+    line.insert(0, [new Y.XmlText("x".repeat(length))]);
+    content.insert(0, [line]);
+  });
+  return at;
+}
+
+describe("a note that others have taken past the size limit", () => {
+  it("keeps their text, and can shrink but not grow", () => {
+    const at = hiddenNote(5_000_100);
+    const view = at.editor()?.editor.view;
+    view?.dispatch(view.state.tr.insertText("y", 1));
+    expect(view?.state.doc.textContent.length).toBe(5_000_100);
+    expect([at.news, at.written()]).toEqual([[{ kind: "full" }], []]);
+    view?.dispatch(view.state.tr.delete(1, 11));
+    expect(view?.state.doc.textContent.length).toBe(5_000_090);
+    expect(at.written()).not.toEqual([]);
+  });
+
+  it("opens only when asked to", async () => {
+    const note = { doc: hiddenNote(5_000_100).doc, fragment: "content" };
+    const host = document.body.appendChild(document.createElement("div"));
+    const root = createRoot(host);
+    open.push({ destroy: () => root.unmount() });
+    const props = { note, children: "The editor" };
+    root.render(createElement(LargeNoteGate, props));
+    await expect
+      .poll(() => host.textContent, { timeout: 20_000 })
+      .toMatch(/very large.*Open anyway$/);
+    host.querySelector("button")?.click();
+    await expect.poll(() => host.textContent, { timeout: 20_000 }).toBe("The editor");
   });
 });

@@ -12,9 +12,11 @@ import {
   pasteHtmlCharsMax,
   pasteSlices,
 } from "../../../model/note/paste-slices.ts";
-import type { PasteOptions } from "./paste.ts";
+import type { PasteNews, PasteOptions } from "./paste.ts";
 import { Place, placeInEditor } from "./place.ts";
 import { undoStateOf } from "./undo-selection.ts";
+import { growsPastLimit, type NoteSize, noteSizeMax } from "../../../model/note/note-size.ts";
+import { fragmentSize, hasRoomFor } from "./size-limit.ts";
 
 export type Pasted =
   | { readonly markdown: string }
@@ -41,12 +43,11 @@ export async function putPasted(
 ): Promise<void> {
   if (editor.isDestroyed) return;
   const { schema, view } = editor;
-  const putParts = (parts: readonly (Fragment | string)[]) =>
-    inPlaceOf(editor, meant, () => insertInParts(editor, parts, onNews));
-  if ("blocks" in pasted) {
-    await putParts(partsOf(pasted.blocks));
-    return onNews({ kind: "done", plain: false });
-  }
+  const putParts = (parts: readonly (Fragment | string)[], done: PasteNews): Promise<void> =>
+    inPlaceOf(editor, meant, async () => {
+      if (await insertInParts(editor, parts, onNews)) onNews(done);
+    });
+  if ("blocks" in pasted) return putParts(partsOf(pasted.blocks), { kind: "done", plain: false });
   if ("markdown" in pasted) return putMarkdown(editor, meant, pasted.markdown, onNews);
   const { text, html, hasPictures, isDropped } = pasted;
   const rest = hasPictures ? await onPictures?.(html) : undefined;
@@ -59,14 +60,16 @@ export async function putPasted(
   }
   const plain = meant.selection.$from.parent.type.spec.code !== true && html !== "";
   if (text === "" && plain) return onNews({ kind: "refused", chars: html.length });
+  // Building millions of paragraphs only to refuse them would take seconds.
+  const lineCount = text.split(/\r\n?|\n/u, noteSizeMax.blocks + 1).length;
+  if (lineCount > noteSizeMax.blocks) return onNews({ kind: "full" });
   const slices = pasteSlices(text);
   const parts =
     meant.selection.$from.parent.type.spec.code === true
       ? slices.map((lines, index) => (index === 0 ? "" : "\n") + lines.join("\n"))
       : slices.map((lines) => paragraphs(schema, lines));
-  await putParts(parts);
   const imagesLost = html.match(/<img\s/giu)?.length;
-  onNews({ kind: "done", plain, ...(imagesLost !== undefined && { imagesLost }) });
+  await putParts(parts, { kind: "done", plain, ...(imagesLost !== undefined && { imagesLost }) });
 }
 
 async function putMarkdown(
@@ -95,7 +98,10 @@ async function putMarkdown(
       onNews({ kind: "done", plain: false });
     };
     for (const event of events) undoManager.on(event, onEdit);
-    await insertInParts(editor, parts, onNews);
+    if (!(await insertInParts(editor, parts, onNews))) {
+      for (const event of events) undoManager.off(event, onEdit);
+      return;
+    }
     const asPlainText = (): void => {
       if (!view.editable) return;
       // Yjs skips a step that others have deleted, and would undo an earlier one instead.
@@ -180,13 +186,18 @@ function partsOf(content: Fragment): Fragment[] {
   return parts;
 }
 
-/** The first in place of what is selected, and each of the others where the one before it ends by then. */
+/** The first in place of what is selected, and each of the others where the one before it ends by then. False if they do not fit. */
 async function insertInParts(
   editor: Editor,
   parts: readonly (Fragment | string)[],
   onNews: PasteOptions["onNews"],
-): Promise<void> {
+): Promise<boolean> {
   const { view, schema } = editor;
+  const refuse = (): false => {
+    onNews({ kind: "full" });
+    return false;
+  };
+  if (!hasRoomFor(view.state, totalSize(parts))) return refuse();
   let end: number | undefined;
   for (const [index, part] of parts.entries()) {
     const { tr } = view.state;
@@ -198,15 +209,28 @@ async function insertInParts(
     else tr.replaceRange(end, end, slice);
     const last = endOfChange(tr) ?? end ?? tr.selection.to;
     if (end !== undefined) tr.setSelection(Selection.near(tr.doc.resolve(last), -1));
+    // Others may have filled the note meanwhile.
+    if (growsPastLimit(fragmentSize(tr.doc.content), fragmentSize(tr.before.content)))
+      return refuse();
     view.dispatch(tr.setMeta("paste", true));
     if (parts.length > 1) onNews({ kind: "pasting", share: (index + 1) / parts.length });
     const place = new Place(editor, last, -1);
     await nextFrame();
     place.leave();
-    if (editor.isDestroyed) return;
+    if (editor.isDestroyed) return true;
     end = place.now;
   }
   view.dispatch(view.state.tr.scrollIntoView());
+  return true;
+}
+
+function totalSize(parts: readonly (Fragment | string)[]): NoteSize {
+  const total = { characters: 0, blocks: 0 };
+  for (const part of parts) {
+    total.characters += typeof part === "string" ? part.length : part.size;
+    total.blocks += typeof part === "string" ? 0 : part.childCount;
+  }
+  return total;
 }
 
 /** Behind what was put in. */

@@ -3,6 +3,7 @@ import { useEffect } from "react";
 import { Button } from "../../../ui/button.tsx";
 import { bytesInWords, counted } from "../../../model/text/list-words.ts";
 import type { PasteNews } from "./paste.ts";
+import { noteLimitText } from "../../../model/note/note-size.ts";
 
 export function PasteLine({
   news,
@@ -44,7 +45,9 @@ function pasteWords(news: PasteNews): string | undefined {
       return news.plain
         ? "Pasted as plain text because the formatted content was too large."
         : undefined;
+    case "full":
+      return `That does not fit. ${noteLimitText} Continue in a new note.`;
     case "refused":
-      return `The text is too large to paste (${bytesInWords(news.chars)}). Paste it in parts of at most 3 MB.`;
+      return `The text is too large to paste (${bytesInWords(news.chars)}). Paste it in parts of at most 3 MB. ${noteLimitText}`;
   }
 }

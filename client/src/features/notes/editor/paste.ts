@@ -27,12 +27,15 @@ import type { Pasted } from "./late-paste.ts";
 import { gapsAmong } from "../../../model/note/table.ts";
 import { carriedStyle, normalizeHtml } from "../../../model/note/normalize-html.ts";
 import { letterOf } from "../../../ui/keys.ts";
+import { sizeLimit } from "./size-limit.ts";
 
 export type PasteNews =
   | { readonly kind: "pasting"; readonly share: number }
   | { readonly kind: "done"; readonly plain: boolean; readonly imagesLost?: number }
   /** The text was read as Markdown. The offer holds until the next news. */
   | { readonly kind: "done"; readonly plain: false; readonly asPlainText: () => void }
+  /** A paste or another edit would exceed the size limit of the note. */
+  | { readonly kind: "full" }
   | { readonly kind: "refused"; readonly chars: number };
 
 export interface PasteOptions {
@@ -54,6 +57,9 @@ declare module "@tiptap/core" {
 export const LargePastes = Extension.create<PasteOptions>({
   name: "largePastes",
   addOptions: () => ({ onNews: () => {}, onFiles: () => {} }),
+  addExtensions() {
+    return [sizeLimit(() => this.options.onNews({ kind: "full" }))];
+  },
   addCommands() {
     return {
       putFiles: (files) => () => {

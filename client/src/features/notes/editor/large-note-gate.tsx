@@ -1,0 +1,42 @@
+/** Asks before drawing a note that exceeds the size limit, which can block the page for a long time. */
+import { type ReactNode, useState } from "react";
+import * as Y from "yjs";
+import { growsPastLimit, noteLimitText, type NoteSize } from "../../../model/note/note-size.ts";
+import type { OpenNote } from "../../../runtime/api/notes.ts";
+import { Button } from "../../../ui/button.tsx";
+
+interface LargeNoteGateProps {
+  readonly note: Pick<OpenNote, "doc" | "fragment">;
+  readonly children: ReactNode;
+}
+
+export function LargeNoteGate({ note, children }: LargeNoteGateProps): ReactNode {
+  const [asks, setAsks] = useState(() =>
+    growsPastLimit(measure(note.doc.getXmlFragment(note.fragment))),
+  );
+  if (!asks) return children;
+  return (
+    <div className="note-news">
+      <span>
+        <b>This note is very large, and may take minutes to open.</b> {noteLimitText} Nothing is
+        lost. To add text, first move some to another note.
+      </span>
+      <Button size="small" onPress={() => setAsks(false)}>
+        Open anyway
+      </Button>
+    </div>
+  );
+}
+
+/** Without recursion, because another device can nest elements to any depth. */
+function measure(fragment: Y.XmlFragment): NoteSize {
+  let characters = 0;
+  const parents = [fragment];
+  for (const parent of parents) {
+    for (const child of parent.toArray()) {
+      if (child instanceof Y.XmlElement) parents.push(child);
+      characters += child instanceof Y.XmlText ? child.length : 2;
+    }
+  }
+  return { characters, blocks: fragment.length };
+}
