@@ -271,36 +271,16 @@ it("begins offline, waits in the outbox of its space, and reaches who was away",
 it("what two begin apart under one name is told apart, alike for both, until one is called otherwise", async () => {
   const [ana, ben] = await together(world, "Ana", "Ben");
   relay.stop();
-  for (const [one, other] of [
-    [ana, ben],
-    [ben, ana],
-  ] as const) {
-    await one.space.createChannel("plans");
-    const tag = await one.tab.app.converse(one.space.tag, {
-      kind: "direct",
-      others: [idOf(other)],
-    });
-    await (await open(one, tag)).post("Are you there?");
-  }
+  for (const { space } of [ana, ben]) await space.createChannel("plans");
   relay.start();
   for (const { tab } of [ana, ben]) tab.app.connectNow();
   const channels = ({ space }: Person) => space.channels.get().map(({ name }) => name);
   await vi.waitFor(() => {
     for (const each of [ana, ben])
       expect(channels(each)).toEqual(["general", "plans", "plans (2)"]);
-    expect([ana, ben].map(names)).toEqual([
-      ["Ben", "Ben (2)"],
-      ["Ana", "Ana (2)"],
-    ]);
   }, eventually);
-  const places = ({ space }: Person) => [
-    ...space.channels.get().map(({ id }) => id),
-    ...space.conversations.get().map((row) => row.space),
-  ];
+  const places = ({ space }: Person) => space.channels.get().map(({ id }) => id);
   expect(places(ana)).toEqual(places(ben));
-  const [first, second] = ana.space.conversations.get().map((row) => spaceOf(ana.tab, row.space));
-  expect(await ana.space.inner.directWith([idOf(ben)])).toBe(first?.tag);
-  expect(second?.channels.get()).toMatchObject([{ name: "Ben (2)" }]);
 
   const plans = ana.space.channels.get().find(({ name }) => name === "plans");
   if (plans === undefined) throw new Error("no channel");

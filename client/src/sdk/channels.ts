@@ -34,7 +34,10 @@ export async function channelsOf(
 }
 
 function conversationsOf(app: LiveApp, space: LiveSpace): LiveChannelRow[] {
-  return space.conversations.get().flatMap(({ space: tag, channel, name, kind }) => {
+  return space.conversations.get().flatMap(({ space: tag, channel, name: shared, kind, parts }) => {
+    // Programs address each part of a merged conversation by its own id or name.
+    const index = parts?.findIndex((part) => part.space === tag) ?? 0;
+    const name = index === 0 ? shared : `${shared} (${index + 1})`;
     const home = app.space(tag);
     return home === undefined ? [] : [{ id: channel, name, kind, home }];
   });

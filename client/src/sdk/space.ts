@@ -44,6 +44,14 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Ske
     },
     subscribe: (options = {}) => subscribe(app, space, life, options),
     members: () => life.run(() => core.ready.then(() => members.get())),
+    requests: () => life.run(async () => [...new Set(space.requests.senders.get())]),
+    acceptRequests: (member) =>
+      life.run(async () => {
+        const sender = space.requests.senders.get().find((id) => id === member);
+        if (sender === undefined)
+          throw new SkeinError("not-found", `There is no request from ${member}.`);
+        await space.requests.accept(sender);
+      }),
     onPresence: (listener) => members.subscribe(() => listener(members.get())),
     invite: ({ role = "editor", uses, expiresAt, signal } = {}) =>
       life.run(async (ended) => {

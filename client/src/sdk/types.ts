@@ -53,6 +53,10 @@ export interface SkeinSpace {
   onPresence(listener: (members: readonly Member[]) => void): () => void;
   /** Includes the private channels and direct conversations that this device is in. */
   channels(): Promise<readonly Channel[]>;
+  /** The ids of members whose new conversations exceed what a device joins unasked. */
+  requests?(): Promise<readonly string[]>;
+  /** Joins the conversations that this member is offering. They appear in `channels` once synced. */
+  acceptRequests?(member: string): Promise<void>;
   send(channel: string, text: string, options?: SendOptions): Promise<Message>;
   /** The newest `limit` messages (default 50), oldest first, without deleted ones. */
   messages(channel: string, options?: { readonly limit?: number }): Promise<readonly Message[]>;

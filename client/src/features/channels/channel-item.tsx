@@ -29,7 +29,12 @@ export function ConversationItem({
   const { space: tag, channel: id } = row;
   const notify = levelOf(useObservable(useApp().setting(levelKey(tag, id))));
   return (
-    <Row {...{ tag, id, notify }} shown={row} conversation={row} isCurrent={isAt(place, id)} />
+    <Row
+      {...{ tag, id, notify }}
+      shown={row}
+      conversation={row}
+      isCurrent={(row.parts ?? [row]).some(({ channel }) => isAt(place, channel))}
+    />
   );
 }
 

@@ -12,6 +12,7 @@ import { useSpace, useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import type { MenuEntry } from "../../ui/menu.tsx";
 import { tell } from "../../ui/notices.tsx";
+import { partsOf } from "../../runtime/api/conversations.ts";
 
 const levels: readonly { readonly level: Exclude<NotifyLevel, "left">; readonly label: string }[] =
   [
@@ -27,7 +28,11 @@ export function useNotifyEntries({ id, notify }: ChannelRow): readonly MenuEntry
   const { app, show } = useWays();
   const choose = (level: NotifyLevel) => {
     attempt(
-      app.setSetting(levelKey(space.tag, id), levelValue(level)),
+      Promise.all(
+        partsOf(app, space, id).map((part) =>
+          app.setSetting(levelKey(part.space.tag, part.id), levelValue(level)),
+        ),
+      ),
       "That could not be saved. Please try again.",
     );
     const me = app.me.get();

@@ -25,6 +25,7 @@ import { markAllRead, markNewestUnread } from "../common/writing.ts";
 import { type ChannelTarget, mayMoveIn, useChannelGestures } from "./channel-gestures.ts";
 import { useNotifyEntries } from "./channel-notify.tsx";
 import { useAnnouncementEntries } from "./announcement-entries.tsx";
+import { useParts } from "../common/use-parts.ts";
 
 interface PopoverProps extends Opened {
   readonly label: string;
@@ -51,6 +52,7 @@ function Entries({
   const conversation = useObservable(space.conversation);
   const { id, unread, pinned, archived } = channel;
   const { describe, pin, archive, bringBack, leave } = useChannelGestures(channel, isCurrent);
+  const parts = useParts(id);
   const notify = useNotifyEntries(channel);
   const announcements = useAnnouncementEntries(channel);
   const entry = (label: string, icon: MenuEntry["icon"], onAction: () => void): MenuEntry => ({
@@ -73,9 +75,11 @@ function Entries({
             setSide({ kind: "files", channel: id });
           }),
           unread > 0
-            ? entry("Mark as read", <CheckCheck aria-hidden />, () => markAllRead(space, id))
+            ? entry("Mark as read", <CheckCheck aria-hidden />, () =>
+                parts.forEach((part) => markAllRead(part.space, part.id)),
+              )
             : entry("Mark unread", <MessageSquareDot aria-hidden />, () =>
-                markNewestUnread(space, id),
+                markNewestUnread(space, id, parts),
               ),
         ],
         mayWrite

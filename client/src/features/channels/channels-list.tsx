@@ -14,7 +14,7 @@ export function ChannelsList({ place, heading = false }: ListProps) {
   const space = useSpace();
   const { show } = useWays();
   const channels = useObservable(space.channels);
-  const conversations = useObservable(space.conversations);
+  const conversations = useObservable(space.conversations).filter((row) => !row.isDuplicate);
   const archived = [...channels, ...conversations].filter(isAway);
   const listed = [
     ...channels.map((channel) => ({

@@ -25,8 +25,8 @@ export function ConverseDialog({
   const space = useSpace();
   const [chosen, setChosen] = useState<ReadonlySet<MemberId>>(new Set());
   const known = useObservable(space.conversations).find((row) => row.space === conversation);
-  const removed = useMaybeObservable(known && app.space(known.space)?.removedMembers);
-  const hasRemoved = removed?.some(({ id }) => chosen.has(id)) === true;
+  const removed = useMaybeObservable(known && app.space(known.space)?.removedMembers) ?? [];
+  const former = [...(known?.gone ?? []), ...removed.map(({ id }) => id)];
   const submit = async () => {
     const others = [...chosen];
     if (known === undefined) {
@@ -58,18 +58,15 @@ export function ConverseDialog({
           label={known === undefined ? "Chat with" : "Members"}
           chosen={chosen}
           onChange={setChosen}
-          {...(known && { without: new Set([...known.others.map(({ id }) => id), ...known.gone]) })}
+          {...(known && { without: new Set(known.others.map(({ id }) => id)) })}
           startsFocused
         />
         <p className="field-hint">
           {known === undefined
             ? "Only the people you choose can read it. The relay and other members cannot."
             : "They will see the full message history."}
-          {hasRemoved &&
-            " Removed members rejoin when they next open Skein, unless they have since left the channel."}
-          {known !== undefined &&
-            known.gone.length > 0 &&
-            " Members who left cannot be added again. Create a new channel with them."}
+          {former.some((id) => chosen.has(id)) &&
+            " Former members rejoin when they next open an up-to-date Skein."}
         </p>
         {failed && (
           <p className="field-problem">That could not be saved on this device. Please try again.</p>
@@ -95,7 +92,7 @@ export function LeaveDialog({
   const name = row?.name ?? "this conversation";
   const awaited = awaitedWords(row ? [row] : [], useObservable(space.members));
   const { busy, failed, run } = useAction(async () => {
-    await app.leave(conversation);
+    for (const part of row?.parts ?? [{ space: conversation }]) await app.leave(part.space);
     onClose();
     go({ kind: "space", space: space.tag, list: "channels" });
     focusChannels(conversation);
@@ -109,13 +106,13 @@ export function LeaveDialog({
         {row?.others.length === 0 ? (
           <p>
             You are the only member. All messages will be permanently deleted from all your devices.
-            Space exports do not include them.
+            To keep them, choose Export in its menu first.
           </p>
         ) : (
           <p>
             You will stop receiving its messages, and it will be deleted from all your devices once
             your departure has synced. Others keep what you wrote. Unsent messages on your other
-            devices will be lost.{row?.kind === "private" && " You cannot be added to it again."}
+            devices will be lost. A remaining member can add you again.
           </p>
         )}
         {awaited !== undefined && <p className="field-problem">{awaited}</p>}

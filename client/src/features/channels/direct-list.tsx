@@ -3,16 +3,20 @@ import { Plus } from "lucide-react";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { useMembers } from "../common/members.ts";
-import { useObservable } from "../../ui/observable.ts";
+import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { ConversationItem } from "./channel-item.tsx";
 import type { Place } from "../../model/places/place.ts";
+import { later, Meanwhile } from "../../ui/later.tsx";
+
+const RequestList = later(async () => (await import("./request-list.tsx")).RequestList);
 
 export function DirectList({ place }: { readonly place: Place }) {
   const space = useSpace();
   const { show } = useWays();
   const rows = useObservable(space.conversations).filter(
-    ({ kind, archived }) => kind === "direct" && !archived,
+    ({ kind, archived, isDuplicate }) => kind === "direct" && !archived && !isDuplicate,
   );
+  const senders = useMaybeObservable(space.requests?.senders) ?? [];
   const isAlone = useMembers().length < 2;
   const isRemoved = useObservable(space.isRemoved);
   if ((isAlone || isRemoved) && rows.length === 0) return null;
@@ -35,6 +39,11 @@ export function DirectList({ place }: { readonly place: Place }) {
           <ConversationItem key={row.space} row={row} place={place} />
         ))}
       </ul>
+      {space.requests && senders.length > 0 && (
+        <Meanwhile>
+          <RequestList requests={space.requests} />
+        </Meanwhile>
+      )}
     </section>
   );
 }

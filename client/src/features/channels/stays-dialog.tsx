@@ -10,6 +10,7 @@ import { focusWhenFree } from "../../ui/focus-when-free.ts";
 import { isLedByPointer } from "../../ui/pointer.ts";
 import { Form, FormError } from "../../ui/form.tsx";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
+import { useParts } from "../common/use-parts.ts";
 
 const offered = [0, 1, 7, 30, 90];
 const own = "own";
@@ -26,6 +27,7 @@ export interface StaysDialogProps {
 
 export function StaysDialog({ channel, onClose }: StaysDialogProps) {
   const space = useSpace();
+  const parts = useParts(channel);
   const [before] = useState(
     () => space.channels.get().find(({ id }) => id === channel)?.stays?.days ?? 0,
   );
@@ -48,7 +50,7 @@ export function StaysDialog({ channel, onClose }: StaysDialogProps) {
         focusWhenFree(() => document.querySelector(".composer-field"));
       }
     };
-    space.setStays(channel, days).then(saved, () => {
+    Promise.all(parts.map((part) => part.space.setStays(part.id, days))).then(saved, () => {
       setBusy(false);
       setProblem("That could not be saved. Please try again.");
     });

@@ -29,9 +29,13 @@ import { soughtMessage } from "../common/sought-message.ts";
 import { typingWords } from "./typing-words.ts";
 import { answerWanted, ConversingContext, turnTo, type WritingKind } from "../common/writing.ts";
 import { useMayPost } from "../common/moderating.tsx";
+import { useParts } from "../common/use-parts.ts";
+import { derived } from "../../platform/observable.ts";
+import { type ChannelPart, openTimeline } from "../../runtime/api/conversations.ts";
 import "./channel-view.css";
 
 const PinnedMessages = later(async () => (await import("./pinned-messages.tsx")).PinnedMessages);
+const DesertedLine = later(async () => (await import("./deserted-line.tsx")).DesertedLine);
 
 export function ChannelView({ id }: { readonly id: DocumentId }) {
   const space = useSpace();
@@ -43,9 +47,19 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
   const row = channels.find((channel) => channel.id === id);
   const name = row?.name;
   const conversation = useObservable(space.conversation);
-  const open = useCallback(() => space.openChannel(id).then(whereItWasLeft), [space, id]);
-  const channel = useOpen(open, close, () => takeAhead(id));
-  const openChannel = channel.kind === "open" ? channel.value : undefined;
+  const parts = useParts(id);
+  const open = useCallback(() => openTimeline(parts).then(whereItWasLeft), [parts]);
+  const channel = useOpen(open, close, () => {
+    const ahead = takeAhead(id);
+    if (parts.length === 1) return ahead;
+    ahead?.close();
+    return undefined;
+  });
+  const opened = channel.kind === "open" ? channel.value : undefined;
+  // A duplicate can arrive while the user types, so the composer stays until the merged timeline is open.
+  const [last, setLast] = useState({ channel: opened, parts });
+  if (opened !== undefined && opened !== last.channel) setLast({ channel: opened, parts });
+  const openChannel = last.channel;
   const [sought, setSought] = useState<Sought>();
   const lead = useCallback((found: Promise<string | undefined>, nowhere: string) => {
     const led = found.then((key) => {
@@ -73,13 +87,14 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
   const isElsewhere =
     side?.kind === "history" ||
     side?.kind === "comments" ||
-    (side?.kind === "thread" && side.channel !== id);
+    (side?.kind === "thread" && !parts.some((part) => part.id === side.channel));
   useEffect(() => {
     if (isElsewhere) setSide(undefined);
   }, [isElsewhere, setSide]);
   const wanted = useObservable(soughtMessage);
   useEffect(() => {
-    if (openChannel === undefined || wanted?.channel !== openChannel.id) return;
+    if (openChannel === undefined || opened === undefined || wanted?.channel !== openChannel.id)
+      return;
     soughtMessage.set(undefined);
     if ("mayBeLate" in wanted) {
       return lead(
@@ -92,7 +107,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
       openChannel.reachDay(wanted.sinceMs),
       "Messages from that date are not on this device yet.",
     );
-  }, [openChannel, wanted, seek, lead, notHere]);
+  }, [openChannel, opened, wanted, seek, lead, notHere]);
   return (
     <>
       <header className="bar">
@@ -155,9 +170,15 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
       </header>
       {row !== undefined && isAway(row) && <AwayLine channel={row} />}
       {openChannel && (
-        <Conversation channel={openChannel} name={name ?? "channel"} sought={sought} seek={seek} />
+        <Conversation
+          parts={last.parts}
+          channel={openChannel}
+          name={name ?? "channel"}
+          sought={sought}
+          seek={seek}
+        />
       )}
-      {channel.kind === "opening" && <Skeleton />}
+      {openChannel === undefined && <Skeleton />}
       {channel.kind === "failed" && <Raise error={channel.error} />}
     </>
   );
@@ -228,6 +249,7 @@ function Raise({ error }: { readonly error: Error }): never {
 }
 
 interface ConversationProps {
+  readonly parts: readonly ChannelPart[];
   readonly channel: OpenChannel;
   readonly name: string;
   readonly sought: Sought | undefined;
@@ -235,6 +257,7 @@ interface ConversationProps {
 }
 
 const Conversation = memo(function Conversation({
+  parts,
   channel,
   name,
   sought,
@@ -300,9 +323,16 @@ const Conversation = memo(function Conversation({
             attempt(taking, "The file could not be read.");
           }}
         >
-          <MessageList {...{ channel, name, conversation, sent, sought }} />
-          <TypingLine channel={channel.id} />
-          {mayPost || (mayWrite && edited !== undefined) ? (
+          <MessageList
+            key={parts.map(({ id }) => id).join()}
+            {...{ channel, name, conversation, sent, sought }}
+          />
+          <TypingLine channel={channel.id} parts={parts} />
+          {mayWrite && conversation?.isDeserted && edited === undefined ? (
+            <Meanwhile>
+              <DesertedLine parts={parts} />
+            </Meanwhile>
+          ) : mayPost || (mayWrite && edited !== undefined) ? (
             <Composer
               // An edit has a text of its own; the draft waits for it to end.
               key={edited}
@@ -311,7 +341,7 @@ const Conversation = memo(function Conversation({
               asked={asked}
               onSent={() => setSent((count) => count + 1)}
             />
-          ) : mayWrite ? (
+          ) : mayPost || (mayWrite && edited !== undefined) ? (
             <p className="channel-readers">Only owners can post in this channel.</p>
           ) : (
             <ForReaders />
@@ -332,9 +362,25 @@ function ForReaders() {
   );
 }
 
-function TypingLine({ channel }: { readonly channel: DocumentId }) {
-  const names = useShown(useSpace().members, (members) =>
-    members.filter(({ typingIn, isMe }) => typingIn === channel && !isMe).map(({ name }) => name),
+function TypingLine({
+  channel,
+  parts,
+}: {
+  readonly channel: DocumentId;
+  readonly parts: readonly ChannelPart[];
+}) {
+  const everyone = useMemo(
+    () =>
+      derived(
+        parts.map(({ space }) => space.members),
+        (...lists) => lists.flat(),
+      ),
+    [parts],
+  );
+  const names = useShown(everyone, (members) =>
+    members
+      .filter(({ typingIn, isMe }) => parts.some(({ id }) => id === typingIn) && !isMe)
+      .map(({ name }) => name),
   );
   return (
     <div className="typing">

@@ -7,7 +7,7 @@ import { ArrowDown, ArrowUp } from "lucide-react";
 import { Virtualizer, type VirtualizerHandle } from "virtua";
 import type { ConversationRow, OpenChannel } from "../../runtime/api/chat.ts";
 import { announce } from "../../ui/announce.tsx";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { SpaceContext, useSpace, useWays } from "../common/app-context.ts";
 import { attention } from "../../ui/attention.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -28,6 +28,7 @@ import { useReadWatch } from "./use-read-watch.ts";
 import { markUnread, mayChange, mayEdit, removeMessage, useConversing } from "../common/writing.ts";
 import { afterFrames } from "../../ui/frames.ts";
 import { useMayModerate } from "../common/moderating.tsx";
+import { partsOf } from "../../runtime/api/conversations.ts";
 import "./message-list.css";
 
 export interface MessageListProps {
@@ -394,7 +395,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
                 return stays ? <StaysLine key={row.key} stays={stays} /> : <div key={row.key} />;
               case "message":
                 return (
-                  <MessageRow
+                  <RowOfPart
                     key={row.key}
                     channel={channel}
                     message={row.message}
@@ -420,6 +421,19 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
         )}
       </div>
     </div>
+  );
+}
+
+/** In a merged timeline, a message's files, thread and actions belong to the space that stores it. */
+function RowOfPart(props: React.ComponentProps<typeof MessageRow>): React.ReactNode {
+  const [{ app }, shown] = [useWays(), useSpace()];
+  const channel = props.channel.partOf?.(props.message.key);
+  if (channel === undefined) return <MessageRow {...props} />;
+  const part = partsOf(app, shown, props.channel.id).find(({ id }) => id === channel.id);
+  return (
+    <SpaceContext value={part?.space ?? shown}>
+      <MessageRow {...props} channel={channel} />
+    </SpaceContext>
   );
 }
 

@@ -11,6 +11,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { tell } from "../../ui/notices.tsx";
 import { openChannels } from "./open-channels.ts";
 import { forgetPlace } from "./reading-place.ts";
+import { type ChannelPart, openTimeline } from "../../runtime/api/conversations.ts";
 
 /** What is done to a message. */
 export type WritingKind = "answer" | "edit";
@@ -58,8 +59,12 @@ export function markUnread(channel: OpenChannel, message: Message): void {
 }
 
 /** The same of a whole channel, whether it is on the screen or not: from the newest one that others wrote. */
-export function markNewestUnread(space: Space, id: DocumentId): void {
-  inChannel(space, id, async (channel) => {
+export function markNewestUnread(
+  space: Space,
+  id: DocumentId,
+  parts: readonly ChannelPart[] = [{ space, id }],
+): void {
+  inChannel(parts, id, async (channel) => {
     // It may stand at a message of long ago that somebody was led to.
     if (channel.hasNewer.get()) await channel.toNewest();
     const newest = channel.messages
@@ -72,14 +77,14 @@ export function markNewestUnread(space: Space, id: DocumentId): void {
 
 /** A mark covers what one device wrote: who jumps to the end has not read those who said nothing there. */
 export function markAllRead(space: Space, id: DocumentId): void {
-  inChannel(space, id, async (channel) => {
+  inChannel([{ space, id }], id, async (channel) => {
     await channel.markAllRead();
     announce("Marked as read");
   });
 }
 
 function inChannel(
-  space: Space,
+  parts: readonly ChannelPart[],
   id: DocumentId,
   act: (channel: OpenChannel) => Promise<void>,
 ): void {
@@ -87,7 +92,7 @@ function inChannel(
   const opened = async () => {
     const shown = openChannels.get().find((each) => each.id === id);
     if (shown !== undefined) return act(shown);
-    const channel = await space.openChannel(id);
+    const channel = await openTimeline(parts);
     return act(channel).finally(() => channel.close());
   };
   attempt(opened(), "That could not be saved.");

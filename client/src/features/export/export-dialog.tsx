@@ -12,7 +12,7 @@ import { exportArchive } from "./export-archive.ts";
 import { fileNames } from "../../model/export/file-names.ts";
 import { Switch } from "../../ui/field.tsx";
 import {
-  exportConversation,
+  exportParts,
   type ExportedWithPrivate,
   exportWithPrivate,
 } from "../../runtime/api/export-private.ts";
@@ -45,7 +45,7 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
   const isConversation = space.within !== undefined;
   const [withPrivate, setWithPrivate] = useState(false);
   const write = (to: ExportTarget, options: ExportOptions): Promise<ExportedWithPrivate> => {
-    if (isConversation) return exportConversation(space, to, options);
+    if (isConversation) return exportParts(app, space, to, options);
     return withPrivate ? exportWithPrivate(app, space, to, options) : space.exportTo(to, options);
   };
   const [state, setState] = useState<State>({ kind: "asking" });

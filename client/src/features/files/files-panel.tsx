@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { soughtMessage } from "../common/sought-message.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { SpaceContext, useSpace, useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -14,73 +14,98 @@ import { FileCard, Picture } from "./message-files.tsx";
 import { useSpaceFiles } from "./use-space-files.ts";
 import type { SpaceFiles, FilePage, ListedFile } from "../../runtime/api/files.ts";
 import { PanelHead } from "../common/panel-head.tsx";
+import { useParts } from "../common/use-parts.ts";
 import "./files-panel.css";
 
 export function FilesPanel({ channel }: { readonly channel: DocumentId }) {
   const space = useSpace();
-  const files = useSpaceFiles(space);
+  const parts = useParts(channel);
   const mayWrite = useMayWrite();
-  const lead = useLead();
   const { show } = useWays();
-  const { listed, hasMore, more } = useFiles(files, channel);
+  const [isEmpty, setEmpty] = useState<Readonly<Record<DocumentId, boolean>>>({});
+  const onListed = useCallback(
+    (id: DocumentId, count: number) => setEmpty((before) => ({ ...before, [id]: count === 0 })),
+    [],
+  );
   const name = useObservable(space.channels).find(({ id }) => id === channel)?.name ?? "channel";
-  const pictures = listed?.filter(({ file }) => file.preview !== undefined) ?? [];
-  const others = listed?.filter(({ file }) => file.preview === undefined) ?? [];
   return (
     <>
       <PanelHead title="Files">
         Files in <bdi>{space.within === undefined ? `#${name}` : name}</bdi>
       </PanelHead>
       <div className="panel-body">
-        {listed?.length === 0 && (
+        {parts.every(({ id }) => isEmpty[id]) && (
           <p className="panel-quiet">
             No files yet.
             {mayWrite && " Paste or drop one into the channel, or press the paper clip."}
           </p>
         )}
-        {pictures.length > 0 && (
-          <section className="panel-section" aria-label="Images">
-            <h3 className="panel-heading">Images</h3>
-            <ul className="gallery">
-              {pictures.map((each) => (
-                <li key={each.file.object.chunks[0]}>
-                  {each.file.preview && (
-                    <Picture
-                      {...{ files, file: each.file, preview: each.file.preview }}
-                      isStop
-                      isTile
-                      onMessage={() => lead(each)}
-                    />
-                  )}
-                </li>
-              ))}
-            </ul>
-          </section>
-        )}
-        {others.length > 0 && (
-          <section className="panel-section" aria-label="Other files">
-            <h3 className="panel-heading">Other files</h3>
-            <ul className="file-list">
-              {others.map((each) => (
-                <li key={each.file.object.chunks[0]}>
-                  <FileCard files={files} file={each.file} isStop />
-                  <Origin listed={each} />
-                </li>
-              ))}
-            </ul>
-          </section>
-        )}
-        {hasMore && (
-          <Button size="small" onPress={more}>
-            Older files
-          </Button>
-        )}
+        {parts.map((part) => (
+          <SpaceContext key={part.id} value={part.space}>
+            <FileLists channel={part.id} onListed={onListed} />
+          </SpaceContext>
+        ))}
         <section className="panel-section">
           <Button size="small" onPress={() => show({ kind: "relay storage", space: space.tag })}>
             Storage on the relay
           </Button>
         </section>
       </div>
+    </>
+  );
+}
+
+interface FileListsProps {
+  readonly channel: DocumentId;
+  readonly onListed: (channel: DocumentId, count: number) => void;
+}
+
+function FileLists({ channel, onListed }: FileListsProps): React.ReactNode {
+  const files = useSpaceFiles(useSpace());
+  const lead = useLead();
+  const { listed, hasMore, more } = useFiles(files, channel);
+  useEffect(() => listed && onListed(channel, listed.length), [channel, listed, onListed]);
+  const pictures = listed?.filter(({ file }) => file.preview !== undefined) ?? [];
+  const others = listed?.filter(({ file }) => file.preview === undefined) ?? [];
+  return (
+    <>
+      {pictures.length > 0 && (
+        <section className="panel-section" aria-label="Images">
+          <h3 className="panel-heading">Images</h3>
+          <ul className="gallery">
+            {pictures.map((each) => (
+              <li key={each.file.object.chunks[0]}>
+                {each.file.preview && (
+                  <Picture
+                    {...{ files, file: each.file, preview: each.file.preview }}
+                    isStop
+                    isTile
+                    onMessage={() => lead(each)}
+                  />
+                )}
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      {others.length > 0 && (
+        <section className="panel-section" aria-label="Other files">
+          <h3 className="panel-heading">Other files</h3>
+          <ul className="file-list">
+            {others.map((each) => (
+              <li key={each.file.object.chunks[0]}>
+                <FileCard files={files} file={each.file} isStop />
+                <Origin listed={each} />
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      {hasMore && (
+        <Button size="small" onPress={more}>
+          Older files
+        </Button>
+      )}
     </>
   );
 }

@@ -278,14 +278,16 @@ function useEntries(): Entry[] {
       icon: <Hash aria-hidden />,
       run: () => go({ kind: "channel", space: space.tag, channel: id }),
     })),
-    ...conversations.map((row): Entry => ({
-      id: row.space,
-      label: row.name,
-      words: row.topic ?? "",
-      kind: row.kind === "private" ? "Private channel" : "Direct message",
-      icon: <ConversationIcon row={row} />,
-      run: () => go({ kind: "channel", space: row.space, channel: row.channel }),
-    })),
+    ...conversations
+      .filter((row) => !row.isDuplicate)
+      .map((row): Entry => ({
+        id: row.space,
+        label: row.name,
+        words: row.topic ?? "",
+        kind: row.kind === "private" ? "Private channel" : "Direct message",
+        icon: <ConversationIcon row={row} />,
+        run: () => go({ kind: "channel", space: row.space, channel: row.channel }),
+      })),
     ...members.map(({ id, name }): Entry => ({
       id,
       label: name,

@@ -21,7 +21,9 @@ export function ArchiveView() {
   const channels = useObservable(useSpace().channels).filter(isAway);
   const notes = rowsAway(useObservable(useSpace().tree), "archived");
   const [countMax, setCountMax] = useState(notesAtOnce);
-  const conversations = useObservable(useSpace().conversations).filter(({ archived }) => archived);
+  const conversations = useObservable(useSpace().conversations).filter(
+    (row) => row.archived && !row.isDuplicate,
+  );
   return (
     <>
       <header className="bar">

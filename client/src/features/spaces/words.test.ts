@@ -42,7 +42,7 @@ describe("trouble", () => {
     expect(troubleWords(troubles[6]!, "Garden").title).toBe("Ana removed you from “Garden”");
     const inside = troubleWords(troubles[6]!, "Garden", true);
     expect(inside.title).toBe("Ana removed you from a conversation in “Garden”");
-    expect(inside.advice).toContain("cannot export them");
+    expect(inside.advice).toContain("and export them");
     expect(troubleWords(troubles[7]!, undefined).title).toMatch(/^A space has new keys/);
   });
 });

@@ -15,6 +15,7 @@ import { counted, namesInWords } from "../../model/text/list-words.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { agoWords } from "../../ui/time-words.ts";
 import { mentionsInOrder, whereWords } from "./inbox.ts";
+import { mergeNews } from "./merge-news.ts";
 import "./while-away.css";
 
 /** The oldest; who has more than this to catch up with reads the channels. */
@@ -79,7 +80,7 @@ export function WhileAway() {
           While you were away
         </h2>
         <ul>
-          {news.map((each) => (
+          {mergeNews(news, conversations).map((each) => (
             <Line
               key={each.channel}
               sign={

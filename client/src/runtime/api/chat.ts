@@ -77,7 +77,7 @@ export interface ConversationRow {
     readonly name: string;
     readonly called: string;
   }[];
-  /** Who has left by themselves, and cannot be taken in again. */
+  /** Who has left by themselves. */
   readonly gone: readonly MemberId[];
   /** Those of the others who have not got what was said: they are in it with no device yet, and have its keys from here. */
   readonly awaited: readonly MemberId[];
@@ -87,9 +87,20 @@ export interface ConversationRow {
   /** In this person's list alone. */
   readonly pinned: boolean;
   readonly archived: boolean;
+  readonly stays?: ChannelStays | undefined;
+  /** A direct conversation that everyone else has left. */
+  readonly isDeserted?: boolean;
+  /** Equal for direct conversations with the same current and former members. */
+  readonly audience?: string;
+  /** All with that audience, if there are several. Counts, placement and `stays` then describe them together. */
+  readonly parts?: readonly Pick<ConversationRow, "space" | "channel">[];
+  /** Lists show only the first of the `parts`. */
+  readonly isDuplicate?: boolean;
 }
 
 export interface OpenChannel {
+  /** In a merged timeline, the channel that stores a message. */
+  partOf?(message: string): OpenChannel;
   readonly id: DocumentId;
   /**
    * A part of the channel, oldest first. It moves by `loadOlder` and `loadNewer`, which let go of what is far
@@ -271,6 +282,8 @@ export type SendingFault =
   | { readonly kind: "read only" }
   /** It went out, but an owner who had not seen it had made this person a reader: others do not apply it. */
   | { readonly kind: "does not count" }
+  /** Everyone else left the direct conversation without receiving it. */
+  | { readonly kind: "no recipient" }
   /** The channel became announcement-only before it arrived. */
   | { readonly kind: "announcements only" }
   /** This device's disk has spoilt it, or what comes before it. */

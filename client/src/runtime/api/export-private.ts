@@ -6,6 +6,7 @@ import { until } from "../../platform/observable.ts";
 import type { App } from "./app.ts";
 import type { Space } from "./space.ts";
 import { type Exported, type ExportOptions, ExportRefused, type ExportTarget } from "./transfer.ts";
+import type { ConversationRow } from "./chat.ts";
 
 export interface ExportedWithPrivate extends Exported {
   /** The names of conversations that have not finished syncing, and were left out. */
@@ -24,13 +25,48 @@ export async function exportWithPrivate(
   if (space.tree.get().notes.every(({ kind }) => kind === "folder"))
     await target.write("notes/.keep", "");
   await until(app.isWhole, () => app.isWhole.get());
+  const rest = await exportEach(
+    app,
+    space.conversations.get(),
+    `${privateFolder}/`,
+    target,
+    options,
+  );
+  return {
+    ...rest,
+    name: own.name,
+    missing: own.missing + rest.missing,
+    isBehind: own.isBehind || rest.isBehind,
+  };
+}
+
+/** One conversation. If it is a merged one, each part gets a folder. */
+export async function exportParts(
+  app: App,
+  conversation: Space,
+  target: ExportTarget,
+  options: ExportOptions,
+): Promise<ExportedWithPrivate> {
+  const { name = "", parts } = conversation.conversation.get() ?? {};
+  if (parts === undefined) return exportConversation(conversation, target, options);
+  const rows = parts.map(({ space }) => ({ space, name }));
+  return { name, ...(await exportEach(app, rows, "", target, options)) };
+}
+
+async function exportEach(
+  app: App,
+  rows: readonly Pick<ConversationRow, "space" | "name">[],
+  prefix: string,
+  target: ExportTarget,
+  options: ExportOptions,
+): Promise<Omit<ExportedWithPrivate, "name">> {
   const nameFor = fileNames();
-  const parts = [own];
+  const parts: Exported[] = [];
   const skipped: string[] = [];
-  for (const { space: tag, name } of space.conversations.get()) {
+  for (const { space: tag, name } of rows) {
     const conversation = app.space(tag);
     if (conversation === undefined) continue;
-    const folder = `${privateFolder}/${nameFor(name)}`;
+    const folder = prefix + nameFor(name);
     const inFolder: ExportTarget = {
       write: (path, bytes) => target.write(`${folder}/${path}`, bytes),
     };
@@ -42,14 +78,13 @@ export async function exportWithPrivate(
     }
   }
   return {
-    name: own.name,
     missing: parts.reduce((sum, { missing }) => sum + missing, 0),
     isBehind: parts.some(({ isBehind }) => isBehind),
     skipped,
   };
 }
 
-export const exportConversation = (
+const exportConversation = (
   conversation: Space,
   target: ExportTarget,
   options: ExportOptions,

@@ -38,6 +38,7 @@ import type {
 import type { LiveAuthors, NoteHistory } from "./history.ts";
 import type { SpaceRelay } from "./relay.ts";
 import type { Moderation } from "./moderation.ts";
+import type { ConversationRequests } from "./conversations.ts";
 
 export interface SpaceEnding {
   readonly by: string;
@@ -62,6 +63,7 @@ export interface Space {
   readonly news: Observable<readonly ChannelNews[]>;
   /** What some members have among themselves, this person among them. */
   readonly conversations: Observable<readonly ConversationRow[]>;
+  readonly requests?: ConversationRequests;
   /** Of a conversation, which is a space of its own: where people find it. */
   readonly within: SpaceTag | undefined;
   /** What a conversation is; undefined for any other space. */

@@ -108,7 +108,7 @@ export function troubleWords(
         return {
           title: `${trouble.by ?? "An owner"} removed you from ${space}`,
           advice: isOfConversation
-            ? "You will receive nothing new. You can read existing messages until you leave, but cannot export them. Unsent changes are listed under Details."
+            ? "You will receive nothing new. You can read existing messages until you leave, and export them. Unsent changes are listed under Details."
             : "You will receive nothing new. You can still read and export what is on this device, including the unsent changes listed under Details.",
           weight: "serious",
           action: openSync,
@@ -246,6 +246,7 @@ export function faultWords(fault: SendingFault): string {
   if (fault.kind === "damaged") {
     return "Unsent changes on this device are corrupted. Copy anything important and continue on another device.";
   }
+  if (fault.kind === "no recipient") return "Everyone else has left this conversation.";
   if (fault.kind === "read only") {
     return "You now have read-only access. This stays on your device and will be sent if an owner lets you write again.";
   }

@@ -267,7 +267,7 @@ export class LiveChannel implements OpenChannel {
     const typed = standsIn ? said : text;
     const drafted = draftPost(said, timeMs);
     if (drafted.kind === "refused") return Promise.resolve(drafted);
-    const key = `${core.device.tabs.id}:${this.#written++}`;
+    const key = `${core.device.tabs.id}:${channel}:${this.#written++}`;
     const question = this.#window.message(this.#keyHere(answered ?? "") ?? "");
     const operations = [drafted.operation];
     const stamp = question ? this.#amendments.stampOf(question) : stampOfName(answered ?? "");

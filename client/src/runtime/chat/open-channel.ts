@@ -23,7 +23,7 @@ interface ChannelServices {
 }
 
 export async function openChannel(
-  space: Pick<Space, "tag" | "within" | "files" | "takeBack">,
+  space: Pick<Space, "tag" | "within" | "files" | "takeBack" | "channels">,
   { core, catalog, marks, reads, attention, faults, removals, want }: ChannelServices,
   channel: DocumentId,
 ): Promise<LiveChannel> {
@@ -40,7 +40,7 @@ export async function openChannel(
     channel,
     faults,
     removals,
-    staysDays: () => catalog.channels.get().find(({ id }) => id === channel)?.stays?.days ?? 0,
+    staysDays: () => space.channels.get().find(({ id }) => id === channel)?.stays?.days ?? 0,
     catchUpCatalog: () => catalog.catchUp(),
     reading: {
       mark: () => marks.mark(channel),

@@ -118,7 +118,7 @@ export class SpaceServices {
       settingsByKey,
       listed,
     });
-    this.channelSettings = new ChannelSettings(core, catalog, settings);
+    this.channelSettings = new ChannelSettings(core, catalog, settings, this.channels.conversation);
     this.ending = this.#register(new Ending(core));
     this.name = spaceNameOf(core);
     this.#register({ close: storeName(core, this.name) });

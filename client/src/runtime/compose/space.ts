@@ -62,6 +62,8 @@ import { summaryOf } from "../spaces/space-summary.ts";
 import type { Settings } from "../unread/unread-flags.ts";
 import { SpaceServices } from "./space-services.ts";
 import type { Moderation } from "../api/moderation.ts";
+import type { ConversationRequests } from "../api/conversations.ts";
+import { conversationRequests } from "../conversations/requests.ts";
 
 export class LiveSpace implements Space {
   readonly tag: SpaceTag;
@@ -79,8 +81,10 @@ export class LiveSpace implements Space {
   readonly conversationAlone: Observable<ConversationRow | undefined>;
   /** Set by the space that it belongs to, while another one has. */
   readonly numberedName: Cell<string | undefined>;
+  readonly merged: Cell<Partial<ConversationRow> | undefined>;
   readonly within: SpaceTag | undefined;
   readonly inner: Conversations;
+  readonly requests: ConversationRequests;
   readonly removals: Removals;
   readonly members: Observable<readonly MemberRow[]>;
   readonly removedMembers: Observable<readonly RemovedMember[]>;
@@ -143,9 +147,11 @@ export class LiveSpace implements Space {
     this.conversation = services.channels.conversation;
     this.conversationAlone = services.channels.conversationAlone;
     this.numberedName = services.channels.numberedName;
+    this.merged = services.channels.merged;
     this.connections = services.network.connections;
     this.comparison = services.network.comparison;
     this.ending = services.ending.state;
+    this.requests = conversationRequests(core);
     this.noteTimes = noteTimes(core);
     this.news = this.inner.news(services.channels.news);
     this.sync = this.inner.sync(syncStateOf(core, link.status, services.outbox.waiting));

@@ -28,6 +28,8 @@ export class ChannelList {
   readonly conversationAlone: Observable<ConversationRow | undefined>;
   /** Set by the space that it belongs to, while another one has. */
   readonly numberedName = new Cell<string | undefined>(undefined);
+  /** Set by the space that it belongs to, while it has duplicates. */
+  readonly merged = new Cell<Partial<ConversationRow> | undefined>(undefined);
 
   constructor({ core, catalog, marks, commented, settingsByKey, listed }: ChannelListOptions) {
     const { tag } = core;
@@ -60,8 +62,9 @@ export class ChannelList {
       void Promise.allSettled(loading).then(() => listedRow.set(undefined));
     }
     this.conversationAlone = derived([listedRow, loadedRow], (early, row) => early ?? row);
-    this.conversation = derived([this.conversationAlone, this.numberedName], (row, name) =>
-      row === undefined || name === undefined ? row : { ...row, name },
+    this.conversation = derived(
+      [this.conversationAlone, this.numberedName, this.merged],
+      (row, name, merged) => row && { ...row, ...merged, name: name ?? row.name },
     );
     this.channels = derived(
       [channelRows, marks.news, settingsByKey, this.conversation, core.rules.version],
@@ -77,6 +80,8 @@ export class ChannelList {
             archived,
             ...(core.rules.isAnnouncementOnly(channel.id) && { isAnnouncementOnly: true }),
             ...callsOf(news, set, tag, channel.id),
+            // Not `wanted`, which the space adds up over all parts.
+            ...(conversation?.parts && { unread: conversation.unread, stays: conversation.stays }),
           };
         }),
       sameValue,

@@ -5,14 +5,23 @@ import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { Settings } from "../unread/unread-flags.ts";
 import { type ConversationPlace, placeIn, placeKey, placeValue } from "./conversation-place.ts";
+import type { Observable } from "../../platform/observable.ts";
+import type { ConversationRow } from "../api/chat.ts";
 
 export class ChannelSettings {
   readonly #within: SpaceTag | undefined;
   readonly #core: SpaceCore;
   readonly #catalog: SpaceCatalog;
   readonly #settings: Settings;
+  readonly #row: Observable<ConversationRow | undefined>;
 
-  constructor(core: SpaceCore, catalog: SpaceCatalog, settings: Settings) {
+  constructor(
+    core: SpaceCore,
+    catalog: SpaceCatalog,
+    settings: Settings,
+    row: Observable<ConversationRow | undefined>,
+  ) {
+    this.#row = row;
     this.#core = core;
     this.#catalog = catalog;
     this.#settings = settings;
@@ -40,9 +49,11 @@ export class ChannelSettings {
   }
 
   /** The others have lists of their own. */
-  #put(change: Partial<ConversationPlace>): Promise<void> {
-    const key = placeKey(this.#core.tag);
-    const before = placeIn(this.#settings.setting(key).get());
-    return this.#settings.setSetting(key, placeValue({ ...before, ...change }));
+  async #put(change: Partial<ConversationPlace>): Promise<void> {
+    for (const { space } of this.#row.get()?.parts ?? [{ space: this.#core.tag }]) {
+      const key = placeKey(space);
+      const before = placeIn(this.#settings.setting(key).get());
+      await this.#settings.setSetting(key, placeValue({ ...before, ...change }));
+    }
   }
 }

@@ -15,6 +15,7 @@ import type { OpenSpace } from "../core/open-space.ts";
 import { toldApart } from "../api/members.ts";
 import { isDeserted } from "../receipts/deserted.ts";
 import { isBlockedConversation } from "../../model/settings/blocking.ts";
+import { mergeDuplicates } from "./duplicates.ts";
 
 /** What lists show of a conversation that is not open. */
 export interface ListedConversation {
@@ -33,32 +34,25 @@ export class Conversations {
   readonly #all = derived([this.#lists], ([open]) => open);
   readonly #idle = derived([this.#lists], ([, idle]) => idle);
   readonly all: Observable<readonly OpenSpace[]> = this.#all;
-  /** What those are called that share their name with an earlier one. */
-  readonly #numbered = derived(
+  readonly #unmerged = derived(
     [each(this.#all, ({ conversationAlone }) => conversationAlone), this.#lists],
-    (rows, [spaces, idle]) =>
-      numberedAmong([
-        ...idle.map(({ row, sinceMs }) => ({ ...row, sinceMs })),
-        ...rows.flatMap((row, at) => {
-          const sinceMs = spaces[at]?.core.record.get().sinceMs ?? 0;
-          return row === undefined ? [] : [{ ...row, sinceMs }];
-        }),
-      ]),
-    sameValue,
+    (rows, [spaces, idle]) => [
+      ...idle.map(({ row, sinceMs }) => ({ ...row, sinceMs })),
+      ...rows.flatMap((row, at) => {
+        const sinceMs = spaces[at]?.core.record.get().sinceMs ?? 0;
+        return row === undefined ? [] : [{ ...row, sinceMs }];
+      }),
+    ],
   );
+  /** What a row shows because of the others: a number after its name, or the state of its duplicates. */
+  readonly #adjusted = derived([this.#unmerged], adjustmentsAmong, sameValue);
   #stopNumbering: (() => void) | undefined;
 
   constructor() {
     this.rows = derived(
-      [each(this.#all, ({ conversation }) => conversation), this.#idle, this.#numbered],
-      (rows, idle, numbered) =>
-        [
-          ...rows,
-          ...idle.map(({ row }) => {
-            const name = numbered.get(row.space);
-            return name === undefined ? row : { ...row, name };
-          }),
-        ]
+      [each(this.#all, ({ conversation }) => conversation), this.#idle, this.#adjusted],
+      (rows, idle, adjusted) =>
+        [...rows, ...idle.map(({ row }) => ({ ...row, ...adjusted.get(row.space) }))]
           .filter((row) => row !== undefined)
           .toSorted(compareRows),
       sameValue,
@@ -84,14 +78,17 @@ export class Conversations {
     const [open, idle] = this.#lists.get();
     this.#lists.set([[...open, space], idle.filter(({ row }) => row.space !== space.tag)]);
     space.core.namesChanged();
-    this.#stopNumbering ??= this.#numbered.subscribe(() => this.#number());
+    this.#stopNumbering ??= this.#adjusted.subscribe(() => this.#number());
     this.#number();
   }
 
   /** Each is told: were it to ask, whoever reads one would go through all. */
   #number(): void {
-    const numbered = this.#numbered.get();
-    for (const { tag, numberedName } of this.#all.get()) numberedName.set(numbered.get(tag));
+    for (const { tag, numberedName, merged } of this.#all.get()) {
+      const adjusted = this.#adjusted.get().get(tag);
+      numberedName.set(adjusted?.name);
+      merged?.set(adjusted?.parts && adjusted);
+    }
   }
 
   /** People in them are called as in the space. */
@@ -303,6 +300,19 @@ function othersIn(core: SpaceCore): Others {
   const idsOf = (hasLeft: boolean) =>
     others.flatMap((other) => (other.hasLeft === hasLeft ? [other.id] : []));
   return { here: idsOf(false), gone: idsOf(true) };
+}
+
+function adjustmentsAmong(
+  rows: readonly (ConversationRow & { readonly sinceMs: number })[],
+): ReadonlyMap<SpaceTag, Partial<ConversationRow>> {
+  const adjusted = new Map(mergeDuplicates(rows));
+  const listed = rows.filter(({ space }) => adjusted.get(space)?.isDuplicate !== true);
+  for (const [tag, name] of numberedAmong(listed)) {
+    for (const { space } of adjusted.get(tag)?.parts ?? [{ space: tag }]) {
+      adjusted.set(space, { ...adjusted.get(space), name });
+    }
+  }
+  return adjusted;
 }
 
 /**

@@ -13,5 +13,6 @@ export interface OpenSpace extends Space {
   readonly summary: Observable<SpaceSummary>;
   readonly conversationAlone: Observable<ConversationRow | undefined>;
   readonly numberedName: Cell<string | undefined>;
+  readonly merged?: Cell<Partial<ConversationRow> | undefined>;
   readMark(document: DocumentId): VersionVector;
 }

@@ -11,6 +11,7 @@ import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { isCutOff } from "./cut-off.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import { isDeserted } from "./deserted.ts";
 
 export interface ChannelReceiptsOptions {
   readonly core: SpaceCore;
@@ -123,6 +124,9 @@ export class ChannelReceipts {
     }
     if (isCutOff(core, stored.id)) {
       return { level: "failed", ...counts, reason: { kind: "does not count" } };
+    }
+    if (delivered === 0 && isDeserted(core)) {
+      return { level: "failed", ...counts, reason: { kind: "no recipient" } };
     }
     if (this.#isOutgoing(stored)) {
       const nobody = { delivered: 0, read: 0 };

@@ -1,0 +1,37 @@
+/** Takes the place of the composer in a direct conversation that everyone else has left. */
+import type { ReactNode } from "react";
+import { namesInWords } from "../../model/text/list-words.ts";
+import type { ChannelPart } from "../../runtime/api/conversations.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import { useMaybeObservable } from "../../ui/observable.ts";
+import { useApp, useSpace } from "../common/app-context.ts";
+
+export function DesertedLine({ parts }: { readonly parts: readonly ChannelPart[] }): ReactNode {
+  const [app, space] = [useApp(), useSpace()];
+  const members = useMaybeObservable(space.within && app.space(space.within)?.members) ?? [];
+  const former = new Set(space.authors().map(({ id }) => id));
+  const returning = members.filter(({ id, isMe }) => !isMe && former.has(id));
+  const add = (): void => {
+    const ids = returning.map(({ id }) => id);
+    attempt(
+      Promise.all(parts.map((part) => part.space.admit(ids))),
+      "They could not be added. Please try again.",
+    );
+  };
+  return (
+    <div className="channel-archived">
+      <p>
+        Everyone else has left this conversation.{" "}
+        {returning.length === 0
+          ? "You can continue it if they rejoin the space."
+          : "Anyone you add again sees its history."}
+      </p>
+      {returning.length > 0 && (
+        <Button size="small" onPress={add}>
+          {`Add ${namesInWords(returning.map(({ name }) => name))} again`}
+        </Button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,13 @@
+import { useMemo } from "react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { type ChannelPart, partsOf } from "../../runtime/api/conversations.ts";
+import { useShown } from "../../ui/observable.ts";
+import { useApp, useSpace } from "./app-context.ts";
+
+/** The shown channel and its duplicates. The list stays the same object until they change. */
+export function useParts(id: DocumentId): readonly ChannelPart[] {
+  const [app, space] = [useApp(), useSpace()];
+  const tags = useShown(space.conversation, (row) => row?.parts?.map((part) => part.space).join());
+  // oxlint-disable-next-line react/exhaustive-deps -- `partsOf` reads them from the space
+  return useMemo(() => partsOf(app, space, id), [app, space, id, tags]);
+}

@@ -1,0 +1,27 @@
+import type { ChannelNews, ConversationRow } from "../../runtime/api/chat.ts";
+
+/** One item for all the parts of a merged conversation. Mentions stay with their own part. */
+export function mergeNews(
+  news: readonly ChannelNews[],
+  conversations: readonly ConversationRow[],
+): ChannelNews[] {
+  const groups = Map.groupBy(
+    news,
+    ({ channel }) =>
+      conversations.find((row) => row.channel === channel)?.parts?.[0]?.channel ?? channel,
+  );
+  return Array.from(groups.values(), (group) =>
+    group.reduce((first, next) => ({
+      ...first,
+      count: first.count + next.count,
+      isMore: first.isMore || next.isMore,
+      authors: Array.from(
+        Map.groupBy([...first.authors, ...next.authors], ({ member }) => member),
+        ([member, shares]) => ({
+          member,
+          count: shares.reduce((sum, { count }) => sum + count, 0),
+        }),
+      ),
+    })),
+  );
+}

@@ -1,0 +1,17 @@
+/** Lists and accepts the conversations that exceed what a device joins unasked. */
+import { derived, sameValue } from "../../platform/observable.ts";
+import type { ConversationRequests } from "../api/conversations.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+export const conversationRequests = (core: SpaceCore): ConversationRequests => ({
+  senders: derived(
+    [core.record, core.device.privacy.blocks],
+    ({ requests = [] }, blocks) => requests.map(({ by }) => by).filter((by) => !blocks.has(by)),
+    sameValue,
+  ),
+  accept: (sender) =>
+    core.changeRecord(({ requests = [], ...record }) => ({
+      ...record,
+      requests: requests.map((each) => (each.by === sender ? { ...each, isAccepted: true } : each)),
+    })),
+});

@@ -1,0 +1,75 @@
+/** What happens past the limits on received conversations and on spaces per connection. */
+import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
+import { SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
+import { eventually, openGeneral, type Person, spaceOf, together } from "../support/app-people.ts";
+import { AppWorld } from "../support/app-world.ts";
+import { blockKey, blockValue } from "@skein/client/model/settings/blocking.ts";
+import { Lifetime } from "@skein/client/sdk/lifetime.ts";
+import { spaceFacade } from "@skein/client/sdk/space.ts";
+
+let world: AppWorld;
+beforeEach(() => {
+  world = new AppWorld();
+  world.relay();
+});
+afterEach(() => world.end());
+
+async function start({ tab, space }: Person, name: string, other: Person): Promise<void> {
+  const others = [other.space.core.me];
+  const tag = await tab.app.converse(space.tag, { kind: "private", name, others });
+  await (await openGeneral(spaceOf(tab, tag))).post("Hello");
+}
+
+const unread = ({ space }: Person): string[] =>
+  space.conversations.get().map((row) => `${row.name} ${row.unread}`);
+
+it.each([
+  [64, "the sender"],
+  [256, "others"],
+])("after %i conversations from %s, each new one is a request", async (count, from) => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const { core, requests } = ben.space;
+  const sender = ana.space.core.me;
+  for (let index = 1; index < count; index++) {
+    await new SpaceRecords(core.device.kv).add(`${index}`.padStart(32, "0") as SpaceTag, {
+      ...core.record.get(),
+      kind: "direct",
+      left: "away",
+      within: core.tag,
+      handedBy: from === "others" ? core.me : sender,
+    });
+  }
+  await start(ana, "a", ben);
+  const joined = ["a 1"];
+  await expect.poll(() => unread(ben), eventually).toEqual(joined);
+  const sdk = spaceFacade(ben.tab.app, ben.space, new Lifetime());
+  for (const name of ["b", "c"]) {
+    await start(ana, name, ben);
+    await expect.poll(() => requests.senders.get(), eventually).toEqual([sender]);
+    expect(unread(ben)).toEqual(joined);
+    expect(await sdk.requests?.()).toEqual([sender]);
+    await sdk.acceptRequests?.(sender);
+    joined.push(`${name} 1`);
+    await expect.poll(() => unread(ben), eventually).toEqual(joined);
+    await expect.poll(() => requests.senders.get(), eventually).toEqual([]);
+  }
+  await start(ana, "d", ben);
+  await expect.poll(() => requests.senders.get(), eventually).toEqual([sender]);
+  await ben.tab.app.setSetting(blockKey(sender), blockValue([]));
+  await expect.poll(() => requests.senders.get(), eventually).toEqual([]);
+});
+
+it("conversations that do not fit on one connection sync over further ones", async () => {
+  const { spacesMax } = limits;
+  Object.assign(limits, { spacesMax: 3 });
+  onTestFinished(() => void Object.assign(limits, { spacesMax }));
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const names = ["a", "b", "c", "d", "e"];
+  for (const name of names) await start(ana, name, ben);
+  await expect.poll(() => unread(ben), eventually).toEqual(names.map((name) => `${name} 1`));
+  const states = (): string[] =>
+    ben.space.inner.all.get().map(({ sync }) => sync.get().network.kind);
+  await expect.poll(states, eventually).toEqual(names.map(() => "connected"));
+});
