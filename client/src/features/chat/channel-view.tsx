@@ -341,7 +341,7 @@ const Conversation = memo(function Conversation({
               asked={asked}
               onSent={() => setSent((count) => count + 1)}
             />
-          ) : mayPost || (mayWrite && edited !== undefined) ? (
+          ) : mayWrite ? (
             <p className="channel-readers">Only owners can post in this channel.</p>
           ) : (
             <ForReaders />

@@ -23,7 +23,8 @@ export function destinationsIn(app: App): Destination[] {
         .filter((row) => !row.archived && (role === "owner" || !row.isAnnouncementOnly))
         .map((row) => ({ space: tag, value: row.id, label: `#${row.name}${suffix}` })),
       ...outer.conversations
-        .get().filter((row) => !row.isDuplicate && !row.isDeserted)
+        .get()
+        .filter((row) => !row.isDuplicate && !row.isDeserted)
         .filter((row) => !row.archived)
         .map((row) => ({ space: row.space, value: row.channel, label: row.name + suffix })),
     ];
