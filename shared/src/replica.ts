@@ -536,7 +536,9 @@ export class Replica implements ExchangeHost {
 
   #deliver(): void {
     if (this.#deposed || this.#applying !== undefined || this.#installing !== undefined) return;
-    this.#options.gate.cameOut(entriesWithin(this.#applied.vector));
+    let stored = 0;
+    for (const { to } of this.exchange.holdings.logs.values()) stored += to;
+    this.#options.gate.cameOut(entriesWithin(this.#applied.vector), stored);
     const delivered = this.#delivery.take(applyMax);
     if (delivered.length === 0) return this.#opener.scoutAtRest();
     const now = this.#options.env.clock.now();

@@ -15,6 +15,7 @@ import {
   textsIn,
   untilMembers,
   untilNewKeys,
+  withoutRanks,
 } from "../support/app-people.ts";
 import { AppWorld, ObjectSocket, type RelayHost, type Tab } from "../support/app-world.ts";
 import { alsoOn, linked } from "../support/second-device.ts";
@@ -277,7 +278,7 @@ it("a conversation that begins while its space is being left is not entered", as
 });
 
 it("where the only owner leaves, whoever was there for longest can do all that an owner does", async () => {
-  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  const [ana, ben, cleo] = await talking(withoutRanks(world), "Ana", "Ben", "Cleo");
   await ana.tab.app.leave(ana.space.tag);
   await vi.waitFor(() => expect(ana.tab.app.space(ana.space.tag)).toBeUndefined(), eventually);
   const { core } = ben.space;

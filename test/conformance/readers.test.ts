@@ -19,6 +19,7 @@ import {
   untilKept,
   untilMembers,
   untilNewKeys,
+  withoutRanks,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 
@@ -208,7 +209,7 @@ it("who left offline, and was made a reader meanwhile, has left for everybody", 
 });
 
 it("a founder who was made a reader is told why their last words stay here, and can leave", async () => {
-  const [ana, ben] = await together(world, "Ana", "Ben");
+  const [ana, ben] = await together(withoutRanks(world), "Ana", "Ben");
   await ana.space.setRole(ben.space.core.me, "owner");
   await vi.waitFor(() => expect(ben.space.myRole.get()).toBe("owner"), eventually);
   ana.browser.online.set(false);

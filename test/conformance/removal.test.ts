@@ -28,6 +28,7 @@ import {
   untilKept,
   untilMembers,
   untilNewKeys,
+  withoutRanks,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 
@@ -226,7 +227,7 @@ it("two owners who remove others apart from each other end up with the same keys
 });
 
 it("the target of an invalid removal sees who left under its keys", async () => {
-  const [ana, ben, eve] = await together(world, "Ana", "Ben", "Eve");
+  const [ana, ben, eve] = await together(withoutRanks(world), "Ana", "Ben", "Eve");
   await ana.space.setRole(idOf(ben), "owner");
   await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
   relay.stop();
@@ -281,7 +282,7 @@ function tellings({ tab }: Person): () => readonly unknown[] {
 }
 
 it("of two owners who remove each other the more senior stays, though the other was first at the relay", async () => {
-  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  const [ana, ben, cleo] = await talking(withoutRanks(world), "Ana", "Ben", "Cleo");
   const told = tellings(ana);
   // Who came before they had read of each other stand in either order.
   const namesAt = ({ space }: Person) => space.members.get().map(({ name }) => name);
@@ -356,7 +357,7 @@ it("nor where the relay goes away for a while just when it is to take the new ke
 }, 30_000);
 
 it("who was removed by a more senior owner does not come back by having removed them", async () => {
-  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  const [ana, ben, cleo] = await talking(withoutRanks(world), "Ana", "Ben", "Cleo");
   await removeEachOther(ana, ben);
   ana.browser.online.set(true);
   await untilKeys(ana, 3);
@@ -371,7 +372,7 @@ it("who was removed by a more senior owner does not come back by having removed 
 });
 
 it("who was removed does not come back by words that they put among those that the others have seen", async () => {
-  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  const [ana, ben, cleo] = await talking(withoutRanks(world), "Ana", "Ben", "Cleo");
   await ana.space.setRole(idOf(ben), "owner");
   await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
   for (const text of ["One", "Two"]) await ben.channel.post(text);

@@ -163,6 +163,23 @@ export class Trust {
       throw new Broken("the primary owner was removed");
   }
 
+  /** Once an owner who knows of the revocation has synced, the thief cannot derive the key they write under. */
+  async checkKeys(): Promise<void> {
+    const { devices, honest, logs } = this.#world;
+    for (const thief of devices.filter(({ id }) => id === this.#theft?.phone.id)) {
+      const stolen = await thief.keys.allWithin([...logs.values()].flat());
+      for (const device of honest) {
+        const { keys, gate, person } = device;
+        const canRotate =
+          keys.isInside &&
+          keys.held.seeds.role === "owner" &&
+          currentOwners(gate.membership).includes(person.member);
+        if (canRotate && this.knowsRevoked(device, thief) && stolen.has(keys.current))
+          throw new Broken("a revoked device has the current key");
+      }
+    }
+  }
+
   /** The owners are the same with and without the rulings of everyone who was never primary. */
   async checkOwners(): Promise<void> {
     if (this.#primaries.size === 0) return;

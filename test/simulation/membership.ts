@@ -267,6 +267,7 @@ export class World {
     }
     await this.settle();
     await this.trust.checkOwners();
+    await this.trust.checkKeys();
     await this.#comeAgain();
   }
 

@@ -402,6 +402,7 @@ export class SimKeys {
       membership,
       onApplied: this.#applied,
       handed: this.#handed,
+      board: { features: { get: () => ({ items: [new TextEncoder().encode("revocation")] }) } },
       onNewKeys: new Events<void>(),
       announceKeys: () => {},
       onMissed: new Events<void>(),

@@ -38,7 +38,7 @@ export async function together<const Names extends readonly string[]>(
     const { browser, tab } = await arrive(world, name);
     const space =
       link === undefined
-        ? spaceOf(tab, await tab.app.createSpace("Garden"))
+        ? spaceOf(tab, await tab.app.createSpace("Garden", { ranked: !unranked.has(world) }))
         : await joined(tab, link);
     people.push({ browser, tab, space });
     if (names.length > 1) link ??= await inviteFrom(space);
@@ -46,6 +46,14 @@ export async function together<const Names extends readonly string[]>(
   for (const { space } of people) await untilMembers(space, names.length);
   await untilIdle(...people.map(({ browser }) => browser));
   return people as Each<Names, Person>;
+}
+
+const unranked = new WeakSet<AppWorld>();
+
+/** Makes `together` and `talking` create spaces whose owners are equal. */
+export function withoutRanks(world: AppWorld): AppWorld {
+  unranked.add(world);
+  return world;
 }
 
 export async function talking<const Names extends readonly string[]>(

@@ -193,6 +193,7 @@ const isOfChannel = (overlay: Overlay) =>
   overlay.kind === "day" ||
   overlay.kind === "channel" ||
   overlay.kind === "stays" ||
+  overlay.kind === "primary owner" ||
   overlay.kind === "remove member";
 
 /** At the start, until what the page was opened for is drawn. */

@@ -3,6 +3,7 @@ import { BackupDialog } from "../features/devices/backup-dialog.tsx";
 import { RecoveryWords } from "../features/devices/recovery-words.tsx";
 import { SignOutDialog } from "../features/devices/sign-out-dialog.tsx";
 import { PublishDialog } from "../features/notes/publish-dialog.tsx";
+import { PrimaryOwnerDialog } from "../features/presence/primary-owner-dialog.tsx";
 import { RemoveMemberDialog } from "../features/presence/managing.tsx";
 import { HandDialog } from "../features/sync/hand-dialog.tsx";
 import { useWays, type Overlay } from "../features/common/app-context.ts";
@@ -160,6 +161,8 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
       return <ConverseDialog conversation={overlay.conversation} onClose={onClose} />;
     case "leave":
       return <LeaveDialog conversation={overlay.conversation} onClose={onClose} />;
+    case "primary owner":
+      return <PrimaryOwnerDialog member={overlay.member} onClose={onClose} />;
     case "remove member":
       return <RemoveMemberDialog member={overlay.member} onClose={onClose} />;
     case "day":

@@ -16,7 +16,12 @@ export function importSpace(
   { file, folder }: FoundExport,
   options: ImportOptions,
 ): Promise<LiveSpace> {
-  return createFromSaved(app, file, (path) => sourceOf(folder, path), options);
+  // The importing peer goes away, so it must not be the primary owner.
+  const host = {
+    createSpace: (name: string) => app.createSpace(name, { ranked: false }),
+    space: app.space.bind(app),
+  };
+  return createFromSaved(host, file, (path) => sourceOf(folder, path), options);
 }
 
 /** Not held in memory. Undefined for what leads out of the export, whoever has put a link there. */

@@ -67,12 +67,12 @@ export async function openSkein(options: SkeinOptions): Promise<Skein> {
   return {
     spaces: () => spaces(),
     space: (wanted) => pick("space", spaces(), wanted),
-    async createSpace(title, { token, signal } = {}) {
+    async createSpace(title, { token, ranked = false, signal } = {}) {
       checkName(title);
       const { live, tag } = await life.write(async (ended) => {
         const live = await start();
         await introduce(live);
-        const tag = await live.createSpace(title);
+        const tag = await live.createSpace(title, { ranked });
         const created = live.space(tag);
         if (created !== undefined) {
           await created.core.introduce();

@@ -31,7 +31,11 @@ export interface Skein {
   /** Works offline. With a private relay's `token`, it waits until the relay accepts the space. */
   createSpace(
     name: string,
-    options?: WaitOptions & { readonly token?: string },
+    options?: WaitOptions & {
+      readonly token?: string;
+      /** Makes this program the primary owner, whom nobody can remove. Default: all owners are equal. */
+      readonly ranked?: boolean;
+    },
   ): Promise<SkeinSpace>;
   /** Joins and waits for the history. A link that this folder has used before returns at once. */
   join(link: string, options?: WaitOptions): Promise<SkeinSpace>;
@@ -90,6 +94,7 @@ export type Role = "owner" | "editor" | "reader";
 export type ReceiptLevel = "sent" | "delivered" | "read";
 
 export interface InviteOptions extends WaitOptions {
+  /** Where another member is the primary owner, an owner's `"owner"` link admits editors. */
   readonly role?: Role;
   readonly uses?: number;
   readonly expiresAt?: Date;

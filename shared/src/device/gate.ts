@@ -19,7 +19,11 @@ export interface Gate {
   /** Whether anything in its log counts. */
   admitted(replica: ReplicaId): boolean;
   /** So many entries have come out: what is said of members at times beyond that is not heard yet. */
-  cameOut(entries: number): void;
+  cameOut(
+    entries: number,
+    /** All entries on the device, applied or not. */
+    stored?: number,
+  ): void;
   /** Another answer may come for what was held back, never for what came out. */
   passes(entry: Pick<OpenedEntry, "replica" | "seq">): Passage;
   /**

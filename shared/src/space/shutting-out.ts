@@ -10,7 +10,7 @@ import type { Membership } from "./membership.ts";
  * @param isFounderNamed whether the space's address names its founder (founder.ts).
  */
 export function removersForGood(
-  { members, owners }: Pick<Membership, "members" | "owners">,
+  { members, owners, ranks }: Pick<Membership, "members" | "owners" | "ranks">,
   member: MemberId,
   isFounderNamed: boolean,
 ): readonly MemberId[] {
@@ -19,6 +19,10 @@ export function removersForGood(
     return role === "owner" && hasLeft === false;
   });
   if (!owners.includes(member)) return present;
+  if (ranks !== undefined) {
+    if (member === ranks.primary || ranks.contenders.includes(member)) return [];
+    return present.filter((id) => id === ranks.primary || members.get(member)?.role !== "owner");
+  }
   // Who is or was an owner can answer with a removal that they date back, and of two such the senior one counts. By a
   // link that they kept they may come to stand before other owners, but never before who made it.
   const [senior] = present;

@@ -55,6 +55,7 @@ export type Overlay =
   | { readonly kind: "converse"; readonly conversation: SpaceTag | undefined }
   | { readonly kind: "leave"; readonly conversation: SpaceTag }
   /** `space`: that of the conversation, if it is one. */
+  | { readonly kind: "primary owner"; readonly space: SpaceTag; readonly member: MemberId }
   | { readonly kind: "remove member"; readonly space: SpaceTag; readonly member: MemberId }
   /** Leads to what was said there on a day; `atMs` is on the day that is shown now. */
   | {

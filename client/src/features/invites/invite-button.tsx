@@ -1,14 +1,16 @@
 /** The one primary button while a person is alone in a space; a quiet one afterwards. */
 import { UserPlus } from "lucide-react";
-import { useWays } from "../common/app-context.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
+import { useObservable } from "../../ui/observable.ts";
 import { useMembers } from "../common/members.ts";
 
 export function InviteButton() {
   const { show } = useWays();
   const members = useMembers();
-  if (!useMayWrite()) return null;
+  const { invitableRole } = useObservable(useSpace().ownership);
+  if (!useMayWrite() || invitableRole === undefined) return null;
   const alone = members.length <= 1;
   return (
     <Button

@@ -16,6 +16,7 @@ import { tell } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { expiryWords } from "../../ui/time-words.ts";
+import { InvitePolicy } from "./invite-policy.tsx";
 import { inviteState, inviteUses } from "./invite-words.ts";
 import { QrCode } from "../../ui/qr-code.tsx";
 import { roleWords } from "../common/role-words.ts";
@@ -50,6 +51,7 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
   const space = useSpace();
   const name = useObservable(space.name);
   const myRole = useObservable(space.myRole);
+  const { invitableRole } = useObservable(space.ownership);
   const invites = useObservable(space.invites);
   const [role, setRole] = useState<Role>("editor");
   const [life, setLife] = useState<(typeof lives)[number]["value"]>("week");
@@ -78,6 +80,13 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
       .finally(() => setBusy(false));
   };
 
+  if (invitableRole === undefined) {
+    return (
+      <Dialog title={`Invite to ${name}`} onClose={onClose}>
+        <p className="dialog-content">Ask an owner to invite people to this space.</p>
+      </Dialog>
+    );
+  }
   return (
     <Dialog title={`Invite to ${name}`} size="wide" onClose={onClose}>
       <div className="dialog-content">
@@ -87,7 +96,7 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
               <Choice
                 label="Role"
                 value={role}
-                options={roles.filter(({ value }) => mayInvite(myRole, value))}
+                options={roles.filter(({ value }) => mayInvite(invitableRole, value))}
                 onChange={setRole}
               />
               <Choice label="Expires after" value={life} options={lives} onChange={setLife} />
@@ -113,6 +122,7 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
             onAnother={() => setLink(undefined)}
           />
         )}
+        {myRole === "owner" && link === undefined && <InvitePolicy />}
         {invites.length > 0 && <InviteList invites={invites} onShow={setLink} />}
       </div>
     </Dialog>
@@ -218,6 +228,8 @@ interface InviteLineProps {
 function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
   const space = useSpace();
   const [busy, setBusy] = useState(false);
+  const { primary, managesOwners } = useObservable(space.ownership);
+  const mayRevoke = invite.role !== "owner" || primary === undefined || managesOwners;
   const state = inviteState(invite, nowMs);
   const { id, url } = invite;
   const validity = isMissing
@@ -241,7 +253,7 @@ function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
           Show
         </Button>
       )}
-      {state === "open" && (
+      {state === "open" && mayRevoke && (
         <Button
           size="small"
           look="danger"

@@ -24,12 +24,19 @@ export function useManaging({ id, name, role }: MemberRow): readonly (readonly M
   const space = useSpace();
   const conversation = useObservable(space.conversation);
   const isOwner = useObservable(space.myRole) === "owner";
+  const { primary, managesOwners } = useObservable(space.ownership);
+  if (role === "owner" && !managesOwners) return [];
   if (!isOwner || conversation?.kind === "direct") return [];
   const make = async (given: Role) => {
     await space.setRole(id, given);
     tell(`${name} is ${given === "reader" ? "a reader" : `an ${given}`} now.`);
   };
-  const others = roles.filter((each) => each !== role);
+  const others = roles.filter((each) => each !== role && (each !== "owner" || managesOwners));
+  const handOver: MenuEntry = {
+    id: "hand over",
+    label: "Make primary owner…",
+    onAction: () => show({ kind: "primary owner", space: space.tag, member: id }),
+  };
   const remove: MenuEntry = {
     id: "remove",
     label: conversation === undefined ? "Remove from the space…" : "Remove from this channel…",
@@ -39,6 +46,7 @@ export function useManaging({ id, name, role }: MemberRow): readonly (readonly M
   };
   if (conversation !== undefined) return [[remove]];
   return [
+    ...(role === "owner" && primary !== undefined ? [[handOver]] : []),
     others.map((given) => ({
       id: `make ${given}`,
       label: `Make ${roleWords(given).toLowerCase()}`,
@@ -95,6 +103,7 @@ export function RemoveMemberDialog({
   const spaceName = useObservable(space.name);
   // As they are called now: they are gone from the list before the dialog is.
   const [name] = useState(() => space.members.get().find(({ id }) => id === member)?.name ?? "");
+  const { reversible } = useObservable(space.ownership);
   const where = conversation === undefined ? spaceName : conversation.name;
   const [deletes, setDeletes] = useState(false);
   const isLoading = useObservable(space.sync).coming > 0;
@@ -113,8 +122,14 @@ export function RemoveMemberDialog({
           {name} will no longer be able to write here, or read what others write once their devices
           have synced. They keep what they have already received
           {!deletes && ", and what they wrote stays here"}. The invite links they used will stop
-          working. Someone who is or was an owner may be able to reverse their removal.
+          working.
         </p>
+        {reversible.includes(member) && (
+          <p>
+            With a modified app, {name} could undo this removal. If you are worried about that, move
+            to a new {conversation === undefined ? "space" : "channel"}.
+          </p>
+        )}
         {conversation === undefined && (
           <p>
             They will also be removed from this space’s private channels. One-to-one conversations

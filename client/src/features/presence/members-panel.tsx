@@ -16,6 +16,7 @@ import { RemovedMembers } from "./managing.tsx";
 import { MemberMenu } from "./member-menu.tsx";
 import { inOrder } from "./members-list.tsx";
 import { pathWords, presenceWords } from "./presence-words.ts";
+import { PrimaryOwner } from "./primary-owner.tsx";
 import { PanelHead } from "../common/panel-head.tsx";
 import { BlockedMembers } from "./blocking.tsx";
 import "./members-panel.css";
@@ -30,6 +31,7 @@ export function MembersPanel() {
   const notes = useObservable(space.notes);
   const channels = useObservable(space.channels);
   const conversation = useObservable(space.conversation);
+  const { primary } = useObservable(space.ownership);
   const askers = useObservable(space.askers);
   const nowMs = useNow(15_000);
   const whereWords = ({ where, isMe, presence }: MemberRow): string | undefined => {
@@ -65,7 +67,9 @@ export function MembersPanel() {
                       />
                     )}
                     {member.role !== "editor" && conversation === undefined && (
-                      <span className="member-role">{roleWords(member.role)}</span>
+                      <span className="member-role">
+                        {member.id === primary ? "Primary owner" : roleWords(member.role)}
+                      </span>
                     )}
                   </span>
                   <span className="truncated member-aside">
@@ -87,6 +91,7 @@ export function MembersPanel() {
             );
           })}
         </ul>
+        {conversation === undefined && <PrimaryOwner />}
         {role === "owner" && conversation === undefined && <RemovedMembers />}
         <BlockedMembers />
         {role === "owner" && members.length > 1 && (

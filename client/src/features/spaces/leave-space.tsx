@@ -27,6 +27,8 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   const [busy, setBusy] = useState<"here" | "everywhere">();
   const [failed, setFailed] = useState(false);
   const others = members.filter(({ isMe }) => !isMe);
+  const { primary, managesOwners } = useObservable(space.ownership);
+  const mustHandOver = primary !== undefined && managesOwners && others.length > 0;
   const isLastOwner = role === "owner" && others.every((each) => each.role !== "owner");
 
   const part = (where: "here" | "everywhere") => {
@@ -90,13 +92,16 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
                 : "The space and its private conversations will be deleted from all your devices. Others will see that you left and keep what you wrote. Changes the relay rejects and unsent changes on your other devices will be lost. You will need an invite to rejoin."}
               {others.length > 0 &&
                 isLastOwner &&
+                !mustHandOver &&
                 " You are the only owner, so the longest-standing member will become an owner."}
+              {mustHandOver &&
+                " You are the primary owner. Before you leave, open Members and make another owner the primary owner."}
             </p>
           </div>
           <Button
             look="danger"
             isBusy={busy === "everywhere"}
-            isDisabled={busy !== undefined}
+            isDisabled={busy !== undefined || mustHandOver}
             onPress={() => part("everywhere")}
           >
             Leave

@@ -45,6 +45,7 @@ interface StepsProps extends Omit<HandDialogProps, "tag"> {
 
 function Steps({ space, given, onClose }: StepsProps) {
   const { devicesDirect } = useObservable(space.sync);
+  const { invitableRole } = useObservable(space.ownership);
   const mayWrite = useObservable(space.myRole) !== "reader";
   const before = useRef(devicesDirect);
   const [step, setStep] = useState<Step>({ kind: "begin" });
@@ -110,7 +111,7 @@ function Steps({ space, given, onClose }: StepsProps) {
         )}
         {step.kind === "begin" && (
           <div className="dialog-actions">
-            {mayWrite && (
+            {mayWrite && invitableRole !== undefined && (
               <Button isDisabled={busy} onPress={() => ask(space.inviteByHand(), "invited")}>
                 Create an invite code
               </Button>

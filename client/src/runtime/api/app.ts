@@ -71,10 +71,14 @@ export interface App {
   restore(file: Blob, options: BackupOptions): Promise<void>;
   /** What a further device knows of its person's spaces, before the first of them is open. */
   arrival(): Promise<Observable<Arrival>>;
-  /** An empty space: the welcome note and *general* are words, and come from the views. */
-  createSpace(name: string): Promise<SpaceTag>;
   /** A new space with the notes and open channels of `source`. Rejects with `ExportRefused` while that is syncing. */
   copySpace?(source: Space, name: string): Promise<CopiedSpace>;
+  /** An empty space: the welcome note and *general* are words, and come from the views. */
+  createSpace(
+    name: string,
+    /** Unless `ranked` is false, this user becomes the primary owner. */
+    options?: { readonly ranked?: boolean },
+  ): Promise<SpaceTag>;
   /**
    * A conversation that only some members of a space can read. A direct one with the same people is there
    * once: it is found instead.

@@ -3,6 +3,27 @@ import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 
 export type Role = "owner" | "editor" | "reader";
 
+export interface Ownership {
+  /** Undefined where all owners are equal. They may have left. */
+  readonly primary: MemberId | undefined;
+  /** This user can appoint and remove owners. */
+  readonly managesOwners: boolean;
+  /** A primary owner has handed the role to two different members. */
+  readonly isContested: boolean;
+  /** Owners who ask to become the primary owner, each with the owners who have not agreed yet. */
+  readonly proposals: readonly {
+    readonly primary: MemberId;
+    readonly awaited: readonly MemberId[];
+  }[];
+  /** Owners with a device that does not support ranks. */
+  readonly outdated: readonly MemberId[];
+  /** Members who could undo their removal by this user, with a modified app. */
+  readonly reversible: readonly MemberId[];
+  readonly onlyOwnersInvite: boolean;
+  /** The greatest role that this user can put on an invite. Undefined if they cannot invite. */
+  readonly invitableRole: Role | undefined;
+}
+
 export interface MemberHistory {
   /** Newest first. */
   readonly events: readonly MemberEvent[];

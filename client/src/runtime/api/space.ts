@@ -13,6 +13,7 @@ import type {
   FurtherDevice,
   MemberHistory,
   MemberRow,
+  Ownership,
   RemovedMember,
   Role,
 } from "./members.ts";
@@ -82,6 +83,13 @@ export interface Space {
   readonly furtherDevices: Observable<readonly FurtherDevice[]>;
   knowDevices(): Promise<void>;
   readonly myRole: Observable<Role>;
+  readonly ownership: Observable<Ownership>;
+  /**
+   * Hands the primary role to another owner. In a space without ranks, naming oneself asks for the role,
+   * and naming an owner who has asked agrees to it. For `secret`, see `DeviceManager`.
+   */
+  namePrimary(member: MemberId, secret?: string): Promise<void>;
+  restrictInvites(ownersOnly: boolean): Promise<void>;
   /** This person is, and counts as a reader of what they have. */
   readonly isRemoved: Observable<boolean>;
   /** True while nothing of the others has arrived yet: "Waiting for a member's device". */

@@ -233,9 +233,14 @@ export class LiveApp implements App {
     return (await import("../import/copy-space.ts")).copySpace(this, source, name);
   }
 
-  async createSpace(name: string): Promise<SpaceTag> {
+  async createSpace(
+    name: string,
+    { ranked = true }: { readonly ranked?: boolean } = {},
+  ): Promise<SpaceTag> {
     assertName(name);
-    const core = await this.#services.held.found("shared", name, this.#services.account.current);
+    const core = await this.#services.held.found("shared", name, this.#services.account.current, {
+      admission: { kind: "founder", isRanked: ranked },
+    });
     return core.tag;
   }
 
@@ -243,7 +248,8 @@ export class LiveApp implements App {
     return startConversation(this.#services.held, this.#services.account, within, conversation);
   }
 
-  leave(space: SpaceTag): Promise<void> {
+  async leave(space: SpaceTag): Promise<void> {
+    await this.space(space)?.prepareToLeave();
     return this.#services.held.part(space, "leave");
   }
 

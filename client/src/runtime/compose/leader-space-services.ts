@@ -19,6 +19,7 @@ import { LeaderKeys } from "../keys/leader-keys.ts";
 import { RevocationDelivery } from "../keys/revocation-delivery.ts";
 import { ComingIn } from "../members/coming-in.ts";
 import { FirstDevices } from "../members/further-devices.ts";
+import { LeaderRanks } from "../keys/leader-ranks.ts";
 import { LeaderSight } from "../members/leader-sight.ts";
 import { Handing } from "../outbox/handing.ts";
 import { LeaderOutbox } from "../outbox/leader-outbox.ts";
@@ -291,6 +292,7 @@ export class LeaderSpaceServices extends LeaderServices {
       this.handing,
       this.marks,
       new LeaderSight(core),
+      new LeaderRanks(core, () => this.replica.isAtRest && this.progress.isLevel),
       new LeaderModeration(core, () => this.replica.exchange.sessions),
       { close: core.catchUp.lead(this.replica.exchange) },
       this.effects,

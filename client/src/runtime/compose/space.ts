@@ -18,6 +18,7 @@ import type {
   FurtherDevice,
   MemberHistory,
   MemberRow,
+  Ownership,
   RemovedMember,
   Role,
 } from "../api/members.ts";
@@ -53,6 +54,7 @@ import { removeMember, setRole, admit } from "../keys/member-changes.ts";
 import { furtherDevices, knowDevices } from "../members/further-devices.ts";
 import { memberRows, removedMembers, removers } from "../members/members.ts";
 import { ownRole, waitingForFirst } from "../members/own-standing.ts";
+import { ownership } from "../members/ownership.ts";
 import { verifiedKey, verifiedValue } from "../members/safety.ts";
 import { noteTimes } from "../notes/note-times.ts";
 import type { PublishedNotes } from "../notes/published-notes.ts";
@@ -91,6 +93,7 @@ export class LiveSpace implements Space {
   readonly removers: Observable<readonly string[] | undefined>;
   readonly furtherDevices: Observable<readonly FurtherDevice[]>;
   readonly myRole: Observable<Role>;
+  readonly ownership: Observable<Ownership>;
   readonly isRemoved: Observable<boolean>;
   readonly waitingForFirst: Observable<boolean>;
   readonly sync: Observable<SyncState>;
@@ -162,6 +165,7 @@ export class LiveSpace implements Space {
     this.furtherDevices = furtherDevices(core);
     this.isRemoved = derived([core.record], ({ removed }) => removed !== undefined);
     this.myRole = ownRole(core);
+    this.ownership = ownership(core, this.myRole);
     this.waitingForFirst = waitingForFirst(core);
     this.invites = inviteRows(core, link.status);
     this.askers = askerRows(core, link.status);
@@ -393,6 +397,22 @@ export class LiveSpace implements Space {
 
   setRole(member: MemberId, role: Role): Promise<void> {
     return setRole(this.core, member, role);
+  }
+
+  async namePrimary(member: MemberId, secret?: string): Promise<void> {
+    const { namePrimary } = await import("../keys/ownership-changes.ts");
+    return namePrimary(this.core, member, secret);
+  }
+
+  async prepareToLeave(): Promise<void> {
+    if (this.ownership.get().primary !== this.core.me) return;
+    const { handOverToSenior } = await import("../keys/ownership-changes.ts");
+    return handOverToSenior(this.core);
+  }
+
+  async restrictInvites(ownersOnly: boolean): Promise<void> {
+    const { restrictInvites } = await import("../keys/ownership-changes.ts");
+    return restrictInvites(this.core, ownersOnly);
   }
 
   authors(): ReturnType<Space["authors"]> {

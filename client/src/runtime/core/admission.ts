@@ -41,7 +41,9 @@ export async function admissionOperations(core: SpaceCore): Promise<readonly Raw
   }
   const others = record.admission.kind === "founder" ? (record.admission.others ?? []) : [];
   const admits = others.map((member) => ({ kind: "role", member, role: "owner" }) as const);
-  const operations = [introduce, comes, ...admits].map(encodeMembershipOperation);
+  const isRanked = record.admission.kind === "founder" && record.admission.isRanked === true;
+  const ranked = isRanked ? [{ kind: "ranked" } as const] : [];
+  const operations = [introduce, comes, ...ranked, ...admits].map(encodeMembershipOperation);
   return comes.kind === "genesis" ? [...operations, ...firstDenials(core)] : operations;
 }
 

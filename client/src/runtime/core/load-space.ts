@@ -16,10 +16,12 @@ export async function loadSpace(
   spaceRegisters: SpaceRegisters,
 ): Promise<LogHead | undefined> {
   const { store, models, kv } = core.device;
-  const [heads, log, applied, kept, registers, receipts, memo] = await Promise.all([
+  const [heads, log, applied, parked, kept, registers, receipts, memo] = await Promise.all([
     store.heads(core.tag),
     store.ownLog(core.tag, core.replica),
     store.applied(core.tag),
+    // Read first, because the leader moves operations that an older version parked to the next table.
+    models.parked(core.tag),
     models.operations(core.tag, core.documents.membership),
     store.registers(core.tag),
     readReceiptRow(kv, core.tag),
@@ -34,7 +36,9 @@ export async function loadSpace(
   const head = heads.find(({ replica }) => replica === log);
   if (head !== undefined) core.appendedElsewhere(head);
   entries.restore(applied);
-  await members.rules.restore(kept, "kept", memo);
+  members.rules.holds(heads.reduce((sum, { to }) => sum + to, 0));
+  const unknownBefore = parked.filter(({ document }) => document === core.documents.membership);
+  await members.rules.restore([...kept, ...unknownBefore], "kept", memo);
   core.rules.addMembership(kept);
   members.publish();
   if (receipts !== undefined) {

@@ -31,7 +31,8 @@ export class SpaceMembers {
     this.gate = {
       know: (branch, signer) => this.knowBranch(branch, signer),
       admitted: (replica) => this.rules.admitted(replica),
-      cameOut: (entries) => {
+      cameOut: (entries, stored = 0) => {
+        this.rules.holds(stored);
         this.rules.cameOut(entries);
         this.publish();
       },

@@ -80,7 +80,7 @@ export interface OwnReplica extends StoredPair {
 
 export type SpaceAdmission =
   /** `others`: whom the founder admits in the same breath. */
-  | { readonly kind: "founder"; readonly others?: readonly MemberId[] }
+  | { readonly kind: "founder"; readonly isRanked?: boolean; readonly others?: readonly MemberId[] }
   /** Somebody else admitted this member by name. */
   | { readonly kind: "named" }
   | { readonly kind: "joiner"; readonly inviteSeed: Uint8Array };

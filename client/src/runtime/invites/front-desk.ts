@@ -20,7 +20,7 @@ import {
   sealAnswer,
 } from "@skein/shared/space/asking.ts";
 import type { InviteId } from "@skein/shared/space/membership-operation.ts";
-import type { Invite } from "@skein/shared/space/membership.ts";
+import { type Invite, managesOwners } from "@skein/shared/space/membership.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import { Anteroom } from "../../transport/anteroom.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
@@ -235,7 +235,10 @@ async function desksOf(core: SpaceCore): Promise<readonly (readonly [Invite, Des
   const isOwner = seeds.role === "owner" && removed === undefined && left === undefined;
   const now = device.env.clock.now();
   const standing = invites.filter(
-    ({ revoked, expiresMs = now }) => !revoked && expiresMs > now - requestLifeMs,
+    ({ revoked, role, expiresMs = now }) =>
+      !revoked &&
+      (role !== "owner" || managesOwners(core.membership.get(), core.me)) &&
+      expiresMs > now - requestLifeMs,
   );
   if (!isOwner || standing.length === 0) return [];
   const desks = new Map<Invite, Desk | Malformed>();

@@ -40,7 +40,7 @@ import {
 } from "@skein/shared/space/hand-invite.ts";
 import { type InviteId, inviteId } from "@skein/shared/space/membership-operation.ts";
 import { seedsFit } from "@skein/shared/space/rotation.ts";
-import { mayInvite } from "@skein/shared/space/membership.ts";
+import { invitableRole, managesOwners, mayInvite } from "@skein/shared/space/membership.ts";
 import {
   inviteAddress,
   type RelayOrigin,
@@ -69,6 +69,8 @@ const relayLifeMsMax = limits.inviteLifeMsMax - 86_400_000;
 const fetchWithinMs = 10_000;
 const waitMs = { unstated: 10_000, max: 300_000, spread: 2_000 };
 
+const onlyOwners = "only owners can invite to this space";
+
 type Failed = { readonly kind: "failed"; readonly detail: string };
 
 // Making
@@ -85,7 +87,11 @@ export async function createInvite(
   if (!mayInvite(own, options.role)) {
     return { kind: "failed", detail: `as ${own} you cannot invite an ${options.role}` };
   }
-  const { role, expiresMs, asks = false } = options;
+  const greatest = invitableRole(core.membership.get(), core.me, own);
+  if (greatest === undefined) return { kind: "failed", detail: onlyOwners };
+  // An ordinary owner's link admits an editor, whom the primary owner can promote.
+  const role = options.role === "owner" ? greatest : options.role;
+  const { expiresMs, asks = false } = options;
   // People decide about each who asks.
   const uses = asks ? undefined : options.uses;
   const sealed = await sealInvite(core, role, expiresMs, { asks });
@@ -162,6 +168,9 @@ const byHandLifeMs = 3_600_000;
 
 /** For one person who is near, where no relay can keep a link. They answer it with a code. */
 export async function inviteByHand(core: SpaceCore, link: LeaderLink): Promise<HandAnswer> {
+  const membership = core.membership.get();
+  if (membership.onlyOwnersInvite === true && membership.members.get(core.me)?.role !== "owner")
+    throw new Error(onlyOwners);
   const offer = await link.askByHand(core.tag, undefined);
   if (offer.kind !== "code") return offer;
   const { env } = core.device;
@@ -234,6 +243,13 @@ export async function revokeInvite(
   const offered = core.membership.get().invites.filter(({ invite }) => invite === id);
   const [first] = offered;
   if (first === undefined) return { kind: "failed", detail: "there is no such invite" };
+  if (
+    first.role === "owner" &&
+    first.by !== core.me &&
+    !managesOwners(core.membership.get(), core.me)
+  ) {
+    return { kind: "failed", detail: "only the primary owner can revoke an owner link" };
+  }
   for (const { codeHash } of offered) {
     const answer = await link.ask({ kind: "uninvite", space: core.tag, codeHash });
     if (answer.kind === "refused") return { kind: "failed", detail: answer.detail };

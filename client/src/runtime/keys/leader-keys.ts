@@ -10,7 +10,7 @@ import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { KeyContent, Plea } from "@skein/shared/gossip/whisper-content.ts";
 import type { DeviceId, ReplicaId } from "@skein/shared/id/id.ts";
-import { closingFor } from "@skein/shared/space/closing.ts";
+import { closingBy } from "@skein/shared/space/membership-closing.ts";
 import { type Epochs, holdingOf } from "@skein/shared/space/epochs.ts";
 import { countOfKeys } from "@skein/shared/space/invite-bundle.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
@@ -446,7 +446,10 @@ export class LeaderKeys {
     const { core, hasStrangers, othersFirst } = this.#options;
     const membership = core.membership.get();
     const me = membership.members.get(core.me);
-    const closing = me?.role === "owner" && !me.hasLeft ? closingFor(membership) : undefined;
+    const closing =
+      me?.role === "owner" && !me.hasLeft
+        ? closingBy(membership, core.me, core.device.env.clock.now())
+        : undefined;
     if (closing === undefined || this.#isRevoked) {
       this.#closeAtMs = never;
       return;

@@ -1,18 +1,29 @@
 /** Admits and removes members and changes their roles, loading key rotation on demand. */
 import type { MemberId } from "@skein/shared/id/id.ts";
+import { outranks } from "@skein/shared/space/membership.ts";
 import type { Role } from "../api/members.ts";
+import { prepareRuling } from "../core/rulings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** Whoever has just become an owner is given them in a moment. */
 const noKeys = (): Error => new Error("this device has no owner's keys yet");
 
+async function prepare(core: SpaceCore, member: MemberId, role?: Role): Promise<void> {
+  await prepareRuling(core);
+  if (!outranks(core.membership.get(), core.me, member, role)) {
+    throw new Error("Only the primary owner can appoint or remove owners.");
+  }
+}
+
 export async function removeMember(core: SpaceCore, member: MemberId): Promise<void> {
   const { changeMember } = await import("./key-change.ts");
+  await prepare(core, member);
   if (!(await changeMember(core, { kind: "remove", member, cut: [] }))) throw noKeys();
 }
 
 export async function setRole(core: SpaceCore, member: MemberId, role: Role): Promise<void> {
   const { changeMember } = await import("./key-change.ts");
+  await prepare(core, member, role);
   if (!(await changeMember(core, { kind: "role", member, role }))) throw noKeys();
 }
 

@@ -1,0 +1,32 @@
+/** An owner's switch for who may invite. */
+import type { ReactNode } from "react";
+import { Switch } from "../../ui/field.tsx";
+import { tell } from "../../ui/notices.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { useSpace } from "../common/app-context.ts";
+
+export function InvitePolicy(): ReactNode {
+  const space = useSpace();
+  const { onlyOwnersInvite } = useObservable(space.ownership);
+  const change = (isOn: boolean): void => {
+    space
+      .restrictInvites(isOn)
+      .catch((error: unknown) =>
+        tell(
+          error instanceof RangeError
+            ? error.message
+            : "That could not be saved on this device. Please try again.",
+        ),
+      );
+  };
+  return (
+    <div>
+      <Switch isOn={onlyOwnersInvite} onChange={change}>
+        Only owners can invite
+      </Switch>
+      <p className="panel-quiet">
+        Links made by editors stop working. Everyone in your member list stays.
+      </p>
+    </div>
+  );
+}

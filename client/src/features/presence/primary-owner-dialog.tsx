@@ -1,0 +1,70 @@
+/** Confirms handing over the primary role, asking for it, or agreeing to another owner's request. */
+import { type ReactNode, useState } from "react";
+import type { MemberId } from "@skein/shared/id/id.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { FormError } from "../../ui/form.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { useSpace } from "../common/app-context.ts";
+import { Unlocked } from "../devices/unlocked.tsx";
+
+interface PrimaryOwnerDialogProps {
+  readonly member: MemberId;
+  readonly onClose: () => void;
+}
+
+export function PrimaryOwnerDialog({ member, onClose }: PrimaryOwnerDialogProps): ReactNode {
+  const space = useSpace();
+  const members = useObservable(space.members);
+  const [isHandOver] = useState(() => space.ownership.get().primary !== undefined);
+  const [isBusy, setBusy] = useState(false);
+  const [problem, setProblem] = useState<string>();
+  const { name = "", isMe = false } = members.find(({ id }) => id === member) ?? {};
+  const hasOtherOwners = members.some((each) => each.role === "owner" && !each.isMe);
+  const confirm = (secret: string | undefined): void => {
+    setBusy(true);
+    space.namePrimary(member, secret).then(onClose, (error: unknown) => {
+      setBusy(false);
+      setProblem(`That could not be saved. ${error instanceof Error ? error.message : ""}`);
+    });
+  };
+  return (
+    <Dialog
+      title={isMe ? "Become the primary owner?" : `Make ${name} the primary owner?`}
+      onClose={onClose}
+    >
+      <Unlocked to="choose the primary owner" onClose={onClose}>
+        {(secret) => (
+          <div className="dialog-content">
+            <p>
+              Only the primary owner can appoint and remove owners, or hand the role to someone
+              else. No one can remove them.
+            </p>
+            {isHandOver ? (
+              <p>
+                You stay an owner, and <bdi>{name}</bdi> will be able to remove you. Existing owner
+                links stop working. You cannot undo this.
+              </p>
+            ) : (
+              <p>
+                {hasOtherOwners && "This takes effect when every owner has agreed. "}You cannot undo
+                this.
+              </p>
+            )}
+            <FormError>{problem}</FormError>
+            <div className="dialog-actions">
+              <Button onPress={onClose}>Cancel</Button>
+              <Button
+                look={isMe ? "primary" : "danger"}
+                isBusy={isBusy}
+                onPress={() => confirm(secret)}
+              >
+                {isHandOver ? "Hand over" : "Confirm"}
+              </Button>
+            </div>
+          </div>
+        )}
+      </Unlocked>
+    </Dialog>
+  );
+}

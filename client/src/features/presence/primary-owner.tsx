@@ -1,0 +1,75 @@
+/** The state of a space's primary owner in the members panel, and the way to get one. */
+import type { ReactNode } from "react";
+import type { MemberId } from "@skein/shared/id/id.ts";
+import { Button } from "../../ui/button.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { useSpace, useWays } from "../common/app-context.ts";
+
+const allOf = new Intl.ListFormat("en");
+
+export function PrimaryOwner(): ReactNode {
+  const { show } = useWays();
+  const space = useSpace();
+  const members = useObservable(space.members);
+  const { primary, isContested, proposals, outdated } = useObservable(space.ownership);
+  const me = members.find(({ isMe }) => isMe);
+  const isGone = primary !== undefined && !members.some(({ id }) => id === primary);
+  const needsOwners = primary === undefined || isGone || outdated.length > 0;
+  if (me === undefined || !(isContested || (needsOwners && me.role === "owner"))) return null;
+  const names = (ids: readonly MemberId[]): ReactNode => (
+    <bdi>
+      {allOf.format(
+        members.flatMap(({ id, name, isMe }) => (ids.includes(id) ? (isMe ? "you" : name) : [])),
+      )}
+    </bdi>
+  );
+  const button = (member: MemberId, label: string): ReactNode => (
+    <Button
+      size="small"
+      isDisabled={outdated.length > 0}
+      onPress={() => show({ kind: "primary owner", space: space.tag, member })}
+    >
+      {label}
+    </Button>
+  );
+  return (
+    <section className="panel-section stack" aria-label="Primary owner">
+      <h3 className="panel-heading">Primary owner</h3>
+      {isContested && (
+        <p className="field-problem">
+          A former primary owner handed the role to two different people. If it has not gone to the
+          right person, move to a new space.
+        </p>
+      )}
+      {isGone && (
+        <p className="panel-quiet">
+          The primary owner has left, so no one can appoint or remove owners. Invite them back to
+          hand the role over, or move to a new space.
+        </p>
+      )}
+      {primary === undefined && (
+        <p className="panel-quiet">
+          This space has no primary owner, so its owners can remove each other.
+        </p>
+      )}
+      {outdated.length > 0 && (
+        <p className="panel-quiet">
+          Older versions of Skein ignore the primary owner. Devices belonging to {names(outdated)}{" "}
+          need to be updated, or revoked if no longer used.
+        </p>
+      )}
+      {proposals.map(({ primary: id, awaited }) => (
+        <div key={id} className="stack">
+          <p>
+            {id === me.id ? "You" : names([id])} asked to become the primary owner. Waiting for{" "}
+            {names(awaited)}.
+          </p>
+          {awaited.includes(me.id) && button(id, "Review request…")}
+        </div>
+      ))}
+      {primary === undefined &&
+        proposals.every((each) => each.primary !== me.id) &&
+        button(me.id, "Become primary owner…")}
+    </section>
+  );
+}

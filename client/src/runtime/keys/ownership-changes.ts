@@ -1,0 +1,71 @@
+/** Names a primary owner, and restricts inviting. */
+import type { MemberId } from "@skein/shared/id/id.ts";
+import { charterFor, signCharter } from "@skein/shared/space/membership-charter.ts";
+import { closingOfOwnerLinks } from "@skein/shared/space/membership-closing.ts";
+import { policyFor } from "@skein/shared/space/membership-restriction.ts";
+import { currentOwners } from "@skein/shared/space/membership.ts";
+import { appendAndApply, prepareRuling, untilOwnApplied } from "../core/rulings.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { memberOf, unlockSeed } from "../devices/custody.ts";
+import { setRole } from "./member-changes.ts";
+
+export async function restrictInvites(core: SpaceCore, ownersOnly: boolean): Promise<void> {
+  await prepareAsOwner(core);
+  await appendAndApply(core, policyFor(core.membership.get(), ownersOnly));
+}
+
+export async function namePrimary(
+  core: SpaceCore,
+  primary: MemberId,
+  secret?: string,
+): Promise<void> {
+  const { device, tag, membership, vector } = core;
+  const me = core.identity();
+  const seed = secret === undefined ? me.seed : await unlockSeed(device, me, secret);
+  const signer = await memberOf(device, { ...me, seed });
+  await prepareAsOwner(core);
+  const { ranks, proposals } = membership.get();
+  if (!currentOwners(membership.get()).includes(primary))
+    throw new Error("Only an owner can become the primary owner.");
+  if (ranks?.primary === primary) return;
+  if (ranks !== undefined) {
+    if (ranks.primary !== core.me)
+      throw new Error("Only the primary owner can hand the role over.");
+    const closing = closingOfOwnerLinks(membership.get());
+    if (closing !== undefined) await appendAndApply(core, closing);
+  }
+  const charter =
+    ranks !== undefined || primary === core.me
+      ? charterFor(membership.get(), primary, vector.get())
+      : proposals?.find((each) => each.charter.primary === primary)?.charter;
+  if (charter === undefined)
+    throw new Error("That owner has to ask to become the primary owner first.");
+  await appendAndApply(core, await signCharter(device.suite, signer, tag, charter));
+}
+
+/** For a primary owner who leaves without choosing. Does nothing on a device without the member key. */
+export async function handOverToSenior(core: SpaceCore): Promise<void> {
+  const { seed, member } = core.identity();
+  if (core.hasLeft || core.record.get().seeds.role !== "owner" || (seed ?? member) === undefined)
+    return;
+  await untilOwnApplied(core);
+  const others = [...core.membership.get().members.values()].filter(
+    ({ id, hasLeft }) => id !== core.me && !hasLeft,
+  );
+  const successor = others.find(({ role }) => role === "owner") ?? others[0];
+  if (successor === undefined) return;
+  if (successor.role !== "owner") await setRole(core, successor.id, "owner");
+  await namePrimary(core, successor.id);
+}
+
+async function prepareAsOwner(core: SpaceCore): Promise<void> {
+  await core.ready;
+  await untilOwnApplied(core);
+  await prepareRuling(core);
+  if (
+    core.record.get().kind !== "shared" ||
+    !currentOwners(core.membership.get()).includes(core.me)
+  ) {
+    throw new Error("Only an owner of a space can do this.");
+  }
+}

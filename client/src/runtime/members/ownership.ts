@@ -1,0 +1,37 @@
+/** Derives who manages a space's owners and who may invite, for views. */
+import { namesFounder } from "@skein/shared/space/founder.ts";
+import { invitableRole } from "@skein/shared/space/membership.ts";
+import { removersForGood } from "@skein/shared/space/shutting-out.ts";
+import { derived, type Observable, sameValue } from "../../platform/observable.ts";
+import type { Ownership, Role } from "../api/members.ts";
+import { outdatedDevices } from "../core/features.ts";
+import { foundingOf } from "../core/founding.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+export const ownership = (core: SpaceCore, myRole: Observable<Role>): Observable<Ownership> =>
+  derived(
+    [core.membership, myRole, core.registersVersion],
+    (membership, role): Ownership => {
+      const { ranks, proposals = [], onlyOwnersInvite = false, members } = membership;
+      const owners = membership.owners.flatMap((id) => members.get(id) ?? []);
+      const outdated = outdatedDevices(
+        core,
+        "ranks",
+        owners.filter((each) => each.role === "owner"),
+      );
+      const isNamed = namesFounder(core.device.suite, foundingOf(core.record.get()));
+      return {
+        primary: ranks?.primary,
+        managesOwners: role === "owner" && (ranks?.primary ?? core.me) === core.me,
+        isContested: ranks?.isContested ?? false,
+        proposals: proposals.map(({ charter, awaited }) => ({ primary: charter.primary, awaited })),
+        outdated: [...new Set(outdated.map(({ member }) => member))],
+        reversible: membership.owners.filter(
+          (id) => !removersForGood(membership, id, isNamed).includes(core.me),
+        ),
+        onlyOwnersInvite,
+        invitableRole: invitableRole(membership, core.me, role),
+      };
+    },
+    sameValue,
+  );

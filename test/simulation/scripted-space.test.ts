@@ -1,0 +1,228 @@
+/** Owner ranks, the invite policy and device revocation against members with a modified app. */
+import { describe, expect, it } from "vitest";
+import { lamportAfter } from "@skein/shared/log/plain.ts";
+import { closingBy, closingOfOwnerLinks } from "@skein/shared/space/membership-closing.ts";
+import { inviteId } from "@skein/shared/space/membership-operation.ts";
+import { policyFor } from "@skein/shared/space/membership-restriction.ts";
+import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
+import { ScriptedSpace } from "./scripted-space.ts";
+
+async function garden(isRanked = true) {
+  const space = new ScriptedSpace();
+  const ana = await space.found(isRanked);
+  const ownerLink = await space.invite(ana, "owner");
+  const [ben, cleo] = [await space.join(ownerLink), await space.join(ownerLink)];
+  const editorLink = await space.invite(ana, "editor");
+  const dan = await space.join(editorLink);
+  return { space, ana, ben, cleo, dan, ownerLink, editorLink };
+}
+
+describe("ranks", () => {
+  it("keep an owner from removing, demoting or making owners", async () => {
+    const { space, ana, ben, cleo, dan, ownerLink } = await garden();
+    await space.remove(ben, ana);
+    await space.setRole(ben, cleo, "reader");
+    await space.say(ben, { kind: "close", invites: [inviteId(ownerLink.publicKey)], members: [] });
+    await space.setRole(ben, dan, "owner");
+    const eve = await space.admit(ben, "owner");
+    expect(await space.roles(ana, ben, cleo, dan, eve)).toBe("primary owner owner editor editor");
+  });
+
+  it("let an owner remove a former owner only after the demotion", async () => {
+    const { space, ana, ben, cleo } = await garden();
+    await space.remove(ben, cleo);
+    await space.setRole(ana, cleo, "editor");
+    expect(await space.roles(cleo)).toBe("editor");
+    await space.remove(ben, cleo);
+    expect(await space.roles(cleo)).toBe("out");
+  });
+
+  it.each([
+    [false, "out"],
+    [true, "owner"],
+  ])("(%s) decide a backdated removal of another owner", async (isRanked, role) => {
+    const { space, ben, cleo, dan } = await garden(isRanked);
+    space.disconnect(ben);
+    await space.remove(cleo, dan);
+    await space.remove(ben, cleo);
+    expect(await space.roles(cleo, dan)).toBe(`${role} ${isRanked ? "out" : "editor"}`);
+  });
+
+  it("favour a promotion over a concurrent removal, and 0.2.0 agrees once it is repeated", async () => {
+    const { space, ana, ben, dan } = await garden();
+    space.disconnect(ben);
+    await space.setRole(ana, dan, "owner");
+    await space.remove(ben, dan);
+    expect([await space.roles(dan), await space.olderRoles(dan)]).toEqual(["owner", "out"]);
+    expect((await space.membership()).ranks?.overruled).toEqual([dan.member]);
+    await space.setRole(ana, dan, "owner");
+    expect(await space.olderRoles(dan)).toBe("owner");
+    expect((await space.membership()).ranks?.overruled).toEqual([]);
+  });
+
+  it("end the founder's authority and owner links at a hand-over", async () => {
+    const { space, ana, ben, cleo, dan, ownerLink } = await garden();
+    const hidden = await space.introduce(ana);
+    space.disconnect(hidden);
+    await space.say(ana, closingOfOwnerLinks(await space.membership()));
+    await space.propose(ana, cleo);
+    await space.remove(cleo, ana);
+    await space.remove(hidden, cleo);
+    await space.revoke(await space.introduce({ identity: ana.identity }), ana, {
+      keepsPast: false,
+    });
+    const puppet = await space.join(ownerLink);
+    expect(await space.roles(ana, ben, cleo, dan, puppet)).toBe("out owner primary editor out");
+  });
+
+  it("take a hand-over only with the primary owner's member key, and report a rival", async () => {
+    const { space, ana, ben, cleo } = await garden();
+    const charter = await space.propose(ben, ben);
+    const { signing } = ana.identity;
+    await space.sign(ana, charter, {
+      ...ana.identity,
+      signing: { ...signing, secret: ana.device.signing.secret },
+    });
+    expect(await space.roles(ana, ben)).toBe("primary owner");
+    await space.propose(ana, cleo);
+    await space.sign(ana, charter);
+    expect((await space.membership()).ranks).toMatchObject({
+      primary: cleo.member,
+      isContested: true,
+    });
+  });
+});
+
+describe("an upgrade", () => {
+  it("needs every owner, keeps earlier rulings and survives backdating", async () => {
+    const { space, ana, ben, cleo, dan, ownerLink } = await garden(false);
+    await space.setRole(ben, dan, "owner");
+    const hidden = await space.introduce(ana);
+    space.disconnect(hidden);
+    const charter = await space.propose(cleo, cleo);
+    for (const owner of [ana, ben]) await space.sign(owner, charter);
+    expect(await space.membership()).toMatchObject({
+      ranks: undefined,
+      proposals: [{ awaited: [dan.member] }],
+    });
+    await space.sign(dan, charter);
+    await space.remove(cleo, ana);
+    await space.remove(await space.join(ownerLink), cleo);
+    for (const owner of [ben, cleo, dan]) await space.remove(hidden, owner);
+    await space.propose(hidden, ana);
+    expect(await space.roles(ana, ben, cleo, dan)).toBe("out owner primary owner");
+  });
+
+  it("cannot be forged by a removed owner who leaves their removal out", async () => {
+    const { space, ana, ben, cleo } = await garden(false);
+    space.disconnect(cleo);
+    await space.remove(ben, cleo);
+    for (const owner of [ana, ben]) await space.remove(cleo, owner);
+    await space.propose(cleo, cleo);
+    expect((await space.membership(cleo)).ranks?.primary).toBe(cleo.member);
+    expect(await space.roles(ana, ben, cleo)).toBe("owner owner out");
+  });
+});
+
+describe.each([true, false])("restricted inviting (ranked: %s)", (isRanked) => {
+  it("keeps earlier members, and admits nobody through an editor's old, new or backdated link", async () => {
+    const { space, ana, ben, dan, editorLink } = await garden(isRanked);
+    const old = await space.invite(dan, "editor");
+    const eve = await space.join(old);
+    space.disconnect(eve);
+    await space.say(ben, policyFor(await space.membership(), true));
+    await space.say(dan, policyFor(await space.membership(), false));
+    const late = [
+      await space.join(old),
+      await space.admit(dan, "editor"),
+      await space.admit(eve, "editor"),
+    ];
+    expect(await space.roles(eve, await space.admit(ben, "editor"), ...late)).toBe(
+      "editor editor out out out",
+    );
+    await space.say(ana, closingBy(await space.membership(), ana.member, 0));
+    expect(await space.olderRoles(eve, ...late)).toBe("editor out out out");
+    expect(await space.roles(await space.join(editorLink))).toBe("out");
+    expect(closingBy(await space.membership(), ana.member, 0)).toBeUndefined();
+  });
+
+  it("lets no editor readmit someone, and revives no link when it is lifted", async () => {
+    const { space, ana, dan } = await garden(isRanked);
+    const eve = await space.admit(dan, "editor");
+    await space.say(ana, policyFor(await space.membership(), true));
+    await space.remove(ana, eve);
+    await space.join(await space.invite(dan, "editor"), eve);
+    await space.say(ana, policyFor(await space.membership(), false));
+    expect(await space.roles(eve, await space.admit(dan, "editor"))).toBe("out editor");
+  });
+});
+
+describe("a revoked device", () => {
+  it("keeps its past, and loses its departure, unseen rulings and future replicas", async () => {
+    const { space, ana, ben, dan } = await garden();
+    const laptop = await space.introduce({ identity: ana.identity });
+    await space.remove(ana, ana);
+    space.disconnect(laptop);
+    await space.revoke(laptop, ana);
+    await space.remove(ana, ben);
+    const again = await space.introduce(ana);
+    await space.setRole(again, dan, "owner");
+    expect(await space.roles(ana, ben, dan)).toBe("primary owner editor");
+    const gate = await space.gate();
+    const places = [
+      { ...ana, seq: 4 },
+      { ...ana, seq: 5 },
+      { ...again, seq: 1 },
+      { ...laptop, seq: 9 },
+    ];
+    expect(places.map((place) => gate.passes(place))).toEqual([
+      "alone",
+      "built on",
+      "built on",
+      "through",
+    ]);
+  });
+
+  it("stays revoked when the device that revoked it is revoked too", async () => {
+    const { space, ana, ben } = await garden();
+    const laptop = await space.introduce({ identity: ana.identity });
+    await space.revoke(laptop, ana);
+    await space.remove(ana, ben);
+    await space.revoke(ben, laptop);
+    expect(await space.roles(ben)).toBe("owner");
+    await space.revoke(await space.introduce({ identity: ana.identity }), laptop);
+    expect(await space.roles(ben)).toBe("owner");
+  });
+
+  it("is named by its own member only, and no other carrier can erase its past", async () => {
+    const { space, ana, ben, dan } = await garden();
+    await space.revoke(ben, ana, { signer: ben });
+    expect(isRevokedLog(await space.membership(), ana.replica)).toBe(false);
+    await space.revoke(ben, ana, { keepsPast: false });
+    expect(isRevokedLog(await space.membership(), ana.replica)).toBe(true);
+    expect(await space.roles(ben, dan)).toBe("owner editor");
+  });
+
+  it("cannot take back the rulings of a removed owner", async () => {
+    const { space, ana, ben, dan } = await garden();
+    await space.remove(ben, dan);
+    await space.remove(ana, ben);
+    await space.revoke(await space.introduce({ identity: ben.identity }), ben, {
+      keepsPast: false,
+    });
+    expect(await space.roles(ben, dan)).toBe("out out");
+  });
+});
+
+it.each([4, 8])(
+  "a device that stores 8 entries and has applied %i hears a ruling at the Lamport bound",
+  async (applied) => {
+    const { space, ben, dan } = await garden();
+    space.write(ben, [{ kind: "remove", member: dan.member, cut: [] }], lamportAfter(7));
+    const gate = await space.gate();
+    gate.cameOut(applied);
+    gate.holds(8);
+    expect(gate.membership.members.get(dan.member)?.removedBy).toBe(ben.member);
+    expect(gate.membership.spokenAt).toBeLessThan(lamportAfter(applied));
+  },
+);
