@@ -112,7 +112,12 @@ export class KeyIntake {
     const { certificates, contentKeys } = core.record.get();
     // What came by a relay, and the log has not told of yet, anybody may hold who has gone.
     const told = await this.#signed.among(epochs, isAtRelay);
-    const all = [...told, ...untoldEpochs(suite, certificates, told)];
+    const chain = [...told, ...untoldEpochs(suite, certificates, told)];
+    // An invite omits old certificates. Until the log has filled that gap, keys before it would look like rivals
+    // of the newest, and be combined into a key that nobody else derives.
+    const afterGap = certificates[1] === undefined ? 1 : knownCertificate(suite, certificates[1]).n;
+    const isWhole = afterGap === 1 || told.some(({ n }) => n >= afterGap - 1);
+    const all = isWhole ? chain : chain.filter(({ n }) => n >= afterGap);
     const membership = core.membership.get();
     const wanted = writingKey(suite, membership, all, contentKeys);
     const joined = joinedKeys(suite, all, contentKeys, undefined, membership);

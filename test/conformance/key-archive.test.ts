@@ -1,0 +1,73 @@
+/** A small space, which has no snapshot, after more key rotations than an invite holds. */
+import { expect, it, onTestFinished, vi } from "vitest";
+import { bringer } from "@skein/client/runtime/api/bring-file.ts";
+import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
+import { keysToHand } from "@skein/client/runtime/core/key-record.ts";
+import {
+  arrive,
+  eventually,
+  inviteFrom,
+  joined,
+  openGeneral,
+  spaceOf,
+  talking,
+  textsIn,
+  untilNewKeys,
+} from "../support/app-people.ts";
+import { AppWorld } from "../support/app-world.ts";
+import { untilIdle } from "../support/idle.ts";
+
+const removals = 200;
+
+it("shows the whole history to a newcomer and a recovered device after 200 removals", async () => {
+  const world = new AppWorld();
+  onTestFinished(() => world.end());
+  world.relay();
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const { core, tag } = ana.space;
+  const files = await ana.space.files();
+  ben.tab.close();
+  const said: string[] = [];
+  // Readmitting one member rotates as often as removing 200, without 200 devices.
+  for (let count = 1; count <= removals; count++) {
+    if (count > 1) await ana.space.setRole(ben.space.core.me, "editor");
+    await core.untilApplied(core.head.get());
+    await ana.space.removeMember(ben.space.core.me);
+    await core.untilApplied(core.head.get());
+    if (count % 10 !== 0) continue;
+    await untilNewKeys(ana.space, count + 1);
+    const text = `After ${count}`;
+    const object = await files.keep(new Blob([text]), () => {}, new AbortController().signal);
+    const attached = [{ name: "count.txt", object, preview: undefined }];
+    await files.say(attached);
+    await ana.channel.post(text, undefined, attached);
+    said.push(text);
+  }
+  await vi.waitFor(() => expect(ana.space.sync.get().equal).toBe(true), eventually);
+  const [link, words] = [await inviteFrom(ana.space), await ana.tab.app.recoveryWords()];
+  await untilIdle(ana.browser);
+  // Nobody is online to answer a key request.
+  ana.tab.close();
+
+  const readsAll = async (space: LiveSpace): Promise<void> => {
+    const channel = await vi.waitFor(() => openGeneral(space), eventually);
+    await vi.waitFor(() => expect(textsIn(channel)).toEqual(said), eventually);
+    const theirs = await space.files();
+    const contents = channel.messages
+      .get()
+      .flatMap((message) => message.files)
+      .map(async ({ object }) => {
+        await bringer()(theirs, object);
+        return (await theirs.open(object, ""))?.text();
+      });
+    expect(await Promise.all(contents)).toEqual(said);
+    // Its own invites will carry the newest keys, which open the archive.
+    expect(keysToHand(space.core.record.get())).toEqual(keysToHand(core.record.get()));
+  };
+  const cleo = await arrive(world, "Cleo");
+  await readsAll(await joined(cleo.tab, link));
+  cleo.tab.close();
+  const recovered = await world.browser("Ana’s new phone").tab();
+  expect(await recovered.app.link(words)).toBe("restored");
+  await readsAll(await vi.waitFor(() => spaceOf(recovered, tag), eventually));
+}, 180_000);
