@@ -145,6 +145,31 @@ test("a message reaches a closed app once, and a muted channel does not", async 
   await expect.poll(shown).toMatchObject([{ title: "New message", body: "" }]);
 });
 
+test("the relay pushes to a device that seems in use after the sender has closed", async ({
+  browser,
+}) => {
+  using service = await PushService.start();
+  await using started = new AsyncDisposableStack();
+  const relay = started.adopt(
+    await RelayProcess.start({ SKEIN_PUSH_SERVICES: service.origin }),
+    (each) => each.remove(),
+  );
+  const { ana, ben, payload } = await setUp(browser, relay.origin, service);
+  await untilPublished(ben.tab, ana);
+  await ana.openChannel();
+  // Like a suspended phone: still connected, and confirming nothing.
+  const debug = await ben.context.newCDPSession(ben.tab.page);
+  await debug.send("Debugger.enable");
+  await debug.send("Debugger.pause");
+  const accepted = ana.page.waitForResponse(/\/push\//);
+  await ana.say("Leaving now");
+  expect((await accepted).status()).toBe(201);
+  await ana.page.close();
+  await payload(0);
+  expect(service.requests.map(({ path }) => path)).toEqual(["/phone"]);
+  await debug.send("Debugger.disable");
+});
+
 test("two relays send one push, and an open tab does not announce it again", async ({
   browser,
 }) => {

@@ -1,0 +1,69 @@
+/** What people see when a relay asks them to wait, and when a space has no room for more devices. */
+import { expect } from "@playwright/test";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { decodeFrame, encodeFrame } from "@skein/shared/protocol/codec.ts";
+import { codes } from "@skein/shared/protocol/codes.ts";
+import { untilIdle } from "../support/idle.ts";
+import { arrive } from "./harness/people.ts";
+import { RelayProcess } from "./harness/relay-process.ts";
+import { test } from "./harness/test.ts";
+
+let relay: RelayProcess;
+test.beforeAll(async () => {
+  relay = await RelayProcess.start();
+});
+test.afterAll(() => relay.remove());
+
+test("a newcomer waits for a busy relay, and an owner continues a full space in a copy", async ({
+  browser,
+}) => {
+  const { tab: ana } = await arrive(browser, relay, "Ana");
+  await ana.createSpace("Garden");
+  const link = await ana.invite();
+  const { tab: ben } = await arrive(browser, relay, "Ben");
+  let busyFor: string | undefined = "GET";
+  await ben.page.route("**/invites/*", (route) =>
+    route.request().method() === busyFor
+      ? route.fulfill({ status: 429, headers: { "retry-after": "1" } })
+      : route.fallback(),
+  );
+  const joining = ben.join(link);
+  const progress = ben.page.getByRole("progressbar", { name: "Waiting for the relay" });
+  await expect(progress).toBeVisible();
+  busyFor = "POST";
+  await expect(ben.page.getByRole("button", { name: "Joining" })).toBeVisible();
+  await expect(progress).toBeVisible();
+  busyFor = undefined;
+  await joining;
+  await ben.openChannel();
+  await ben.say("Made it");
+  await ana.openChannel();
+  await expect(ana.message("Made it")).toBeVisible();
+  await untilIdle(ana, ben);
+
+  // The relay's refusal stands in for 3,000 devices.
+  const full = ana.page.url();
+  await ana.page.routeWebSocket(/\/sync/, (socket) => {
+    const server = socket.connectToServer();
+    socket.onMessage((bytes) => {
+      const frame = decodeFrame(Buffer.from(bytes));
+      if (isMalformed(frame) || frame.type !== "hello" || !full.includes(frame.tag))
+        return server.send(bytes);
+      const refusal = {
+        code: codes.tooLarge,
+        retryAfterMs: 0,
+        detail: "3000 logs are the most in a space",
+      };
+      socket.send(Buffer.from(encodeFrame({ type: "leave", yourSpace: frame.space, ...refusal })));
+    });
+  });
+  await ana.page.reload();
+  const warning = ana.page.getByText("This space has reached its limit of 3,000 devices.");
+  await expect(warning).toBeVisible();
+  await ana.page.getByRole("button", { name: "Continue in a new space" }).click();
+  await ana.page.getByRole("button", { name: "Copy", exact: true }).click();
+  await ana.page.getByRole("button", { name: "Open the new space" }).click();
+  await expect(warning).toBeHidden();
+  await ana.openChannel();
+  await expect(ana.message("Ben: Made it")).toBeVisible();
+});
