@@ -7,7 +7,43 @@ export const carriedStyle = "data-carried-style";
 export function normalizeHtml(root: Element): void {
   nestItems(root, wordItems(root));
   nestItems(root, levelledItems(root));
+  joinSublists(root);
   convertChecklists(root);
+  startItemsWithParagraphs(root);
+}
+
+const blocks =
+  "ul, ol, pre, blockquote, table, hr, details, h1, h2, h3, h4, h5, h6, div[data-callout], div[data-file]";
+
+/** The first text, paragraph or other block within an element, at any depth. */
+function firstContent(parent: Node): Node | undefined {
+  for (const node of parent.childNodes) {
+    if (node.nodeType === node.TEXT_NODE && node.textContent?.trim() !== "") return node;
+    const found = matches(node, `p, br, ${blocks}`) ? node : firstContent(node);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+const matches = (node: Node | undefined, selector: string): node is Element =>
+  node !== undefined && node.nodeType === node.ELEMENT_NODE && (node as Element).matches(selector);
+
+/** An item that holds only a sublist continues the item before it. */
+function joinSublists(root: Element): void {
+  for (const item of root.querySelectorAll("li + li")) {
+    const list = firstContent(item);
+    if (!matches(list, "ul, ol") || list.textContent.trim() !== item.textContent.trim()) continue;
+    item.previousElementSibling?.append(...item.childNodes);
+    item.remove();
+  }
+}
+
+/** The schema requires it. Any other first block would end the list. */
+function startItemsWithParagraphs(root: Element): void {
+  for (const item of root.querySelectorAll("li")) {
+    const first = firstContent(item);
+    if (matches(first, blocks)) first.before(root.ownerDocument.createElement("p"));
+  }
 }
 
 /** A list item whose depth is given by a number instead of by nesting. */
