@@ -7,12 +7,9 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { crc32, deflateSync } from "node:zlib";
-import { type Browser, chromium } from "@playwright/test";
+import { type Browser, chromium, type Page } from "@playwright/test";
 import { counted } from "@skein/client/model/text/list-words.ts";
 import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
-import { findChats, importChats } from "@skein/client/features/import/import-chats.ts";
-import { chosenVault } from "@skein/client/model/import/vault-file.ts";
-import { AppWorld } from "../support/app-world.ts";
 import { arrive } from "../browser/harness/people.ts";
 import { RelayProcess } from "../browser/harness/relay-process.ts";
 import type { Bench, Figure } from "./figure.ts";
@@ -51,47 +48,86 @@ export const chatImportBench: Bench = {
   about: "how the time of a chat import grows with its size",
   async run(say, isShort) {
     const count = isShort ? 500 : 10_000;
-    say(`importing ${count} and ${count * 10} WhatsApp messages`);
-    // Loads and compiles the code.
-    await chatImportS(500);
-    const [few, many] = [await chatImportS(count), await chatImportS(count * 10)];
+    const few = await timedChatImport(say, count);
+    const many = await timedChatImport(say, count * 10);
     return [
       {
-        figure: `import of ${count * 10} messages in Node, beside ${count}`,
-        value: many,
+        figure: `import of ${count * 10} messages in Chromium, beside ${count}`,
+        value: many.tookS,
         unit: "s",
-        reference: few,
+        reference: few.tookS,
+        goal: "<= 12 ×",
+      },
+      {
+        figure: "  until the newest is shown",
+        value: many.shownS,
+        unit: "s",
+        reference: few.shownS,
+        goal: "<= 12 ×",
+      },
+      {
+        figure: "  the browser's CPU time until then",
+        value: many.usedS,
+        unit: "s",
+        reference: few.usedS,
+        goal: "<= 12 ×",
+      },
+      {
+        figure: "  the longest task, which delays Stop",
+        value: many.longestMs,
+        unit: "ms",
+        reference: few.longestMs,
         goal: null,
       },
-      { figure: "  the ratio", value: many / few, unit: "times", reference: null, goal: "<= 11" },
     ];
   },
 };
 
-async function chatImportS(count: number): Promise<number> {
-  const world = new AppWorld();
-  world.relay();
-  const { app } = await world.browser("Ana").tab();
-  await app.introduce("Ana");
-  const space = app.space(await app.createSpace("Garden"));
-  if (space === undefined) throw new Error("no space");
-  const lines = Array.from(
-    { length: count },
-    (_, at) => `31/01/2024, 10:00 - Ben: Bed ${at} needs water\n`,
-  );
-  const vault = chosenVault([new File([lines.join("")], "_chat.txt")]);
-  const { signal } = new AbortController();
-  const begunMs = performance.now();
-  const { messages } = await importChats(app, space, await findChats(vault, signal), {
-    signal,
-    onProgress: () => {},
-    fileBytesMax: 0,
-    order: "day first",
+function timedChatImport(
+  say: (words: string) => void,
+  count: number,
+): Promise<Record<"tookS" | "shownS" | "usedS" | "longestMs", number>> {
+  const format = new Intl.DateTimeFormat("en-GB", { dateStyle: "short", timeStyle: "short" });
+  const lines = Array.from({ length: count }, (_, at) => {
+    const time = format.format(Date.UTC(2022, 0, 20, 0, at * 10));
+    return `${time} - Member ${at % 7}: Bed ${at} needs water${", and the paths need weeding".repeat(at % 4)}\n`;
   });
-  const tookS = (performance.now() - begunMs) / 1_000;
-  await world.end();
-  if (messages !== count) throw new Error(`${messages} of ${count} messages were imported`);
-  return tookS;
+  return inImportDialog(async (page, browser) => {
+    const choosing = page.waitForEvent("filechooser");
+    await page.getByRole("button", { name: "Choose a zip or files" }).click();
+    say(`importing ${count} WhatsApp messages in Chromium`);
+    const folder = await mkdtemp(join(tmpdir(), "skein-chat-"));
+    const path = join(folder, "WhatsApp Chat with beds.txt");
+    try {
+      await writeFile(path, lines.join(""));
+      const tasks = await page.evaluateHandle(() => {
+        const durations = [0];
+        new PerformanceObserver((list) =>
+          durations.push(...list.getEntries().map(({ duration }) => duration)),
+        ).observe({ entryTypes: ["longtask"] });
+        return durations;
+      });
+      page.setDefaultTimeout(waitMsMax);
+      const usedS = await processorS(browser);
+      const begunMs = performance.now();
+      await (await choosing).setFiles(path);
+      await page.getByRole("button", { name: "Import messages" }).click();
+      await page.getByText(`Imported ${counted(count, "message")}.`).waitFor();
+      const tookS = (performance.now() - begunMs) / 1_000;
+      const longestMs = Math.max(...(await tasks.jsonValue()));
+      // Messages are applied after they are committed, and that is part of the cost.
+      await page.getByRole("button", { name: "Done" }).click();
+      await page.getByRole("link", { name: "beds" }).click();
+      await page
+        .getByText(`Bed ${count - 1} needs water`)
+        .first()
+        .waitFor();
+      const shownS = (performance.now() - begunMs) / 1_000;
+      return { tookS, shownS, longestMs, usedS: (await processorS(browser)) - usedS };
+    } finally {
+      await rm(folder, { recursive: true, force: true });
+    }
+  });
 }
 
 /** The reference is an import of a tenth as many files. */
@@ -115,18 +151,16 @@ export async function importFigures(
   ];
 }
 
-async function timedImport(
-  say: (words: string) => void,
-  notes: number,
-  pictures: number,
-): Promise<{ readonly tookS: number; readonly usedS: number }> {
+/** `SKEIN_APP` selects another build of the app, for comparison. */
+async function inImportDialog<T>(
+  measure: (page: Page, browser: Browser) => Promise<T>,
+): Promise<T> {
   // The relay serves what was built last.
-  execFileSync(process.execPath, [join(import.meta.dirname, "../../scripts/build.ts")]);
-  const vault = await mkdtemp(join(tmpdir(), "skein-vault-"));
+  if (process.env["SKEIN_APP"] === undefined)
+    execFileSync(process.execPath, [join(import.meta.dirname, "../../scripts/build.ts")]);
   const relay = await RelayProcess.start();
   const browser = await chromium.launch(chromiumLaunchOptions());
   try {
-    await writeVault(vault, notes, pictures);
     const { page } = (await arrive(browser, relay, "Ana")).tab;
     await page.getByLabel("Name of the space").fill("Garden");
     await page.getByRole("button", { name: "Create space" }).click();
@@ -137,19 +171,34 @@ async function timedImport(
       .getByRole("option", { name: /Import notes/ })
       .first()
       .click();
-    const choosing = page.waitForEvent("filechooser");
-    await page.getByRole("button", { name: "Choose a folder" }).click();
-    say(`importing ${notes} notes and ${pictures} pictures in Chromium`);
-    const usedS = await processorS(browser);
-    const begunMs = performance.now();
-    await (await choosing).setFiles(vault);
-    const words = `${counted(notes, "note")} and ${counted(pictures, "file")} came in.`;
-    await page.getByText(words).waitFor({ timeout: waitMsMax });
-    const tookS = (performance.now() - begunMs) / 1_000;
-    return { tookS, usedS: (await processorS(browser)) - usedS };
+    return await measure(page, browser);
   } finally {
     await browser.close();
     await relay.remove();
+  }
+}
+
+async function timedImport(
+  say: (words: string) => void,
+  notes: number,
+  pictures: number,
+): Promise<{ readonly tookS: number; readonly usedS: number }> {
+  const vault = await mkdtemp(join(tmpdir(), "skein-vault-"));
+  try {
+    await writeVault(vault, notes, pictures);
+    return await inImportDialog(async (page, browser) => {
+      const choosing = page.waitForEvent("filechooser");
+      await page.getByRole("button", { name: "Choose a folder" }).click();
+      say(`importing ${notes} notes and ${pictures} pictures in Chromium`);
+      const usedS = await processorS(browser);
+      const begunMs = performance.now();
+      await (await choosing).setFiles(vault);
+      const words = `${counted(notes, "note")} and ${counted(pictures, "file")} came in.`;
+      await page.getByText(words).waitFor({ timeout: waitMsMax });
+      const tookS = (performance.now() - begunMs) / 1_000;
+      return { tookS, usedS: (await processorS(browser)) - usedS };
+    });
+  } finally {
     await rm(vault, { recursive: true, force: true });
   }
 }

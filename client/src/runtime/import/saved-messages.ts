@@ -21,6 +21,8 @@ import type { SpaceCore } from "../core/space-core.ts";
 
 export interface MessagesToSay {
   readonly messages: readonly SavedMessage[];
+  /** By place, those that the channel already has. They are skipped, but can get replies. */
+  readonly written?: ReadonlyMap<number, Stamp>;
   /** Notes by the ids that they had. */
   readonly notes: ReadonlyMap<string, DocumentId>;
   /** Writes before each who said it. */
@@ -31,9 +33,11 @@ export interface MessagesToSay {
   readonly beforeEntry?: (done: number) => void;
 }
 
-/** Messages of one entry: well below what it may hold, whatever their letters. */
-const entryMessagesMax = 32;
-const entryLettersMax = 10_000;
+/** An entry costs about the same whatever it holds, so these are close to its limits. */
+const entryMessagesMax = 240;
+const entryBytesMax = 48_000;
+/** Entries that may share a commit. Stopping waits for them. */
+const queuedEntriesMax = 16;
 
 /** Of a time that is none, the beginning of time: it is for display only. */
 export const timeOf = (text: string): number => Math.max(0, Date.parse(text) || 0);
@@ -45,33 +49,50 @@ export async function sayMessages(
   toSay: MessagesToSay,
 ): Promise<void> {
   /** By their places in the export. */
-  const said = new Map<number, Stamp>();
+  const said = new Map<number, Stamp>(toSay.written);
   const append = (operations: readonly RawOperation[], expiry: Expiry | undefined) => {
     const stays = expiry === undefined ? [] : [encodeAmendment({ ...expiry, kind: "expire" })];
-    return core.append(channel, () => [...operations, ...stays], { disappears: stays.length > 0 });
+    return core.append(channel, () => [...operations, ...stays], {
+      disappears: stays.length > 0,
+      shares: stays.length === 0,
+    });
   };
-  for (const batch of batches(toSay.messages)) {
-    const [[done, first]] = batch;
-    toSay.beforeEntry?.(done);
-    const { at, disappearsAfterDays: days } = first;
-    const expiry = days === undefined ? undefined : { writtenMs: timeOf(at), days };
-    if (expiry && saidToExpireAtMs(expiry) <= core.device.env.clock.now()) continue;
-    const operations: RawOperation[] = [];
-    const indexes = new Map<number, number>();
-    for (const [place, message] of batch) {
-      const question = message.answers === undefined ? undefined : said.get(message.answers);
-      const { before, own, after } = await operationsOf(message, question, toSay);
-      if (own.length > 0) indexes.set(place, operations.length + before.length);
-      operations.push(...before, ...own, ...after);
+  const queued: Promise<void>[] = [];
+  const flush = () => Promise.all(queued.splice(0));
+  try {
+    for (const batch of batches(toSay)) {
+      const [[done, first]] = batch;
+      const lacksParent = first.answers !== undefined && !said.has(first.answers);
+      if (lacksParent || queued.length >= queuedEntriesMax) await flush();
+      toSay.beforeEntry?.(done);
+      const { at, disappearsAfterDays: days } = first;
+      const expiry = days === undefined ? undefined : { writtenMs: timeOf(at), days };
+      if (expiry && saidToExpireAtMs(expiry) <= core.device.env.clock.now()) continue;
+      const operations: RawOperation[] = [];
+      const indexes = new Map<number, number>();
+      for (const [place, message] of batch) {
+        const question = message.answers === undefined ? undefined : said.get(message.answers);
+        const { before, own, after } = await operationsOf(message, question, toSay);
+        if (own.length > 0) indexes.set(place, operations.length + before.length);
+        operations.push(...before, ...own, ...after);
+      }
+      if (operations.length === 0) continue;
+      const written = append(operations, expiry).then(async ({ head, lamport, index }) => {
+        for (const [place, offset] of indexes) {
+          const id = { replica: core.signerOf(head.replica), seq: head.to, index: index + offset };
+          said.set(place, { id, lamport });
+          const marks = marksOf(toSay.messages[place], operations[offset], { id, lamport });
+          if (marks.length > 0) await append(marks, expiry);
+        }
+      });
+      // `flush` reports a failure.
+      written.catch(() => {});
+      queued.push(written);
+      // Pins keep their order.
+      if (batch.some(([, { pinned }]) => pinned)) await flush();
     }
-    if (operations.length === 0) continue;
-    const { head, lamport, index } = await append(operations, expiry);
-    for (const [place, offset] of indexes) {
-      const id = { replica: core.signerOf(head.replica), seq: head.to, index: index + offset };
-      said.set(place, { id, lamport });
-      const marks = marksOf(toSay.messages[place], operations[offset], { id, lamport });
-      if (marks.length > 0) await append(marks, expiry);
-    }
+  } finally {
+    await flush();
   }
 }
 
@@ -138,19 +159,22 @@ type Placed = readonly [place: number, message: SavedMessage];
 const standsAlone = ({ files = [], answers, disappearsAfterDays }: SavedMessage): boolean =>
   files.length > 0 || answers !== undefined || disappearsAfterDays !== undefined;
 
-function* batches(messages: readonly SavedMessage[]): Generator<readonly [Placed, ...Placed[]]> {
+function* batches({ messages, written }: MessagesToSay): Generator<readonly [Placed, ...Placed[]]> {
   let batch: [Placed, ...Placed[]] | undefined;
-  let letters = 0;
+  let bytes = 0;
+  const utf8 = new TextEncoder();
   for (const [place, message] of messages.entries()) {
-    letters += message.text.length;
-    const isRoom = batch && batch.length < entryMessagesMax && letters <= entryLettersMax;
+    if (written?.has(place)) continue;
+    const size = utf8.encode(message.author + message.text).length;
+    bytes += size;
+    const isRoom = batch && batch.length < entryMessagesMax && bytes <= entryBytesMax;
     if (batch && isRoom && !standsAlone(batch[0][1]) && !standsAlone(message)) {
       batch.push([place, message]);
       continue;
     }
     if (batch) yield batch;
     batch = [[place, message]];
-    letters = message.text.length;
+    bytes = size;
   }
   if (batch) yield batch;
 }
