@@ -172,7 +172,7 @@ test("formulas, footnotes and properties are typed, and offline edits to them me
   }
 });
 
-test("a WhatsApp chat asks how its dates were typed and becomes a private channel", async ({
+test("a WhatsApp chat asks how its dates were typed and continues in its private channel", async ({
   browser,
   relay,
 }) => {
@@ -193,4 +193,32 @@ test("a WhatsApp chat asks how its dates were typed and becomes a private channe
   await expect(page.getByRole("main")).toContainText(
     /Mar.*Ben \(imported from WhatsApp\)\s*Rain today/su,
   );
+
+  await find(page, "Import notes");
+  const again = page.waitForEvent("filechooser");
+  await page.getByRole("button", { name: "Choose a zip or files" }).click();
+  const later = {
+    "WhatsApp Chat with beds.txt":
+      "2024/3/4 上午10:00 - Ben: Rain today\n2024/3/5 下午1:00 - Ben: *Sun*",
+    "IMG-20240305-WA0001.jpg": "x",
+    "Compost.md": "Turn it monthly.",
+  };
+  await (
+    await again
+  ).setFiles(
+    Object.entries(later).map(([name, text]) => ({
+      name,
+      mimeType: "text/plain",
+      buffer: Buffer.from(text),
+    })),
+  );
+  await expect(page.getByRole("dialog")).toContainText("WA0001.jpg is left out");
+  await page.getByRole("button", { name: "Import messages" }).click();
+  await expect(page.getByRole("dialog")).toContainText(
+    "Imported 1 message. 1 was already imported.",
+  );
+  await page.getByRole("button", { name: "Import 1 other file as notes for everyone" }).click();
+  await expect(page.getByRole("dialog")).toContainText("1 note and 0 files came in.");
+  await page.getByRole("button", { name: "Done" }).click();
+  await expect(page.getByRole("main").locator("strong", { hasText: "Sun" })).toBeVisible();
 });

@@ -248,6 +248,69 @@ describe("archives", () => {
 });
 
 describe("sources", () => {
+  it("Google Keep: tasks, tags, dates and the archive are kept, and deleted notes are reported", async () => {
+    const { note, titles, remarks } = await imported(zip("google-keep"));
+    expect(titles).toEqual(["Last year", "To buy"]);
+    expect(note("To buy")).toMatchObject({
+      body: "- [ ] Twine\n- [x] Gloves\n",
+      tags: ["garden"],
+      createdAt: "2024-05-17T14:05:00.000Z",
+    });
+    expect(note("Last year")).toMatchObject({ archived: true, body: "Too many courgettes\n" });
+    expect(remarks).toEqual([
+      "Keep/Complaint.html was deleted in Google Keep",
+      "Keep/Complaint.json was deleted in Google Keep",
+      "Keep/Labels.txt lists Google Keep's labels, which became tags",
+    ]);
+  });
+
+  it("Google Keep: attachments follow their note, also when it is deleted", async () => {
+    const json = (isTrashed: boolean, filePath: string) =>
+      JSON.stringify({
+        isTrashed,
+        title: "",
+        textContent: "Seeds\n# 4",
+        attachments: [{ filePath }],
+      });
+    const { notes, remarks } = await imported(
+      await zipOf(
+        "t.zip",
+        ["1.json", json(false, "a.jpeg")],
+        ["a.jpg", "x"],
+        ["2.json", json(true, "b.png")],
+        ["b.png", "x"],
+        ["3.json", '{"isTrashed":'],
+        ["3.html", "x"],
+      ),
+    );
+    expect(notes).toMatchObject([
+      { title: "Seeds", words: "Seeds# 4", files: [{ name: "a.jpg" }] },
+    ]);
+    expect(remarks.map((remark) => remark.split(" ")[0])).toEqual([
+      "2.json",
+      "b.png",
+      "3.json",
+      "3.html",
+    ]);
+  });
+
+  it("a chat among notes is neither imported as a note nor named in the report", async () => {
+    const { titles, files } = await imported(zip("notes-with-chat"));
+    expect(titles).toEqual(["Compost", "North"]);
+    expect([...files.values()].join()).not.toMatch(/Plot|gate/u);
+  });
+
+  it("a note may be named like a chat", async () => {
+    const file = zip("notes-with-chat-like-name");
+    expect(detectSource(await readChosen([file]))).toEqual({ kind: "notes" });
+    expect((await imported(file)).titles).toEqual(["Mulch", "Rules for our WhatsApp group"]);
+  });
+
+  it("a file that a reader drops is reported", async () => {
+    const { remarks } = await imported(new File(["<en-export></en-export>"], "Empty.enex"));
+    expect(remarks).toEqual(["Empty.enex has nothing that Skein can import"]);
+  });
+
   it("Notion: a database is a table that links to its rows", async () => {
     const { note, titles, remarks } = await imported(zip("notion-database"));
     expect([titles, remarks]).toEqual([["Kale", "Plot", "Radish", "Seeds"], []]);

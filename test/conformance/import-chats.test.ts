@@ -1,4 +1,4 @@
-/** Slack and WhatsApp exports as channels. */
+/** Chat exports as channels. */
 import { afterEach, assert, beforeEach, expect, it, vi } from "vitest";
 import { findChats, importChats } from "@skein/client/features/import/import-chats.ts";
 import type { SpaceFile } from "@skein/client/model/export/space-file.ts";
@@ -7,7 +7,9 @@ import { memoryFile } from "@skein/client/model/import/note-source.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import { newsIn } from "@skein/client/runtime/unread/new-messages.ts";
-import { eventually, together } from "../support/app-people.ts";
+import { eventually, spaceOf, together } from "../support/app-people.ts";
+import { chatsInCase } from "../support/import-cases.ts";
+import { untilIdle } from "../support/idle.ts";
 import { AppWorld } from "../support/app-world.ts";
 
 let world: AppWorld;
@@ -120,17 +122,19 @@ it("splits a long message, and stops when asked", async () => {
   ).toBe(text);
   const quit = new AbortController();
   const onProgress = () => quit.abort(new Error("enough"));
+  const other = spaceOf(tab, await tab.app.createSpace("Other"));
   await expect(
-    importChats(tab.app, space, chats, { ...options, signal: quit.signal, onProgress }),
+    importChats(tab.app, other, chats, { ...options, signal: quit.signal, onProgress }),
   ).rejects.toThrow("enough");
 });
 
 it.each([
   [{ "a/_chat.txt": "[2024/12/31 下午11:59] A: hi", "b.md": "" }, "WhatsApp"],
   [{ "a/users.json": "[]", "a/D1/2024-01-01.json": "[]", "b.md": "" }, "Slack"],
-])("never imports an unread chat as notes: %j", async (files, source) => {
-  const { vault, chats } = await found(files);
-  expect(chats).toEqual([]);
+])("never imports a chat as notes: %j", async (files, source) => {
+  const { vault, chats, notes } = await found(files);
+  expect(chats).toMatchObject([{ source, isPrivate: true }]);
+  expect(notes?.files).toMatchObject([{ path: "b.md" }]);
   expect(JSON.stringify(detectSource(vault))).toContain(source);
 });
 
@@ -145,4 +149,159 @@ it("keeps Slack's code, bold, blocks and attachment fields", async () => {
     await found({ "users.json": "[]", "a/2024-01-01.json": JSON.stringify([message]) })
   ).chats;
   expect(chat?.messages("day first")[0]?.text).toBe("**Run** \n```\na\n*b*\n```\nMore\nRain\n4");
+});
+
+const bodies = (channel: SpaceFile["channels"][number] | undefined) =>
+  channel?.messages.map(({ text }) => text.replace(/^.*\n?/u, ""));
+
+it("keeps a Slack channel archived, its pins, and a message that fits whole", async () => {
+  const [{ tab, space }] = await together(world, "Ana");
+  for (const name of ["slack-archived-pinned.zip", "slack-long-message.zip"])
+    await importChats(tab.app, space, await chatsInCase(name), options);
+  const channels = await channelsOf(space);
+  const [fair, minutes] = ["fair", "minutes"].map((name) =>
+    channels.find((each) => each.name === name),
+  );
+  expect([fair?.archived, fair?.messages.map(({ pinned }) => pinned)]).toEqual([
+    true,
+    [undefined, true],
+  ]);
+  expect(bodies(minutes)).toEqual([
+    expect.stringMatching(/^Weed.*with-all-votes lists the votes\.$/u),
+  ]);
+});
+
+it("adds only the new messages of a later export, whoever imports it", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await importChats(ana.tab.app, ana.space, await chatsInCase("slack-again-1.zip"), options);
+  await untilIdle(ana.browser, ben.browser);
+  await vi.waitFor(
+    async () => expect(bodies((await channelsOf(ben.space))[1])).toHaveLength(2),
+    eventually,
+  );
+  const report = await importChats(
+    ben.tab.app,
+    ben.space,
+    await chatsInCase("slack-again-2.zip"),
+    options,
+  );
+  expect(report).toEqual({ messages: 1, skipped: 2, warnings: [] });
+  expect((await channelsOf(ben.space)).map(bodies)).toEqual([
+    [],
+    ["The hose leaks", "I have tape", "Mended"],
+  ]);
+});
+
+it("continues a renamed channel and its threads, without repeating edited or deleted messages", async () => {
+  const [{ tab, space, browser }] = await together(world, "Ana");
+  const bring = async (...messages: object[]) =>
+    importChats(
+      tab.app,
+      space,
+      await found({
+        "channels.json": '[{"id":"C1","name":"a"}]',
+        "a/2024-01-01.json": JSON.stringify(messages),
+      }),
+      options,
+    );
+  const regret = { ts: "2", thread_ts: "1", text: "Regret" };
+  await bring({ ts: "1", text: "Sow" }, regret);
+  const { id } = space.channels.get()[1] ?? assert.fail();
+  await space.describeChannel(id, { name: "b" });
+  const open = await space.openChannel(id);
+  open.remove(await vi.waitFor(() => open.messages.get()[1]?.key ?? assert.fail(), eventually));
+  space.removals.finish();
+  await vi.waitFor(
+    async () => expect(bodies((await channelsOf(space))[1])).toEqual(["Sow"]),
+    eventually,
+  );
+  await untilIdle(browser);
+  await bring({ ts: "1", text: "Sow peas" }, regret, { ts: "3", thread_ts: "1", text: "Done" });
+  await bring({ ts: "4", text: "Later" });
+  const channels = await channelsOf(space);
+  expect(channels.map(bodies)).toEqual([[], ["Sow", "Done", "Later"]]);
+  expect(channels[1]?.messages[1]?.answers).toBe(0);
+});
+
+const whatsApp = (lines: readonly string[], media: Record<string, string> = {}) =>
+  found({
+    "WhatsApp Chat with Plot.txt": lines.map((line) => `17/05/2024, ${line}`).join("\n"),
+    ...media,
+  });
+
+it("continues a WhatsApp chat from another time zone, and keeps its namesake apart", async () => {
+  const [{ tab, space }] = await together(world, "Ana");
+  for (const lines of [
+    ["10:00 - Encrypted", "10:01 - A: OK"],
+    ["10:00 - Encrypted", "10:01 - B: Private"],
+    ["12:00 - Encrypted", "12:01 - A: OK", "12:01 - A: OK"],
+  ])
+    await importChats(tab.app, space, await whatsApp(lines), options);
+  const all: Record<string, unknown> = {};
+  for (const row of space.conversations.get())
+    all[row.name] = bodies((await channelsOf(spaceOf(tab, row.space)))[0]);
+  expect(all).toEqual({ Plot: ["Encrypted", "OK", "OK"], "Plot-2": ["Encrypted", "Private"] });
+});
+
+it("adds the media that an earlier export omitted, once", async () => {
+  const [{ tab, space }] = await together(world, "Ana");
+  const start = ["10:00 - A: Look", "10:00 - B: Where?"];
+  const full = await whatsApp([...start, "10:01 - A: a.pdf (file attached)"], { "a.pdf": "x" });
+  for (const chats of [await whatsApp([...start, "10:01 - A: <Media omitted>"]), full, full])
+    await importChats(tab.app, space, chats, options);
+  const [channel] = await channelsOf(
+    spaceOf(tab, space.conversations.get()[0]?.space ?? assert.fail()),
+  );
+  expect(channel?.messages.slice(3)).toMatchObject([{ answers: 2, files: [{ name: "a.pdf" }] }]);
+});
+
+it("does not continue a private chat in a channel that another member imported", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  await importChats(ben.tab.app, ben.space, await whatsApp(["10:00 - A: Hello"]), options);
+  const tag = ben.space.conversations.get()[0]?.space ?? assert.fail();
+  await spaceOf(ben.tab, tag).admit([ana.space.core.me]);
+  const shared = async () => bodies((await channelsOf(spaceOf(ana.tab, tag)))[0]);
+  await vi.waitFor(async () => expect(await shared()).toEqual(["Hello"]), eventually);
+  await importChats(
+    ana.tab.app,
+    ana.space,
+    await whatsApp(["10:00 - A: Hello", "10:01 - A: Secret"]),
+    options,
+  );
+  expect(await shared()).toEqual(["Hello"]);
+});
+
+it("resumes a stopped import, with every message, reply and file once and in order", async () => {
+  const [{ tab, space }] = await together(world, "Ana");
+  const files = Array.from({ length: 12 }, (_, at) => ({ id: `F${at}`, name: `${at}.pdf` }));
+  const messages = Array.from({ length: 700 }, (_, at) => ({
+    ts: `${at + 1}`,
+    text: `${at}${"日".repeat(at % 200)}`,
+    ...(at % 300 > 296 && { thread_ts: `${at}` }),
+    ...(at === 699 && { files }),
+  }));
+  const chats = await found({
+    "channels.json": '[{"id":"C1","name":"a"}]',
+    "a/2024-01-01.json": JSON.stringify(messages),
+    ...Object.fromEntries(files.map(({ id, name }) => [`__uploads/${id}/${name}`, "x"])),
+  });
+  const quit = new AbortController();
+  const open = async () => {
+    quit.abort(new Error("enough"));
+    return new Blob([]);
+  };
+  const vault = { ...chats.vault, files: chats.vault.files.map((file) => ({ ...file, open })) };
+  await expect(
+    importChats(tab.app, space, { ...chats, vault }, { ...options, signal: quit.signal }),
+  ).rejects.toThrow("enough");
+  expect(await importChats(tab.app, space, chats, options)).toMatchObject({
+    messages: 1,
+    skipped: 699,
+  });
+  const [, channel] = await channelsOf(space);
+  expect(bodies(channel)?.filter(Boolean)).toEqual(messages.map(({ text }) => text));
+  expect(channel?.messages.flatMap(({ answers }) => answers ?? [])).toEqual([
+    296, 297, 298, 596, 597, 598,
+  ]);
+  expect(channel?.messages.flatMap((each) => each.files ?? [])).toHaveLength(12);
 });

@@ -90,7 +90,7 @@ describe("a vault of Obsidian", () => {
     ]);
     expect(report).toMatchObject({ notes: 4, files: 3 });
     expect(report.remarks.map(({ kind, of, words }) => [kind, of, words])).toEqual([
-      ["left out", "1 file", "with settings of other programs"],
+      ["left out", ".obsidian/app.json", "is in a hidden folder"],
       ["links", "Bees.md", "Nowhere"],
     ]);
     const idOf = (title: string) => space.notes.get().find((each) => each.title === title)?.id;
@@ -353,4 +353,92 @@ it("comes to others as it is here", async () => {
   open.doc.getXmlFragment(open.fragment).insert(0, [new Y.XmlElement("horizontalRule")]);
   await open.close();
   expect(open.trouble.get()).toBeUndefined();
+});
+
+it("attachments of an export stay attachments, byte for byte", async () => {
+  const texts = {
+    "receipt.htm": "<center>Two</center>\r\n",
+    "sizes.md": "* small\n",
+    "terms.txt": "17/05/2024, 14:05 - Shop: Paid\n",
+  };
+  const [{ space, tab }] = await together(world, "Ana");
+  const vault = vaultOf({ "Order.md": "![](receipt.htm) ![](sizes.md) ![](terms.txt)", ...texts });
+  const files = vault.files.map((file) => ({ ...file, isAttachment: file.path in texts }));
+  await space.importNotes({ ...vault, files }, options);
+  const exported = async (from: typeof space) =>
+    readArchive(
+      (await exportArchive("Garden", (target) => from.exportTo(target, {}))).archive,
+      "x",
+    );
+  const again = spaceOf(tab, await tab.app.createSpace("Again"));
+  expect(await again.importNotes(await exported(space), options)).toMatchObject({
+    notes: 1,
+    files: 3,
+  });
+  const back = (await exported(again)).files;
+  for (const [name, text] of Object.entries(texts)) {
+    const blob = await back
+      .find(({ path }) => path === `files/notes/${name}`)
+      ?.open(options.signal);
+    expect(await blob?.text()).toBe(text);
+  }
+});
+
+describe("importing notes again", () => {
+  const first = {
+    "Beds/North.md": "![[plan.pdf]]",
+    "Wax.md": "old",
+    "plan.pdf": "1",
+    "loose.pdf": "2",
+    ".DS_Store": "x",
+  };
+
+  it("adds nothing if nothing changed, even after a note was renamed", async () => {
+    const { space } = await imported(first);
+    for (const { id, title } of space.notes.get())
+      if (title === "Wax") await space.renameNote(id, "Candles");
+    const before = pathsIn(space);
+    expect(await space.importNotes(vaultOf(first), options)).toMatchObject({
+      notes: 0,
+      files: 0,
+      skipped: 4,
+    });
+    expect(pathsIn(space)).toEqual(before);
+  });
+
+  it("adds new and changed notes and files to the same folders", async () => {
+    const { space } = await imported(first);
+    const before = pathsIn(space);
+    const later = { ...first, "Beds/South.md": "[[North]]", "Wax.md": "new", "loose.pdf": "3" };
+    const report = await space.importNotes(vaultOf(later), options);
+    expect(report).toMatchObject({ notes: 2, files: 1, skipped: 2 });
+    expect(report.remarks.at(-1)).toMatchObject({ of: "Wax.md", kind: "changed" });
+    const added = ["Beds/South", "Wax", "Files", "Import report"].map((path) => `Vault/${path}`);
+    expect(pathsIn(space)).toEqual([...before, ...added].toSorted());
+    expect(await xmlOf(space, "South")).toContain(
+      `note="${space.notes.get().find(({ title }) => title === "North")?.id}"`,
+    );
+  });
+
+  it("brings back what is in the trash", async () => {
+    const { space, report } = await imported(first);
+    if (report.top) await space.trashNote(report.top, true);
+    expect(await space.importNotes(vaultOf(first), options)).toMatchObject({ notes: 2, files: 2 });
+  });
+
+  it("trashes only its own notes when it is stopped", async () => {
+    const { space } = await imported(first);
+    const quit = new AbortController();
+    const vault = vaultOf({ ...first, "New.md": "new" });
+    const open = async () => {
+      quit.abort(new Error("enough"));
+      return new Blob(["x"]);
+    };
+    const files = [...vault.files, { path: "last.pdf", size: 1, modifiedMs: undefined, open }];
+    await expect(
+      space.importNotes({ ...vault, files }, { ...options, signal: quit.signal }),
+    ).rejects.toThrow("enough");
+    const tree = space.tree.get();
+    expect(tree.notes.filter(({ id }) => tree.is("trashed", id))).toMatchObject([{ title: "New" }]);
+  });
 });

@@ -8,43 +8,77 @@ interface ChatChoiceProps {
   readonly found: FoundChats;
   readonly onImport: (order: DateOrder) => void;
   readonly onNotes: () => void;
+  readonly onBack?: () => void;
 }
 
-export function ChatChoice({ found: { chats, warnings }, onImport, onNotes }: ChatChoiceProps) {
+const orderNames: Readonly<Record<DateOrder, string>> = {
+  "day first": "Day first",
+  "month first": "Month first",
+  "year first": "Year first",
+};
+
+export function ChatChoice({ found, onImport, onNotes, onBack }: ChatChoiceProps) {
+  const { chats, warnings } = found;
   const hidden = chats.filter(({ isPrivate }) => isPrivate).length;
-  const date = chats.find(({ ambiguousDate }) => ambiguousDate)?.ambiguousDate;
+  const unclear = chats.filter(({ ambiguousDate }) => ambiguousDate);
+  const orders = new Set(
+    unclear.flatMap(
+      ({ dateOrders }): readonly DateOrder[] => dateOrders ?? ["day first", "month first"],
+    ),
+  );
   return (
     <>
-      <p>
-        This is a {chats[0]?.source} export.
-        {hidden < chats.length &&
-          ` It adds ${counted(chats.length - hidden, "channel")} that everyone in this space can read.`}
-        {hidden > 0 &&
-          ` It adds ${counted(hidden, "private channel")} that only you can read until you add people.`}
-      </p>
+      {chats.length === 0 ? (
+        <p role="alert">No messages can be imported.</p>
+      ) : (
+        <>
+          <p>
+            This is a {[...new Set(chats.map(({ source }) => source))].join(" and ")} export.
+            {hidden < chats.length &&
+              ` It adds ${counted(chats.length - hidden, "channel")} that everyone in this space can read.`}
+            {hidden > 0 &&
+              ` It adds ${counted(hidden, "private channel")} that only you can read until you add people.`}
+          </p>
+          <p>
+            If you imported a chat before, its new messages go to the same channel, where everyone
+            in that channel can read them.
+          </p>
+        </>
+      )}
       <Warnings warnings={warnings} />
-      {date !== undefined && <p>Does the day or the month come first in {date}?</p>}
+      <OtherFiles found={found} onNotes={onNotes} />
+      {unclear[0] && <p>What comes first in the date {unclear[0].ambiguousDate}?</p>}
       <div className="dialog-actions">
-        <Button look="primary" onPress={() => onImport("day first")}>
-          {date === undefined ? "Import messages" : "Day first"}
-        </Button>
-        {date !== undefined && (
-          <Button look="primary" onPress={() => onImport("month first")}>
-            Month first
+        {onBack && orders.size === 0 && <Button onPress={onBack}>Back</Button>}
+        {chats.length > 0 && orders.size === 0 && (
+          <Button look="primary" onPress={() => onImport("day first")}>
+            Import messages
           </Button>
         )}
+        {Array.from(orders, (order) => (
+          <Button key={order} look="primary" onPress={() => onImport(order)}>
+            {orderNames[order]}
+          </Button>
+        ))}
       </div>
-      {chats[0]?.source === "WhatsApp" && (
-        <Button onPress={onNotes}>Import as notes for everyone</Button>
-      )}
     </>
+  );
+}
+
+export function OtherFiles({ found, onNotes }: Pick<ChatChoiceProps, "found" | "onNotes">) {
+  const count = found.notes?.files.length ?? 0;
+  return (
+    count > 0 && (
+      <Button onPress={onNotes}>Import {counted(count, "other file")} as notes for everyone</Button>
+    )
   );
 }
 
 export function Warnings({ warnings }: { readonly warnings: readonly string[] }) {
   return (
     warnings.length > 0 && (
-      <ul className="import-remarks">
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it.
+      <ul className="import-remarks" aria-label="Files to check" tabIndex={0}>
         {[...new Set(warnings)].map((text) => (
           <li key={text}>{text}</li>
         ))}

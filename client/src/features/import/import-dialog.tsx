@@ -6,7 +6,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { counted } from "../../model/text/list-words.ts";
 import { useObservable } from "../../ui/observable.ts";
-import { ChatChoice, Warnings } from "./chat-choice.tsx";
+import { ChatChoice, OtherFiles, Warnings } from "./chat-choice.tsx";
 import { ImportJob } from "./import-job.ts";
 import { type Remark, remarkTitles } from "../../model/import/remarks.ts";
 import type { ImportProgress, ImportReport } from "../../runtime/api/transfer.ts";
@@ -38,9 +38,9 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
         {state.kind === "asking" && (
           <>
             <p>
-              Import notes from Obsidian, Notion, Logseq or Evernote, or Markdown, TextBundle, HTML
-              and CSV files. Everybody in <bdi>{job.space.name.get()}</bdi> will see them. You can
-              also choose a Slack or WhatsApp export.
+              Import notes from Obsidian, Notion, Logseq, Evernote or Google Keep, or Markdown,
+              TextBundle, HTML and CSV files. Everybody in <bdi>{job.space.name.get()}</bdi> will
+              see them. You can also choose a Slack, Telegram or WhatsApp export.
             </p>
             <FormError>{state.problem}</FormError>
             <div className="dialog-actions">
@@ -62,14 +62,19 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
         {state.kind === "chats" && (
           <ChatChoice
             found={state.found}
+            onBack={() => job.chooseAgain()}
             onNotes={() => void job.importAsNotes(state.found)}
             onImport={(order) => void job.importAsChats(state.found, order)}
           />
         )}
         {state.kind === "chats done" && (
           <>
-            <output>Imported {counted(state.report.messages, "message")}.</output>
-            <Warnings warnings={state.report.warnings} />
+            <output>
+              Imported {counted(state.report.messages, "message")}.
+              {skippedWords(state.report.skipped)}
+            </output>
+            <Warnings warnings={[...state.report.warnings, ...state.found.warnings]} />
+            <OtherFiles found={state.found} onNotes={() => void job.importAsNotes(state.found)} />
             <DoneAction onPress={onClose} />
           </>
         )}
@@ -123,12 +128,17 @@ function Progress({ progress }: { readonly progress: ImportProgress | undefined 
   );
 }
 
-function Result({ report: { notes, files, remarks } }: { readonly report: ImportReport }) {
+const skippedWords = (count = 0): string =>
+  count === 0
+    ? ""
+    : ` ${count.toLocaleString("en-GB")} ${count === 1 ? "was" : "were"} already imported.`;
+
+function Result({ report: { notes, files, skipped, remarks } }: { readonly report: ImportReport }) {
   const groups = Map.groupBy(remarks, ({ kind }) => kind);
   return (
     <>
       <output>
-        {counted(notes, "note")} and {counted(files, "file")} came in.
+        {counted(notes, "note")} and {counted(files, "file")} came in.{skippedWords(skipped)}
         {remarks.length > 0 && " The report lists what to check:"}
       </output>
       {remarks.length > 0 && (

@@ -1,7 +1,8 @@
 /** The import of one space. It continues without its dialog, and the next dialog shows how far it is. */
 import { detectSource } from "../../model/import/detect-source.ts";
 import type { DateOrder } from "../../model/import/chats/chat-export.ts";
-import type { Vault } from "../../model/import/vault-file.ts";
+import { keepNoteOf } from "../../model/import/sources/keep.ts";
+import { Unreadable, type Vault } from "../../model/import/vault-file.ts";
 import { bytesInWords } from "../../model/text/list-words.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { App } from "../../runtime/api/app.ts";
@@ -18,7 +19,7 @@ type State =
   | { readonly kind: "asking"; readonly problem?: string }
   | { readonly kind: "reading"; readonly progress: ImportProgress | undefined }
   | { readonly kind: "chats"; readonly found: FoundChats }
-  | { readonly kind: "chats done"; readonly report: ChatReport }
+  | { readonly kind: "chats done"; readonly report: ChatReport; readonly found: FoundChats }
   | { readonly kind: "done"; readonly report: ImportReport };
 
 const notesStopped = "The notes imported so far are in the trash.";
@@ -69,21 +70,27 @@ export class ImportJob {
         return { kind: "asking", problem };
       }
       const found = await findChats(vault, options.signal);
-      if (found.chats.length > 0) return { kind: "chats", found };
+      if (found.chats.length > 0 || found.warnings.length > 0) return { kind: "chats", found };
       const source = detectSource(vault);
-      return source.kind === "refused"
+      return source.kind === "refused" && !(await hasKeepNotes(vault, options.signal))
         ? { kind: "asking", problem: source.message }
         : this.#importNotes(vault, options);
     });
   }
 
-  importAsNotes({ vault }: FoundChats): Promise<void> {
-    return this.#step(notesStopped, (options) => this.#importNotes(vault, options));
+  /** Imports the files that belong to no chat. */
+  importAsNotes({ vault, notes = vault }: FoundChats): Promise<void> {
+    return this.#step(notesStopped, (options) => this.#importNotes(notes, options));
+  }
+
+  chooseAgain(): void {
+    this.state.set({ kind: "asking" });
   }
 
   importAsChats(found: FoundChats, order: DateOrder): Promise<void> {
     return this.#step("The messages imported so far stay.", async (options) => ({
       kind: "chats done",
+      found,
       report: await importChats(this.#app, this.space, found, { ...options, order }),
     }));
   }
@@ -100,7 +107,7 @@ export class ImportJob {
     const work = beginWork(
       this.#app,
       this.space,
-      `${subject} was interrupted. What was imported so far stays; remove it before you import the same files again.`,
+      `${subject} was interrupted. What was imported so far stays. Import the same files again to add the rest.`,
     );
     let isRunning = true;
     const onProgress = (progress?: ImportProgress): void => {
@@ -119,6 +126,12 @@ export class ImportJob {
     work.end(missing && `${subject} is incomplete. ${missing}`);
     if (missing === undefined) tell(`${subject} is finished.`);
   }
+}
+
+/** Their names look like any other app's data. */
+async function hasKeepNotes({ files }: Vault, signal: AbortSignal): Promise<boolean> {
+  for (const file of files) if (await keepNoteOf(file, signal)) return true;
+  return false;
 }
 
 /** What a user who did not see the dialog has to know. */
@@ -142,7 +155,7 @@ function missingAfter(state: State): string | undefined {
 }
 
 function problemWords(error: unknown): string {
-  if (error instanceof NoArchive) return error.message;
+  if (error instanceof NoArchive || error instanceof Unreadable) return error.message;
   const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
   return isFull
     ? "There is no more room on this device. What was imported so far stays."

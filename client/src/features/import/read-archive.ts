@@ -27,6 +27,8 @@ import {
   privateLeftOut,
   withoutConversations,
 } from "../../model/import/private-exports.ts";
+import { hasChats } from "../../model/import/chats/selection.ts";
+import { FileLedger } from "../../model/import/file-ledger.ts";
 import { strictly } from "../../model/import/text-of-file.ts";
 import { guessNameEncoding } from "../../model/import/zip-names.ts";
 
@@ -78,13 +80,28 @@ async function withoutPrivateArchives(vault: Vault): Promise<Vault> {
       .catch(() => []);
     if (entries.some(({ filename }) => marksConversation(filename))) found.add(file);
   }
-  if (found.size === 0) return vault;
+  if (found.size === 0) return withChatArchivesMarked(vault);
   const reason = `${privateLeftOut.reason}. So are the archives that contain them`;
-  return {
+  return withChatArchivesMarked({
     ...vault,
     files: vault.files.filter((file) => !found.has(file)),
     leftOut: [...vault.leftOut, { ...privateLeftOut, reason }],
+  });
+}
+
+async function withChatArchivesMarked(vault: Vault, depth = 0): Promise<Vault> {
+  const { signal } = new AbortController();
+  const holdsChat = async ({ open }: VaultFile): Promise<boolean> => {
+    const inner = await listed(await open(signal), "", nestingMax);
+    return hasChats(depth < 1 ? await withChatArchivesMarked(inner, depth + 1) : inner, signal);
   };
+  const files: VaultFile[] = [];
+  for (const file of vault.files) {
+    const isChatArchive =
+      isArchive(file.path) && !file.isAttachment && (await holdsChat(file).catch(() => false));
+    files.push(isChatArchive ? { ...file, isChatArchive } : file);
+  }
+  return { ...vault, files };
 }
 
 async function listed(archive: Blob, name: string, depth: number): Promise<Vault> {
@@ -130,12 +147,20 @@ async function notesOfSpace(vault: Vault): Promise<Vault> {
     return vault;
   }
   const notes = await commentedNotes(space);
-  const files = vault.files.filter(({ path }) => /^(?:notes|files\/notes)\//u.test(path));
-  const lost = vault.files.flatMap(({ path }) => {
-    if (path.startsWith("channels/")) return [{ path, reason: "was said in a channel" }];
-    const isLost = notes === undefined && path.startsWith("comments/");
-    return isLost ? [{ path, reason: "has comments, which could not be read" }] : [];
-  });
+  const files = vault.files
+    .filter(({ path }) => /^(?:notes|files\/notes)\//u.test(path))
+    .map((file) => (file.path.startsWith("files/") ? { ...file, isAttachment: true } : file));
+  const ledger = new FileLedger(vault.files);
+  for (const file of [space, ...files]) ledger.use(file);
+  for (const file of vault.files) {
+    const [folder] = file.path.split("/");
+    // Previews are drawn again, and comments come from the space file.
+    if (folder === "previews" || (folder === "comments" && notes)) ledger.use(file);
+    else if (folder === "comments") ledger.skip(file, "has comments, which could not be read");
+    else if (folder === "channels") ledger.skip(file, "was said in a channel");
+    else if (folder === "files") ledger.skip(file, "was sent in a channel");
+  }
+  const lost = ledger.leftOut("is not part of the exported space");
   return { ...vault, files, leftOut: [...vault.leftOut, ...lost], ...(notes && { notes }) };
 }
 

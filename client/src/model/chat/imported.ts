@@ -1,6 +1,8 @@
 /** An imported message is signed by whoever imports it. Its first line names the original author, in every version. */
 
-export const importedHeader = (author: string, source: "Slack" | "WhatsApp"): string =>
+export type ChatSource = "Slack" | "Telegram" | "WhatsApp";
+
+export const importedHeader = (author: string, source: ChatSource): string =>
   `**${
     author
       .replaceAll(/[\s*`]+/gu, " ")

@@ -1,4 +1,5 @@
 /** Decides from file names whether a selection without chats is imported as notes, or why not. */
+import { slackRoots } from "./chats/slack.ts";
 import type { Vault } from "./vault-file.ts";
 import { nameOf } from "./vault-map.ts";
 
@@ -15,19 +16,8 @@ export const isWhatsAppName = (path: string): boolean =>
 export function detectSource({ files, leftOut }: Vault): DetectedSource {
   const refused = (message: string): DetectedSource => ({ kind: "refused", message });
   const paths = files.map(({ path }) => path);
-  // As a note, a private chat would be visible to everyone.
-  const chat = paths.find((path) => isWhatsAppName(path));
-  if (chat !== undefined) {
-    return refused(
-      `${chat} is named like a WhatsApp export, but its dates cannot be read. Export it with the phone set to English, or rename it to import it as a note.`,
-    );
-  }
-  const slackFiles = [/(?:^|\/)(?:users|channels|dms)\.json$/u, /\/\d{4}-\d\d-\d\d\.json$/u];
-  if (slackFiles.every((form) => paths.some((path) => form.test(path)))) {
-    return refused(
-      "This contains a Slack export. Choose one export at a time, without other files.",
-    );
-  }
+  if (paths.some((path) => nameOf(path) === "_chat.txt") || slackRoots(paths).length > 0)
+    return refused("This contains a Slack or WhatsApp export, which is not imported as notes.");
   if (paths.some((path) => noteFile.test(path))) return { kind: "notes" };
   const [first] = leftOut;
   if (paths.length === 0) {
@@ -65,7 +55,7 @@ const otherFormats: typeof noteFormats = [
   [/\.(?:7z|rar|tar|t?gz|bz2|xz)$/iu, "is not a zip archive: unpack it and choose the folder"],
   [
     /\.(?:json|edn|xml|sqlite|db)$/iu,
-    "holds another app's data: export the notes from that app as Markdown or HTML",
+    "holds another app's data: if these are notes, export them as Markdown or HTML",
   ],
 ];
 

@@ -154,7 +154,7 @@ export const line = (text: string): SavedNode =>
 
 export const fileNode = (path: string): SavedNode => ({ type: "file", attrs: { file: path } });
 
-function propertiesOf({ yaml = "" }: FrontMatter, { find }: Surroundings): SavedNode[] {
+export function propertiesOf({ yaml = "" }: FrontMatter, { find }: Surroundings): SavedNode[] {
   if (yaml.trim() === "") return [];
   const names = new Set(Array.from(yaml.matchAll(wikiLinks), ([, name = ""]) => name.trim()));
   const targets = [...names].flatMap((name) => {

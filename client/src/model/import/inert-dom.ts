@@ -26,7 +26,7 @@ export function inertDom(html: string): HTMLElement | undefined {
         for (const [key, value] of Object.entries(attributes)) {
           if (key === "style") {
             // Older Evernote versions write their own properties with one dash.
-            element.style.cssText = value.replaceAll(/(?<!-)-en-/gu, "--en-");
+            element.style.cssText = value.replaceAll(/(?<!-)-(?:en|evernote)-/gu, "--en-");
             element.setAttribute(carriedStyle, value);
           } else if (!refused.test(key)) element.setAttribute(key, value);
         }
@@ -44,10 +44,14 @@ export function inertDom(html: string): HTMLElement | undefined {
     },
     { recognizeSelfClosing: true },
   );
-  parser.end(html);
+  parser.end(withPlainTags(html));
   page.body.normalize();
   return isTooDeep ? undefined : page.body;
 }
+
+/** A non-breaking space after a tag's name would become part of the name. */
+export const withPlainTags = (markup: string): string =>
+  markup.replaceAll(/<[\w:-]+\u00A0[^<>]*>/gu, (tag) => tag.replaceAll("\u00A0", " "));
 
 export function unwrap(element: Element): void {
   while (element.firstChild !== null && element.parentNode !== null)

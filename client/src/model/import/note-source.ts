@@ -1,6 +1,7 @@
 /** The intermediate form of an import: a list of files, in which each note names the format that reads it. */
 import type { SavedNode } from "../export/space-file.ts";
 import type { Surroundings } from "../export/surroundings.ts";
+import type { FileLedger } from "./file-ledger.ts";
 import type { TextHead } from "./foreign-text.ts";
 import type { Remark } from "./remarks.ts";
 import type { VaultFile } from "./vault-file.ts";
@@ -10,6 +11,8 @@ export interface SourceFile extends VaultFile {
   readonly format?: NoteFormat;
   /** The path that its relative links start from, if an adapter moved it. */
   readonly linksFrom?: string;
+  /** Content of the note that is not in its text or properties, so that a later import sees it change. */
+  readonly revision?: string;
 }
 
 /** Gets decoded text with LF line endings. `head` is called for every note before `read` is for any. */
@@ -39,6 +42,8 @@ export interface AdapterContext {
   readonly name: string;
   readonly signal: AbortSignal;
   readonly remark: (kind: Remark["kind"], path: string, words: string) => void;
+  /** Accounts for the files that an adapter does not pass on. */
+  readonly ledger?: FileLedger;
 }
 
 /** Claims, moves or unpacks the files of its source, and passes all others on. */

@@ -23,6 +23,10 @@ export function textOfBytes(bytes: Uint8Array): ReadText | undefined {
     : { text: decoded(bytes, "windows-1252"), guessed: "Windows-1252" };
 }
 
+/** For a file that is text even if it has stray null bytes. */
+export const lenientTextOf = (bytes: Uint8Array): ReadText | undefined =>
+  textOfBytes(bytes) ?? textOfBytes(bytes.filter(Boolean));
+
 /** For XML too large to hold as one string. Bytes that are invalid in its encoding become U+FFFD. */
 export async function* textChunksOf(blob: Blob): AsyncGenerator<string> {
   const read = async (at: number) =>

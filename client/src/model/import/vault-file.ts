@@ -14,6 +14,10 @@ export interface VaultFile {
   readonly root?: string;
   /** The encoding that was guessed for its name. */
   readonly nameEncoding?: string;
+  /** It was attached to a note in a Skein export, and stays an attachment whatever its type. */
+  readonly isAttachment?: boolean;
+  /** It is an unopened archive with a chat in it. */
+  readonly isChatArchive?: boolean;
 }
 
 /** A file, and why it does not come in. */

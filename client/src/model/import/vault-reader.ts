@@ -5,12 +5,16 @@ import { splitName } from "../export/file-names.ts";
 import type { SavedNode } from "../export/space-file.ts";
 import type { Found } from "../export/surroundings.ts";
 import { counted } from "../text/list-words.ts";
+import { readSelection } from "./chats/selection.ts";
+import { FileLedger } from "./file-ledger.ts";
 import { fileNode, noteLettersMax, tagsInText, type TextHead } from "./foreign-text.ts";
 import { bytesOfBase64, memoryFile, type NoteFormat, type SourceFile } from "./note-source.ts";
+import { withPlainSyntax } from "./markdown-spaces.ts";
 import type { Remark } from "./remarks.ts";
 import { csv } from "./sources/csv.ts";
 import { evernote } from "./sources/evernote.ts";
 import { html } from "./sources/html.ts";
+import { keep } from "./sources/keep.ts";
 import { logseq } from "./sources/logseq.ts";
 import { markdown } from "./sources/markdown.ts";
 import { notion } from "./sources/notion.ts";
@@ -20,10 +24,13 @@ import { isOfProgram, Unreadable, type Vault, type VaultFile } from "./vault-fil
 import { type Item, nameOf, VaultMap } from "./vault-map.ts";
 
 /** The specific ones come before those that go by the file extension alone. */
-const adapters = [textBundle, logseq, notion, markdown, html, evernote, csv];
+const adapters = [keep, textBundle, logseq, notion, markdown, html, evernote, csv];
 
 /** Beyond this, unpacking a text again costs less than holding it in memory. */
 const charsHeldMax = 30_000_000;
+
+/** A larger hidden folder, such as `.git`, is reported as a whole. */
+const hiddenNamedMax = 20;
 
 export interface VaultNote extends Item {
   readonly id: DocumentId;
@@ -44,13 +51,14 @@ export class VaultReader {
   readonly files = new Map<string, SourceFile>();
   readonly notes = new Map<string, VaultNote>();
   readonly #signal: AbortSignal;
-  readonly #newId: () => DocumentId;
+  readonly #newId: (source: string) => DocumentId;
   readonly #remarks = new Map<string, Remark>();
   readonly #texts = new Map<string, string>();
   #charsLeft = charsHeldMax;
   #maps: ReadonlyMap<string | undefined, VaultMap<Item>> | undefined;
 
-  constructor(newId: () => DocumentId, signal: AbortSignal) {
+  /** @param newId gets a text that is the same whenever the same note is read. */
+  constructor(newId: (source: string) => DocumentId, signal: AbortSignal) {
     this.#newId = newId;
     this.#signal = signal;
   }
@@ -67,22 +75,34 @@ export class VaultReader {
     this.#remarks.set(`${kind}\n${of}\n${words}`, { kind, of, words });
   };
 
-  async open({ name, files: all, leftOut }: Vault): Promise<void> {
+  async open(vault: Vault): Promise<void> {
     const { remark } = this;
-    for (const { path, reason } of leftOut) remark("left out", path, reason);
+    const { name, files: all, leftOut } = (await readSelection(vault, this.#signal)).notes;
+    const ledger = new FileLedger(all);
     const hidden = all.filter(({ path }) => isOfProgram(path));
-    const texts = hidden.filter(({ path }) => /(?:^|\/)(?!\._)[^/]+\.md$/iu.test(path));
-    for (const { path } of texts) remark("left out", path, "is in a hidden folder");
-    if (hidden.length > texts.length) {
-      remark(
-        "left out",
-        counted(hidden.length - texts.length, "file"),
-        "with settings of other programs",
-      );
+    for (const [folder, inside] of Map.groupBy(
+      hidden,
+      ({ path }) => /^(?:.*?\/)??(?:\.[^/]+|__MACOSX)\//u.exec(path)?.[0],
+    )) {
+      const isLarge = folder !== undefined && inside.length > hiddenNamedMax;
+      if (isLarge)
+        remark("left out", folder, `is a hidden folder with ${counted(inside.length, "file")}`);
+      for (const file of inside) {
+        if (isLarge && !/\/(?!\._)[^/]+\.md$/iu.test(file.path)) ledger.use(file);
+        else ledger.skip(file, folder ? "is in a hidden folder" : "is a system file");
+      }
     }
-    let files: readonly SourceFile[] = all.filter(({ path }) => !isOfProgram(path));
+    const shown = all.filter(({ path }) => !isOfProgram(path));
+    let files: readonly SourceFile[] = shown.filter(({ isAttachment }) => !isAttachment);
     for (const adapt of adapters)
-      files = await adapt(files, { name, signal: this.#signal, remark });
+      files = await adapt(files, { name, signal: this.#signal, remark, ledger });
+    files = [...files, ...shown.filter(({ isAttachment }) => isAttachment)];
+    for (const file of files) ledger.use(file);
+    for (const { path, reason } of [
+      ...leftOut,
+      ...ledger.leftOut("has nothing that Skein can import"),
+    ])
+      remark("left out", path, reason);
     for (const file of files) {
       const path = this.#add(file);
       if (path !== file.path)
@@ -106,7 +126,9 @@ export class VaultReader {
     if (clipped(head.title) !== head.title)
       this.remark("changed", path, "has a title that was shortened");
     const aliases = [head.title, ...head.front.aliases];
-    this.notes.set(path, { path, isNote: true, aliases, id: this.#newId(), file, format, head });
+    const inArchive = file.root === undefined ? path : path.slice(file.root.length + 1);
+    const id = this.#newId([inArchive, head.front.yaml, file.revision, text].join("\0"));
+    this.notes.set(path, { path, isNote: true, aliases, id, file, format, head });
   }
 
   async readBody({ path, file, format, head }: VaultNote): Promise<NoteBody> {
@@ -197,6 +219,6 @@ export class VaultReader {
     if (read.guessed !== undefined) {
       this.remark("letters", path, `was read as ${read.guessed}: look at letters with accents`);
     }
-    return read.text;
+    return /\.(?:md|markdown|mdown)$/iu.test(path) ? withPlainSyntax(read.text) : read.text;
   }
 }

@@ -1,4 +1,5 @@
 /** Backup, export and import, as views and the SDK see them. */
+import type { ChatSource } from "../../model/chat/imported.ts";
 import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";
 import type { Cost } from "../../model/backup/sealed-file.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
@@ -68,6 +69,8 @@ export interface ImportReport {
   readonly top: DocumentId | undefined;
   readonly notes: number;
   readonly files: number;
+  /** Notes and files that an earlier import brought. They are not in the other counts. */
+  readonly skipped?: number;
   readonly remarks: readonly Remark[];
   /** The note that has all remarks. */
   readonly remarksNote: DocumentId | undefined;
@@ -75,10 +78,24 @@ export interface ImportReport {
 
 export interface MessageImport {
   readonly channel: DocumentId;
-  readonly source: "Slack" | "WhatsApp";
+  readonly source: ChatSource;
   readonly messages: readonly SavedMessage[];
   /** Undefined for a file that the message names as missing. */
   readonly open: (file: SavedFile) => Promise<Blob | undefined>;
   readonly signal: AbortSignal;
   readonly onProgress: (done: number, total: number) => void;
+  /**
+   * If given, the messages that the channel already has are skipped. It is called before anything is written, and
+   * nothing is if it returns false.
+   */
+  readonly confirm?: (overlap: MessageOverlap) => boolean;
+}
+
+interface MessageOverlap {
+  /** The channel's imported messages agree with these. */
+  readonly isSameChat: boolean;
+  /** This member imported all of those that agree. */
+  readonly isOwn: boolean;
+  /** How many of the messages are new. */
+  readonly added: number;
 }

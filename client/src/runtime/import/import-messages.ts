@@ -1,16 +1,19 @@
 /** Writes the messages of another app's chat into a channel, marked as imported. */
 import { limits } from "@skein/shared/protocol/limits.ts";
-import { type AttachedFile, fileNameOf } from "@skein/shared/chat/file.ts";
+import { type AttachedFile, fileNameOf, filePiecesMax, filesMax } from "@skein/shared/chat/file.ts";
+import { piecesOf } from "@skein/shared/crypto/sealed-object.ts";
+import { splitText } from "../../model/chat/split-text.ts";
+import { matchMessages } from "../../model/import/chats/match-messages.ts";
 import { importedHeader } from "../../model/chat/imported.ts";
 import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";
 import { previewOf } from "../../model/files/preview.ts";
 import type { SpaceFiles } from "../api/files.ts";
 import type { MessageImport } from "../api/transfer.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { sayMessages } from "./saved-messages.ts";
+import { type EarlierMessage, earlierMessages } from "./earlier-messages.ts";
+import { sayMessages, timeOf } from "./saved-messages.ts";
 
-/** At four bytes each, with room for the header and the names of missing files. */
-const longestPart = new RegExp(`.{1,${Math.floor(limits.postBytesMax / 5)}}`, "gsu");
+const progressEveryMs = 250;
 
 export async function importMessages(
   core: SpaceCore,
@@ -40,46 +43,99 @@ export async function importMessages(
     await files.say([kept], "later");
     return kept;
   };
-  const messages = marked(job);
-  const beforeEntry = (done: number) => {
-    signal.throwIfAborted();
-    job.onProgress(done, messages.length);
+  const write = async (): Promise<void> => {
+    const earlier = job.confirm ? await earlierMessages(core, job.channel, signal) : [];
+    const messages = marked(job);
+    const { pairs, isSameChat } = matchMessages(
+      messages.map(({ at, text }) => ({ text, timeMs: timeOf(at) })),
+      earlier,
+      job.source === "WhatsApp",
+    );
+    const added = new Set(messages.flatMap(({ origin }, place) => (pairs.has(place) ? [] : origin)))
+      .size;
+    const isOwn = [...pairs.values()].every((each) => each.isOwn);
+    if (job.confirm?.({ isSameChat, isOwn, added }) === false) return;
+    const all = [...messages, ...(await lateFiles(job, messages, pairs, earlier))];
+    let toldAtMs = -Infinity;
+    await sayMessages(core, job.channel, {
+      messages: all,
+      written: new Map(Array.from(pairs, ([place, { stamp }]) => [place, stamp])),
+      notes: new Map(),
+      namesAuthors: false,
+      keep,
+      beforeEntry(done) {
+        const nowMs = core.device.env.clock.now();
+        if (Math.abs(nowMs - toldAtMs) >= progressEveryMs) {
+          toldAtMs = nowMs;
+          job.onProgress(done, all.length);
+        }
+        signal.throwIfAborted();
+      },
+    });
   };
   try {
     await core.ready;
-    await Promise.race([
-      sayMessages(core, job.channel, {
-        messages,
-        notes: new Map(),
-        namesAuthors: false,
-        keep,
-        beforeEntry,
-      }),
-      failed.promise,
-    ]);
+    await Promise.race([write(), failed.promise]);
   } finally {
     undo();
     files.sendOut();
   }
 }
 
-/** A message that is too long becomes several. */
-function marked({ messages, source }: MessageImport): SavedMessage[] {
-  const written: SavedMessage[] = [];
+/** Files that the earlier import lacked, as replies to their messages. */
+async function lateFiles(
+  job: MessageImport,
+  messages: readonly SavedMessage[],
+  pairs: ReadonlyMap<number, EarlierMessage>,
+  earlier: readonly EarlierMessage[],
+): Promise<SavedMessage[]> {
+  const held = new Set(
+    earlier.flatMap(({ timeMs, fileNames }) => fileNames.map((name) => `${timeMs} ${name}`)),
+  );
+  const replies: SavedMessage[] = [];
+  for (const [place, { at, author, text, files: all = [] }] of messages.entries()) {
+    const match = pairs.get(place);
+    // Counted, because an iPhone numbers the files of each export anew.
+    if (match === undefined || match.text === "" || match.fileNames.length >= all.length) continue;
+    const files: SavedFile[] = [];
+    for (const file of all) {
+      if (!held.has(`${timeOf(at)} ${fileNameOf(file.name)}`) && (await job.open(file)))
+        files.push(file);
+    }
+    if (files.length > 0) replies.push({ at, author, text, files, answers: place });
+  }
+  return replies;
+}
+
+interface Part extends SavedMessage {
+  /** The place of its message in the export. */
+  readonly origin: number;
+}
+
+/** A message with too much text or too many files becomes several. */
+function marked({ messages, source }: MessageImport): Part[] {
+  const parts: Part[] = [];
   const places: number[] = [];
-  for (const { at, author, text, answers, files = [] } of messages) {
+  for (const [origin, { at, author, text, answers, pinned, files = [] }] of messages.entries()) {
     const parent = answers === undefined ? undefined : places[answers];
-    places.push(written.length);
-    for (const [index, part] of (text.toWellFormed().match(longestPart) ?? [""]).entries()) {
-      const whole = importedHeader(author, source) + (part && `\n${part}`);
-      written.push({
+    places.push(parts.length);
+    const header = importedHeader(author, source);
+    const texts = splitText(text.toWellFormed(), limits.postBytesMax - header.length * 3);
+    const fit =
+      files.length <= filesMax &&
+      files.reduce((sum, { size }) => sum + piecesOf(size) + 1, 0) <= filePiecesMax;
+    const groups = fit ? [files] : files.map((file) => [file]);
+    for (let index = 0; index < Math.max(texts.length, groups.length); index++) {
+      parts.push({
+        origin,
         at,
         author,
-        text: whole,
-        files: index === 0 ? files : [],
+        text: texts[index] ? `${header}\n${texts[index]}` : header,
+        files: groups[index] ?? [],
         ...(parent !== undefined && { answers: parent }),
+        ...(pinned && index === 0 && { pinned }),
       });
     }
   }
-  return written;
+  return parts;
 }

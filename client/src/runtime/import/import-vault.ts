@@ -9,6 +9,8 @@ import { type SavedComment, type SavedNode, contentOf } from "../../model/export
 import { previewOf } from "../../model/files/preview.ts";
 import type { FileAttributes } from "../../model/note/note-file.ts";
 import type { NotePlan, SpaceCatalog } from "../catalog/catalog.ts";
+import { EarlierNotes } from "./earlier-notes.ts";
+import { untilCurrent } from "./until-current.ts";
 import { writeFirstText } from "./first-text.ts";
 import type { NotePeers } from "../notes/note-peers.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -66,6 +68,9 @@ class VaultImport {
   /** Ends it all, whoever wants that. */
   readonly #over = new AbortController();
   readonly #reader: VaultReader;
+  readonly #earlier: EarlierNotes;
+  /** What this import has listed, with its folder. */
+  readonly #created = new Map<DocumentId, DocumentId | undefined>();
   /** By path, the note that a file was attached to. */
   readonly #holders = new Map<string, DocumentId>();
   readonly #folders = new Map<string, DocumentId>();
@@ -87,7 +92,8 @@ class VaultImport {
     this.#place = place;
     this.#vault = vault;
     this.#options = options;
-    this.#reader = new VaultReader(() => place.catalog.newNoteId(), this.#over.signal);
+    this.#earlier = new EarlierNotes(place.core, place.catalog);
+    this.#reader = new VaultReader((source) => this.#earlier.idFor(source), this.#over.signal);
     this.#comments = new Map(vault.notes?.map(({ path, comments }) => [path, comments]));
   }
 
@@ -110,7 +116,9 @@ class VaultImport {
       return await Promise.race([this.#run(), failed.promise]);
     } catch (error) {
       this.#over.abort(error);
-      if (signal.aborted && this.#top !== undefined) await catalog.trashNote(this.#top, true);
+      for (const [id, parent] of signal.aborted ? this.#created : []) {
+        if (parent === undefined || !this.#created.has(parent)) await catalog.trashNote(id, true);
+      }
       throw error;
     } finally {
       this.#place.files.sendOut();
@@ -138,7 +146,7 @@ class VaultImport {
         this.#tell(file.path);
       },
     );
-    const texts = [...reader.notes.values()];
+    const texts = [...reader.notes.values()].filter(({ id }) => !this.#earlier.found.has(id));
     const others = files.filter(({ path }) => !reader.notes.has(path));
     this.#total = texts.length * 2 + others.length;
     this.#done = texts.length;
@@ -147,8 +155,8 @@ class VaultImport {
       if (id !== undefined) this.#notes.set(before, id);
     }
     texts.sort(byPlace);
-    const isAlone = texts.length === 1 && files.length === 1;
-    if (isAlone) this.#top = texts[0]?.id;
+    const isAlone = reader.notes.size === 1 && files.length === 1;
+    if (isAlone) this.#top = [...reader.notes.values()][0]?.id;
     for (let at = 0; at < texts.length; at += listedTogether) {
       const together = texts.slice(at, at + listedTogether);
       const placed: PlacedText[] = [];
@@ -158,13 +166,20 @@ class VaultImport {
       await this.#write(placed);
       await this.#list(together, placed, isAlone);
     }
-    await this.#keepOthers(others);
+    const skipped = this.#earlier.found.size + (await this.#keepOthers(others));
     const remarks = reader.remarks.map((remark) => ({
       ...remark,
       note: remark.note ?? this.#holders.get(remark.of),
     }));
     const [remarksNote] = await this.#writeReport(remarks, isAlone);
-    return { top: this.#top, notes: texts.length, files: this.#fileCount, remarks, remarksNote };
+    return {
+      top: this.#top,
+      notes: texts.length,
+      files: this.#fileCount,
+      remarks,
+      remarksNote,
+      ...(skipped > 0 && { skipped }),
+    };
   }
 
   async #placed(note: VaultNote): Promise<PlacedText> {
@@ -267,10 +282,14 @@ class VaultImport {
     return kept;
   }
 
-  /** Files that no text names come in notes of their own, one for each folder. */
-  async #keepOthers(others: readonly VaultFile[]): Promise<void> {
-    const { catalog } = this.#place;
-    const unnamed = others.filter((file) => !this.#kept.has(file.path));
+  /** Files that no text names come in notes of their own, one for each folder. Returns how many were imported before. */
+  async #keepOthers(others: readonly VaultFile[]): Promise<number> {
+    const left = others.filter((file) => !this.#kept.has(file.path));
+    const holders = [...this.#earlier.found, ...this.#earlier.all("files")];
+    if (holders.length > 0) await untilCurrent(this.#place.core, this.#over.signal);
+    const unnamed = await this.#earlier.newFiles(left, holders, this.#place.files, (file) =>
+      this.#reader.blobOf(file),
+    );
     this.#done = this.#total - unnamed.length;
     const byFolder = Map.groupBy(unnamed, ({ path }) => folderOf(path));
     for (const [folder, inIt] of byFolder) {
@@ -286,12 +305,13 @@ class VaultImport {
         if (advice) this.#reader.remark("long", file.path, advice);
       }
       if (nodes.length === 0) continue;
-      const id = catalog.newNoteId();
+      const id = this.#earlier.newId("files");
       for (const file of files.keys()) this.#holders.set(file, id);
       await this.#write([{ id, path: folder, nodes, tags: [], files: [...files.values()] }]);
       const { plans, parent } = this.#foldersTo(folder);
-      await catalog.createNotes([...plans, { id, title: "Files", parent }]);
+      await this.#create([...plans, { id, title: "Files", parent }]);
     }
+    return left.length - unnamed.length;
   }
 
   async #list(
@@ -307,11 +327,22 @@ class VaultImport {
       const tags = tagsOf.get(id) ?? [];
       const to = isAlone ? undefined : this.#foldersTo(this.#home(path));
       plans.push(...(to?.plans ?? []));
+      if (to && this.#earlier.hasTitle(to.parent, title))
+        this.#reader.remark(
+          "changed",
+          path,
+          "differs from an earlier import, so both versions are kept",
+        );
       plans.push({
         ...{ id, title, tags, createdMs, icon, template, archived },
         parent: to?.parent,
       });
     }
+    await this.#create(plans);
+  }
+
+  async #create(plans: readonly NotePlan[]): Promise<void> {
+    for (const { id, parent } of plans) this.#created.set(id, parent);
     await this.#place.catalog.createNotes(plans);
   }
 
@@ -324,13 +355,13 @@ class VaultImport {
   /** Those of the way there that are not in the list yet. */
   #foldersTo(path: string): { readonly plans: NotePlan[]; readonly parent: DocumentId } {
     const plans: NotePlan[] = [];
-    const { catalog } = this.#place;
     const folder = (key: string, title: string, parent: DocumentId | undefined): DocumentId => {
       const known = this.#folders.get(key);
       if (known !== undefined) return known;
-      const id = catalog.newNoteId();
+      const earlier = this.#earlier.folder(`folder ${key}`, title, parent);
+      const id = earlier ?? this.#earlier.newId(`folder ${key}`);
       this.#folders.set(key, id);
-      plans.push({ id, title, kind: "folder", parent });
+      if (earlier === undefined) plans.push({ id, title, kind: "folder", parent });
       return id;
     };
     let parent = folder("", this.#vault.name || "Imported notes", undefined);
@@ -344,16 +375,17 @@ class VaultImport {
   }
 
   async #writeReport(remarks: readonly Remark[], isAlone: boolean): Promise<DocumentId[]> {
-    const { core, catalog, peers } = this.#place;
+    const { core, peers } = this.#place;
     const ids: DocumentId[] = [];
     const pages = reportPages(remarks);
     for (const page of pages) {
-      const id = catalog.newNoteId();
+      const id = this.#earlier.idFor(JSON.stringify([this.#vault.name, page]));
       ids.push(id);
+      if (this.#earlier.found.has(id)) continue;
       await writeFirstText(core, peers, id, { content: contentOf(remarksAsNote(page)), files: [] });
       const to = isAlone ? undefined : this.#foldersTo("");
       const title = `Import report${pages.length > 1 ? ` ${ids.length} of ${pages.length}` : ""}`;
-      await catalog.createNotes([...(to?.plans ?? []), { id, title, parent: to?.parent }]);
+      await this.#create([...(to?.plans ?? []), { id, title, parent: to?.parent }]);
     }
     return ids;
   }

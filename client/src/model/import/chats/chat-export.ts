@@ -1,17 +1,24 @@
 /** The intermediate form of a chat import. */
+import type { ChatSource } from "../../chat/imported.ts";
+import { textBytesMax } from "../file-head.ts";
 import type { SavedMessage } from "../../export/space-file.ts";
-import { textOfBytes } from "../text-of-file.ts";
+import { lenientTextOf } from "../text-of-file.ts";
 import type { VaultFile } from "../vault-file.ts";
 
-export type DateOrder = "day first" | "month first";
+export type DateOrder = "day first" | "month first" | "year first";
 
 export interface ImportedChat {
-  readonly source: "Slack" | "WhatsApp";
+  readonly source: ChatSource;
+  /** The same in every export of this chat, if the source has ids. */
+  readonly id?: string;
   readonly name: string;
   readonly topic?: string;
   readonly isPrivate: boolean;
+  readonly isArchived?: boolean;
   /** A date from the export, if none of them tells days from months. */
   readonly ambiguousDate?: string;
+  /** The orders that `ambiguousDate` can have. */
+  readonly dateOrders?: readonly DateOrder[];
   /** Oldest first. A file's path is in the vault. The order counts only with `ambiguousDate`. */
   readonly messages: (order: DateOrder) => readonly SavedMessage[];
 }
@@ -20,20 +27,40 @@ export interface ChatContext {
   readonly signal: AbortSignal;
   /** Tells the user what is skipped or guessed. */
   readonly warn: (message: string) => void;
+  /** Call it for each file that is read or attached. All others are reported as left out. */
+  readonly use?: (file: VaultFile) => void;
 }
-
-const bytesMax = 200_000_000;
 
 /** Empty, with a warning, if it cannot be read. */
 export async function chatText(
-  { path, size, open }: VaultFile,
-  { signal, warn }: ChatContext,
+  file: VaultFile,
+  { signal, warn, use: markUsed }: ChatContext,
 ): Promise<string> {
-  const blob = size > bytesMax ? undefined : await open(signal).catch(() => undefined);
+  const { path, size, open } = file;
+  markUsed?.(file);
+  const blob = size > textBytesMax ? undefined : await open(signal).catch(() => undefined);
   signal.throwIfAborted();
-  const read = blob && textOfBytes(new Uint8Array(await blob.arrayBuffer()));
+  const read = blob && lenientTextOf(new Uint8Array(await blob.arrayBuffer()));
   if (read === undefined)
-    warn(`${path} is ${size > bytesMax ? "over 200 MB" : "damaged"} and is skipped.`);
+    warn(`${path} is ${size > textBytesMax ? "over 200 MB" : "damaged"} and is skipped.`);
+  else if (read.text === "") warn(`${path} is empty.`);
   else if (read.guessed !== undefined) warn(`${path} was read as ${read.guessed}.`);
   return read?.text ?? "";
+}
+
+const sliceItems = 5_000;
+
+/** Like `map`, but the page can paint and the user can stop in between. */
+export async function mapInSlices<In, Out>(
+  items: readonly In[],
+  convert: (item: In) => Out,
+  signal: AbortSignal,
+): Promise<Out[]> {
+  const converted: Out[] = [];
+  for (const item of items) {
+    if (converted.push(convert(item)) % sliceItems !== 0) continue;
+    await new Promise((resolve) => setTimeout(resolve));
+    signal.throwIfAborted();
+  }
+  return converted;
 }

@@ -1,109 +1,121 @@
-/** WhatsApp's "Export chat", from Android and iOS. Its times have no zone and are read as local. */
+/** WhatsApp's "Export chat", from Android and iOS. */
 import type { SavedMessage } from "../../export/space-file.ts";
-import { isWhatsAppName } from "../detect-source.ts";
-import { isOfProgram, type Vault } from "../vault-file.ts";
+import { isOfProgram, type Vault, type VaultFile } from "../vault-file.ts";
 import { folderOf, nameOf } from "../vault-map.ts";
-import { type ChatContext, chatText, type DateOrder, type ImportedChat } from "./chat-export.ts";
-
-/** `31/12/24, 23:59 - ` or `[12/31/24, 11:59:00 PM] `. */
-const header =
-  /^[\u200E\u200F]*\[?(\d{1,4})[./-] ?(\d\d?)[./-] ?(\d{1,4})\.?,?\s([01]?\d|2[0-3])[:.]([0-5]\d)(?:[:.]([0-5]\d))?(?:\s?([ap])\.?\s?m\.?)?(?:\]|\s[-–])\s/iu;
-/** The words around the file name are translated. */
-const attachment = /\u200E?<[^<>:\n]+: ([^<>\n]+)>|^\u200E?(.+\.\w+) \([^()\n]+\)/u;
-
-interface Entry {
-  readonly stamp: RegExpExecArray;
-  text: string;
-}
+import { type ChatContext, chatText, type ImportedChat, mapInSlices } from "./chat-export.ts";
+import { chatFormatOf } from "./chat-formats.ts";
+import { withMarkdown } from "./chat-markup.ts";
+import { authorReader } from "./whatsapp-authors.ts";
+import { Timeline, type Timestamp, timestampOf } from "./whatsapp-dates.ts";
+import { markerFinder } from "./whatsapp-media.ts";
 
 export async function whatsAppChats(vault: Vault, context: ChatContext): Promise<ImportedChat[]> {
-  const files = new Map(
-    vault.files.filter(({ path }) => !isOfProgram(path)).map((file) => [file.path, file]),
-  );
-  const texts = [...files.values()].filter(({ path }) => /\.(?:txt|md)$/iu.test(path));
+  const own = vault.files.filter(({ path }) => !isOfProgram(path));
   const chats: ImportedChat[] = [];
-  for (const file of texts) {
-    const isNamed = isWhatsAppName(file.path);
-    if (!/\.txt$/iu.test(file.path) || !(isNamed || texts.length === 1)) continue;
-    const entries = entriesOf(await chatText(file, context));
-    if (!entries.some(({ text }) => text.includes(": "))) {
-      if (isNamed) context.warn(`${file.path} has no messages that Skein can read and is skipped.`);
-      continue;
+  for (const [folder, files] of Map.groupBy(own, ({ path }) => folderOf(path))) {
+    for (const file of files) {
+      if ((await chatFormatOf(file, context.signal)) !== "WhatsApp") continue;
+      const called = nameOf(file.path).startsWith("_chat")
+        ? nameOf(folder) || vault.name
+        : nameOf(file.path);
+      const name = called.replaceAll(/^WhatsApp\sChat\s(?:with|-)\s|\.txt$/giu, "") || "WhatsApp";
+      const chat = await readChat(
+        file,
+        name,
+        files.filter((each) => each !== file),
+        context,
+      );
+      if (chat !== undefined) chats.push(chat);
     }
-    // Quoted messages may have the other order, so the one that fits more dates wins.
-    const fitting = (order: DateOrder) =>
-      entries.filter(({ stamp }) => dateOf(stamp, order)).length;
-    const lead = fitting("day first") - fitting("month first");
-    const known = lead > 0 ? "day first" : "month first";
-    const unclear =
-      lead === 0 &&
-      entries.find(({ stamp: [, a = "", b] }) => a.length < 4 && Number(a) !== Number(b));
-    const folder = folderOf(file.path);
-    const messageOf = (text: string, date: Date): SavedMessage => {
-      const [, author = "", body = ""] =
-        /^(?:([^:\n]{1,100}):(?: |$))?\u200E?(.*)/su.exec(text) ?? [];
-      const [mention = "", ios, android] = attachment.exec(body) ?? [];
-      const name = ios ?? android ?? "";
-      const media = files.get(folder === "" ? name : `${folder}/${name}`);
-      const at = date.toISOString();
-      if (media === undefined) return { at, author, text: body.trimEnd() };
-      return {
-        at,
-        author,
-        text: body.replace(mention, "").trim(),
-        files: [{ name, size: media.size, path: media.path }],
-      };
-    };
-    const called = nameOf(file.path).startsWith("_chat")
-      ? nameOf(folder) || vault.name
-      : nameOf(file.path);
-    chats.push({
-      source: "WhatsApp",
-      name: called.replaceAll(/^WhatsApp Chat (?:with|-) |\.txt$/giu, "") || "WhatsApp",
-      isPrivate: true,
-      ...(unclear && { ambiguousDate: unclear.stamp.slice(1, 4).join("/") }),
-      messages(order) {
-        const dated: { text: string; readonly date: Date }[] = [];
-        for (const { stamp, text } of entries) {
-          const [date, last] = [dateOf(stamp, unclear ? order : known), dated.at(-1)];
-          if (date !== undefined) dated.push({ text, date });
-          else if (last !== undefined) last.text += `\n${stamp[0]}${text}`;
-          else dated.push({ text: stamp[0] + text, date: new Date(0) });
-        }
-        return dated.map(({ text, date }) => messageOf(text, date));
-      },
-    });
   }
   return chats;
 }
 
-/** None unless the text starts with a message. */
-function entriesOf(text: string): Entry[] {
-  const entries: Entry[] = [];
-  for (const line of text.trim().split("\n")) {
-    const [stamp, last] = [header.exec(line), entries.at(-1)];
-    if (stamp !== null) entries.push({ stamp, text: line.slice(stamp[0].length) });
-    else if (last === undefined) break;
+async function readChat(
+  file: VaultFile,
+  name: string,
+  media: readonly VaultFile[],
+  context: ChatContext,
+): Promise<ImportedChat | undefined> {
+  const whole = await chatText(file, context);
+  if (whole === "") return undefined;
+  const lines = whole.trim().split("\n");
+  const stamps = await mapInSlices(lines, timestampOf, context.signal);
+  const timeline = new Timeline(stamps.filter((stamp) => stamp !== undefined));
+  const { orders, ambiguousDate } = timeline;
+  const [likely] = orders;
+  if (likely === undefined) {
+    context.warn(
+      `${file.path} looks like a WhatsApp chat, but its dates cannot be read. Export it with the phone set to English.`,
+    );
+    return undefined;
+  }
+  const timeOf = (stamp: Timestamp, order = likely): Date | undefined =>
+    [order, ...orders].reduce<Date | undefined>(
+      (time, each) => time ?? timeline.timeOf(stamp, each),
+      undefined,
+    );
+
+  const entries: { readonly stamp: Timestamp; text: string }[] = [];
+  const preface: string[] = [];
+  for (const [at, line] of lines.entries()) {
+    const [stamp, last] = [stamps[at], entries.at(-1)];
+    if (stamp && timeOf(stamp))
+      entries.push({ stamp, text: withPlainSpaces(line).slice(stamp.length) });
+    else if (last === undefined) preface.push(line);
     else last.text += `\n${line}`;
   }
-  return entries;
+  const unread = stamps.findIndex(
+    (stamp, at) => stamp && /:\s/u.test(lines[at]?.slice(stamp.length) ?? "") && !timeOf(stamp),
+  );
+  if (unread >= 0)
+    context.warn(
+      `${file.path} has dates that cannot be read, first on line ${unread + 1}. Those lines stay in the message before them.`,
+    );
+  const [authored, markerIn] = [
+    authorReader(
+      entries.map(({ text }) => text),
+      name,
+    ),
+    markerFinder(media),
+  ];
+  const read = await mapInSlices(
+    entries,
+    ({ stamp, text }) => {
+      const { author, body } = authored(text);
+      return { stamp, author, body, marker: markerIn(body) };
+    },
+    context.signal,
+  );
+  if (read[0] && preface.length > 0)
+    read.unshift({ stamp: read[0].stamp, author: "", body: preface.join("\n"), marker: undefined });
+
+  const markers = read.flatMap(({ marker }) => marker ?? []);
+  for (const marker of markers) context.use?.(marker.file);
+  // WhatsApp's own label is the most frequent. "rota.csv (the old one)" keeps its words.
+  const labels = Map.groupBy(markers, ({ label }) => label);
+  const most = [...labels.values()].reduce((count, { length }) => Math.max(count, length), 0);
+  return {
+    source: "WhatsApp",
+    name,
+    isPrivate: true,
+    ...(ambiguousDate !== undefined && { ambiguousDate, dateOrders: orders }),
+    messages: (order) =>
+      read.map(({ stamp, author, body, marker }): SavedMessage => {
+        const isGenerated = marker && (!marker.label || labels.get(marker.label)?.length === most);
+        const { path = "", size = 0 } = marker?.file ?? {};
+        return {
+          at: timeOf(stamp, orders.includes(order) ? order : likely)?.toISOString() ?? "",
+          author,
+          text: withMarkdown(
+            (isGenerated ? marker.caption : body).replace(/^[\u200E\u200F]+/u, ""),
+          ),
+          ...(marker && { files: [{ name: nameOf(path), size, path }] }),
+        };
+      }),
+  };
 }
 
-/** Undefined for a day that does not exist. */
-function dateOf(stamp: RegExpExecArray, order: DateOrder): Date | undefined {
-  const [a = 0, b = 0, c = 0, hour = 0, minute = 0, second] = stamp.slice(1, 7).map(Number);
-  const yearLast = order === "day first" ? ([c, b, a] as const) : ([c, a, b] as const);
-  const [year, month, day] = a > 999 ? [a, b, c] : yearLast;
-  const buddhistEra = year > 2_400 ? 543 : 0;
-  const half = stamp[7]?.toLowerCase();
-  const hours = half === undefined ? hour : (hour % 12) + (half === "p" ? 12 : 0);
-  const date = new Date(
-    year < 100 ? 2_000 + year : year - buddhistEra,
-    month - 1,
-    day,
-    hours,
-    minute,
-    second || 0,
-  );
-  return date.getMonth() === month - 1 && date.getDate() === day ? date : undefined;
-}
+/** WhatsApp writes plain spaces around the author, so a line without any was changed when it was copied. */
+const withPlainSpaces = (line: string): string =>
+  line.includes(" ") ? line : line.replaceAll(/[\u00A0\u202F]/gu, " ");

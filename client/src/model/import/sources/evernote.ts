@@ -5,7 +5,7 @@ import { Parser } from "htmlparser2";
 import { fileNames, splitName } from "../../export/file-names.ts";
 import { type Property, yamlOf } from "../../note/properties.ts";
 import { frontOf } from "../front-matter.ts";
-import { elementBeside, unwrap } from "../inert-dom.ts";
+import { elementBeside, unwrap, withPlainTags } from "../inert-dom.ts";
 import {
   type AdapterContext,
   bytesOfBase64,
@@ -15,18 +15,9 @@ import {
   type SourceFile,
 } from "../note-source.ts";
 import { textChunksOf } from "../text-of-file.ts";
-import { addFile, checkbox, htmlFormat } from "./html.ts";
-
-interface XmlElement {
-  readonly name: string;
-  readonly children: XmlElement[];
-  text: string;
-}
-
-const all = (parent: XmlElement | undefined, name: string): XmlElement[] =>
-  parent?.children.filter((child) => child.name === name) ?? [];
-const textIn = (parent: XmlElement | undefined, name: string): string =>
-  all(parent, name)[0]?.text.trim() ?? "";
+import { all, isoTime, styleOf, textIn, type XmlElement } from "./enex-elements.ts";
+import { convertTasks } from "./evernote-tasks.ts";
+import { addFile, htmlFormat, spellOutLinks } from "./html.ts";
 
 export const evernote: SourceAdapter = async (files, context) => {
   const adapted: (readonly SourceFile[])[] = [];
@@ -39,7 +30,7 @@ export const evernote: SourceAdapter = async (files, context) => {
 /** Streamed: a notebook can be larger than the longest string. */
 async function notebook(
   file: SourceFile,
-  { signal, remark }: AdapterContext,
+  { signal, remark, ledger }: AdapterContext,
 ): Promise<SourceFile[]> {
   // The attempt to attach it reports why it cannot be read.
   const blob = await file.open(signal).catch(() => undefined);
@@ -69,17 +60,15 @@ async function notebook(
   for await (const chunk of textChunksOf(blob)) {
     signal.throwIfAborted();
     hasBadBytes ||= chunk.includes("\uFFFD");
-    parser.write(chunk);
+    parser.write(withPlainTags(chunk));
   }
   parser.end();
   if (hasBadBytes) remark("letters", file.path, "has characters that are invalid in its encoding");
   if (!isComplete)
     remark("long", file.path, "is cut off or is not an Evernote export: export it again");
+  if (files.length > 0) ledger?.use(file);
   return isComplete && !hasBadBytes ? files : [...files, file];
 }
-
-const isoTime = (text: string): string =>
-  text.replace(/^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z$/u, "$1-$2-$3T$4:$5:$6Z");
 
 function noteFiles(
   note: XmlElement,
@@ -115,11 +104,12 @@ function noteFiles(
     head: () => ({ title, front, hasBrokenFront: false }),
   };
   const content = new Blob([textIn(note, "content")]);
-  return [{ ...memoryFile(`${folder}/${name}`, content), format }, ...attachments.values()];
+  const revision = JSON.stringify(tasks);
+  return [
+    { ...memoryFile(`${folder}/${name}`, content), format, revision },
+    ...attachments.values(),
+  ];
 }
-
-const styleOf = ({ style }: HTMLElement, name: string): string =>
-  style.getPropertyValue(`--en-${name}`).trim();
 
 function convertEnml(root: HTMLElement, { lookUp, remark }: ReadContext): void {
   for (const block of root.querySelectorAll("div")) {
@@ -127,6 +117,7 @@ function convertEnml(root: HTMLElement, { lookUp, remark }: ReadContext): void {
     // A break at the end of a line only keeps an empty line open.
     if (lastChild?.nodeName === "BR" && block.childNodes.length > 1) lastChild.remove();
     if (styleOf(block, "codeblock") !== "true") continue;
+    spellOutLinks(block);
     for (const end of block.querySelectorAll("br")) end.replaceWith(end.nextSibling ? "\n" : "");
     for (const line of block.querySelectorAll("div + div")) line.prepend("\n");
     block.replaceWith(elementBeside(block, "pre", {}, block.textContent));
@@ -141,42 +132,6 @@ function convertEnml(root: HTMLElement, { lookUp, remark }: ReadContext): void {
   }
   if (root.querySelector("en-crypt")) {
     remark("kept", "has encrypted text: decrypt it in Evernote and export again");
-  }
-}
-
-function convertTasks(root: HTMLElement, tasks: readonly XmlElement[]): void {
-  for (const item of root.querySelectorAll("li")) {
-    const checked = styleOf(item, "checked");
-    if (checked !== "") item.prepend(checkbox(item, checked === "true"));
-  }
-  let list: Element | undefined;
-  for (const todo of root.querySelectorAll("en-todo")) {
-    const isChecked = todo.getAttribute("checked") === "true";
-    const line = todo.parentElement;
-    const isTask = line !== null && line.matches("div, p, li") && line.firstChild === todo;
-    todo.before(isTask ? checkbox(todo, isChecked) : `[${isChecked ? "x" : " "}] `);
-    unwrap(todo);
-    if (!isTask || line.closest("li")) continue;
-    if (list === undefined || line.previousSibling !== list) {
-      list = elementBeside(line, "ul", {});
-      line.before(list);
-    }
-    list.append(elementBeside(line, "li", {}, ...line.childNodes));
-    if (line.nextSibling?.nodeValue?.trim() === "") line.nextSibling.remove();
-    line.remove();
-  }
-  // Newer tasks are stored beside the content, which has a placeholder for each group.
-  for (const [id, group] of Map.groupBy(tasks, (task) => textIn(task, "taskGroupNoteLevelID"))) {
-    const items = group.map((task) => {
-      const due = isoTime(textIn(task, "dueDate"));
-      const box = checkbox(root, textIn(task, "taskStatus") === "completed");
-      return elementBeside(root, "li", {}, box, textIn(task, "title"), due && ` (due ${due})`);
-    });
-    const place = [...root.querySelectorAll("div")].find(
-      (div) => id !== "" && styleOf(div, "id") === id,
-    );
-    place?.replaceChildren();
-    (place ?? root).append(elementBeside(root, "ul", {}, ...items));
   }
 }
 

@@ -30,6 +30,11 @@ it.each([
     "- [x] dig\n- [ ] sow",
   ],
   ['<iframe src="https://example.org/film"></iframe>', "<https://example.org/film>"],
+  [
+    '<pre><code>valve.open()  // see <a href="https://garden.example.com/valve">the manual</a>\n</code></pre>',
+    "```\nvalve.open()  // see the manual (https://garden.example.com/valve)\n\n```",
+  ],
+  ["<ol><li>a</li><li><ol><li>b</li></ol></li><li>c</li></ol>", "1. a\n   1. b\n2. c"],
 ])("reads %s", async (html, body) => {
   expect(await page(html)).toMatchObject({ body, remarks: [] });
 });
@@ -90,4 +95,78 @@ it("reports a notebook that is cut off", async () => {
   const { notes, remarks } = await readNotes({ "Plot.enex": enex.slice(0, -100) });
   expect(notes).toHaveLength(2);
   expect(remarks.join()).toContain("is cut off");
+});
+
+it.each([
+  ["<pre>depth = 2 cm</pre>", ["codeBlock"]],
+  ["<h3>Cover</h3><p>with glass</p>", ["heading", "paragraph"]],
+  ["\n<div><blockquote>Gently</blockquote></div>", ["blockquote"]],
+  ["<table><tr><td>2</td></tr></table>", ["table"]],
+])("keeps a list item that starts with %s", async (html, types) => {
+  const { nodes } = await page(
+    `<ol>\n<li>Fill the tray</li>\n<li>${html}</li>\n<li>Wait</li>\n</ol>`,
+  );
+  const content = ["paragraph", ...types].map((type) => ({ type }));
+  expect(nodes).toMatchObject([{ type: "orderedList", content: [{}, { content }, {}] }]);
+});
+
+const enml = (html: string) => `<content><![CDATA[<en-note>${html}</en-note>]]></content>`;
+
+it.each([
+  [
+    "highlights",
+    enml(
+      '<div>Cut <span style="--en-highlight:yellow;background-color: #ffef9e;">above a <i>bud</i></span>.</div><div>Never <span style="background-color: rgb(255, 250, 165);-evernote-highlight:true;">in frost</span>.</div>',
+    ),
+    "Cut <mark>above a *bud*</mark>.\n\nNever <mark>in frost</mark>.",
+  ],
+  [
+    "coloured highlights",
+    enml('<b><span style="--en-highlight:green">leaf</span></b>'),
+    '<mark style="background:lightgreen">**leaf**</mark>',
+  ],
+  [
+    "checkboxes",
+    enml(
+      '<div><font face="Georgia"><b><en-todo checked="false"/>Dig</b></font></div><p><en-todo checked="true"/>Rake<br/><en-todo/>Sow<br/><en-todo checked="true"/>Label</p>',
+    ),
+    "- [ ] **Dig**\n- [x] Rake\n- [ ] Sow\n- [x] Label",
+  ],
+  [
+    "checkboxes among text",
+    enml(
+      "<div><b>Jobs<br/><en-todo/>Dig<br/>Then</b> <en-todo/>rest</div><ul><li><i><en-todo/>Sow</i></li></ul>",
+    ),
+    "**Jobs**\n\n- [ ] **Dig**\n\n**Then** \\[ \\] rest\n\n- [ ] *Sow*",
+  ],
+  [
+    "sublists",
+    enml(
+      '<ul><li><div>Roots</div></li><li style="list-style:none"><ul><li><div>Carrot</div></li><li><div>Beet</div></li></ul></li><li><div>Herbs</div></li></ul>',
+    ),
+    "- Roots\n  - Carrot\n  - Beet\n- Herbs",
+  ],
+  [
+    "task order",
+    '<content><![CDATA[<en-note><div style="--en-task-group:true; --en-id:jam-1;"></div></en-note>]]></content><task><title>Bottle</title><taskStatus>open</taskStatus><sortWeight>MB</sortWeight><taskGroupNoteLevelID>jam-1</taskGroupNoteLevelID></task><task><title>Boil</title><taskStatus>open</taskStatus><sortWeight>M</sortWeight><taskGroupNoteLevelID>jam-1</taskGroupNoteLevelID></task><task><title>Pick</title><taskStatus>open</taskStatus><sortWeight>B</sortWeight><taskGroupNoteLevelID>jam-1</taskGroupNoteLevelID></task>',
+    "- [ ] Pick\n- [ ] Boil\n- [ ] Bottle",
+  ],
+  [
+    "task details",
+    '<content><![CDATA[<en-note><div style="--en-task-group:true; --en-id:jam-1;"></div></en-note>]]></content><task><title>Lift onions</title><taskStatus>open</taskStatus><sortWeight>B</sortWeight><taskGroupNoteLevelID>jam-1</taskGroupNoteLevelID><taskFlag>true</taskFlag><dueDate>20240810T065959Z</dueDate><dueDateUIOption>date_only</dueDateUIOption><timeZone>America/Vancouver</timeZone></task><task><title>Dry garlic</title><taskStatus>open</taskStatus><sortWeight>C</sortWeight><taskGroupNoteLevelID>jam-1</taskGroupNoteLevelID><reminder><reminderDate>20240719T183000Z</reminderDate></reminder></task>',
+    "- [ ] Lift onions (due 2024-08-09, flagged)\n- [ ] Dry garlic (reminder 2024-07-19 18:30 UTC)",
+  ],
+])("reads Evernote's %s", async (_, xml, body) => {
+  const { first, remarks } = await readNotes({
+    "a.enex": `<en-export><note>${xml}</note></en-export>`,
+  });
+  expect([first?.body, remarks]).toEqual([body, []]);
+});
+
+it("reads Google Keep's formatted text", async () => {
+  const textContentHtml = '<p><span style="font-weight:700">Sow</span></p>';
+  const { first } = await readNotes({
+    "a.json": JSON.stringify({ isTrashed: false, textContent: "Sow", textContentHtml }),
+  });
+  expect(first?.body).toBe("**Sow**");
 });

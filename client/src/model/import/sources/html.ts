@@ -4,6 +4,7 @@ import { DOMParser, type Node } from "@tiptap/pm/model";
 import { DomUtils, parseDocument } from "htmlparser2";
 import type { SavedNode } from "../../export/space-file.ts";
 import { decodeAddress, encodeAddress } from "../../export/wiki-links.ts";
+import { markerColours } from "../../note/colour-marks.ts";
 import { isLinkAddress } from "../../note/links.ts";
 import { noteKit } from "../../note/note-kit.ts";
 import { pasteCellsMax } from "../../note/paste-slices.ts";
@@ -11,6 +12,7 @@ import { normalizeHtml } from "../../note/normalize-html.ts";
 import { fileNode, finishedNodes, headOf, noteLettersMax } from "../foreign-text.ts";
 import { elementBeside, inertDom, unwrap } from "../inert-dom.ts";
 import type { NoteFormat, ReadContext, SourceAdapter } from "../note-source.ts";
+import { styleOf } from "./enex-elements.ts";
 
 const parser = DOMParser.fromSchema(getSchema(noteKit));
 
@@ -41,6 +43,7 @@ export const htmlFormat = (
     }
     prepare(root, context);
     convertStructure(root);
+    convertHighlights(root);
     for (const image of root.querySelectorAll("img")) convertImage(image, context);
     for (const link of root.querySelectorAll("a[href]")) convertLink(link, context);
     normalizeHtml(root);
@@ -81,9 +84,40 @@ function convertStructure(root: Element): void {
     caption.parentElement?.before(elementBeside(caption, "p", {}, ...caption.childNodes));
     caption.remove();
   }
+  for (const block of root.querySelectorAll("pre")) spellOutLinks(block);
   // Code excludes every other mark.
   for (const code of root.querySelectorAll("a[href] code, :not(pre) > code:has(a[href])"))
     unwrap(code);
+}
+
+/** A code block holds only text, so each address follows its label. */
+export function spellOutLinks(block: Element): void {
+  for (const link of block.querySelectorAll("a[href]")) {
+    const href = link.getAttribute("href")?.trim() ?? "";
+    if (!href.startsWith("#") && !link.textContent.includes(href)) link.after(` (${href})`);
+    unwrap(link);
+  }
+}
+
+const colours = new Map([
+  ...Array.from(markerColours, ([colour, name]) => [name.toLowerCase(), colour] as const),
+  ["red", "pink"],
+]);
+
+/** Evernote marks them by a style, in its HTML export too. */
+function convertHighlights(root: Element): void {
+  for (const element of root.querySelectorAll<HTMLElement>('[style*="--en-highlight"]')) {
+    const name = styleOf(element, "highlight");
+    if (name === "false") continue;
+    element.append(
+      elementBeside(
+        element,
+        "mark",
+        { "data-color": colours.get(name) ?? "" },
+        ...element.childNodes,
+      ),
+    );
+  }
 }
 
 /** Puts a file after `element`. */

@@ -3,7 +3,6 @@ import type { Token } from "markdown-it";
 import type { SavedNode } from "../../export/space-file.ts";
 import { decodeAddress } from "../../export/wiki-links.ts";
 import { type Property, yamlOf } from "../../note/properties.ts";
-import { counted } from "../../text/list-words.ts";
 import { headOf, readForeign } from "../foreign-text.ts";
 import { frontOf } from "../front-matter.ts";
 import type { NoteFormat, ReadContext, SourceAdapter } from "../note-source.ts";
@@ -12,18 +11,14 @@ import { nameOf } from "../vault-map.ts";
 const telltale =
   /^(.*\/)??(?:logseq\/config\.edn|journals\/\d{4}_\d\d_\d\d\.md|pages\/[^/]+___[^/]+\.md)$/u;
 
-export const logseq: SourceAdapter = (files, { remark }) => {
+export const logseq: SourceAdapter = (files, { ledger }) => {
   const matches = files.map(({ path }) => telltale.exec(path)).filter((match) => match !== null);
   const roots = [...new Set(matches.map(([, root = ""]) => root))];
   const isIn = (path: string, folder: string) =>
     roots.some((root) => path.startsWith(root + folder));
   const kept = files.filter(({ path }) => !isIn(path, "logseq/"));
-  if (kept.length < files.length) {
-    remark(
-      "left out",
-      counted(files.length - kept.length, "file"),
-      "with Logseq's settings and backups",
-    );
+  for (const file of files) {
+    if (isIn(file.path, "logseq/")) ledger?.skip(file, "is one of Logseq's settings and backups");
   }
   const format = graphFormat();
   return kept.map((file) =>

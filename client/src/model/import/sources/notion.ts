@@ -9,7 +9,7 @@ import type { NoteFormat, SourceAdapter } from "../note-source.ts";
 import { folderOf, nameOf, withoutNotionId } from "../vault-map.ts";
 import { csvFormat } from "./csv.ts";
 
-export const notion: SourceAdapter = (files) => {
+export const notion: SourceAdapter = (files, context) => {
   const hasId = (path: string) => withoutNotionId(nameOf(path)) !== nameOf(path);
   const tables = new Set(
     files.map(({ path }) => path).filter((path) => path.endsWith(".csv") && hasId(path)),
@@ -19,7 +19,10 @@ export const notion: SourceAdapter = (files) => {
     const { path } = file;
     if (tables.has(path)) {
       // The other file has only the rows and columns of one view.
-      if (tables.has(path.replace(/\.csv$/u, "_all.csv"))) return [];
+      if (tables.has(path.replace(/\.csv$/u, "_all.csv"))) {
+        context.ledger?.use(file);
+        return [];
+      }
       return [{ ...file, path: path.replace(/_all\.csv$/u, ".csv"), format: database }];
     }
     if (!path.endsWith(".md") || !hasId(path)) return [file];

@@ -4,7 +4,7 @@ import { folderOf, nameOf } from "../vault-map.ts";
 
 const isText = (path: string): boolean => /^text\.(?:md|markdown|txt)$/iu.test(nameOf(path));
 
-export const textBundle: SourceAdapter = (files, { name }) => {
+export const textBundle: SourceAdapter = (files, { name, ledger }) => {
   const described = new Set(
     files.flatMap(({ path }) => (nameOf(path) === "info.json" ? [folderOf(path)] : [])),
   );
@@ -16,7 +16,10 @@ export const textBundle: SourceAdapter = (files, { name }) => {
   return files.flatMap((file) => {
     const folder = folderOf(file.path);
     if (!bundles.has(folder)) return [file];
-    if (nameOf(file.path) === "info.json") return [];
+    if (nameOf(file.path) === "info.json") {
+      ledger?.use(file);
+      return [];
+    }
     const path = `${(folder || name || "text").replace(/\.textbundle$/iu, "")}.md`;
     return [isText(file.path) ? { ...file, path, linksFrom: file.path } : file];
   });

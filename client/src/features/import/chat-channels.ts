@@ -1,0 +1,63 @@
+/** Finds the channels that an earlier import of a chat may have made, and makes new ones. */
+import { toHex } from "@skein/shared/bytes/bytes.ts";
+import { sha256 } from "@skein/shared/crypto/sha256.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { SavedMessage } from "../../model/export/space-file.ts";
+import type { ImportedChat } from "../../model/import/chats/chat-export.ts";
+import type { App } from "../../runtime/api/app.ts";
+import type { Space } from "../../runtime/api/space.ts";
+
+export interface ChatChannel {
+  /** For a private channel, its conversation. */
+  readonly space: Space;
+  readonly channel: DocumentId;
+  /** Otherwise only its messages can tell whether it holds this chat. */
+  readonly isCertain: boolean;
+}
+
+/** Stop at the first that holds the chat: asking for the last creates it. */
+export async function* channelsFor(
+  app: App,
+  space: Space,
+  chat: ImportedChat,
+  messages: readonly SavedMessage[],
+): AsyncGenerator<ChatChannel> {
+  // Personal settings find the channel after it or the chat was renamed.
+  const start = messages.slice(0, 5).map(({ author, text }) => [author, text]);
+  const keys = (chat.id ? [{ id: chat.id }] : [chat.name, start]).map((identity) => {
+    const hash = sha256(
+      new TextEncoder().encode(JSON.stringify([space.tag, chat.source, identity])),
+    );
+    return `imported/${toHex(hash).slice(0, 32)}`;
+  });
+  const remembered = keys.map((key) => app.setting(key).get());
+  const base = chat.name.slice(0, 60).toWellFormed().trim() || chat.source;
+  const open = space.channels
+    .get()
+    .map(({ id, name }) => ({ space: space.tag, channel: id, name }));
+  const closed = space.conversations.get().filter(({ kind }) => kind === "private");
+  for (const { space: tag, channel, name } of chat.isPrivate ? closed : open) {
+    const target = app.space(tag);
+    if (target === undefined || target.myRole.get() === "reader") continue;
+    const isRemembered = remembered.includes(`${tag}/${channel}`);
+    if (isRemembered || name === base || name.replace(/-\d+$| \(\d+\)$/u, "") === base)
+      yield { space: target, channel, isCertain: isRemembered && Boolean(chat.id) };
+  }
+  const taken = new Set([...open, ...closed].map(({ name }) => name));
+  let name = base;
+  for (let number = 2; taken.has(name); number++) name = `${base}-${number}`;
+  const [target, channel] = chat.isPrivate
+    ? await privateChannel(app, space, name)
+    : [space, await space.createChannel(name)];
+  for (const key of keys) await app.setSetting(key, `${target.tag}/${channel}`);
+  if (chat.topic) await target.describeChannel(channel, { topic: chat.topic });
+  yield { space: target, channel, isCertain: true };
+}
+
+async function privateChannel(app: App, space: Space, name: string): Promise<[Space, DocumentId]> {
+  const own = app.space(await app.converse(space.tag, { kind: "private", name, others: [] }));
+  const channel = own?.channels.get().find(({ general }) => general)?.id;
+  if (own === undefined || channel === undefined)
+    throw new Error("the private channel was not created");
+  return [own, channel];
+}

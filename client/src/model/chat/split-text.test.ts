@@ -1,0 +1,12 @@
+import { expect, it } from "vitest";
+import { splitText } from "./split-text.ts";
+
+it.each([
+  ["exactly twenty bytes", ["exactly twenty bytes"]],
+  ["first line\nand the second", ["first line", "and the second"]],
+  ["see https://example.org", ["see", "https://example.org"]],
+  ["🌱".repeat(6), ["🌱".repeat(4), "🌱".repeat(2)]],
+  ["```\nfirst line\nsecond\n```", ["```\nfirst line\n```", "```\nsecond\n```"]],
+])("splits %j", (text, parts) => {
+  expect(splitText(text, 20)).toEqual(parts);
+});

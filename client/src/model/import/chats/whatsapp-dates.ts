@@ -1,0 +1,137 @@
+/** The timestamps of a WhatsApp export, which follow the phone's locale. They have no zone and are read as local. */
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import type { DateOrder } from "./chat-export.ts";
+import {
+  dayOf,
+  hourIn,
+  lettersOf,
+  type Meaning,
+  meaningsOf,
+  withLatinDigits,
+} from "./date-words.ts";
+
+export interface Timestamp {
+  /** In the line, with the separator after it. */
+  readonly length: number;
+  /** Three numbers in their written order, with slashes. */
+  readonly date: string;
+  /** No locale writes a two-digit year first in `17.05.24`. */
+  readonly isDotted: boolean;
+  readonly hour: number;
+  readonly minute: number;
+  readonly second: number;
+  /** Its day period, era and word for "at". */
+  readonly letters: string;
+}
+
+const datePart = String.raw`(?<a>\d{1,4})(?<mark>[./-] ?)(?<b>\d\d?)[./-](?<era>\D{0,12})(?<c>\d{1,4})`;
+const timePart = String.raw`(?<hour>[01]?\d|2[0-4])(?:[:.：]| ?h ?)(?<minute>[0-5]\d)(?:(?:[:.：]| min )(?<second>[0-5]\d)(?: s\b)?)?`;
+const [dateFirst, timeFirst] = [
+  [datePart, timePart],
+  [timePart, datePart],
+].map(
+  ([first, second]) =>
+    new RegExp(String.raw`^(?<x>\D{0,20})${first}(?<y>\D{1,24})${second}(?<z>\D{0,24})$`, "u"),
+) as [RegExp, RegExp];
+
+/** As on iPhones, on Android and on older iPhones. */
+const separator = /\]\p{Cf}*:?\s?|\s\p{Cf}*[-–—]\p{Cf}*(?:\s|$)|:\s/gu;
+const charsMax = 100;
+
+/** Finds the form of a timestamp at the start of a line. `Timeline` decides whether its words belong in one. */
+export function timestampOf(line: string): Timestamp | undefined {
+  for (const { 0: end, index } of line.slice(0, charsMax).matchAll(separator)) {
+    const plain = withLatinDigits(line.slice(0, index))
+      .replaceAll(/\p{Cf}/gu, "")
+      .replaceAll(/\s+/gu, " ");
+    const groups = (dateFirst.exec(plain) ?? timeFirst.exec(plain))?.groups;
+    if (groups === undefined) continue;
+    const { a, b, c, mark, era, hour, minute, second = 0, x = "", y, z } = groups;
+    // A list item or a quotation within a message.
+    if (/[^\p{L}\p{M} .[]/u.test(x)) return undefined;
+    return {
+      length: index + end.length,
+      date: `${a}/${b}/${c}`,
+      isDotted: mark === ".",
+      hour: Number(hour) % 24,
+      minute: Number(minute),
+      second: Number(second),
+      letters: lettersOf(`${x}${era}${y}${z}`),
+    };
+  }
+  return undefined;
+}
+
+/** WhatsApp was released in 2009. */
+const earliestMs = Date.UTC(2009);
+
+/** Reads the timestamps of one chat together, since one alone tells neither its language nor its order. */
+export class Timeline {
+  /** Those that fit. With several, the user has to choose; with none, the dates cannot be read. */
+  readonly orders: readonly DateOrder[];
+  /** A date on which the orders disagree. */
+  readonly ambiguousDate: string | undefined;
+  readonly #meanings: Map<string, Meaning>;
+  readonly #days = new Map<string, number | undefined>();
+
+  constructor(all: readonly Timestamp[]) {
+    const byLetters = Map.groupBy(all, ({ letters }) => letters);
+    this.#meanings = meaningsOf(
+      new Map(Array.from(byLetters, ([key, { length }]) => [key, length])),
+    );
+    for (const [letters, same] of byLetters) {
+      // Beside a 24-hour clock, a word that this browser does not know cannot change the time.
+      const isFiller = same.length * 2 > all.length && same.some(({ hour }) => hour > 12);
+      if (isFiller && !this.#meanings.has(letters)) this.#meanings.set(letters, {});
+    }
+    const known = all.filter(({ letters }) => this.#meanings.has(letters));
+    const days = known.filter(({ date }, at) => date !== known[at - 1]?.date);
+    this.orders = known.length * 2 < all.length ? [] : this.#fittingOrders(days);
+    this.ambiguousDate = days.find(
+      (stamp) => new Set(this.orders.map((order) => this.#dayOf(stamp, order))).size > 1,
+    )?.date;
+  }
+
+  /** Undefined for a day that does not exist, and for a date within a sentence. */
+  timeOf(stamp: Timestamp, order: DateOrder): Date | undefined {
+    const [meaning, ms] = [this.#meanings.get(stamp.letters), this.#dayOf(stamp, order)];
+    if (meaning === undefined || ms === undefined) return undefined;
+    const day = new Date(ms);
+    const time = [hourIn(meaning.hours, stamp.hour), stamp.minute, stamp.second] as const;
+    return new Date(day.getUTCFullYear(), day.getUTCMonth(), day.getUTCDate(), ...time);
+  }
+
+  #dayOf({ date, letters, isDotted }: Timestamp, order: DateOrder): number | undefined {
+    return getOrInsert(this.#days, `${order}${date}${letters}`, () => {
+      const [a = 0, b = 0, c = 0] = date.split("/").map(Number);
+      const era = this.#meanings.get(letters)?.eraYears;
+      if (a > 31 || (order === "year first" && !isDotted)) return dayOf(a, b, c, era);
+      if (order === "year first") return undefined;
+      return order === "day first" ? dayOf(c, b, a, era) : dayOf(c, a, b, era);
+    });
+  }
+
+  #fittingOrders(stamps: readonly Timestamp[]): DateOrder[] {
+    const latestMs = Date.UTC(new Date().getFullYear() + 1, 0, 2);
+    const readings = (["day first", "month first", "year first"] as const).map((order) => {
+      const days = stamps.flatMap((stamp) => this.#dayOf(stamp, order) ?? []);
+      // Quoted messages may have another order, so the one that fits most dates wins.
+      const score = days.length + days.filter((ms) => ms >= earliestMs && ms < latestMs).length;
+      const spanMs = days.reduce((sum, ms, at) => sum + Math.abs(ms - (days[at - 1] ?? ms)), 0);
+      return { order, score, spanMs, lastMs: days.at(-1) ?? 0 };
+    });
+    const most = Math.max(1, ...readings.map(({ score }) => score));
+    const best = readings.filter(({ score }) => score === most);
+    // Nearly every 17/5/24 could be in 2017. That is worth a question only if the language puts years first, or if
+    // it makes the chat shorter or more recent.
+    const isUsual = [...this.#meanings.values()].some(({ isYearFirst }) => isYearFirst);
+    return best
+      .filter(
+        ({ order, spanMs, lastMs }) =>
+          order !== "year first" ||
+          isUsual ||
+          best.every((other) => (other.spanMs - spanMs || lastMs - other.lastMs) >= 0),
+      )
+      .map(({ order }) => order);
+  }
+}

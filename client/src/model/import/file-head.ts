@@ -1,0 +1,17 @@
+/** The start of a file, which tells its format where the name does not. */
+import { lenientTextOf } from "./text-of-file.ts";
+import type { VaultFile } from "./vault-file.ts";
+
+/** A text file is read as one string. */
+export const textBytesMax = 200_000_000;
+const headBytes = 65_536;
+
+/** Empty for a file that is damaged. One that is too large is not opened. */
+export async function fileHead({ size, open }: VaultFile, signal: AbortSignal): Promise<string> {
+  if (size > textBytesMax) return "";
+  const bytes = await open(signal)
+    .then((blob) => blob.slice(0, headBytes).arrayBuffer())
+    .catch(() => new ArrayBuffer(0));
+  signal.throwIfAborted();
+  return lenientTextOf(new Uint8Array(bytes))?.text ?? "";
+}

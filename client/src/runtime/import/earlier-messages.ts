@@ -1,0 +1,64 @@
+/** Reads the messages that earlier imports wrote into a channel. */
+import { untilCurrent } from "./until-current.ts";
+import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { isImported } from "../../model/chat/imported.ts";
+import type { TimedText } from "../../model/import/chats/match-messages.ts";
+import { Unreadable } from "../../model/import/vault-file.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+export interface EarlierMessage extends TimedText {
+  readonly stamp: Stamp;
+  readonly isOwn: boolean;
+  readonly fileNames: readonly string[];
+}
+
+const pageMessages = 2_000;
+
+/** Oldest first, as first written. Deleted ones are included, so that an import does not bring them back. */
+export async function earlierMessages(
+  core: SpaceCore,
+  channel: DocumentId,
+  signal: AbortSignal,
+): Promise<EarlierMessage[]> {
+  const { models } = core.device;
+  await untilCurrent(core, signal);
+  const pages: EarlierMessage[][] = [];
+  let before: OrderKey | undefined;
+  do {
+    signal.throwIfAborted();
+    const { messages, hasMore, pending } = await models.messagesBefore(
+      core.tag,
+      channel,
+      before,
+      pageMessages,
+    );
+    if (pending !== undefined)
+      throw new Unreadable(
+        "The channel has not finished syncing. Keep this device connected and try again.",
+      );
+    const [first] = messages;
+    const files = Map.groupBy(
+      await models.files(core.tag, channel, first?.lamport ?? 0, messages.at(-1)?.lamport ?? 0),
+      ({ id, file }) => keyOfId({ ...id, index: id.index - file.back }),
+    );
+    pages.push(
+      messages.map(({ id, lamport, text, timeMs }) => {
+        const replica = core.signerOf(id.replica);
+        return {
+          text,
+          timeMs,
+          stamp: { id: { ...id, replica }, lamport },
+          isOwn: core.memberOf(replica) === core.me,
+          fileNames: files.get(keyOfId(id))?.map(({ file }) => file.name) ?? [],
+        };
+      }),
+    );
+    before = hasMore && first ? orderKey(first) : undefined;
+  } while (before !== undefined);
+  return pages
+    .toReversed()
+    .flat()
+    .filter(({ text }) => text === "" || isImported(text));
+}
