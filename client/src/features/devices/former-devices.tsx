@@ -6,6 +6,7 @@ import { Button } from "../../ui/button.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useApp, useWays } from "../common/app-context.ts";
 import { remainingRisk } from "./custody-words.ts";
+import { RevocationProgress } from "./revocation-progress.tsx";
 
 export function FormerDevices(): ReactNode {
   const app = useApp();
@@ -95,6 +96,7 @@ function Revoked({
           action="Finish revoking"
         />
       )}
+      <RevocationProgress device={device} />
       {state.lost.map(({ tag, name }) => (
         <div className="own-device" key={tag}>
           <span className="own-device-words">

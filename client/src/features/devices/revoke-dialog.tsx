@@ -6,6 +6,7 @@ import { FormError } from "../../ui/form.tsx";
 import { type Overlay, useWays } from "../common/app-context.ts";
 import { remainingRisk } from "./custody-words.ts";
 import { Unlocked } from "./unlocked.tsx";
+import { RevocationReview } from "./revocation-progress.tsx";
 
 interface RevokeDialogProps extends Extract<Overlay, { kind: "revoke device" }> {
   readonly onClose: () => void;
@@ -40,8 +41,10 @@ export function RevokeDialog({ device, name, custody, onClose }: RevokeDialogPro
             </p>
             <p className="panel-quiet">
               It keeps what it already has, and its unsent changes are never delivered. Spaces that
-              you do not own get new keys when an owner is online. Revoking cannot be undone.
+              you do not own get new keys when an owner is online. Invite links that you created or
+              used stop working. Revoking cannot be undone.
             </p>
+            <RevocationReview device={device} />
             <FormError>{remainingRisk(custody)}</FormError>
             {(state === "offline" || state === "failed") && (
               <FormError>{problems[state]}</FormError>

@@ -10,7 +10,7 @@ import { isElsewhere } from "../../ui/attention.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { afterFrames } from "../../ui/frames.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
-import { useNow, useObservable, useShown } from "../../ui/observable.ts";
+import { useMaybeObservable, useNow, useObservable, useShown } from "../../ui/observable.ts";
 import { dayWords, sameDay } from "../../ui/time-words.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { waitingUpdate } from "../common/updates.ts";
@@ -36,10 +36,12 @@ export function TroublesBar({
 }) {
   const waiting = useObservable(useSpace().waitingForFirst);
   const logsUsed = useShown(useSpace().sync, (sync) => sync.logsUsed);
+  const hasRevoked = useMaybeObservable(open?.hasRevokedDevices) === true;
   return (
     <Troubles hasDetails>
       <EndingLine />
       <ElsewhereLine />
+      <Meanwhile>{open && hasRevoked && <RevocationLine space={open} />}</Meanwhile>
       {isTalking && <FurtherDevicesLine />}
       {waiting && (
         <p className="trouble trouble-calm">
@@ -123,6 +125,12 @@ const QuotaWarning = later<{ readonly space: Space }>(() =>
       (part) => part.QuotaWarning,
       () => () => null,
     ),
+);
+const RevocationLine = later<{ readonly space: Space }>(() =>
+  import("../devices/revocation-line.tsx").then(
+    (part) => part.RevocationLine,
+    () => () => null,
+  ),
 );
 const hasMissed = new Cell(false);
 

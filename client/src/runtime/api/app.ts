@@ -21,6 +21,7 @@ import type {
 } from "./devices.ts";
 import type { WorkJournal } from "./work.ts";
 import type { MessagePlace } from "../../model/settings/bookmarks.ts";
+import type { Revocations } from "./revocation.ts";
 
 /** The tab's whole app. Made once, before the first paint, from what IndexedDB holds. */
 export interface App {
@@ -56,6 +57,7 @@ export interface App {
   link(carried?: string, secret?: string): Promise<Linking | LinkingRefusal | "restored">;
   readonly custody: Observable<Custody>;
   deviceManager(): Promise<DeviceManager>;
+  revocations(): Promise<Revocations>;
   /** This one first. */
   ownDevices(): Promise<Observable<readonly OwnDevice[]>>;
   /**

@@ -81,6 +81,8 @@ export interface Space {
   readonly removers: Observable<readonly string[] | undefined>;
   /** Who has come with a further device since `knowDevices`, or since this device came in. */
   readonly furtherDevices: Observable<readonly FurtherDevice[]>;
+  /** `App.revocations` has the details. */
+  readonly hasRevokedDevices: Observable<boolean>;
   knowDevices(): Promise<void>;
   readonly myRole: Observable<Role>;
   readonly ownership: Observable<Ownership>;

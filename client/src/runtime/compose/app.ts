@@ -32,6 +32,7 @@ import type {
 } from "../api/devices.ts";
 import type { Space } from "../api/space.ts";
 import type { AskedRow, InvitePreview, InviteRefusal } from "../api/invites.ts";
+import type { Revocations } from "../api/revocation.ts";
 import type { Network } from "../api/sync.ts";
 import type { Backup, BackupOptions } from "../api/transfer.ts";
 import type { WorkJournal } from "../api/work.ts";
@@ -197,6 +198,11 @@ export class LiveApp implements App {
 
   deviceManager(): Promise<DeviceManager> {
     return this.#services.account.manager();
+  }
+
+  async revocations(): Promise<Revocations> {
+    const { LiveRevocations } = await import("../keys/revocations.ts");
+    return LiveRevocations.open(this.#services.held);
   }
 
   async arrival(): Promise<Observable<Arrival>> {

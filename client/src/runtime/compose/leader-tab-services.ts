@@ -64,6 +64,7 @@ export class LeaderTabServices {
       begin: (core) => LeaderSpace.begin(core, epoch, this.#hostOf(core)),
       onStarted: (space) => {
         this.attention.replay(space);
+        space.keys.revocations?.start(ownSpaces.personal);
         const stops = [this.alarm.add(space), this.#maintainSummary(space)];
         this.#handing.look();
         return () => stops.forEach((stop) => stop?.());

@@ -51,7 +51,7 @@ import type { LeaderLink } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { askerRows, inviteRows } from "../invites/invite-rows.ts";
 import { removeMember, setRole, admit } from "../keys/member-changes.ts";
-import { furtherDevices, knowDevices } from "../members/further-devices.ts";
+import { furtherDevices, hasRevokedDevices, knowDevices } from "../members/further-devices.ts";
 import { memberRows, removedMembers, removers } from "../members/members.ts";
 import { ownRole, waitingForFirst } from "../members/own-standing.ts";
 import { ownership } from "../members/ownership.ts";
@@ -92,6 +92,7 @@ export class LiveSpace implements Space {
   readonly removedMembers: Observable<readonly RemovedMember[]>;
   readonly removers: Observable<readonly string[] | undefined>;
   readonly furtherDevices: Observable<readonly FurtherDevice[]>;
+  readonly hasRevokedDevices: Observable<boolean>;
   readonly myRole: Observable<Role>;
   readonly ownership: Observable<Ownership>;
   readonly isRemoved: Observable<boolean>;
@@ -163,6 +164,7 @@ export class LiveSpace implements Space {
     this.removedMembers = removedMembers(core);
     this.removers = removers(core);
     this.furtherDevices = furtherDevices(core);
+    this.hasRevokedDevices = hasRevokedDevices(core);
     this.isRemoved = derived([core.record], ({ removed }) => removed !== undefined);
     this.myRole = ownRole(core);
     this.ownership = ownership(core, this.myRole);

@@ -18,7 +18,7 @@ import { countOfKeys } from "@skein/shared/space/invite-bundle.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
 import type { Device } from "../core/device.ts";
 import { copySeeds, fits } from "../invites/invites.ts";
-import { keysToHand } from "../core/key-record.ts";
+import { hashOf, keysToHand } from "../core/key-record.ts";
 import { type Observable, Soon } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
@@ -30,6 +30,7 @@ import { isRevokedDevice, isRevokedLog } from "@skein/shared/space/membership-re
 import type { Deferral, Offer } from "./judge-offer.ts";
 import { pendingReadmissions, readmissionId } from "./readmissions.ts";
 import { WaitingOffers } from "./waiting-offers.ts";
+import { loggedEpochs } from "../devices/personal-keys.ts";
 
 export interface HandingOverHost {
   readonly device: Device;
@@ -104,6 +105,7 @@ export class HandingOver {
       const undo = [core.membership.subscribe(ask), core.registersVersion.subscribe(ask)];
       const { kind } = core.record.get();
       if (kind === "personal") undo.push(core.onApplied.on(reconsider));
+      else if (kind !== "shared") undo.push(core.onApplied.on(ask));
       undo.push(core.record.subscribe(reconsider));
       this.#followed.set(core, undo);
     }
@@ -248,10 +250,11 @@ export class HandingOver {
   ): Promise<Handover | undefined> {
     const { suite, env } = this.#host.device;
     const [member, admission] = returning ?? [];
-    const outside = recipientsOutside(core, conversation, member);
     const inviteSeed = readmissionId(admission);
     const key = [core.replica, conversation.replica, member].join();
     const record = conversation.record.get();
+    const outside = recipientsOutside(core, conversation, member);
+    const membership = conversation.membership.get();
     // After its keys have changed they are handed over anew.
     const devices = [
       countOfKeys(record),
@@ -263,6 +266,12 @@ export class HandingOver {
     if (before?.devices === devices) return before.handover;
     const { seeds, kind } = record;
     if (kind !== "private" && kind !== "direct") return undefined;
+    // Rotated keys can arrive before the revocation that caused them.
+    const isExplained =
+      record.certificates.length === 1 ||
+      (await loggedEpochs(conversation)).get(hashOf(suite, record.certificates.at(-1))) !==
+        undefined;
+    if (!isExplained || membership !== conversation.membership.get()) return before?.handover;
     const handover = await sealHandover(
       suite,
       env.random,

@@ -12,6 +12,7 @@ import type { SpaceRecord } from "../core/space-records.ts";
 import { namesakesIn } from "../members/safety.ts";
 import { preferencesOf } from "../push/recipients.ts";
 import { outdatedDevices } from "../core/features.ts";
+import { ownRevoked } from "../devices/personal-keys.ts";
 
 const contexts = new WeakMap<OpenSpace, IdleContext>();
 
@@ -37,10 +38,21 @@ export class IdleContext {
         core.device.privacy.sharing(core.tag),
         settings.get(deviceKey(core.identity().deviceId)),
         core.registersVersion,
+        settings.core.membership,
       ],
       ({ relays, left, removed }, ends, sharing, notifies) => {
         const usesPush = preferencesOf(core, core.me).some(({ target }) => target !== undefined);
-        return JSON.stringify([relays, left, removed, ends?.atMs, sharing, notifies, usesPush]);
+        const revoked = ownRevoked(settings.core).map(({ device }) => device);
+        return JSON.stringify([
+          relays,
+          left,
+          removed,
+          ends?.atMs,
+          sharing,
+          notifies,
+          usesPush,
+          ...revoked,
+        ]);
       },
     );
     this.#members = derived(

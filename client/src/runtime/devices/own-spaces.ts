@@ -27,7 +27,12 @@ import { type Observable, sameValue, Soon } from "../../platform/observable.ts";
 import { awaitsAddress, movedRecord } from "../relays/moved-record.ts";
 import { tellOfDevice } from "./own-devices.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import { cancelForgedSignOuts, mustSignOut, updateCustody } from "./device-requests.ts";
+import {
+  cancelForgedSignOuts,
+  hasErasedItself,
+  mustSignOut,
+  updateCustody,
+} from "./device-requests.ts";
 import { updateAdminKey } from "./personal-keys.ts";
 import { reopenSpace, retainSpace } from "./retained-spaces.ts";
 import { mayListKeys } from "./safe-listing.ts";
@@ -37,6 +42,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { trackTask } from "../core/pending-work.ts";
+import { markIfNew } from "./own-revocations.ts";
 
 /** How the person is called, on all their devices. */
 const nameKey = "name";
@@ -281,10 +287,12 @@ export class OwnSpaces {
     const isSafe = await mayListKeys({
       ...{ tag, record, personal: personal.core },
       ...{ cores: this.#cores.get(), status: this.#host.status.get() },
+      isErased: (device) => hasErasedItself(personal, device),
       isUpdate: record.isAnew !== true && listedIn(personal, tag) !== undefined,
     });
     if (!isSafe) return false;
     this.#withheld.delete(tag);
+    if (record.within === undefined) await markIfNew(personal, tag);
     await personal.set(ownSpaceKey(tag), encodeOwnSpace(space));
     return true;
   }

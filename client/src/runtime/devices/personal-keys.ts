@@ -20,7 +20,11 @@ import type { SpaceRecord } from "../core/space-records.ts";
 export const ownRevoked = ({ membership, me }: SpaceCore): readonly RevokedDevice[] =>
   revokedDevices(membership.get()).filter(({ member }) => member === me);
 
-export async function loggedEpochs({ device, tag, documents }: SpaceCore): Promise<Epochs> {
+interface MembershipLog extends Pick<SpaceCore, "device" | "tag"> {
+  readonly documents: Pick<SpaceCore["documents"], "membership">;
+}
+
+export async function loggedEpochs({ device, tag, documents }: MembershipLog): Promise<Epochs> {
   const epochs = new Epochs(device.suite);
   for (const each of await device.models.operations(tag, documents.membership)) epochs.hear(each);
   return epochs;

@@ -2,13 +2,16 @@
  * Decides when a space's keys may be written to the personal space. An entry is never encrypted
  * again, so a device that has missed a revocation would leave them readable by the revoked device.
  */
-import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
 import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
+import { knownDocument } from "@skein/shared/log/known-document.ts";
+import type { Epoch } from "@skein/shared/space/epochs.ts";
 import { hashOf, shownKeys } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { isPersonalSafe, loggedEpochs, ownRevoked } from "./personal-keys.ts";
+import { supports } from "../core/features.ts";
 
 export interface Listing {
   readonly personal: SpaceCore;
@@ -18,6 +21,7 @@ export interface Listing {
   readonly record: SpaceRecord;
   /** The list has earlier keys of this space. */
   readonly isUpdate: boolean;
+  readonly isErased: (device: DeviceId) => boolean;
 }
 
 export async function mayListKeys(listing: Listing): Promise<boolean> {
@@ -27,14 +31,26 @@ export async function mayListKeys(listing: Listing): Promise<boolean> {
   const isNeededNow = (link?.peers.direct.length ?? 0) > 0 || record.left === "putting away";
   if (link?.network.kind !== "connected" && !isNeededNow) return false;
   // Rotated keys can arrive before the revocation that caused them.
-  const core = cores.find((each) => each.tag === tag);
   const { certificates } = shownKeys(record);
-  if (isUpdate && core !== undefined && certificates.length > 1) {
-    const newest = hashOf(core.device.suite, certificates.at(-1));
-    if ((await loggedEpochs(core)).get(newest) === undefined) return false;
+  if (isUpdate && certificates.length > 1) {
+    const { device } = personal;
+    const documents = { membership: knownDocument(device.suite, tag, "membership") };
+    const epochs = await loggedEpochs({ device, tag, documents });
+    const epoch = epochs.get(hashOf(device.suite, certificates.at(-1)));
+    if (epoch === undefined || isDeniedToReader(listing, epoch)) return false;
   }
   const knowsAll = cores
     .flatMap(ownRevoked)
     .every(({ member, device }) => isRevokedDevice(personal.membership.get(), member, device));
   return knowsAll && isPersonalSafe(personal);
+}
+
+/** Whether the rotation left out a device that still reads the personal space. */
+function isDeniedToReader({ personal, isErased }: Listing, { denials = [], held }: Epoch): boolean {
+  const readers = personal.membership.get().members.get(personal.me)?.replicas ?? [];
+  return denials.some(({ device, reason }) => {
+    const reader = readers.find((each) => each.device === device);
+    if (reader === undefined || held.has(device)) return false;
+    return reason !== "outdated" || !(isErased(device) || supports(personal, reader, "revocation"));
+  });
 }

@@ -16,17 +16,13 @@ import {
   revokedDevices,
 } from "@skein/shared/space/membership-revocation.ts";
 import type { RevokedDevice } from "@skein/shared/space/membership.ts";
-import { derived, type Observable, sameValue } from "../../platform/observable.ts";
+import { derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
 import { advertiseFeatures, outdatedDevices } from "../core/features.ts";
 import { trackWork } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { changeAgainMs, never, soonMs } from "./key-options.ts";
-
-interface OwnRevocations {
-  readonly changed: Observable<unknown>;
-  concerning(core: SpaceCore): readonly RevokedDevice[];
-  isDisowned(entry: string): boolean;
-}
+import type { PersonalSettings } from "../core/settings.ts";
+import { OwnRevocations } from "../devices/own-revocations.ts";
 
 interface DeliveryOptions {
   readonly core: SpaceCore;
@@ -43,7 +39,7 @@ export class RevocationDelivery {
   readonly outdated: Observable<unknown>;
   readonly #options: DeliveryOptions;
   readonly #undo: (() => void)[];
-  #own: OwnRevocations | undefined;
+  #own: Observable<OwnRevocations | undefined> | undefined;
   #dueAtMs = never;
   #isWriting = false;
 
@@ -60,9 +56,9 @@ export class RevocationDelivery {
     );
   }
 
-  start(own: OwnRevocations): void {
-    this.#own = own;
-    this.#undo.push(own.changed.subscribe(() => this.#check()));
+  start(personal: Observable<PersonalSettings | undefined>): void {
+    this.#own = derived([personal], (settings) => settings && new OwnRevocations(settings));
+    this.#undo.push(nested(this.#own, (own) => own?.changed).subscribe(() => this.#check()));
     this.#check();
   }
 
@@ -119,7 +115,7 @@ export class RevocationDelivery {
     const here = revokedDevices(membership);
     const published = ({ member, device }: RevokedDevice): RevokedDevice | undefined =>
       here.find((each) => each.member === member && each.device === device);
-    const own = (this.#own?.concerning(core) ?? []).filter(
+    const own = (this.#own?.get()?.concerning(core) ?? []).filter(
       (each) => published(each)?.isConfirmed !== true,
     );
     if (me.role !== "owner" || me.hasLeft || !core.mayWrite) return own;
@@ -134,11 +130,13 @@ export class RevocationDelivery {
 
   async #publish(revoked: RevokedDevice): Promise<void> {
     const { core } = this.#options;
+    const own = this.#own?.get();
+    await own?.ready;
     const operations = revocationOperations(
       revoked,
       core.membership.get(),
       core.vector.get(),
-      ({ entry }) => revoked.member === core.me && this.#own?.isDisowned(entry) !== true,
+      ({ entry }) => revoked.member === core.me && own?.isDisowned(entry) !== true,
     );
     if (!core.mayWrite) return this.#publishAsReader(operations);
     const written = await Promise.all(operations.map((each) => core.appendMembership(each)));

@@ -87,3 +87,6 @@ const revokedCount = ({ membership }: SpaceCore, id: MemberId): number =>
   (membership.get().revoked ?? []).filter(
     ({ member, replicas }) => member === id && replicas.length > 0,
   ).length;
+
+export const hasRevokedDevices = ({ membership }: SpaceCore): Observable<boolean> =>
+  derived([membership], ({ revoked = [] }) => revoked.length > 0);

@@ -15,7 +15,7 @@ import type { Device } from "../core/device.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { LeaderStatus } from "../core/status.ts";
-import { blockedIds, ownPreferences } from "./own-preferences.ts";
+import { blockedIds, ownPreferences, revokedWithPush } from "./own-preferences.ts";
 import { preferencesOf, subscribedSpaceOf } from "./recipients.ts";
 import { isTemporary, requestPush } from "./relay-request.ts";
 import { RetryingTask } from "./retrying-task.ts";
@@ -109,6 +109,7 @@ export class LeaderPush {
       // Users without push disclose no preferences.
       const isNeeded =
         target !== undefined ||
+        revokedWithPush(core).length > 0 ||
         preferencesOf(subscribedSpaceOf(core), core.me).some((each) => each.target !== undefined);
       publish(
         tag,

@@ -1,3 +1,4 @@
+import type { DeviceId } from "@skein/shared/id/id.ts";
 import { levelOf, quietKey } from "../../model/settings/notify-settings.ts";
 import type { PushPreferences } from "../../model/settings/push-preferences.ts";
 import type { PersonalSettings } from "../core/settings.ts";
@@ -8,6 +9,12 @@ import { blockKey } from "../../model/settings/blocking.ts";
 
 /** Of each list, so that both fit a register. */
 const channelsMax = 1_500;
+
+/** Senders on 0.2.0 know no revocations, so these devices are published as signed out. */
+export const revokedWithPush = ({ membership, me, board }: SpaceCore): readonly DeviceId[] =>
+  (membership.get().revoked ?? []).flatMap(({ member, device, replicas }) =>
+    member === me && replicas.some(({ replica }) => board.pushes.has(replica)) ? [device] : [],
+  );
 
 /** The user's personal settings, as far as senders in this space need them. */
 export function ownPreferences(
@@ -32,23 +39,23 @@ export function ownPreferences(
   const members =
     core.record.get().within === undefined ? [...core.membership.get().members.keys()] : [];
   const blocked = members.filter((member) => core.rules.isBlocked(member)).reverse();
+  const revoked = revokedWithPush(core);
   const keys = [
     quietKey,
     ...members.map(blockKey),
     ...levels,
-    ...devices.map(outKey),
-    ...devices.map(goneKey),
+    ...[...devices, ...revoked].flatMap((device) => [outKey(device), goneKey(device)]),
   ];
   return {
     // A device that knows more changes arrives at a higher sum.
-    version: keys.reduce((sum, key) => sum + (settings.written(key)?.lamport ?? 0), 0),
+    version: keys.reduce((sum, key) => sum + (settings.written(key)?.lamport ?? 0), revoked.length),
     muted: channelsAt("none", "left"),
     mentionsOnly: channelsAt("mentions"),
     ...(members.length > 0 && {
       filter: blockFilter(core.device.privacy.blockSecret + core.tag, blocked),
     }),
     quiet: all.get(quietKey) ?? "",
-    signedOut: devices.filter((device) => isSignedOut(all, device)),
+    signedOut: [...devices.filter((device) => isSignedOut(all, device)), ...revoked],
   };
 }
 

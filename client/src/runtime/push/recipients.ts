@@ -1,5 +1,6 @@
 /** Which devices can be woken for a space, according to the members' `push` registers. */
 import type { DeviceId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
 import {
   decodePreferences,
   type PushPreferences,
@@ -47,6 +48,7 @@ export function recipientsIn(core: SpaceCore): Recipient[] {
         (space === core ? newest : preferencesOf(core, member)[0]) ?? {};
       return published.flatMap(({ device, target }) => {
         if (target === undefined || newest.signedOut.includes(device)) return [];
+        if (isRevokedDevice(core.membership.get(), member, device)) return [];
         const replica = replicas.findLast((each) => each.device === device)?.replica;
         return [
           {

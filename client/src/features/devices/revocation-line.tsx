@@ -1,0 +1,106 @@
+/** Tells members that a revoked device may still read the open space, and lets an owner end that. */
+import { type ReactNode, useMemo, useState } from "react";
+import { X } from "lucide-react";
+import { namesInWords } from "../../model/text/list-words.ts";
+import type { RevocationState } from "../../runtime/api/revocation.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { useLate, useMaybeObservable, useObservable } from "../../ui/observable.ts";
+import { Shape } from "../../ui/shape.tsx";
+import { useAction } from "../../ui/use-action.ts";
+import { useApp } from "../common/app-context.ts";
+import { BarLine } from "../common/bar-line.tsx";
+import { waitWords } from "./revocation-words.ts";
+import { useRevocations } from "./use-revocations.ts";
+
+export function RevocationLine({ space }: { readonly space: Space }): ReactNode {
+  const revocations = useRevocations();
+  const source = useMemo(() => revocations?.inSpace(space.tag), [revocations, space]);
+  const status = useMaybeObservable(source);
+  const isOwner = useObservable(space.myRole) === "owner";
+  const [closed, setClosed] = useState<readonly string[]>([]);
+  const [excluding, setExcluding] = useState<RevocationState["waitsFor"]>();
+  const key = `${space.tag} ${status?.of.join()}`;
+  return (
+    <>
+      {status !== undefined && status.state !== "done" && !closed.includes(key) && (
+        <LateLine>
+          <Shape of="alert" />
+          <span className="trouble-words">
+            <b>Revocation pending.</b> A device that <bdi>{namesInWords(status.of)}</bdi> revoked
+            may still read what is written here. {waitWords(status)}
+          </span>
+          {isOwner && status.state === "outdated" && (
+            <Button size="small" onPress={() => setExcluding(status.waitsFor)}>
+              Exclude older devices …
+            </Button>
+          )}
+          <IconButton label="Close" onPress={() => setClosed([...closed, key])}>
+            <X aria-hidden />
+          </IconButton>
+        </LateLine>
+      )}
+      {excluding !== undefined && (
+        <ExcludeDialog space={space} members={excluding} onClose={() => setExcluding(undefined)} />
+      )}
+    </>
+  );
+}
+
+/** Every later rotation is pending for a moment too. */
+function LateLine({ children }: { readonly children: ReactNode }): ReactNode {
+  return useLate(1_500) && <BarLine weight="serious">{children}</BarLine>;
+}
+
+interface ExcludeProps {
+  readonly space: Space;
+  readonly members: RevocationState["waitsFor"];
+  readonly onClose: () => void;
+}
+
+function ExcludeDialog({ space, members, onClose }: ExcludeProps): ReactNode {
+  const app = useApp();
+  const { busy, failed, run } = useAction(async () => {
+    const revocations = await app.revocations();
+    await revocations.excludeOutdated(
+      space.tag,
+      members.map(({ id }) => id),
+    );
+    onClose();
+  });
+  return (
+    <Dialog title="Exclude older devices?" onClose={onClose}>
+      <div className="dialog-content">
+        <p>
+          Older versions of Skein pass keys to revoked devices. To finish the revocation now, change
+          the keys without the older devices of{" "}
+          <bdi>
+            {namesInWords(
+              members.map(({ name }) => name),
+              Infinity,
+            )}
+          </bdi>
+          .
+        </p>
+        <p>
+          Those devices stop syncing{" "}
+          {space.within === undefined
+            ? "this space, and your conversations here that have a pending revocation"
+            : "this conversation"}
+          . They lose nothing, and catch up once they are updated and an owner is online. They
+          cannot show the reason, so ask these people to update first.
+        </p>
+        {failed && (
+          <p className="field-problem">The keys could not be changed. Please try again.</p>
+        )}
+        <div className="dialog-actions">
+          <Button onPress={onClose}>Cancel</Button>
+          <Button look="danger" isBusy={busy} onPress={run}>
+            Exclude
+          </Button>
+        </div>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,78 @@
+/** For one of the user's devices: its recent changes before it is revoked, and the progress afterwards. */
+import { type ReactNode, useEffect, useMemo, useState } from "react";
+import type { DeviceId } from "@skein/shared/id/id.ts";
+import { counted } from "../../model/text/list-words.ts";
+import type { DeviceAct } from "../../runtime/api/revocation.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Switch } from "../../ui/field.tsx";
+import { useMaybeObservable, useNow } from "../../ui/observable.ts";
+import { agoWords } from "../../ui/time-words.ts";
+import { actWords, waitWords } from "./revocation-words.ts";
+import { useRevocations } from "./use-revocations.ts";
+import "./revocation-progress.css";
+
+export function RevocationReview({ device }: { readonly device: DeviceId }): ReactNode {
+  const revocations = useRevocations();
+  const nowMs = useNow(60_000);
+  const [acts, setActs] = useState<readonly DeviceAct[]>([]);
+  useEffect(() => {
+    if (revocations === undefined) return;
+    attempt(revocations.review(device).then(setActs), "Its recent changes could not be listed.");
+  }, [revocations, device]);
+  if (revocations === undefined || acts.length === 0) return null;
+  const choose = async (id: string, isUndone: boolean): Promise<void> => {
+    await revocations.setUndone(id, isUndone);
+    setActs((all) => all.map((act) => (act.id === id ? { ...act, isUndone } : act)));
+  };
+  return (
+    <section className="field" aria-label="Undo changes that you did not make">
+      <h3 className="field-label">Undo changes that you did not make</h3>
+      <ul className="revocation-rows">
+        {acts.map((act) => (
+          <li key={act.id}>
+            <Switch
+              isOn={act.isUndone}
+              onChange={(isOn) => attempt(choose(act.id, isOn), "That could not be saved.")}
+            >
+              <span className="revocation-row">
+                {actWords(act)}
+                <span className="text-aside">
+                  <bdi>{act.where}</bdi>
+                  {act.atMs !== undefined && `, ${agoWords(act.atMs, nowMs)}`}
+                </span>
+              </span>
+            </Switch>
+          </li>
+        ))}
+      </ul>
+      <p className="field-hint">Undoing an invite removes the people who joined by it.</p>
+    </section>
+  );
+}
+
+export function RevocationProgress({ device }: { readonly device: DeviceId }): ReactNode {
+  const revocations = useRevocations();
+  const source = useMemo(() => revocations?.progress(device), [revocations, device]);
+  const rows = useMaybeObservable(source) ?? [];
+  if (rows.length === 0) return null;
+  const listed = rows.filter(({ isConversation, state }) => !isConversation || state !== "done");
+  return (
+    <ul className="revocation-rows" aria-label="Revocation progress">
+      {listed.map((row) => (
+        <li key={row.space} className="revocation-row">
+          <bdi>{row.name}</bdi>
+          <span className="text-aside">
+            {row.state !== "done" && <b>Revocation pending. </b>}
+            {waitWords(row)}
+          </span>
+        </li>
+      ))}
+      {listed.length < rows.length && (
+        <li className="revocation-row">
+          {counted(rows.length - listed.length, "conversation")}
+          <span className="text-aside">{waitWords({ state: "done", waitsFor: [] })}</span>
+        </li>
+      )}
+    </ul>
+  );
+}

@@ -1,0 +1,14 @@
+import { useEffect, useState } from "react";
+import type { Revocations } from "../../runtime/api/revocation.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { useApp } from "../common/app-context.ts";
+
+/** Undefined while it loads. */
+export function useRevocations(): Revocations | undefined {
+  const app = useApp();
+  const [revocations, setRevocations] = useState<Revocations>();
+  useEffect(() => {
+    attempt(app.revocations().then(setRevocations), "Revoked devices could not be checked.");
+  }, [app]);
+  return revocations;
+}

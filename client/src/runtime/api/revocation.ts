@@ -1,0 +1,57 @@
+/** What views know of device revocations in spaces and conversations. */
+import type { DeviceId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { Observable } from "../../platform/observable.ts";
+import type { Role } from "./members.ts";
+
+export interface Revocations {
+  /** The recent membership changes made on one of the user's devices, newest first in each space. */
+  review(device: DeviceId): Promise<readonly DeviceAct[]>;
+  /** Takes effect when the device is revoked, and not afterwards. */
+  setUndone(act: string, isUndone: boolean): Promise<void>;
+  /** One row for each space and conversation that the user's revoked device could read. */
+  progress(device: DeviceId): Observable<readonly RevocationRow[]>;
+  /** Covers the revoked devices of all members. Undefined if there are none. */
+  inSpace(space: SpaceTag): Observable<SpaceRevocation | undefined>;
+  /**
+   * Rotates the keys without these members' older devices, in a space and in the user's conversations
+   * there. Rejects unless this device has an owner's keys.
+   */
+  excludeOutdated(space: SpaceTag, members: readonly MemberId[]): Promise<void>;
+}
+
+export interface DeviceAct {
+  readonly id: string;
+  /** The name of the space or conversation. */
+  readonly where: string;
+  readonly kind: "invited" | "let in" | "given role" | "removed";
+  readonly role: Role | undefined;
+  /** Whom it was about. For an invite, who has joined by it. */
+  readonly names: readonly string[];
+  /** By that device's clock. */
+  readonly atMs: number | undefined;
+  readonly isUndone: boolean;
+}
+
+export interface RevocationState {
+  /**
+   * - `sending`: this device has yet to deliver the revocation or new keys.
+   * - `owner`: one of `waitsFor` has to connect and rotate the keys.
+   * - `outdated`: all of `waitsFor` have to update a device.
+   * - `away`: the space is put away on this device.
+   */
+  readonly state: "sending" | "owner" | "outdated" | "away" | "done";
+  readonly waitsFor: readonly { readonly id: MemberId; readonly name: string }[];
+}
+
+export interface RevocationRow extends RevocationState {
+  readonly space: SpaceTag;
+  readonly name: string;
+  readonly isConversation: boolean;
+}
+
+export interface SpaceRevocation extends RevocationState {
+  /** Names of the members whose revoked device may still have access. */
+  readonly of: readonly string[];
+  /** Names of the members with a device that gets no keys until it updates. */
+  readonly excluded: readonly string[];
+}

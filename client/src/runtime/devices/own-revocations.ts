@@ -1,0 +1,84 @@
+/** The revocations in the user's personal space, and which of their other spaces each concerns. */
+import { toHex } from "@skein/shared/bytes/bytes.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { isRevokedDevice, isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
+import type { RevokedDevice } from "@skein/shared/space/membership.ts";
+import { ownSpaceKey } from "@skein/shared/space/own-space.ts";
+import { derived, type Observable } from "../../platform/observable.ts";
+import type { PersonalSettings } from "../core/settings.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { ownRevoked } from "./personal-keys.ts";
+import { isByRevoked } from "./signed-settings.ts";
+
+const enteredAfterKey = (tag: SpaceTag): string => `entered-after/${tag}`;
+const disownedKey = (entry: string): string => `disowned/${entry}`;
+
+/** The end of the signature, which the revoked device could not have written in advance. */
+const markOf = ({ proof }: RevokedDevice): string => toHex(proof.subarray(-16));
+
+/**
+ * Call before listing a space's keys. Devices revoked before the first listing never had them, and
+ * revoking those there would close the user's invite link and rotate for nothing.
+ */
+export async function markIfNew(personal: PersonalSettings, tag: SpaceTag): Promise<void> {
+  const revoked = ownRevoked(personal.core);
+  if (revoked.length === 0 || personal.written(ownSpaceKey(tag)) !== undefined) return;
+  await personal.set(enteredAfterKey(tag), revoked.map(markOf).join());
+}
+
+export class OwnRevocations {
+  readonly changed: Observable<unknown>;
+  readonly ready: Promise<void>;
+  readonly #personal: PersonalSettings;
+
+  constructor(personal: PersonalSettings) {
+    const { membership, vector } = personal.core;
+    this.#personal = personal;
+    this.ready = personal.ready;
+    this.changed = derived([membership, vector, personal.changed], () => this.all.length > 0 && {});
+  }
+
+  /** Empty on a device that is revoked itself. */
+  get all(): readonly RevokedDevice[] {
+    const { core } = this.#personal;
+    if (isRevokedLog(core.membership.get(), core.replica)) return [];
+    // Membership is evaluated ahead of the preceding settings, which hold the user's review.
+    return ownRevoked(core).filter(
+      ({ isLogged, since: { id } }) =>
+        !isLogged || id.seq <= (core.vector.get().get(id.replica) ?? 0),
+    );
+  }
+
+  /** Those to publish in that space or conversation. */
+  concerning(core: SpaceCore): readonly RevokedDevice[] {
+    const { within = core.tag } = core.record.get();
+    const wasIn = ({ membership, me }: SpaceCore, { device }: RevokedDevice): boolean =>
+      isRevokedDevice(membership.get(), me, device) ||
+      (membership.get().members.get(me)?.replicas ?? []).some((each) => each.device === device);
+    return this.all.filter(
+      (revoked) =>
+        this.wasListedFor(within, revoked) ||
+        [core, core.outer?.()].some((space) => space !== undefined && wasIn(space, revoked)),
+    );
+  }
+
+  /** Whether the device could read that space's keys in the personal space. */
+  wasListedFor(tag: SpaceTag, revoked: RevokedDevice): boolean {
+    const personal = this.#personal;
+    const key = enteredAfterKey(tag);
+    const isMarked = personal.written(key)?.value.includes(markOf(revoked)) === true;
+    return (
+      personal.written(ownSpaceKey(tag)) !== undefined && (!isMarked || isByRevoked(personal, key))
+    );
+  }
+
+  /** Whether the user chose to void a membership entry, named as in `ActEntry`. */
+  isDisowned(entry: string): boolean {
+    const key = disownedKey(entry);
+    return this.#personal.bytesOf(key) !== undefined && !isByRevoked(this.#personal, key);
+  }
+
+  setDisowned(entry: string, isDisowned: boolean): Promise<void> {
+    return this.#personal.set(disownedKey(entry), isDisowned ? "1" : "");
+  }
+}

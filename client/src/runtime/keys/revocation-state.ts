@@ -1,0 +1,115 @@
+/** How far the revocations in one space have come. */
+import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
+import { devicesToDeny, protectionFrom } from "@skein/shared/space/denials.ts";
+import type { Epoch, Epochs } from "@skein/shared/space/epochs.ts";
+import type { RevokedDevice } from "@skein/shared/space/membership.ts";
+import { Cell, derived, type Observable, Soon } from "../../platform/observable.ts";
+import type { RevocationState, SpaceRevocation } from "../api/revocation.ts";
+import { hashOf } from "../core/key-record.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { readEpochs } from "./key-change.ts";
+import { hasVoidRecipient, revocationPlan } from "./revocation-plan.ts";
+
+const readAfterMs = 20;
+const watches = new WeakMap<SpaceCore, RevocationWatch>();
+
+export class RevocationWatch {
+  readonly changed: Observable<unknown>;
+  readonly #core: SpaceCore;
+  /** Read only once the space has a revocation. */
+  readonly #epochs = new Cell<Epochs | undefined>(undefined);
+
+  /** It lives as long as the core. */
+  static of(core: SpaceCore): RevocationWatch {
+    const watch = watches.get(core) ?? new RevocationWatch(core);
+    watches.set(core, watch);
+    return watch;
+  }
+
+  private constructor(core: SpaceCore) {
+    const { membership, record, sent, registersVersion, device, tag } = core;
+    const outer = core.outer?.() ?? core;
+    this.#core = core;
+    this.changed = derived(
+      [membership, record, sent, registersVersion, outer.registersVersion, this.#epochs],
+      () => ({}),
+    );
+    const report = (error?: unknown): void => device.troubles.storage(`epochs ${tag}`, error);
+    const read = Soon.serial(readAfterMs, () =>
+      readEpochs(core)
+        .then((epochs) => this.#epochs.set(epochs))
+        .then(report, report),
+    );
+    const refresh = (): void => {
+      if (devicesToDeny(membership.get()).length > 0) read.ask();
+    };
+    membership.subscribe(refresh);
+    core.onMissed.on(refresh);
+    core.onApplied.on((entries) => {
+      if (entries.some(({ document }) => document === core.documents.membership)) refresh();
+    });
+    refresh();
+  }
+
+  /** Whether the user is still a member, so that this device learns of rotations. */
+  get isActive(): boolean {
+    const { left, removed } = this.#core.record.get();
+    return removed === undefined && (left === undefined || left === "putting away");
+  }
+
+  ofOwn(device: DeviceId): RevocationState {
+    const { membership, me, log, sent } = this.#core;
+    const revoked = devicesToDeny(membership.get()).find(
+      (each) => each.member === me && each.device === device,
+    );
+    const { replica, seq = 0 } = revoked?.since.id ?? {};
+    const isUnsent = replica === log && seq > sent.get().sentTo;
+    if (revoked?.isConfirmed !== true || isUnsent || this.#epochs.get() === undefined) {
+      return { state: "sending", waitsFor: [] };
+    }
+    return this.#stateOf([revoked]);
+  }
+
+  ofAll(): SpaceRevocation | undefined {
+    const core = this.#core;
+    const revoked = devicesToDeny(core.membership.get());
+    if (revoked.length === 0 || !this.isActive || this.#epochs.get() === undefined)
+      return undefined;
+    const pending = revoked.filter((each) => this.#stateOf([each]).state !== "done");
+    const { excluded } = revocationPlan(core, core.membership.get(), this.#newest);
+    const names = (ids: Iterable<MemberId>): string[] =>
+      Array.from(new Set(ids), (id) => core.nameOf(id));
+    return {
+      ...this.#stateOf(revoked),
+      of: names(pending.map(({ member }) => member)),
+      excluded: names(excluded.values()),
+    };
+  }
+
+  get #newest(): Epoch | undefined {
+    const { device, record } = this.#core;
+    return this.#epochs.get()?.get(hashOf(device.suite, record.get().certificates.at(-1)));
+  }
+
+  #stateOf(revoked: readonly RevokedDevice[]): RevocationState {
+    const core = this.#core;
+    const [membership, epoch] = [core.membership.get(), this.#newest];
+    const waiting = (
+      state: RevocationState["state"],
+      ids: readonly MemberId[] = [],
+    ): RevocationState => ({
+      state,
+      waitsFor: ids.map((id) => ({ id, name: core.nameOf(id) })),
+    });
+    const { outdated } = revocationPlan(core, membership, epoch);
+    if (outdated.length > 0) return waiting("outdated", outdated);
+    const isRotated =
+      revoked.every((each) => protectionFrom(membership, epoch, each) === "final") &&
+      !hasVoidRecipient(membership, epoch);
+    if (isRotated) return waiting(core.record.get().ahead === undefined ? "done" : "sending");
+    const owners = [...membership.members.values()].flatMap(({ id, role, hasLeft }) =>
+      role === "owner" && !hasLeft ? [id] : [],
+    );
+    return owners.includes(core.me) ? waiting("sending") : waiting("owner", owners);
+  }
+}

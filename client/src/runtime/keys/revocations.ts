@@ -1,0 +1,117 @@
+/** Implements `Revocations` of api/revocation.ts. Loaded on demand. */
+import type { DeviceId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import { derived, each, nested, type Observable, sameValue } from "../../platform/observable.ts";
+import type { SpacePutAway } from "../api/app.ts";
+import type { DeviceAct, RevocationRow, Revocations, SpaceRevocation } from "../api/revocation.ts";
+import type { IdleConversations } from "../conversations/idle-conversations.ts";
+import { outdatedDevices } from "../core/features.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { personalSpace, type SpaceDirectory } from "../core/space-directory.ts";
+import { OwnRevocations } from "../devices/own-revocations.ts";
+import { recentActs } from "./device-acts.ts";
+import { changeMember } from "./key-change.ts";
+import { RevocationWatch } from "./revocation-state.ts";
+
+interface Directory extends SpaceDirectory {
+  readonly idle: IdleConversations | undefined;
+  readonly away: Observable<readonly SpacePutAway[]>;
+}
+
+export class LiveRevocations implements Revocations {
+  readonly #held: Directory;
+  readonly #own: OwnRevocations;
+  /** Spaces and conversations, including idle ones. */
+  readonly #cores: Observable<readonly SpaceCore[]>;
+
+  static async open(held: Directory): Promise<Revocations> {
+    await Promise.all([held.whole, held.personal.get()?.ready]);
+    return new LiveRevocations(held);
+  }
+
+  private constructor(held: Directory) {
+    this.#held = held;
+    this.#own = new OwnRevocations(personalSpace(held)[1]);
+    this.#cores = derived([held.all], (open) => [
+      ...open.map(({ core }) => core),
+      ...Array.from(held.idle?.all.values() ?? [], (idle) => idle.core()),
+    ]);
+  }
+
+  async review(device: DeviceId): Promise<readonly DeviceAct[]> {
+    const bySpace = this.#cores.get().map(async (core) =>
+      (await recentActs(core, device)).map((act) => ({
+        ...act,
+        where: nameOf(core),
+        isUndone: this.#own.isDisowned(act.id),
+      })),
+    );
+    return (await Promise.all(bySpace)).flat();
+  }
+
+  setUndone(act: string, isUndone: boolean): Promise<void> {
+    return this.#own.setDisowned(act, isUndone);
+  }
+
+  progress(device: DeviceId): Observable<readonly RevocationRow[]> {
+    const own = this.#own;
+    const rowsOf = (core: SpaceCore): readonly RevocationRow[] => {
+      const watch = RevocationWatch.of(core);
+      if (!watch.isActive || !own.concerning(core).some((one) => one.device === device)) return [];
+      const isConversation = core.record.get().within !== undefined;
+      return [{ space: core.tag, name: nameOf(core), isConversation, ...watch.ofOwn(device) }];
+    };
+    const held = each(this.#cores, (core) =>
+      derived([RevocationWatch.of(core).changed, own.changed], () => rowsOf(core), sameValue),
+    );
+    return derived(
+      [held, this.#held.away, own.changed],
+      (rows, away) => [
+        ...rows.flat(),
+        ...away
+          .filter(({ tag }) =>
+            own.all.some((one) => one.device === device && own.wasListedFor(tag, one)),
+          )
+          .map(({ tag: space, name }): RevocationRow => ({
+            space,
+            name,
+            isConversation: false,
+            state: "away",
+            waitsFor: [],
+          })),
+      ],
+      sameValue,
+    );
+  }
+
+  inSpace(space: SpaceTag): Observable<SpaceRevocation | undefined> {
+    const watch = derived([this.#held.cores], () => {
+      const core = this.#held.core(space);
+      return core && RevocationWatch.of(core);
+    });
+    return derived([nested(watch, (one) => one?.changed)], () => watch.get()?.ofAll(), sameValue);
+  }
+
+  async excludeOutdated(space: SpaceTag, members: readonly MemberId[]): Promise<void> {
+    if (this.#held.space(space)?.core.record.get().seeds.role !== "owner") {
+      throw new Error("only an owner can exclude devices");
+    }
+    for (const core of this.#cores.get()) {
+      if (core.tag !== space && core.record.get().within !== space) continue;
+      await core.ready;
+      const isAffected = outdatedDevices(core, "revocation").some(({ member }) =>
+        members.includes(member),
+      );
+      if (!isAffected || !core.mayWrite) continue;
+      this.#held.idle?.wake(core.tag);
+      await changeMember(core, undefined, false, members);
+    }
+  }
+}
+
+function nameOf(core: SpaceCore): string {
+  const { kind, name } = core.record.get();
+  const { spaceName = name, members } = core.membership.get();
+  if (kind !== "direct") return spaceName || "A private channel";
+  const others = [...members.keys()].filter((id) => id !== core.me).map((id) => core.nameOf(id));
+  return others.length === 0 ? "A conversation" : `Conversation with ${others.join(", ")}`;
+}
