@@ -79,9 +79,12 @@ it("moves what a newcomer wrote offline below the history, with edits, replies a
   await ben.channel.post("helo");
   await ben.channel.edit(await keyOf(ben, "helo"), "hello");
   await ben.channel.post("anyone?", await keyOf(ben, "hello"), [file]);
-  await keyOf(ben, "anyone?");
+  const message = ben.channel.nameOf(await keyOf(ben, "anyone?")) ?? "";
+  ben.channel.changeDraft({ edit: { message, text: "anybody?" } });
   await tab.app.setOffline(false);
   await expectShown([ana, ben], [...history, "hello", "anyone?"]);
+  expect(ben.channel.draft.get().edit?.text).toBe("anybody?");
+  expect(ben.channel.draftAbout.get()?.text).toBe("anyone?");
   const theirs = await ana.space.files();
   theirs.fetch(object);
   await vi.waitFor(async () => {

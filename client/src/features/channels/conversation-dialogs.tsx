@@ -27,6 +27,9 @@ export function ConverseDialog({
   const known = useObservable(space.conversations).find((row) => row.space === conversation);
   const removed = useMaybeObservable(known && app.space(known.space)?.removedMembers) ?? [];
   const former = [...(known?.gone ?? []), ...removed.map(({ id }) => id)];
+  const blocked = useObservable(space.blocked);
+  const isBlocked =
+    known === undefined && chosen.size > 0 && [...chosen].every((id) => blocked.has(id));
   const submit = async () => {
     const others = [...chosen];
     if (known === undefined) {
@@ -51,7 +54,7 @@ export function ConverseDialog({
       <Form
         className="dialog-content"
         onSubmit={() => {
-          if (chosen.size !== 0) run();
+          if (chosen.size !== 0 && !isBlocked) run();
         }}
       >
         <MemberPicker
@@ -71,7 +74,12 @@ export function ConverseDialog({
         {failed && (
           <p className="field-problem">That could not be saved on this device. Please try again.</p>
         )}
-        <SubmitAction isDisabled={chosen.size === 0} isBusy={busy}>
+        {isBlocked && (
+          <p className="field-problem">
+            You blocked them. Unblock them in Members to write to them.
+          </p>
+        )}
+        <SubmitAction isDisabled={chosen.size === 0 || isBlocked} isBusy={busy}>
           {known === undefined ? "Start conversation" : "Add"}
         </SubmitAction>
       </Form>

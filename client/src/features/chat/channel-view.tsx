@@ -377,8 +377,10 @@ function TypingLine({
       ),
     [parts],
   );
+  const blocked = useObservable(useSpace().blocked);
   const names = useShown(everyone, (members) =>
     members
+      .filter(({ id }) => !blocked.has(id))
       .filter(({ typingIn, isMe }) => parts.some(({ id }) => id === typingIn) && !isMe)
       .map(({ name }) => name),
   );

@@ -46,7 +46,7 @@ export function UnlessBlocked({
       <p className="message-marks" id={isShown ? undefined : id}>
         Blocked message
         <BareButton
-          className="message-edited"
+          className="message-edited message-stop"
           excludeFromTabOrder={!isStop}
           onPress={() => setShown(!isShown)}
         >

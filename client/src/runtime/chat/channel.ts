@@ -279,22 +279,20 @@ export class LiveChannel implements OpenChannel {
     const sending = files.map((file, at) => ({ ...file, back: operations.length + at, standsIn }));
     operations.push(...sending.map(encodeFile));
     let days = this.#options.staysDays();
-    const addExpiry = (): { disappears: boolean } => {
+    const addExpiry = (): { disappears: boolean; after: number } => {
       days = this.#options.staysDays();
       if (days > 0) operations.push(encodeAmendment({ kind: "expire", writtenMs: timeMs, days }));
-      return { disappears: days > 0 };
+      return { disappears: days > 0, after: core.catchUp.historyEnd };
     };
-    const deferred = this.#options.catchUpCatalog?.()?.then(addExpiry);
+    const { catchUpCatalog } = this.#options;
+    const waiting = core.catchUp.knowsHistory
+      ? catchUpCatalog?.()
+      : core.catchUp.untilListed().then(catchUpCatalog);
+    const deferred = waiting?.then(addExpiry);
     this.#views.sending.set(key, sending);
     this.#window.write(key, said, timeMs);
     // While it is drawn it is on its way to the disk.
-    const appending = core.append(channel, () => operations, {
-      ...(deferred ? { deferred } : addExpiry()),
-      // Read when the entry is queued, which for a new member is after their introduction.
-      get after() {
-        return core.catchUp.historyEnd;
-      },
-    });
+    const appending = core.append(channel, () => operations, deferred ? { deferred } : addExpiry());
     // Right after whoever calls, so that it is drawn in one with what they do when they are told.
     queueMicrotask(() => this.#changed());
     // It stands there; where that cannot be read it is on its way all the same.
@@ -537,6 +535,7 @@ export class LiveChannel implements OpenChannel {
 
   /** What an entry said has disappeared, or was taken back. */
   async #gone({ replica, seq }: Pick<OpId, "replica" | "seq">): Promise<void> {
+    this.#followCopy({ replica, seq });
     if (isEditOf(this.#options.core, this.draft.get(), { replica, seq })) this.#draft.endEdit();
     this.#amendments.remove(replica, seq);
     const { newest } = this.#window;
@@ -548,6 +547,21 @@ export class LiveChannel implements OpenChannel {
       await this.#pages.around(newest);
     }
     if (wasFirstUnread) await this.#findUnread();
+  }
+
+  /** Points the draft at the copy of a message that was moved below the history (early-posts.ts). */
+  #followCopy({ replica, seq }: Pick<OpId, "replica" | "seq">): void {
+    const { edit, answers } = this.draft.get();
+    if (replica !== this.#options.core.log || (edit ?? answers) === undefined) return;
+    const own = this.#window.messages.filter(({ id }) => id.replica === replica);
+    const old = own.find(({ id }) => id.seq === seq);
+    const copy = own.find(
+      ({ id, timeMs, text }) => id.seq > seq && timeMs === old?.timeMs && text === old.text,
+    );
+    if (old === undefined || copy === undefined) return;
+    const [from, to] = [this.#views.nameOf(old), this.#views.nameOf(copy)];
+    if (edit?.message === from) this.changeDraft({ edit: { ...edit, message: to } });
+    if (answers === from) this.changeDraft({ answers: to });
   }
 
   async #findUnread(): Promise<void> {

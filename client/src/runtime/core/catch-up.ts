@@ -8,12 +8,16 @@ import type { LeaderStatus } from "./status.ts";
 /** Receivers defer an entry whose Lamport time exceeds this for each entry that they have applied. */
 const lamportPerEntryMax = 2 ** 16;
 
+const pollMs = 20;
+const listingMsMax = 5_000;
+
 export class CatchUp {
   readonly isInSync = new Cell(false);
   /** Entries that exist here or at a connected party. The leader knows this sooner than its status says. */
   #countAtLeader: (() => number) | undefined;
   readonly #core: SpaceCore;
   #reported = 0;
+  #isOnline = true;
   #wasInSync = false;
 
   constructor(core: SpaceCore) {
@@ -23,8 +27,13 @@ export class CatchUp {
   /** Returns a function that stops following. */
   follow(status: Observable<LeaderStatus>): () => void {
     const update = (): void => {
-      const { equal = false, missing = 0 } = status.get().spaces.get(this.#core.tag) ?? {};
+      const {
+        equal = false,
+        missing = 0,
+        network = status.get().network,
+      } = status.get().spaces.get(this.#core.tag) ?? {};
       if (missing > 0) this.#reported = entriesWithin(this.#core.vector.get()) + missing;
+      this.#isOnline = network.kind === "connecting" || network.kind === "connected";
       this.#wasInSync ||= equal;
       this.isInSync.set(equal);
     };
@@ -40,6 +49,21 @@ export class CatchUp {
         Math.max(0, ...Array.from(sessions, ({ missing }) => missing)),
       );
     return () => (this.#countAtLeader = undefined);
+  }
+
+  /** False for a new member who has not heard from anybody yet. */
+  get knowsHistory(): boolean {
+    const { record, vector, log } = this.#core;
+    if (this.#wasInSync || record.get().admission.kind !== "joiner") return true;
+    return this.historyEnd > 0 || [...vector.get().keys()].some((each) => each !== log);
+  }
+
+  /** Gives a connection that is under way a moment to list the history. */
+  async untilListed(): Promise<void> {
+    for (let waitedMs = 0; waitedMs < listingMsMax; waitedMs += pollMs) {
+      if (!this.#isOnline || this.knowsHistory) return;
+      await new Promise((done) => setTimeout(done, pollMs));
+    }
   }
 
   /**

@@ -58,7 +58,11 @@ export class ChannelRules {
   }
 
   isByOwner(operation: Stamp): boolean {
-    return this.#terms.isByOwner(this.#core.membership.get(), operation);
+    // Whoever starts a conversation could declare it a shared space in its genesis.
+    return (
+      this.#core.record.get().kind === "shared" &&
+      this.#terms.isByOwner(this.#core.membership.get(), operation)
+    );
   }
 
   isAnnouncementOnly(channel: DocumentId): boolean {

@@ -7,10 +7,12 @@ import { fileKind } from "@skein/shared/chat/file.ts";
 import { postKind } from "@skein/shared/chat/post.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { canBeHollow, makeHollow, readUnhanded } from "@skein/shared/device/hollowing.ts";
-import { type Move, withMessagesMoved } from "@skein/shared/device/snapshot/unsent.ts";
+import { type Move, movedStamp, withMessagesMoved } from "@skein/shared/device/snapshot/unsent.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { tellHollow } from "./hollow-entries.ts";
 import { openOwn } from "./own-entries.ts";
+import { stampOfName } from "../api/chat.ts";
+import { nameOfStamp } from "../messages/message-views.ts";
 
 const pollMs = 20;
 const waitMsMax = 5_000;
@@ -19,16 +21,22 @@ const waitMsMax = 5_000;
 export async function moveEarlyPosts(core: SpaceCore): Promise<void> {
   const { device, tag, catchUp } = core;
   if ((await readUnhanded(device.kv, tag))?.from !== 1) return;
-  const isHistoryKnown = (): boolean =>
-    catchUp.historyEnd > 0 || [...core.vector.get().keys()].some((log) => log !== core.log);
-  await until(() => core.pending === 0 && isHistoryKnown());
+  await until(() => core.pending === 0 && catchUp.knowsHistory);
   const entries = await chatEntries(core);
   if (!entries.some(({ plain, seq }) => plain?.lamport === seq)) return;
   const last = entries.at(-1)?.seq ?? 0;
   await core.untilApplied(last, waitMsMax);
   // Only applied entries can be cancelled.
   if ((core.vector.get().get(core.log) ?? 0) < last) return;
-  await copy(core, entries);
+  const moves = await copy(core, entries);
+  await core.untilApplied(core.head.get(), waitMsMax);
+  // The stored draft may edit or reply to a message that has moved.
+  await device.models.changeDraft(tag, core.documents.general, (draft) =>
+    draft.replaceAll(/\d+@[0-9a-f]{32}:\d+:\d+/g, (name) => {
+      const stamp = stampOfName(name);
+      return stamp ? nameOfStamp(movedStamp(stamp, core.replica, moves)) : name;
+    }),
+  );
   const hollow = await makeHollow(device.kv, device.suite, tag, entries);
   // The copies still need the files.
   tellHollow(
@@ -43,7 +51,7 @@ export async function moveEarlyPosts(core: SpaceCore): Promise<void> {
   );
 }
 
-async function copy(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<void> {
+async function copy(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<Map<number, Move>> {
   const moves = new Map<number, Move>();
   // An interrupted run leaves a post and its copy.
   const copied = new Map<string, Move>();
@@ -65,6 +73,7 @@ async function copy(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<v
     copied.set(name, move);
     moves.set(seq, move);
   }
+  return moves;
 }
 
 /** Those in the general channel, the only one that a newcomer knows. */
