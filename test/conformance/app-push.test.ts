@@ -221,6 +221,22 @@ it("hands over a push before the relay has acknowledged the message", async () =
   disk.resolve();
 });
 
+it("pushes its first message at the next start if it closed before the request", async () => {
+  await closePhone();
+  await untilIdle(ana.browser);
+  const { core } = ana.space;
+  // The sender never hears of the entry, as if the tab had closed just before.
+  vi.spyOn(core.onApplied, "emit").mockReturnValue();
+  const before = core.head.get();
+  await ana.channel.post("Bye");
+  await vi.waitFor(() => expect(core.sent.get().storedTo).toBeGreaterThan(before), eventually);
+  await untilIdle(ana.browser);
+  expect(pushed).toEqual([]);
+  ana.tab.close();
+  ana = await another(ana);
+  await vi.waitFor(() => expect(pushed).toEqual(["Ana in #general|Bye"]), eventually);
+});
+
 it("has the relay hold the push for a device in use, and withdraws it on delivery", async () => {
   await vi.waitFor(
     () =>

@@ -87,6 +87,9 @@ export class PushSender {
         this.#postedTo = Math.max(this.#postedTo, post?.seq ?? 0);
         this.#task.request();
       }),
+      core.registersVersion.subscribe(() => {
+        if (this.#needsCursor) this.#task.request();
+      }),
       core.sent.subscribe(this.#task.request),
       derived([status], () => this.#isConnected).subscribe(() => {
         this.#relayHolds = true;
@@ -105,6 +108,12 @@ export class PushSender {
     return !this.#task.isClosed && this.#status()?.network.kind === "connected";
   }
 
+  /** Stored ahead of the first message, which then does not wait for it. A cursor would keep conversations from idling. */
+  get #needsCursor(): boolean {
+    const { core, within } = this.#space;
+    return !this.#isCursorStored && within === undefined && recipientsIn(core).length > 0;
+  }
+
   get #cursorKey(): readonly string[] {
     return cursorKeyOf(this.#space.core);
   }
@@ -112,12 +121,15 @@ export class PushSender {
   async #run(): Promise<boolean> {
     const { core } = this.#space;
     const from = (this.#cursor ??= await this.#readCursor());
+    if (this.#needsCursor) await this.#moveCursor(from, true);
     const appliedTo = seqOf(core.vector.get(), core.log);
     const to = this.#relayHolds ? appliedTo : Math.min(core.sent.get().storedTo, appliedTo);
     if (from >= Math.min(to, this.#postedTo) || !this.#isConnected) return true;
     const recipients = recipientsIn(core);
-    const planned = recipients.length === 0 ? [] : await this.#plan(from, to, recipients);
-    if (planned.length > 0 && !this.#isCursorStored) await this.#moveCursor(from, true);
+    const [planned] = await Promise.all([
+      recipients.length === 0 ? [] : this.#plan(from, to, recipients),
+      recipients.length > 0 && !this.#isCursorStored ? this.#moveCursor(from, true) : undefined,
+    ]);
     for (const [seq, pushes] of Map.groupBy(planned, (push) => push.seq)) {
       const { now = [], later = [] } = Object.groupBy(pushes, (push) =>
         this.#isInUse(push) ? "later" : "now",
