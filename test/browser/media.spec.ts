@@ -43,6 +43,37 @@ test("a voice message recorded offline on a phone plays and seeks on another dev
   expect(share).toBeCloseTo(0.5);
 });
 
+test("one recording plays at a time, and none while the microphone is on", async ({
+  browser,
+  relay,
+}) => {
+  const { tab } = await arrive(browser, relay, "Ana");
+  const { page } = tab;
+  await tab.createSpace("Garden");
+  await tab.openChannel();
+  // Two minutes of 8-bit silence at 8 kHz.
+  const header =
+    "5249464624a60e0057415645666d74201000000001000100401f0000401f0000010008006461746100a60e00";
+  const buffer = Buffer.concat([Buffer.from(header, "hex"), Buffer.alloc(960_000, 128)]);
+  const players = page.locator("audio.file-player");
+  const playing = () =>
+    players.evaluateAll((all: HTMLAudioElement[]) => all.map(({ paused }) => !paused));
+  for (const [name, expected] of [
+    ["one.wav", [true]],
+    ["two.wav", [false, true]],
+  ] as const) {
+    await page.getByLabel("Files to send").first().setInputFiles({ name, mimeType: "", buffer });
+    await page.getByRole("button", { name: "Send", exact: true }).click();
+    await page.getByRole("button", { name: `Play ${name}` }).click();
+    await expect.poll(playing).toEqual(expected);
+    await expect(page.getByRole("article").last()).toHaveAccessibleDescription(name);
+  }
+  await players.first().evaluate((media: HTMLAudioElement) => media.play());
+  await expect.poll(playing).toEqual([true, false]);
+  await page.getByRole("button", { name: "Record voice" }).click();
+  await expect.poll(playing).toEqual([false, false]);
+});
+
 test("locking during a recording saves it in the draft", async ({ browser, relay }) => {
   const passphrase = "quince ladder orbit velvet";
   const { tab, context } = await arrive(browser, relay, "Ana");

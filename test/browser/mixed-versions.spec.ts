@@ -11,6 +11,7 @@ import type { DeviceTab } from "./harness/device.ts";
 import { test } from "./harness/test.ts";
 import { openDeviceOf, startRelayOf } from "./harness/versions.ts";
 import { chooseInChannelMenu, deleteMessage } from "./harness/menus.ts";
+import { postPoll, prepareForward } from "./harness/group-chat.ts";
 
 const lastRelease = "cf74387b";
 const versions = ["released", "current"] as const;
@@ -35,6 +36,42 @@ const features: Record<string, Feature> = {
     async check(tab, writer) {
       await tab.openChannel();
       await expect(tab.message(`Hello from ${writer} 🌱`)).toBeVisible();
+    },
+  },
+  "polls and forwarding": {
+    async write(tab, writer) {
+      await tab.openChannel();
+      if (writer === "released") return;
+      await postPoll(tab, "Which day?", ["Friday", "Sunday"]);
+      await tab.message("Which day?").getByRole("button", { name: "Sunday" }).click();
+      await tab.say("Bring gloves");
+      await (await prepareForward(tab.message("Bring gloves"), "#general")).click();
+      await expect(tab.page.getByRole("dialog")).toBeHidden();
+    },
+    async check(tab, writer, reader) {
+      if (writer === "released") return;
+      await tab.openChannel();
+      const poll = tab.message("Which day?");
+      await expect(poll).toContainText(/Friday.*Sunday/s);
+      const name = reader === "released" ? /2️⃣\s*1/ : "Sunday, 1 vote";
+      await expect(poll.getByRole("button", { name })).toBeVisible();
+      await expect(tab.message("Forwarded from")).toContainText("Bring gloves");
+    },
+  },
+  mentions: {
+    async write(tab, writer) {
+      await tab.openChannel();
+      await tab.say(`From ${writer} to @Ana and @Ben.`);
+      await tab.openNote("Plan");
+      await tab.type(`Ask @Ana in ${writer}. `);
+    },
+    async check(tab, writer) {
+      await tab.openChannel();
+      const text = tab.message(`From ${writer} to`).locator(".message-text");
+      await expect(text).toHaveText(`From ${writer} to @Ana and @Ben.`);
+      await expect(text.locator(".mention")).toHaveText(["@Ana", "@Ben"]);
+      await tab.openNote("Plan");
+      await expect(tab.editor).toContainText(`Ask @Ana in ${writer}.`);
     },
   },
   notes: {
@@ -131,6 +168,8 @@ for (const relayVersion of versions) {
     for (const reader of versions) {
       await test.step(`a ${reader} newcomer starts from the snapshot`, async () => {
         const newcomer = await invite(reader, `New ${reader}`);
+        // The list renders only the messages near the viewport.
+        await newcomer.page.setViewportSize({ width: 1280, height: 2000 });
         for (const feature of Object.values(features)) {
           for (const writer of versions) await feature.check(newcomer, writer, reader);
         }

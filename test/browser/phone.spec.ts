@@ -105,6 +105,13 @@ for (const [name, orientation] of Object.entries(orientations)) {
     await tab.composer.clear();
     await press("Record voice");
     await checkDialog("voice");
+    await press("Create poll");
+    await checkDialog("poll");
+    await tab.message("Quinces").tap();
+    await press("More actions");
+    await page.getByRole("menuitem", { name: "Forward" }).click();
+    await expect(page.getByLabel("Forward to")).toBeVisible();
+    await checkDialog("forward");
     await tab.message("Quinces").tap();
     await press("Other reactions");
     await dialog.getByRole("searchbox").focus();

@@ -35,8 +35,10 @@ export function SidebarContent({ place }: { readonly place: Place }) {
         <FindButton />
       </div>
       <div className="sidebar-lists">
-        <UnreadLink place={place} />
-        <SavedLink place={place} />
+        <div>
+          <UnreadLink place={place} />
+          <SavedLink place={place} />
+        </div>
         <NotesList place={place} />
         <ChannelsList place={place} />
         <DirectList place={place} />

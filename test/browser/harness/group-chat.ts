@@ -4,6 +4,8 @@ import type { DeviceTab } from "./device.ts";
 
 export async function chooseFor(message: Locator, action: string): Promise<void> {
   await message.hover();
+  // The focus keeps its actions shown if the row moves away from the pointer.
+  await message.focus();
   await message.getByRole("button", { name: "More actions" }).click();
   await message.page().getByRole("menuitem", { name: action, exact: true }).click();
 }

@@ -19,13 +19,11 @@ export function destinationsIn(app: App): Destination[] {
     const channels = role === "reader" ? [] : outer.channels.get();
     return [
       ...channels
-        .filter((row) => row.isAnnouncementOnly !== true || outer.myRole.get() === "owner")
         .filter((row) => !row.archived && (role === "owner" || !row.isAnnouncementOnly))
         .map((row) => ({ space: tag, value: row.id, label: `#${row.name}${suffix}` })),
       ...outer.conversations
         .get()
-        .filter((row) => !row.isDuplicate && !row.isDeserted)
-        .filter((row) => !row.archived)
+        .filter((row) => !row.isDuplicate && !row.isDeserted && !row.archived)
         .map((row) => ({ space: row.space, value: row.channel, label: row.name + suffix })),
     ];
   });

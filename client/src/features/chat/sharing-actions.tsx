@@ -19,8 +19,8 @@ export function useSharingActions(channel: OpenChannel, { key }: Message): MenuE
   const setting = bookmarkKey(place);
   const isSaved = Boolean(useObservable(useMemo(() => app.setting(setting), [app, setting])));
   const copyLink = async (): Promise<void> => {
-    const { origin, pathname, search } = location;
-    const link = `${origin}${pathname}${search}#${pathOf({ kind: "channel", ...place })}`;
+    const { origin, pathname } = location;
+    const link = `${origin}${pathname}#${pathOf({ kind: "channel", ...place })}`;
     tell(
       (await copyText(link))
         ? `Link copied. It works for members of this ${space.within ? "conversation" : "space"}.`

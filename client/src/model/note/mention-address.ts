@@ -14,12 +14,12 @@ export const mentionAddress = ({ member, name }: NoteMention): string => `member
 export const isMentionAddress = (href: unknown): href is `member:${string}` =>
   typeof href === "string" && /^member:[0-9a-f]{32}:./su.test(href);
 
-/** Undefined if the text was edited. It repeats if two devices have written a new name concurrently. */
+/** Undefined if the text was edited. */
 export function mentionOf(href: unknown, text: string): NoteMention | undefined {
   if (!isMentionAddress(href)) return undefined;
   const [, member = "", ...rest] = href.split(":");
   const name = rest.join(":");
-  return text.replaceAll(`@${name}`, "") === "" ? { member, name } : undefined;
+  return text === `@${name}` ? { member, name } : undefined;
 }
 
 /** The text to show in place of a mention, or undefined if its own text is current. */

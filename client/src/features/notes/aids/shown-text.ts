@@ -5,7 +5,10 @@ export function textsIn(element: Node): Text[] {
   const texts: Text[] = [];
   for (const node of element.childNodes) {
     if (node instanceof Text) texts.push(node);
-    else if (node instanceof Element && !node.matches(".caret, .source-preview")) {
+    else if (
+      node instanceof Element &&
+      !node.matches(".caret, .source-preview, .mention.ProseMirror-widget")
+    ) {
       texts.push(...textsIn(node));
     }
   }

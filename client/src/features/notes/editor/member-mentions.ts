@@ -1,11 +1,17 @@
 /**
  * Binds each typed `@Name` to its member, and shows mentions under current names. A new name is drawn over the old
- * one, so reading a note writes nothing. It enters the text when a writer's caret reaches it.
+ * one and edited as a unit. Writing it into the text would garble it when two devices did so concurrently.
  */
 import { type Editor, Extension } from "@tiptap/core";
 import { Fragment, type Node, Slice } from "@tiptap/pm/model";
-import { type EditorState, Plugin, PluginKey, type Transaction } from "@tiptap/pm/state";
-import { Decoration, DecorationSet } from "@tiptap/pm/view";
+import {
+  type EditorState,
+  Plugin,
+  PluginKey,
+  TextSelection,
+  type Transaction,
+} from "@tiptap/pm/state";
+import { Decoration, DecorationSet, type EditorView } from "@tiptap/pm/view";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { namesAfterAt } from "../../../model/chat/inlines.ts";
@@ -70,11 +76,22 @@ function decorations(state: EditorState): DecorationSet {
     const to = from + node.nodeSize;
     const { text, marks = [] } = renamed(node, roster) ?? {};
     if (text !== undefined) {
-      const draw = (): HTMLElement =>
-        Object.assign(document.createElement("span"), { textContent: text });
+      const part = (at: number, side: number, textContent: string): Decoration =>
+        Decoration.widget(
+          at,
+          () =>
+            Object.assign(document.createElement("span"), { className: "mention", textContent }),
+          {
+            key: `${side}${textContent}`,
+            side,
+            marks: marks.filter(({ type }) => type.name !== "link"),
+          },
+        );
+      // Without something visible on both sides, browsers delete hidden text along with its neighbour.
       return [
-        Decoration.widget(from, draw, { key: text, marks }),
+        part(from, 1, "@"),
         Decoration.inline(from, to, { hidden: "" }),
+        part(to, -1, text.slice(1)),
       ];
     }
     const member = roster?.get(mentionIn(node)?.member ?? "");
@@ -102,7 +119,12 @@ function bindLine(tr: Transaction, line: Node, start: number, roster: Roster): v
   line.forEach((node, from) => {
     if (!isMentionAddress(hrefOf(node))) return;
     const to = from + node.nodeSize;
-    if (mentionIn(node) && !isWordAt(text, to)) boundTo.set(from, to);
+    const mention = mentionIn(node);
+    // "@Ben" may be the start of "@Benno". A binding that the text could not restore is kept.
+    const isPrefix =
+      isWordAt(text, to) &&
+      roster.get(mention?.member ?? "")?.label.toLowerCase() === mention?.name.toLowerCase();
+    if (mention && !isPrefix) boundTo.set(from, to);
     else tr.removeMark(start + from, start + to, schema.marks["link"]);
   });
   for (const { from, to, name } of namesAfterAt(text, roster.names)) {
@@ -117,8 +139,8 @@ function bindLine(tr: Transaction, line: Node, start: number, roster: Roster): v
 }
 
 function afterInput(before: EditorState, state: EditorState, roster: Roster): Transaction | null {
-  const { tr, doc, selection, storedMarks } = state;
-  const from = before.doc === doc ? null : before.doc.content.findDiffStart(doc.content);
+  const { tr, doc, storedMarks } = state;
+  const from = before.doc.content.findDiffStart(doc.content);
   if (from !== null) {
     const to = Math.max(from, before.doc.content.findDiffEnd(doc.content)?.b ?? from);
     doc.nodesBetween(from, to, (node, at) => {
@@ -126,15 +148,33 @@ function afterInput(before: EditorState, state: EditorState, roster: Roster): Tr
       return !node.isTextblock;
     });
   }
-  if (selection.empty) {
-    const [at, node] =
-      mentionsIn(tr.doc).find(
-        ([start, { nodeSize }]) => start <= selection.from && selection.from <= start + nodeSize,
-      ) ?? [];
-    const current = node && renamed(node, roster);
-    if (at !== undefined && node && current) tr.replaceWith(at, at + node.nodeSize, current);
-  }
   return tr.docChanged ? tr.setStoredMarks(storedMarks) : null;
+}
+
+/** Deletes or steps over a renamed mention as a whole. */
+function handleKeyDown(view: EditorView, event: KeyboardEvent): boolean {
+  const isArrow = event.key === "ArrowLeft" || event.key === "ArrowRight";
+  const { state } = view;
+  const { anchor, head, empty } = state.selection;
+  if (!isArrow && event.key !== "Backspace" && event.key !== "Delete") return false;
+  if (event.metaKey || !(empty || (isArrow && event.shiftKey))) return false;
+  for (const [from, node] of mentionsIn(state.doc)) {
+    const to = from + node.nodeSize;
+    if (head < from || head > to || !renamed(node, key.getState(state))) continue;
+    const isRtl = view.nodeDOM(from)?.parentElement?.matches(":dir(rtl)") === true;
+    const isBack = event.key === "Backspace" || event.key === (isRtl ? "ArrowRight" : "ArrowLeft");
+    const target = isBack ? from : to;
+    if (head === target) continue;
+    view.dispatch(
+      isArrow
+        ? state.tr.setSelection(
+            TextSelection.create(state.doc, event.shiftKey ? anchor : target, target),
+          )
+        : state.tr.delete(from, to),
+    );
+    return true;
+  }
+  return false;
 }
 
 export const MemberMentions = Extension.create({
@@ -152,15 +192,14 @@ export const MemberMentions = Extension.create({
           const roster = key.getState(state);
           const isInput = transactions.some((tr) => {
             const cause = (tr.getMeta("appendedTransaction") as Transaction | undefined) ?? tr;
-            return (
-              (tr.docChanged || tr.selectionSet) && cause.getMeta(ySyncPluginKey) === undefined
-            );
+            return tr.docChanged && cause.getMeta(ySyncPluginKey) === undefined;
           });
           const mayWrite = roster && isInput && editor.isEditable && !editor.view.composing;
           return mayWrite ? afterInput(before, state, roster) : null;
         },
         props: {
           decorations,
+          handleKeyDown,
           transformCopied: ({ content, openStart, openEnd }, { state }) =>
             new Slice(allRenamed(content, key.getState(state)), openStart, openEnd),
         },
