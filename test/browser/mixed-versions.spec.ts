@@ -8,6 +8,7 @@ import { exportFrom } from "../upgrade/fixture.ts";
 import { buildRelease } from "../upgrade/release.ts";
 import { confirmSnapshot, prune } from "../upgrade/snapshots.ts";
 import type { DeviceTab } from "./harness/device.ts";
+import { linkInto, renameThisDevice, revokeOther } from "./harness/own-devices.ts";
 import { test } from "./harness/test.ts";
 import { openDeviceOf, startRelayOf } from "./harness/versions.ts";
 import { chooseInChannelMenu, deleteMessage } from "./harness/menus.ts";
@@ -211,6 +212,33 @@ test("a newcomer gets disappearing messages from a released relay that has prune
   await newcomer.openChannel();
   await expect(newcomer.message("Permanent")).toHaveCount(2);
   await expect(newcomer.message("Temporary")).toHaveCount(2);
+});
+
+test("a person's released device links, follows a revocation and signs out", async ({
+  browser,
+}) => {
+  await using relay = await startRelayOf(checkouts.released);
+  const old = await openDeviceOf(checkouts.released, browser, relay, "Ana");
+  await old.createSpace("Garden");
+  const laptop = await openDeviceOf(checkouts.current, browser, relay);
+  await linkInto(old, laptop);
+  await laptop.openChannel();
+  const phone = await openDeviceOf(checkouts.released, browser, relay);
+  await linkInto(laptop, phone);
+  await exchange(laptop, phone, "Linked");
+  await laptop.openSettings("Devices and recovery");
+  await expect(laptop.page.getByText("Update Skein on it")).toHaveCount(2);
+  await phone.openSettings("Devices and recovery");
+  await renameThisDevice(phone, "Phone");
+  await revokeOther(laptop, undefined, "Phone");
+
+  await renameThisDevice(laptop, "Laptop");
+  await old.openSettings("Devices and recovery");
+  await old.page.getByRole("button", { name: "Sign out Laptop" }).click();
+  await old.page.getByRole("button", { name: "Sign out", exact: true }).click();
+  await expect(laptop.page.getByText("This device was signed out")).toBeVisible({
+    timeout: 90_000,
+  });
 });
 
 /** One message in each direction. */

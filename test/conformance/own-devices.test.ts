@@ -316,4 +316,10 @@ it("who came before there were seeds goes on, and links devices from the first o
   await vi.waitFor(() => spaceOf(second, garden), eventually);
   expect(second.app.me.get()).toMatchObject(me);
   expect(await second.app.link()).toEqual({ kind: "refusal", reason: "not from here" });
+
+  const { deviceId } = spaceOf(second, garden).core.identity();
+  expect(await (await first.app.deviceManager()).revoke(deviceId)).toBe("revoked");
+  await expect
+    .poll(() => second.app.troubles.get(), eventually)
+    .toContainEqual(expect.objectContaining({ space: garden, why: "revoked" }));
 });

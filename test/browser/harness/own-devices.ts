@@ -22,6 +22,15 @@ export async function recoverWith(tab: DeviceTab, words: string): Promise<void> 
   await press(tab, "Continue");
 }
 
+/** `guest` shows the first screen. */
+export async function linkInto(host: DeviceTab, guest: DeviceTab): Promise<void> {
+  await host.openSettings("Devices and recovery");
+  await press(host, "Link a device");
+  await recoverWith(guest, await host.page.getByLabel("Link", { exact: true }).inputValue());
+  for (const each of [guest, host]) await press(each, "Yes, they match");
+  await press(host, "Done");
+}
+
 /** Removes the words from every device, and ends at the device list. */
 export async function protectWords(tab: DeviceTab, words: string): Promise<void> {
   await tab.openSettings("Devices and recovery");
@@ -31,13 +40,24 @@ export async function protectWords(tab: DeviceTab, words: string): Promise<void>
   await press(tab, "Save");
 }
 
-/** Revokes the last device of the open device list. */
-export async function revokeOther(tab: DeviceTab, words?: string): Promise<void> {
-  await press(tab, /^Revoke /);
+/** Revokes a device of the open device list, by default the last. */
+export async function revokeOther(tab: DeviceTab, words?: string, name?: string): Promise<void> {
+  await press(tab, name === undefined ? /^Revoke / : `Revoke ${name}`);
   if (words !== undefined) {
     await tab.page.getByLabel("Your twelve words").fill(words);
     await press(tab, "Continue");
   }
   await press(tab, "Revoke device");
   await expect(tab.page.getByRole("region", { name: "Former devices" })).toContainText("Revoked.");
+}
+
+/** In the open device list. */
+export async function renameThisDevice({ page }: DeviceTab, name: string): Promise<void> {
+  const row = page
+    .getByRole("listitem")
+    .filter({ has: page.getByText("This device", { exact: true }) });
+  await row.getByRole("button", { name: /^Rename / }).click();
+  await page.getByLabel("Device name").fill(name);
+  await page.keyboard.press("Enter");
+  await expect(row).toContainText(name);
 }

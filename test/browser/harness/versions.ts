@@ -38,7 +38,7 @@ export async function openDeviceOf(
   checkout: string,
   browser: Browser,
   { origin }: VersionedRelay,
-  name: string,
+  name?: string,
 ): Promise<DeviceTab> {
   const dist = join(checkout, "client/dist");
   const files = new Set(Object.keys(readFiles(dist)));
@@ -52,6 +52,6 @@ export async function openDeviceOf(
   );
   await exposeSnapshotPolicy(context, checkout);
   const tab = await openTab(context, origin);
-  await tab.introduce(name);
+  if (name !== undefined) await tab.introduce(name);
   return tab;
 }

@@ -353,10 +353,13 @@ const Conversation = memo(function Conversation({
 });
 
 function ForReaders() {
+  const isRevoked = useObservable(useApp().troubles).some(
+    (each) => each.kind === "access ended" && each.why === "revoked",
+  );
   return (
     <p className="channel-readers">
       {useObservable(useSpace().isRemoved)
-        ? "You were removed. You can still read earlier messages."
+        ? `${isRevoked ? "This device has lost access" : "You were removed"}. You can still read earlier messages.`
         : "You have read-only access. Only owners and editors can write."}
     </p>
   );
