@@ -18,7 +18,7 @@ import {
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 import { type CopiedKeys, readableWith } from "../support/copied-keys.ts";
-import { directMessage, untilHas, untilSays, wipe } from "../support/hosting.ts";
+import { directMessage, untilAt, untilHas, untilSays, wipe } from "../support/hosting.ts";
 import { untilIdle } from "../support/idle.ts";
 import { asText, recoverableOnDevice } from "../support/recoverable.ts";
 import { alsoOn, linked } from "../support/second-device.ts";
@@ -231,6 +231,25 @@ describe("a stolen device", () => {
     await untilSays(await untilHas(ana.tab, direct), ["Between us"]);
     await (await openGeneral(await untilHas(ana.tab, ana.space))).post("Back");
     await untilSays(ben.space, ["Before", "Unsent", "Back"]);
+  });
+
+  it("is revoked in a space that answers a request which it knew of", async () => {
+    const orchard = spaceOf(ben.tab, await ben.tab.app.createSpace("Orchard"));
+    await untilAt(orchard, relay);
+    const link = await orchard.createInvite({
+      role: "editor",
+      expiresMs: undefined,
+      uses: 1,
+      asks: true,
+    });
+    if (link.kind !== "link") throw new Error(link.detail);
+    await ana.tab.app.ask(link.url);
+    const asker = await vi.waitUntil(() => orchard.askers.get()[0], eventually);
+    await revoke(ana, phone);
+    await orchard.answerAsker(asker.id, true);
+    await expect
+      .poll(() => orchard.core.membership.get().revoked, eventually)
+      .toMatchObject([{ device: idOf(phone) }]);
   });
 
   it("cannot hide a space from recovery by words", async () => {

@@ -27,8 +27,14 @@ async function isValidOut(personal: PersonalSettings, device: DeviceId): Promise
 export const mustSignOut = async (personal: PersonalSettings, device: DeviceId): Promise<boolean> =>
   hasErasedItself(personal, device) || isValidOut(personal, device);
 
-/** They would otherwise hide a device from lists and stop its notifications. */
-export async function cancelForgedSignOuts(personal: PersonalSettings): Promise<void> {
+/**
+ * They would otherwise stop a device's notifications for good.
+ * @param target if given, `out` is left for other devices to cancel themselves, unless its author is revoked.
+ */
+export async function cancelForgedSignOuts(
+  personal: PersonalSettings,
+  target?: DeviceId,
+): Promise<void> {
   const { membership, me } = personal.core;
   const cancel = async (key: string, isValid: boolean | Promise<boolean>): Promise<void> => {
     const version = personal.versionOf(key);
@@ -38,7 +44,8 @@ export async function cancelForgedSignOuts(personal: PersonalSettings): Promise<
   for (const { device } of membership.get().members.get(me)?.replicas ?? []) {
     if (hasErasedItself(personal, device)) continue;
     await cancel(goneKey(device), false);
-    await cancel(outKey(device), isValidOut(personal, device));
+    if (device === (target ?? device) || isByRevoked(personal, outKey(device)))
+      await cancel(outKey(device), isValidOut(personal, device));
   }
 }
 

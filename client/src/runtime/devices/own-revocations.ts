@@ -3,6 +3,9 @@ import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { isRevokedDevice, isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { RevokedDevice } from "@skein/shared/space/membership.ts";
+import { compareStamps, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
+import { codeHashOfAsked } from "@skein/shared/space/asked.ts";
+import { understandSetting } from "@skein/shared/space/setting.ts";
 import { ownSpaceKey } from "@skein/shared/space/own-space.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
@@ -23,7 +26,23 @@ const markOf = ({ proof }: RevokedDevice): string => toHex(proof.subarray(-16));
 export async function markIfNew(personal: PersonalSettings, tag: SpaceTag): Promise<void> {
   const revoked = ownRevoked(personal.core);
   if (revoked.length === 0 || personal.written(ownSpaceKey(tag)) !== undefined) return;
-  await personal.set(enteredAfterKey(tag), revoked.map(markOf).join());
+  const { device, tag: home, documents } = personal.core;
+  const history = (await device.models.operations(home, documents.settings)).toSorted(
+    compareStamps,
+  );
+  const unaware = revoked.filter(({ since }) => !wasAsking(history, since));
+  await personal.set(enteredAfterKey(tag), unaware.map(markOf).join());
+}
+
+/** A device that knew of an open request to join can decrypt the keys in the answer. */
+function wasAsking(history: readonly (Stamp & RawOperation)[], at: Stamp): boolean {
+  const isOpen = new Map<string, boolean>();
+  for (const operation of history.filter((each) => compareStamps(each, at) < 0)) {
+    const setting = understandSetting(operation);
+    if (setting.kind === "known" && codeHashOfAsked(setting.op.key) !== undefined)
+      isOpen.set(setting.op.key, setting.op.value !== undefined);
+  }
+  return [...isOpen.values()].includes(true);
 }
 
 export class OwnRevocations {

@@ -139,8 +139,8 @@ export class OwnSpaces {
     await updateAdminKey(personal.core);
     // This device was revoked.
     if (!personal.core.mayWrite) return;
-    await cancelForgedSignOuts(personal);
     const me = this.#host.me();
+    await cancelForgedSignOuts(personal, me.deviceId);
     await tellOfDevice(this.#device, personal, me.deviceId);
     const name = personal.get(nameKey).get();
     if (name !== undefined) await this.#host.called(name);
