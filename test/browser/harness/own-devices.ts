@@ -26,7 +26,10 @@ export async function recoverWith(tab: DeviceTab, words: string): Promise<void> 
 export async function linkInto(host: DeviceTab, guest: DeviceTab): Promise<void> {
   await host.openSettings("Devices and recovery");
   await press(host, "Link a device");
-  await recoverWith(guest, await host.page.getByLabel("Link", { exact: true }).inputValue());
+  await recoverWith(
+    guest,
+    await host.page.getByRole("textbox", { name: "Link", exact: true }).inputValue(),
+  );
   for (const each of [guest, host]) await press(each, "Yes, they match");
   await press(host, "Done");
 }
