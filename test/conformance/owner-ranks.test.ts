@@ -1,6 +1,9 @@
 /** Owner ranks and restricted inviting between whole apps. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
+import { orderKey } from "@skein/shared/chat/order-key.ts";
+import { keepOperation, operationsOf } from "@skein/shared/device/operation-rows.ts";
+import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import {
   another,
   arrive,
@@ -131,4 +134,18 @@ it("a restriction made offline shuts out whom an editor admits meanwhile", async
     kind: "failed",
     detail: "only owners can invite to this space",
   });
+});
+
+it("a tab knows the primary owner from an operation that an older version parked", async () => {
+  const [ana] = await together(world, "Ana");
+  const { device, tag, documents } = ana.space.core;
+  await device.kv.write(["operations", "parked"], "strict", async (tx) => {
+    const ranked = (await operationsOf(tx, tag, documents.membership)).find(
+      ({ kind }) => kind === membershipKinds.ranked,
+    );
+    if (ranked === undefined) throw new Error("the space is not ranked");
+    tx.delete("operations", [tag, documents.membership, orderKey(ranked)]);
+    keepOperation(tx, "parked", tag, documents.membership, ranked);
+  });
+  expect((await another(ana)).space.ownership.get().primary).toBe(idOf(ana));
 });

@@ -601,7 +601,13 @@ export const decoders: readonly TargetEntry[] = [
   target<Meaning<MembershipOperation>>({
     name: "membership",
     about: "operations of the membership record",
-    seeds: () => operations(0x01, 0x17),
+    seeds: () => [
+      ...operations(0x01, 0x17),
+      // Zeros decode as a device revocation, a charter and a policy with empty lists.
+      ...[146, 147, 3].map((length, at) =>
+        bytesOfRaw({ kind: 0x1c + at, payload: new Uint8Array(length) }),
+      ),
+    ],
     decode: understood(understandMembership),
     encode(meaning) {
       if (meaning.kind === "parked") return undefined;

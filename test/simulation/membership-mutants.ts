@@ -5,6 +5,7 @@ import { Delivery } from "@skein/shared/device/delivery.ts";
 import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import { Judgement } from "@skein/shared/space/membership-judgement.ts";
 import { MembershipRecord } from "@skein/shared/space/membership-record.ts";
+import { RevokedLogs } from "@skein/shared/space/membership-revoked.ts";
 import { Sights } from "@skein/shared/space/membership-sorted.ts";
 import { LackingKeys } from "@skein/client/runtime/keys/lacking-keys.ts";
 import { LeaderKeys } from "@skein/client/runtime/keys/leader-keys.ts";
@@ -41,6 +42,11 @@ export const keyMutants: readonly MembershipMutant[] = [
 ];
 
 export const membershipMutants: readonly MembershipMutant[] = [
+  {
+    name: "a revoked device's rulings count",
+    fault: { ranks: true, steals: true },
+    plant: () => patched(RevokedLogs.prototype, "surviving", () => (sorted) => sorted),
+  },
   {
     name: "nobody says what they had seen when they judged",
     fault: { withSight: (operation) => [operation] },

@@ -19,7 +19,14 @@ it("leaves them with the keys for it, and nobody else", async () => {
 }, 180_000);
 
 it("goes on where somebody forges times and names whom they like", async () => {
-  for (const seed of [...Array.from({ length: 60 }, (_, at) => at + 1), 30391, 101037, 101473]) {
+  for (const seed of [
+    ...Array.from({ length: 60 }, (_, at) => at + 1),
+    30391,
+    101037,
+    101107,
+    101221,
+    101473,
+  ]) {
     const found = await runMembership(seed, { withoutKeys: true, forges: true });
     expect(found, `seed ${seed}`).toBeUndefined();
   }
@@ -58,3 +65,14 @@ it("lets in whom the log keeps where they hear of each other at the relay alone"
     expect(found, `seed ${seed}`).toBeUndefined();
   }
 }, 180_000);
+
+it.each([{}, { forges: true }, { steals: true }, { steals: true, forges: true }])(
+  "keeps owner ranks and revocations with %o",
+  async (attack) => {
+    for (let seed = 1; seed <= 16; seed++) {
+      const found = await runMembership(seed, { ...attack, ranks: true, withoutKeys: seed > 2 });
+      expect(found, `seed ${seed}`).toBeUndefined();
+    }
+  },
+  180_000,
+);
