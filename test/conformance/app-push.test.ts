@@ -1,5 +1,5 @@
 /** Whom a sending device wakes, and with what. The relay's `/push` route is a stand-in that records requests. */
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import {
   deviceKey,
   deviceValue,
@@ -235,6 +235,28 @@ it("pushes its first message at the next start if it closed before the request",
   ana.tab.close();
   ana = await another(ana);
   await vi.waitFor(() => expect(pushed).toEqual(["Ana in #general|Bye"]), eventually);
+});
+
+it("shows the tick only once the relay has the push too", async () => {
+  await closePhone();
+  const accepted = Promise.withResolvers<Response>();
+  relay.fetch = () => accepted.promise;
+  // The two-second limit on the delay must not race the test.
+  const schedule = setTimeout;
+  const timers = vi
+    .spyOn(globalThis, "setTimeout")
+    .mockImplementation((run, ms) => schedule(run, ms === 2_000 ? 60_000 : ms));
+  onTestFinished(() => timers.mockRestore());
+  const { core } = ana.space;
+  const seq = core.head.get() + 1;
+  const posted = await ana.channel.post("Bye");
+  if (posted.kind !== "posted") throw new Error(posted.kind);
+  const level = () => ana.channel.receipt(posted.message).get().level;
+  await expect
+    .poll(() => [core.sent.get().storedTo >= seq, level()], eventually)
+    .toEqual([true, "waiting"]);
+  accepted.resolve(new Response("", { status: 201 }));
+  await expect.poll(level, eventually).toBe("sent");
 });
 
 it("has the relay hold the push for a device in use, and withdraws it on delivery", async () => {

@@ -19,6 +19,7 @@ import { derived, type Observable } from "../../platform/observable.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
 import { amendedMessages } from "../messages/amended-messages.ts";
+import { awaitingPush } from "../receipts/awaiting-push.ts";
 import { type PlannedPush, planPushes } from "./previews.ts";
 import { type Recipient, recipientsIn, subscribedSpaceOf } from "./recipients.ts";
 import { isTemporary, requestPush } from "./relay-request.ts";
@@ -27,6 +28,7 @@ import { trackTask, trackWork, workReportOf } from "../core/pending-work.ts";
 
 /** A device that is in use gets a push only if it does not confirm the message within this time. */
 const confirmWithinMs = 4_000;
+const tickDelayMsMax = 2_000;
 const pollMs = 100;
 /** Older messages, such as imported ones, wake nobody. */
 const ageMsMax = 7 * 86_400_000;
@@ -61,13 +63,18 @@ const batchesOf = <T>(all: readonly T[], size: number): T[][] =>
 export class PushSender {
   readonly #space: OpenSpace;
   readonly #status: () => SpaceStatus | undefined;
-  readonly #task = new RetryingTask(() => this.#run());
+  readonly #task = new RetryingTask(() => {
+    const seq = this.#heardTo;
+    return this.#run().finally(() => this.#releaseTicks(seq));
+  });
   readonly #undo: readonly (() => void)[];
   /** Entries up to here are dealt with. */
   #cursor: number | undefined;
   #isCursorStored = false;
   /** The last entry that may hold a message. Other entries cost no database access. */
   #postedTo = 0;
+  /** The last own entry of any kind that was reported as applied. */
+  #heardTo = 0;
   /** A retry does not wait for confirmations again. */
   #awaitedTo = 0;
   /** Assumed for each connection until the relay shows otherwise. Then this device does the waiting. */
@@ -79,7 +86,10 @@ export class PushSender {
     this.#space = space;
     this.#status = () => status.get().spaces.get(core.tag);
     this.#undo = [
+      core.onWritten.on(({ head }) => this.#delayTick(head.to)),
       core.onApplied.on((entries) => {
+        this.#heardTo =
+          entries.findLast(({ replica }) => replica === core.log)?.seq ?? this.#heardTo;
         const post = entries.findLast(
           ({ replica, operations }) =>
             replica === core.log && operations.some(({ kind }) => kind === postKind),
@@ -116,6 +126,22 @@ export class PushSender {
 
   get #cursorKey(): readonly string[] {
     return cursorKeyOf(this.#space.core);
+  }
+
+  #delayTick(seq: number): void {
+    const { core } = this.#space;
+    const mayPush =
+      this.#relayHolds && this.#isConnected && subscribedSpaceOf(core).board.pushes.size > 0;
+    if (!mayPush || seq <= core.sent.get().sentTo) return;
+    const awaiting = awaitingPush(core);
+    awaiting.set([...awaiting.get(), seq]);
+    setTimeout(() => this.#releaseTicks(seq), tickDelayMsMax);
+  }
+
+  #releaseTicks(to: number): void {
+    const awaiting = awaitingPush(this.#space.core);
+    if (awaiting.get().some((seq) => seq <= to))
+      awaiting.set(awaiting.get().filter((seq) => seq > to));
   }
 
   async #run(): Promise<boolean> {

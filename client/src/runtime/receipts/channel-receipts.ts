@@ -9,6 +9,7 @@ import type { MessageInfo, Receipt } from "../api/chat.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { awaitingPush } from "./awaiting-push.ts";
 import { isCutOff } from "./cut-off.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { isDeserted } from "./deserted.ts";
@@ -39,7 +40,7 @@ export class ChannelReceipts {
     const { core, changed, faults } = options;
     const sharing = core.device.privacy.sharing(core.tag);
     const known = [core.membership, core.registersVersion, core.sent, core.outgoing];
-    this.#sources = [changed, ...known, faults, sharing];
+    this.#sources = [changed, ...known, faults, sharing, awaitingPush(core)];
   }
 
   /** Forgets all but these. Who still looks at one has it. */
@@ -116,6 +117,13 @@ export class ChannelReceipts {
     if (core.rules.isRefused(this.#options.channel, stored)) {
       const reason = { kind: "announcements only" } as const;
       return { level: "failed", ...unseen, delivered: 0, of, reason };
+    }
+    if (
+      level !== "waiting" &&
+      stored.id.replica === core.log &&
+      awaitingPush(core).get().includes(stored.id.seq)
+    ) {
+      return { level: "waiting", ...counts, reason: undefined };
     }
     if (level === "waiting") {
       const { refused, damagedFrom } = faults.get();
