@@ -320,6 +320,7 @@ it("replaces an expired endpoint, and forgets its keys when switched off or eras
 
 it("lets a closed phone drop the pushes of a member who was blocked on another device", async () => {
   const laptop = await alsoOn(world, ben);
+  laptop.tab.active.set(false);
   await closePhone();
   const moderation = await laptop.space.moderation();
   for (const isBlocked of [true, false]) {
