@@ -13,6 +13,7 @@ import { test } from "./harness/test.ts";
 import { openDeviceOf, startRelayOf } from "./harness/versions.ts";
 import { chooseInChannelMenu, deleteMessage } from "./harness/menus.ts";
 import { postPoll, prepareForward } from "./harness/group-chat.ts";
+import { directList, startDirect } from "./harness/conversations.ts";
 
 const lastRelease = "cf74387b";
 const versions = ["released", "current"] as const;
@@ -181,6 +182,31 @@ for (const relayVersion of versions) {
     }
   });
 }
+
+test("a released device writes in both parts of a merged conversation", async ({ browser }) => {
+  await using relay = await startRelayOf(checkouts.released);
+  const ana = await openDeviceOf(checkouts.current, browser, relay, "Ana");
+  const ben = await openDeviceOf(checkouts.released, browser, relay, "Ben");
+  await ana.createSpace("Garden");
+  await ben.join(await ana.invite());
+  await exchange(ana, ben, "Hello");
+  await ana.openOutbox();
+  const offline = ana.page.getByRole("switch", { name: "Work offline" });
+  await offline.press("Space");
+  await expect(ana.syncPill).toHaveText(/^Offline/);
+  await startDirect(ana, "Ben");
+  await ana.say("One");
+  await startDirect(ben, "Ana");
+  await ben.say("Two");
+  await offline.press("Space");
+  await expect(directList(ben)).toHaveCount(2);
+  await directList(ben).and(ben.page.locator(":not([aria-current])")).click();
+  await expect.poll(() => ben.messages()).toEqual(["One"]);
+  await ben.say("Three");
+  await expect.poll(() => ana.messages()).toEqual(["One", "Two", "Three"]);
+  await expect(directList(ana)).toHaveCount(1);
+  await Promise.all([ana.page.close(), ben.page.close()]);
+});
 
 test("a newcomer gets disappearing messages from a released relay that has pruned", async ({
   browser,
