@@ -3,11 +3,19 @@ import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
 import { SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import { eventually, openGeneral, type Person, spaceOf, together } from "../support/app-people.ts";
+import {
+  another,
+  eventually,
+  openGeneral,
+  type Person,
+  spaceOf,
+  together,
+} from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 import { blockKey, blockValue } from "@skein/client/model/settings/blocking.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
 import { spaceFacade } from "@skein/client/sdk/space.ts";
+import { untilIdle } from "../support/idle.ts";
 
 let world: AppWorld;
 beforeEach(() => {
@@ -72,4 +80,15 @@ it("conversations that do not fit on one connection sync over further ones", asy
   const states = (): string[] =>
     ben.space.inner.all.get().map(({ sync }) => sync.get().network.kind);
   await expect.poll(states, eventually).toEqual(names.map(() => "connected"));
+
+  // A new page only watches its idle conversations, and watches count towards the limit too.
+  await untilIdle(ana.browser, ben.browser);
+  for (const { tab } of [ana, ben]) tab.close();
+  const reloaded = await another(ben, {
+    first: { space: ben.space.tag, shown: Promise.resolve() },
+  });
+  await untilIdle(ben.browser);
+  for (const each of (await another(ana)).space.inner.all.get())
+    await (await openGeneral(each)).post("Again");
+  await expect.poll(() => unread(reloaded), eventually).toEqual(names.map((name) => `${name} 2`));
 });

@@ -22,6 +22,11 @@ export function DirectList({ place }: { readonly place: Place }) {
   if ((isAlone || isRemoved) && rows.length === 0) return null;
   return (
     <section aria-label="Direct messages">
+      {space.requests && senders.length > 0 && (
+        <Meanwhile>
+          <RequestList requests={space.requests} />
+        </Meanwhile>
+      )}
       <div className="list-head">
         <h2 className="list-title">Direct messages</h2>
         {!isRemoved && (
@@ -39,11 +44,6 @@ export function DirectList({ place }: { readonly place: Place }) {
           <ConversationItem key={row.space} row={row} place={place} />
         ))}
       </ul>
-      {space.requests && senders.length > 0 && (
-        <Meanwhile>
-          <RequestList requests={space.requests} />
-        </Meanwhile>
-      )}
     </section>
   );
 }

@@ -23,15 +23,15 @@ export function RequestList({ requests }: { readonly requests: ConversationReque
           const name = authors.find(({ id }) => id === sender)?.name ?? "A member";
           return (
             <li key={sender} className="list-head">
-              <span className="truncated">
+              <span className="truncated text-aside">
                 {length} from <bdi>{name}</bdi>
               </span>
               <Button
                 size="small"
-                aria-label={`Accept ${counted(length, "conversation")} from ${name}`}
                 onPress={() => attempt(requests.accept(sender), "That could not be saved.")}
               >
                 Accept
+                <span className="visually-hidden">{` ${counted(length, "conversation")} from ${name}`}</span>
               </Button>
             </li>
           );
