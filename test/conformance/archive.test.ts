@@ -88,7 +88,7 @@ it("recovers conversations that a member was added to while away, for that membe
   await tab.app.leave(plans.tag);
   await expect.poll(() => spaceOf(tab, tag).inner.all.get().length, patiently).toBe(1);
   await untilIdle({ apps: [tab.app] });
-  const offers = vi.spyOn(HeldSpaces.prototype, "enterHandedOver");
+  const offers = vi.spyOn(HeldSpaces.prototype, "takeOffer");
   onTestFinished(() => offers.mockRestore());
   const again = await world.recover(words);
   await vi.waitFor(() => expect(offers).toHaveResolvedTimes(2), patiently);

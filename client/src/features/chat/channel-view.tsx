@@ -330,7 +330,7 @@ const Conversation = memo(function Conversation({
           <TypingLine channel={channel.id} parts={parts} />
           {mayWrite && conversation?.isDeserted && edited === undefined ? (
             <Meanwhile>
-              <DesertedLine parts={parts} />
+              <DesertedLine channel={channel.id} />
             </Meanwhile>
           ) : mayPost || (mayWrite && edited !== undefined) ? (
             <Composer

@@ -1,13 +1,15 @@
 /** Takes the place of the composer in a direct conversation that everyone else has left. */
 import type { ReactNode } from "react";
 import { namesInWords } from "../../model/text/list-words.ts";
-import type { ChannelPart } from "../../runtime/api/conversations.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
+import { useParts } from "../common/use-parts.ts";
 
-export function DesertedLine({ parts }: { readonly parts: readonly ChannelPart[] }): ReactNode {
+export function DesertedLine({ channel }: { readonly channel: DocumentId }): ReactNode {
+  const parts = useParts(channel);
   const [app, space] = [useApp(), useSpace()];
   const members = useMaybeObservable(space.within && app.space(space.within)?.members) ?? [];
   const former = new Set(space.authors().map(({ id }) => id));

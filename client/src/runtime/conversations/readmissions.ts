@@ -13,12 +13,16 @@ export function pendingReadmissions({ membership, board, scope }: SpaceCore): Ma
     if (kind === "left" || kind === "removed") departed.add(member);
     else if (kind === "let in" && departed.has(member)) pending.set(member, id);
   }
+  // A copy that is about to be deleted can still receive the readmission.
+  const leaving = new Set(events.flatMap(({ kind, id }) => (kind === "left" ? [id.replica] : [])));
   for (const [id, admission] of pending) {
     const member = members.get(id);
-    const isBack = member?.replicas.some(({ replica }) =>
-      [...board.clock(replica)].some(
-        ([log, seq]) => scope.logOf(log) === admission.replica && seq >= admission.seq,
-      ),
+    const isBack = member?.replicas.some(
+      ({ replica }) =>
+        !leaving.has(replica) &&
+        [...board.clock(replica)].some(
+          ([log, seq]) => scope.logOf(log) === admission.replica && seq >= admission.seq,
+        ),
     );
     if (member?.hasLeft !== false || isBack === true) pending.delete(id);
   }

@@ -1076,7 +1076,7 @@ describe("a note that others have taken past the size limit", () => {
   });
 
   it("opens only when asked to", async () => {
-    const note = { doc: hiddenNote(5_000_100).doc, fragment: "content" };
+    const note = { doc: hiddenNote(5_000_100).doc, fragment: "content", cover: () => () => {} };
     const host = document.body.appendChild(document.createElement("div"));
     const root = createRoot(host);
     open.push({ destroy: () => root.unmount() });

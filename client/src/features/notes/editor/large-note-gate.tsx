@@ -1,12 +1,12 @@
 /** Asks before drawing a note that exceeds the size limit, which can block the page for a long time. */
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import * as Y from "yjs";
 import { growsPastLimit, noteLimitText, type NoteSize } from "../../../model/note/note-size.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import { Button } from "../../../ui/button.tsx";
 
 interface LargeNoteGateProps {
-  readonly note: Pick<OpenNote, "doc" | "fragment">;
+  readonly note: Pick<OpenNote, "doc" | "fragment" | "cover">;
   readonly children: ReactNode;
 }
 
@@ -14,6 +14,8 @@ export function LargeNoteGate({ note, children }: LargeNoteGateProps): ReactNode
   const [asks, setAsks] = useState(() =>
     growsPastLimit(measure(note.doc.getXmlFragment(note.fragment))),
   );
+  // The note must not count as seen meanwhile.
+  useEffect(() => (asks ? note.cover() : undefined), [asks, note]);
   if (!asks) return children;
   return (
     <div className="note-news">
