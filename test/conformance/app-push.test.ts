@@ -10,7 +10,6 @@ import {
 } from "@skein/client/model/settings/notify-settings.ts";
 import { pushKey } from "@skein/client/model/settings/push-preferences.ts";
 import type { PushDevice, PushPort } from "@skein/client/platform/push-port.ts";
-import { outKey } from "@skein/client/runtime/api/devices.ts";
 import { recipientsIn } from "@skein/client/runtime/push/recipients.ts";
 import { fromBase64Url } from "@skein/shared/bytes/base64url.ts";
 import { openPreview } from "@skein/shared/chat/push-preview.ts";
@@ -122,6 +121,7 @@ it("follows what the user sets on another device while the phone is closed", asy
   await closePhone();
   ben = await another(ben, { isUnattended: true });
   const { app } = (await alsoOn(world, ben)).tab;
+  const words = await ben.tab.app.recoveryWords();
   ben.tab.close();
   const level = levelKey(ana.space.tag, ana.channel.id);
   await app.setSetting(level, levelValue("none"));
@@ -137,7 +137,7 @@ it("follows what the user sets on another device while the phone is closed", asy
   await anaKnows({ quiet: allDay, mentionsOnly: [] });
   await say("@Ben quiet");
   expect(pushed).toEqual(["Ana mentioned you in #general|@Ben hello"]);
-  await app.setSetting(outKey(deviceOf(ben)), "1");
+  await (await app.deviceManager()).signOut(deviceOf(ben), words);
   await anaKnows();
 });
 
