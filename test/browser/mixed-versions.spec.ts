@@ -10,7 +10,7 @@ import { confirmSnapshot, prune } from "../upgrade/snapshots.ts";
 import type { DeviceTab } from "./harness/device.ts";
 import { linkInto, renameThisDevice, revokeOther } from "./harness/own-devices.ts";
 import { test } from "./harness/test.ts";
-import { openDeviceOf, startRelayOf } from "./harness/versions.ts";
+import { openDeviceOf, serveApp, startRelayOf } from "./harness/versions.ts";
 import { chooseInChannelMenu, deleteMessage } from "./harness/menus.ts";
 import { postPoll, prepareForward } from "./harness/group-chat.ts";
 import { directList, startDirect } from "./harness/conversations.ts";
@@ -265,6 +265,53 @@ test("a person's released device links, follows a revocation and signs out", asy
   await expect(laptop.page.getByText("This device was signed out")).toBeVisible({
     timeout: 90_000,
   });
+});
+
+test("a revocation is pending until a released device is excluded, which returns after its update", async ({
+  browser,
+}) => {
+  await using relay = await startRelayOf(checkouts.released);
+  const ana = await openDeviceOf(checkouts.current, browser, relay, "Ana");
+  const phone = await openDeviceOf(checkouts.current, browser, relay);
+  const ben = await openDeviceOf(checkouts.released, browser, relay, "Ben");
+  await ana.createSpace("Garden");
+  await linkInto(ana, phone);
+  await exchange(ana, phone, "Linked");
+  await ben.join(await phone.invite());
+  await exchange(ana, ben, "Before");
+  await expect(phone.message("Before")).toHaveCount(2);
+  const { page } = ana;
+  const progress = page.getByRole("list", { name: "Revocation progress" });
+  const pending = page.getByText("A device that Ana revoked may still read");
+
+  await ana.openSettings("Devices and recovery");
+  await revokeOther(ana);
+  await expect(progress).toContainText("Revocation pending. Waiting for Ben to update Skein");
+  await page.keyboard.press("Escape");
+  await exchange(ana, ben, "Meanwhile");
+  await expect(pending).toBeVisible();
+
+  await page.getByRole("button", { name: "Exclude older devices" }).click();
+  await page.getByRole("button", { name: "Exclude", exact: true }).click();
+  await expect(pending).toBeHidden();
+  await ana.say("After");
+  await expect(ana.tick("After")).toHaveAccessibleName(/Sent/);
+  await ben.say("Unsent");
+  await ana.openSettings("Devices and recovery");
+  await expect(progress).toContainText("Revoked. The keys have changed.");
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: /^Members \(/ }).click();
+  const excluded = page.getByRole("region", { name: "Excluded devices" });
+  await expect(excluded).toContainText("Ben");
+  await expect(ben.page.getByText("has new keys that this device has not").first()).toBeVisible();
+  await expect(ben.message("After")).toHaveCount(0);
+
+  await serveApp(ben.page.context(), checkouts.current);
+  await ben.page.reload();
+  await expect(ben.message("After")).toBeVisible();
+  await expect(ana.message("Unsent")).toBeVisible();
+  await expect(excluded).toBeHidden();
+  await expect(phone.message("After")).toHaveCount(0);
 });
 
 /** One message in each direction. */

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Browser } from "@playwright/test";
+import type { Browser, BrowserContext } from "@playwright/test";
 import { UserCommand } from "../../support/command.ts";
 import { freePort } from "../../support/free-port.ts";
 import { readFiles } from "../../upgrade/fixture.ts";
@@ -40,18 +40,23 @@ export async function openDeviceOf(
   { origin }: VersionedRelay,
   name?: string,
 ): Promise<DeviceTab> {
-  const dist = join(checkout, "client/dist");
-  const files = new Set(Object.keys(readFiles(dist)));
-  const fileOf = ({ pathname }: URL): string => pathname.slice(1) || "index.html";
   // Chromium does not count a page that Playwright supplies as coming from loopback.
   const context = await browser.newContext({ permissions: ["local-network-access"] });
   await keepToRelays(context);
+  await serveApp(context, checkout);
+  const tab = await openTab(context, origin);
+  if (name !== undefined) await tab.introduce(name);
+  return tab;
+}
+
+/** A later call takes precedence, so the next reload updates the device. */
+export async function serveApp(context: BrowserContext, checkout: string): Promise<void> {
+  const dist = join(checkout, "client/dist");
+  const files = new Set(Object.keys(readFiles(dist)));
+  const fileOf = ({ pathname }: URL): string => pathname.slice(1) || "index.html";
   await context.route(
     (url) => files.has(fileOf(url)),
     (route) => route.fulfill({ path: join(dist, fileOf(new URL(route.request().url()))) }),
   );
   await exposeSnapshotPolicy(context, checkout);
-  const tab = await openTab(context, origin);
-  if (name !== undefined) await tab.introduce(name);
-  return tab;
 }

@@ -57,7 +57,7 @@ export function RevocationProgress({ device }: { readonly device: DeviceId }): R
   if (rows.length === 0) return null;
   const listed = rows.filter(({ isConversation, state }) => !isConversation || state !== "done");
   return (
-    <ul className="revocation-rows" aria-label="Revocation progress">
+    <ul className="revocation-rows revocation-progress" aria-label="Revocation progress">
       {listed.map((row) => (
         <li key={row.space} className="revocation-row">
           <bdi>{row.name}</bdi>

@@ -19,6 +19,7 @@ import { pathWords, presenceWords } from "./presence-words.ts";
 import { PrimaryOwner } from "./primary-owner.tsx";
 import { PanelHead } from "../common/panel-head.tsx";
 import { BlockedMembers } from "./blocking.tsx";
+import { ExcludedDevices } from "./excluded-devices.tsx";
 import "./members-panel.css";
 
 const Askers = later(async () => (await import("./askers.tsx")).Askers);
@@ -93,6 +94,7 @@ export function MembersPanel() {
         </ul>
         {conversation === undefined && <PrimaryOwner />}
         {role === "owner" && conversation === undefined && <RemovedMembers />}
+        <ExcludedDevices />
         <BlockedMembers />
         {role === "owner" && members.length > 1 && (
           <Button

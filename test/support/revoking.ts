@@ -1,0 +1,44 @@
+/** Revoking a device, and a client that holds its keys and ignores the revocation. */
+import { expect, vi } from "vitest";
+import type { SpaceCore } from "@skein/client/runtime/core/space-core.ts";
+import type { DeviceId } from "@skein/shared/id/id.ts";
+import { eventually, type Person } from "./app-people.ts";
+import type { Tab } from "./app-world.ts";
+
+export const deviceOf = ({ space }: Person): DeviceId => space.core.identity().deviceId;
+
+/** From now on its tab takes revocations for forgeries, and keeps asking for the keys of these spaces. */
+export function ignoreRevocations({ space }: Person, ...more: readonly SpaceCore[]): void {
+  const { suite } = space.core.device;
+  const verify = suite.verify.bind(suite);
+  suite.verify = async (key, label, ...rest) =>
+    !label.includes("revoke-device") && verify(key, label, ...rest);
+  for (const core of [space.core, ...more]) {
+    const changeRecord = core.changeRecord.bind(core);
+    core.changeRecord = (change) =>
+      changeRecord((held) => ({ ...change(held), removed: undefined }));
+  }
+}
+
+export async function revoke({ app }: Tab, lost: Person): Promise<void> {
+  const manager = await app.deviceManager();
+  expect(await manager.revoke(deviceOf(lost))).toBe("revoked");
+}
+
+/** @param expected by the name of each space, its state and whom it waits for, as in `owner Ana`. */
+export async function untilProgress(
+  { app }: Tab,
+  lost: Person,
+  expected: Readonly<Record<string, string>>,
+): Promise<void> {
+  const progress = (await app.revocations()).progress(deviceOf(lost));
+  await vi.waitFor(() => {
+    const rows = progress
+      .get()
+      .map(({ name, state, waitsFor }) => [
+        name,
+        [state, ...waitsFor.map((each) => each.name)].join(" "),
+      ]);
+    expect(Object.fromEntries(rows)).toEqual(expected);
+  }, eventually);
+}
