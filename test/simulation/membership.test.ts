@@ -69,8 +69,8 @@ it("lets in whom the log keeps where they hear of each other at the relay alone"
 it.each([{}, { forges: true }, { steals: true }, { steals: true, forges: true }])(
   "keeps owner ranks and revocations with %o",
   async (attack) => {
-    for (let seed = 1; seed <= 16; seed++) {
-      const found = await runMembership(seed, { ...attack, ranks: true, withoutKeys: seed > 2 });
+    for (let seed = 17; seed <= 32; seed++) {
+      const found = await runMembership(seed, { ...attack, ranks: true, withoutKeys: seed > 18 });
       expect(found, `seed ${seed}`).toBeUndefined();
     }
   },
