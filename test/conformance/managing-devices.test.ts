@@ -245,6 +245,7 @@ describe("a stolen device", () => {
     if (link.kind !== "link") throw new Error(link.detail);
     await ana.tab.app.ask(link.url);
     const asker = await vi.waitUntil(() => orchard.askers.get()[0], eventually);
+    phone.tab.close();
     await revoke(ana, phone);
     await orchard.answerAsker(asker.id, true);
     await expect

@@ -104,7 +104,8 @@ export class Asking {
 
   async #run(): Promise<void> {
     const personal = this.#options.personal.get();
-    if (this.#closed || personal === undefined) return;
+    // A revoked device cannot write there, and must not join.
+    if (this.#closed || personal?.core.mayWrite !== true) return;
     const { troubles } = this.#options.device;
     try {
       await personal.ready;
