@@ -9,11 +9,9 @@ import {
   type FileEntry,
   ZipReader,
 } from "@zip.js/zip.js/lib/zip-core-native.js";
-import { readSpaceFile, spaceFileName } from "../../model/export/space-file.ts";
 import {
   chosenVault,
   cleanPath,
-  type CommentedNote,
   type LeftOut,
   pathFault,
   Unreadable,
@@ -28,7 +26,7 @@ import {
   withoutConversations,
 } from "../../model/import/private-exports.ts";
 import { hasChats } from "../../model/import/chats/selection.ts";
-import { FileLedger } from "../../model/import/file-ledger.ts";
+import { notesOfSpace } from "../../model/import/space-export.ts";
 import { strictly } from "../../model/import/text-of-file.ts";
 import { guessNameEncoding } from "../../model/import/zip-names.ts";
 
@@ -40,8 +38,6 @@ const filesMax = 50_000;
 /** Deflate makes 1,032 bytes of one at most, and nothing that people write comes near. */
 const ratioMax = 400;
 const ratioCountsFrom = 10_000_000;
-/** It has all that was ever said in channels, too, and is read in one. */
-const spaceFileBytesMax = 200_000_000;
 
 export class NoArchive extends Error {
   override readonly name = "NoArchive";
@@ -138,47 +134,6 @@ async function listed(archive: Blob, name: string, depth: number): Promise<Vault
   return isWrapper
     ? joined(inner, name, leftOut, depth + 1)
     : withoutConversations({ name, files, leftOut });
-}
-
-/** Of an export of a whole space: what was said in channels is no note, and what was said about notes comes with them. */
-async function notesOfSpace(vault: Vault): Promise<Vault> {
-  const space = vault.files.find(({ path }) => path === spaceFileName);
-  if (space === undefined || !vault.files.some(({ path }) => path.startsWith("notes/"))) {
-    return vault;
-  }
-  const notes = await commentedNotes(space);
-  const files = vault.files
-    .filter(({ path }) => /^(?:notes|files\/notes)\//u.test(path))
-    .map((file) => (file.path.startsWith("files/") ? { ...file, isAttachment: true } : file));
-  const ledger = new FileLedger(vault.files);
-  for (const file of [space, ...files]) ledger.use(file);
-  for (const file of vault.files) {
-    const [folder] = file.path.split("/");
-    // Previews are drawn again, and comments come from the space file.
-    if (folder === "previews" || (folder === "comments" && notes)) ledger.use(file);
-    else if (folder === "comments") ledger.skip(file, "has comments, which could not be read");
-    else if (folder === "channels") ledger.skip(file, "was said in a channel");
-    else if (folder === "files") ledger.skip(file, "was sent in a channel");
-  }
-  const lost = ledger.leftOut("is not part of the exported space");
-  return { ...vault, files, leftOut: [...vault.leftOut, ...lost], ...(notes && { notes }) };
-}
-
-/** Undefined if the file is damaged, too large, or from before it told where notes lie. */
-async function commentedNotes({
-  size,
-  open,
-}: VaultFile): Promise<readonly CommentedNote[] | undefined> {
-  if (size > spaceFileBytesMax) return undefined;
-  const text = await open(new AbortController().signal).then(
-    (blob) => blob.text(),
-    () => "",
-  );
-  const file = readSpaceFile(text);
-  if (typeof file === "string") return undefined;
-  const notes = file.notes.map(({ id, path, comments = [] }) => ({ id, path, comments }));
-  const isOld = notes.some(({ path, comments }) => path === undefined && comments.length > 0);
-  return isOld ? undefined : notes.map(({ path = "", ...note }) => ({ ...note, path }));
 }
 
 async function joined(

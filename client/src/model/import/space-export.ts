@@ -1,0 +1,48 @@
+/** Selects the notes of Skein's own export, with their attachments and comments. */
+import { readSpaceFile, spaceFileName } from "../export/space-file.ts";
+import { FileLedger } from "./file-ledger.ts";
+import type { CommentedNote, Vault, VaultFile } from "./vault-file.ts";
+
+/** It has all that was ever said in channels, too, and is read in one. */
+const spaceFileBytesMax = 200_000_000;
+
+/** Of an export of a whole space: what was said in channels is no note, and what was said about notes comes with them. */
+export async function notesOfSpace(vault: Vault): Promise<Vault> {
+  const space = vault.files.find(({ path }) => path === spaceFileName);
+  if (space === undefined || !vault.files.some(({ path }) => path.startsWith("notes/"))) {
+    return vault;
+  }
+  const notes = await commentedNotes(space);
+  const files = vault.files
+    .filter(({ path }) => /^(?:notes|files\/notes)\//u.test(path))
+    .map((file) => (file.path.startsWith("files/") ? { ...file, isAttachment: true } : file));
+  const ledger = new FileLedger(vault.files);
+  for (const file of [space, ...files]) ledger.use(file);
+  for (const file of vault.files) {
+    const [folder] = file.path.split("/");
+    // Previews are drawn again, and comments come from the space file.
+    if (folder === "previews" || (folder === "comments" && notes)) ledger.use(file);
+    else if (folder === "comments") ledger.skip(file, "has comments, which could not be read");
+    else if (folder === "channels") ledger.skip(file, "was said in a channel");
+    else if (folder === "files") ledger.skip(file, "was sent in a channel");
+  }
+  const lost = ledger.leftOut("is not part of the exported space");
+  return { ...vault, files, leftOut: [...vault.leftOut, ...lost], ...(notes && { notes }) };
+}
+
+/** Undefined if the file is damaged, too large, or from before it told where notes lie. */
+async function commentedNotes({
+  size,
+  open,
+}: VaultFile): Promise<readonly CommentedNote[] | undefined> {
+  if (size > spaceFileBytesMax) return undefined;
+  const text = await open(new AbortController().signal).then(
+    (blob) => blob.text(),
+    () => "",
+  );
+  const file = readSpaceFile(text);
+  if (typeof file === "string") return undefined;
+  const notes = file.notes.map(({ id, path, comments = [] }) => ({ id, path, comments }));
+  const isOld = notes.some(({ path, comments }) => path === undefined && comments.length > 0);
+  return isOld ? undefined : notes.map(({ path = "", ...note }) => ({ ...note, path }));
+}
