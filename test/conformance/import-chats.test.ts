@@ -10,6 +10,7 @@ import { newsIn } from "@skein/client/runtime/unread/new-messages.ts";
 import { eventually, spaceOf, together } from "../support/app-people.ts";
 import { chatsInCase } from "../support/import-cases.ts";
 import { untilIdle } from "../support/idle.ts";
+import { recoverableOnDevice } from "../support/recoverable.ts";
 import { AppWorld } from "../support/app-world.ts";
 
 let world: AppWorld;
@@ -304,4 +305,126 @@ it("resumes a stopped import, with every message, reply and file once and in ord
     296, 297, 298, 596, 597, 598,
   ]);
   expect(channel?.messages.flatMap((each) => each.files ?? [])).toHaveLength(12);
+});
+
+/** One member, who imports exports of a chat called Plot. */
+async function importer() {
+  const [{ tab, space }] = await together(world, "Ana");
+  const spaces = () =>
+    space.conversations
+      .get()
+      .toSorted((a, b) => a.name.localeCompare(b.name))
+      .map((row) => spaceOf(tab, row.space));
+  const first = () => spaces()[0] ?? assert.fail();
+  return {
+    first,
+    bring: async (lines: readonly string[], media = {}, more = {}) =>
+      importChats(tab.app, space, await whatsApp(lines, media), { ...options, ...more }),
+    texts: () => Promise.all(spaces().map(async (each) => bodies((await channelsOf(each))[0]))),
+    async erase(place: number) {
+      const { core, channels, removals } = first();
+      const { id } = channels.get()[0] ?? assert.fail();
+      const open = await first().openChannel(id);
+      open.remove(
+        await vi.waitFor(() => open.messages.get()[place]?.key ?? assert.fail(), eventually),
+      );
+      removals.finish();
+      await vi.waitFor(async () => {
+        const { messages } = await core.device.models.messagesBefore(core.tag, id, undefined, 99);
+        expect(messages[place]?.text).toBe("");
+      }, eventually);
+    },
+  };
+}
+
+it.each([
+  [
+    "a repeated word",
+    ["10:00 - A: OK", "10:05 - B: Sow"],
+    ["10:05 - B: Sow", "10:15 - A: OK"],
+    [["OK", "Sow", "OK"]],
+  ],
+  [
+    "a new message in the minute of one that is gone",
+    ["10:00 - A: Dig", "10:00 - A: Sow", "10:01 - A: Oops"],
+    ["10:00 - A: Dig", "10:00 - A: Sow", "10:01 - B: Rake"],
+    [["Dig", "Sow", "Oops", "Rake"]],
+  ],
+  [
+    "a renamed contact",
+    ["10:00 - A: Dig", "10:01 - +1 555: Sow"],
+    ["10:00 - A: Dig", "10:01 - B: Sow", "10:02 - B: Rake"],
+    [["Dig", "Sow", "Rake"]],
+  ],
+  [
+    "an edit and another time zone",
+    ["10:00 - A: Dig", "10:01 - B: Sow", "10:02 - B: Rak"],
+    ["15:30 - A: Dig", "15:31 - B: Sow", "15:32 - B: Rake"],
+    [["Dig", "Sow", "Rak"]],
+  ],
+])("imports again with %s", async (_, earlier, later, expected) => {
+  const { bring, texts } = await importer();
+  for (const lines of [earlier, later, later]) await bring(lines);
+  expect(await texts()).toEqual(expected);
+});
+
+it("keeps apart namesakes who got the same greeting", async () => {
+  const { bring, texts } = await importer();
+  await bring(["10:00 - A: Greetings", "10:01 - B: Thanks", "10:02 - B: Sow"]);
+  await bring(["10:00 - A: Greetings\n25/05/2024, 10:00 - B: Secret"]);
+  expect(await texts()).toEqual([
+    ["Greetings", "Thanks", "Sow"],
+    ["Greetings", "Secret"],
+  ]);
+});
+
+it("resumes a WhatsApp import that stopped before its first message", async () => {
+  const { bring, texts } = await importer();
+  const quit = new AbortController();
+  const onProgress = () => quit.abort(new Error("enough"));
+  await expect(bring(["10:00 - A: Dig"], {}, { signal: quit.signal, onProgress })).rejects.toThrow(
+    "enough",
+  );
+  await bring(["10:00 - A: Dig"]);
+  expect(await texts()).toEqual([["Dig"]]);
+});
+
+it("erases only the deleted message of an entry, and no later export restores it", async () => {
+  const { bring, texts, erase } = await importer();
+  const lines = (hour: number, second: number) =>
+    ["Dig", "Regret", "Sow"].map((text, at) => `${hour}:0${at}:${second} - A: ${text}`);
+  await bring(lines(10, 30));
+  await erase(1);
+  expect(await texts()).toEqual([["Dig", "Sow"]]);
+  await bring(lines(10, 31));
+  await bring(lines(12, 30));
+  expect(await texts()).toEqual([["Dig", "Sow"]]);
+});
+
+it("erases an imported file's message from the log", async () => {
+  const { bring, erase, first } = await importer();
+  await bring(
+    ["10:00 - A: Dig deep", "10:01 - A: a.pdf (file attached)\nswordfish", "10:02 - A: Sow peas"],
+    { "a.pdf": "x" },
+  );
+  await erase(1);
+  await vi.waitFor(async () => {
+    const stored = await recoverableOnDevice(first().core);
+    expect(["Dig deep", "swordfish", "Sow peas"].filter((text) => stored.includes(text))).toEqual([
+      "Dig deep",
+      "Sow peas",
+    ]);
+  }, eventually);
+});
+
+it("adds omitted media to a chat of mostly media, but not again after it was deleted", async () => {
+  const { bring, texts, erase } = await importer();
+  await bring(["10:00 - A: Look", "10:01 - A: <omitted>", "10:02 - A: <omitted>"]);
+  const full = ["10:00 - A: Look", "10:01 - A: a.pdf (file)\nOne", "10:02 - A: b.pdf (file)\nTwo"];
+  const media = { "a.pdf": "x", "b.pdf": "y" };
+  await bring(full, media);
+  expect(await texts()).toEqual([["Look", "<omitted>", "<omitted>", "One", "Two"]]);
+  await erase(3);
+  await bring(full, media);
+  expect(await texts()).toEqual([["Look", "<omitted>", "<omitted>", "Two"]]);
 });

@@ -23,8 +23,16 @@ export async function* channelsFor(
   messages: readonly SavedMessage[],
 ): AsyncGenerator<ChatChannel> {
   // Personal settings find the channel after it or the chat was renamed.
-  const start = messages.slice(0, 5).map(({ author, text }) => [author, text]);
-  const keys = (chat.id ? [{ id: chat.id }] : [chat.name, start]).map((identity) => {
+  const start = messages.slice(0, 5);
+  // The first is certain. Without an id, only the very same export is.
+  const identities = chat.id
+    ? [{ id: chat.id }]
+    : [
+        [chat.name, start, messages.length, messages.at(-1)],
+        chat.name,
+        start.map(({ text }) => text),
+      ];
+  const keys = identities.map((identity) => {
     const hash = sha256(
       new TextEncoder().encode(JSON.stringify([space.tag, chat.source, identity])),
     );
@@ -41,7 +49,7 @@ export async function* channelsFor(
     if (target === undefined || target.myRole.get() === "reader") continue;
     const isRemembered = remembered.includes(`${tag}/${channel}`);
     if (isRemembered || name === base || name.replace(/-\d+$| \(\d+\)$/u, "") === base)
-      yield { space: target, channel, isCertain: isRemembered && Boolean(chat.id) };
+      yield { space: target, channel, isCertain: remembered[0] === `${tag}/${channel}` };
   }
   const taken = new Set([...open, ...closed].map(({ name }) => name));
   let name = base;

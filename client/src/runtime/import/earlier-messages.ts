@@ -11,7 +11,6 @@ import type { SpaceCore } from "../core/space-core.ts";
 export interface EarlierMessage extends TimedText {
   readonly stamp: Stamp;
   readonly isOwn: boolean;
-  readonly fileNames: readonly string[];
 }
 
 const pageMessages = 2_000;

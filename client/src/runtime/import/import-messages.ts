@@ -47,7 +47,11 @@ export async function importMessages(
     const earlier = job.confirm ? await earlierMessages(core, job.channel, signal) : [];
     const messages = marked(job);
     const { pairs, isSameChat } = matchMessages(
-      messages.map(({ at, text }) => ({ text, timeMs: timeOf(at) })),
+      messages.map(({ at, text, files: own = [] }) => ({
+        text,
+        timeMs: timeOf(at),
+        fileNames: own.map(({ name }) => name),
+      })),
       earlier,
       job.source === "WhatsApp",
     );
@@ -92,14 +96,21 @@ async function lateFiles(
   const held = new Set(
     earlier.flatMap(({ timeMs, fileNames }) => fileNames.map((name) => `${timeMs} ${name}`)),
   );
+  // An erased message that the export does not have was such a reply.
+  const paired = new Set(pairs.values());
+  const erased = new Set(
+    earlier.filter((each) => each.text === "" && !paired.has(each)).map(({ timeMs }) => timeMs),
+  );
   const replies: SavedMessage[] = [];
-  for (const [place, { at, author, text, files: all = [] }] of messages.entries()) {
+  for (const [place, { author, text, files: all = [] }] of messages.entries()) {
     const match = pairs.get(place);
     // Counted, because an iPhone numbers the files of each export anew.
     if (match === undefined || match.text === "" || match.fileNames.length >= all.length) continue;
+    if (erased.has(match.timeMs)) continue;
+    const at = new Date(match.timeMs).toJSON();
     const files: SavedFile[] = [];
     for (const file of all) {
-      if (!held.has(`${timeOf(at)} ${fileNameOf(file.name)}`) && (await job.open(file)))
+      if (!held.has(`${match.timeMs} ${fileNameOf(file.name)}`) && (await job.open(file)))
         files.push(file);
     }
     if (files.length > 0) replies.push({ at, author, text, files, answers: place });
