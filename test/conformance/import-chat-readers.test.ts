@@ -114,6 +114,7 @@ it.each([
   ["A: a (1).pdf • \u200E3 pages <\u200Eattached>", ["A", "", "a (1).pdf"]],
   ["A: <a (1).pdf eklendi>", ["A", "", "a (1).pdf"]],
   ["A: a (1).pdf（附件）\nPlan", ["A", "Plan", "a (1).pdf"]],
+  ["A: vCard attached: a (1).pdf", ["A", "vCard attached: a (1).pdf", "a (1).pdf"]],
   ["A: Open a (1).pdf", ["A", "Open a (1).pdf"]],
   ["A a remplacé « x » par « y : z »", ["", "A a remplacé « x » par « y : z »"]],
   ["A heeft de groep 'Tuin: 6' gemaakt", ["", "A heeft de groep 'Tuin: 6' gemaakt"]],
@@ -202,6 +203,8 @@ it.each([
 });
 
 it.each([
+  ["a.txt", "2:05PM, May 17 - A: Secret", "dates cannot be read"],
+  ["a.txt", "May 7, 2:05 PM - A: Secret", "dates cannot be read"],
   ["a.txt", "17 May 2024, 14:05 - A: Secret", "dates cannot be read"],
   ["a.txt", "17/05/2024, 2:05 xyzzy - A: Secret", "dates cannot be read"],
   ["a.txt", "17/05/2024, 2:05 AM - A: Hi\n17/05/2024, 2:05 xyzzy - A: Secret", "first on line 2"],
@@ -247,3 +250,27 @@ it.each(["result.json", "_chat.txt"])(
     expect(file.open).not.toHaveBeenCalled();
   },
 );
+
+it("reads a chat that was renamed to Markdown, and leaves journals as notes", async () => {
+  const text = await caseFile("renamed-chat.txt").text();
+  const { chats, notes, warnings } = await found({
+    "Plot.md": text,
+    "Quoted.md": `# Minutes\n\n${text}`,
+    "Journal.md": "2024-05-17 09:00 - Dug\n2024-05-18 09:00 - Idea: peas\n2024-05-19 09:00 - Sown",
+  });
+  expect(chats).toMatchObject([{ name: "Plot", isPrivate: true }]);
+  expect(notes?.files).toMatchObject([{ path: "Quoted.md" }, { path: "Journal.md" }]);
+  expect(warnings[0]).toMatch(/^Plot.md .* heading/u);
+});
+
+it.each([
+  ["17/05/2024, 14:05 - ", "[16/05/2024, 09:00] B: Copied"],
+  ["[17/05/2024, 14:05:31] ", "[09:00, 16/05/2024] B: Copied"],
+  ["[17/05/2024, 14:05:31] ", "18/05/2024 10:00 - stalls"],
+])("keeps a dated line of another form within its message: %s%s", async (stamp, line) => {
+  const result = await found({ "_chat.txt": `${stamp}A: See\n${line}\n${stamp}A: Well?` });
+  expect(rowsOf(result)).toEqual([
+    ["A", `See\n${line}`],
+    ["A", "Well?"],
+  ]);
+});

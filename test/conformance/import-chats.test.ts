@@ -321,7 +321,7 @@ async function importer() {
     bring: async (lines: readonly string[], media = {}, more = {}) =>
       importChats(tab.app, space, await whatsApp(lines, media), { ...options, ...more }),
     texts: () => Promise.all(spaces().map(async (each) => bodies((await channelsOf(each))[0]))),
-    async erase(place: number) {
+    erase: async (place: number) => {
       const { core, channels, removals } = first();
       const { id } = channels.get()[0] ?? assert.fail();
       const open = await first().openChannel(id);

@@ -15,9 +15,9 @@ async function chatOf(text: string) {
 }
 
 const locales =
-  `af am ar ar-EG az bg bn ca cs da de el en en-CA en-GB en-IN es es-MX et eu fa fi fil fr fr-CA ga gu he
+  `af am ar ar-EG az bg bn ca cs da de dz el en en-CA en-GB en-IN es es-MX et eu fa fi fil fr fr-CA ga gu he
   hi hr hu id it ja kk kn ko lo lt lv mk ml mr ms my nb ne nl pa pl ps pt pt-PT ro ru sk sl sq sr sv sw ta te th tr uk ur
-  uz vi zh zh-HK zh-TW th-u-nu-thai en-u-ca-buddhist ja-u-ca-japanese zh-TW-u-ca-roc ar-u-ca-islamic-umalqura`.split(
+  uz vi yo zh zh-HK zh-TW th-u-nu-thai en-u-ca-buddhist ja-u-ca-japanese zh-TW-u-ca-roc ar-u-ca-islamic-umalqura`.split(
     /\s+/u,
   );
 
@@ -62,6 +62,7 @@ it.each([
   ["5/17/2567 BE, 2:05 pm", 14],
   ["17/5/BE 2567 14:05", 14],
   ["17.05.2024 r., 14:05", 14],
+  ["17/5/2024 14:5", 14],
   ["14:05, 17/05/2024", 14],
 ])("reads %s without asking", async (stamp, hour) => {
   const chat = await chatOf(`${stamp} - A: Hi`);
@@ -73,4 +74,22 @@ it.each([
 
 it("asks whether a short year comes first", async () => {
   expect((await chatOf("24/5/17 14:05 - A: Hi")).dateOrders).toEqual(["day first", "year first"]);
+});
+
+const chatOn = (dates: string) => chatOf(dates.replaceAll(/(\S+) ?/gu, "$1 14:05 - A: Hi\n"));
+
+it.each(["24/5/25", "22/3/25 24/5/25"])(
+  "asks about the year in the sparse chat %s",
+  async (dates) => {
+    const chat = await chatOn(dates);
+    expect(chat.ambiguousDate).toBe(dates.slice(0, 7));
+    expect(chat.messages("year first").at(-1)?.at).toBe(new Date(2024, 4, 25, 14, 5).toJSON());
+  },
+);
+
+it("offers an unlikely year, unless it puts the messages out of order", async () => {
+  const chat = await chatOn("17/5/24");
+  expect([chat.ambiguousDate, chat.assumedDate]).toEqual([undefined, "17/5/24"]);
+  expect(chat.messages("year first")[0]?.at).toBe(new Date(2017, 4, 24, 14, 5).toJSON());
+  expect((await chatOn("25/5/24 23/6/24")).dateOrders).toBeUndefined();
 });

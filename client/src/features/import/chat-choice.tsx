@@ -21,10 +21,13 @@ export function ChatChoice({ found, onImport, onNotes, onBack }: ChatChoiceProps
   const { chats, warnings } = found;
   const hidden = chats.filter(({ isPrivate }) => isPrivate).length;
   const unclear = chats.filter(({ ambiguousDate }) => ambiguousDate);
+  const assumed = chats.find(({ assumedDate }) => assumedDate)?.assumedDate;
   const orders = new Set(
-    unclear.flatMap(
-      ({ dateOrders }): readonly DateOrder[] => dateOrders ?? ["day first", "month first"],
-    ),
+    chats
+      .filter(({ ambiguousDate, assumedDate }) => unclear[0] && (ambiguousDate ?? assumedDate))
+      .flatMap(
+        ({ dateOrders }): readonly DateOrder[] => dateOrders ?? ["day first", "month first"],
+      ),
   );
   return (
     <>
@@ -48,6 +51,12 @@ export function ChatChoice({ found, onImport, onNotes, onBack }: ChatChoiceProps
       <Warnings warnings={warnings} />
       <OtherFiles found={found} onNotes={onNotes} />
       {unclear[0] && <p>What comes first in the date {unclear[0].ambiguousDate}?</p>}
+      {assumed && orders.size === 0 && (
+        <>
+          <p>Skein assumes that the date {assumed} ends with the year.</p>
+          <Button onPress={() => onImport("year first")}>Import with the year first</Button>
+        </>
+      )}
       <div className="dialog-actions">
         {onBack && orders.size === 0 && <Button onPress={onBack}>Back</Button>}
         {chats.length > 0 && orders.size === 0 && (

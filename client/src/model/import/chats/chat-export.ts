@@ -17,9 +17,11 @@ export interface ImportedChat {
   readonly isArchived?: boolean;
   /** A date from the export, if none of them tells days from months. */
   readonly ambiguousDate?: string;
-  /** The orders that `ambiguousDate` can have. */
+  /** A date that is read day first unless the user objects, though it could start with its year. */
+  readonly assumedDate?: string;
+  /** The orders that either date can have. */
   readonly dateOrders?: readonly DateOrder[];
-  /** Oldest first. A file's path is in the vault. The order counts only with `ambiguousDate`. */
+  /** Oldest first. A file's path is in the vault. The order counts only with `dateOrders`. */
   readonly messages: (order: DateOrder) => readonly SavedMessage[];
 }
 

@@ -3,6 +3,7 @@ import { isWhatsAppName } from "../detect-source.ts";
 import { fileHead, textBytesMax } from "../file-head.ts";
 import { isOfProgram, type VaultFile } from "../vault-file.ts";
 import { nameOf } from "../vault-map.ts";
+import { authorForm } from "./whatsapp-authors.ts";
 import { timestampOf } from "./whatsapp-dates.ts";
 
 export type ChatFormat =
@@ -68,12 +69,27 @@ async function detect(file: VaultFile, signal: AbortSignal): Promise<ChatFormat 
   if (file.isAttachment || isOfProgram(file.path) || !(isText || possible.length > 0))
     return undefined;
   if (file.size > textBytesMax) return "too large";
-  // Markdown is a note unless it is named like a chat: journals have dated lines too.
-  if (/\.m\w+$/iu.test(name) && !/whatsapp|^_?chat\./iu.test(name)) return undefined;
   if (name === "_chat.txt") return "WhatsApp";
   const head = await fileHead(file, signal);
+  if (isMarkdown(name) && !/whatsapp|^_?chat\./iu.test(name))
+    return isOnlyChat(head) ? "WhatsApp" : undefined;
   const [format] = possible.find(([, , ...forms]) => forms.every((form) => form.test(head))) ?? [];
   return format ?? (isText && isWhatsApp(head, isWhatsAppName(name)) ? "WhatsApp" : undefined);
+}
+
+export const isMarkdown = (path: string): boolean => /\.(?:md|markdown|mdown)$/iu.test(path);
+
+/** Stricter than `isWhatsApp`, because notes quote chats and journals have dated lines too. */
+function isOnlyChat(head: string): boolean {
+  const lines = head.trimStart().split("\n");
+  if (timestampOf(lines[0] ?? "") === undefined) return false;
+  const texts = lines.flatMap((line) => {
+    const stamp = timestampOf(line);
+    return stamp ? [line.slice(stamp.length)] : [];
+  });
+  const authored = texts.filter((text) => authorForm.test(text)).length;
+  // A large group starts with many notices.
+  return authored * 2 >= texts.length || authored >= 20;
 }
 
 /** A date in any form, a time and an author. */
@@ -82,6 +98,13 @@ const looseMessage =
 /** A numeric date, a time in any form and an author. */
 const datedMessage =
   /^\p{Nd}+([./-])\p{Nd}+\1\p{Nd}+\P{Nd}{1,20}\p{Nd}+\P{Nd}{1,20}\p{Nd}+\P{Nd}{0,20}\s-\s[^:]{1,60}:\s/u;
+/** Early Android exports name the month, may omit the year, and may start with the time. */
+const namedDay = String.raw`(?:\p{L}+\.?\s\d\d?|\d\d?\.?\s\p{L}+\.?)(?:,?\s\d{4})?`;
+const clock = String.raw`\d\d?:\d\d\s?[\p{L}.]{0,5}`;
+const earlyMessage = new RegExp(
+  String.raw`^(?:${clock},\s${namedDay}|${namedDay},\s${clock})\s-\s[^:]{1,60}:\s`,
+  "u",
+);
 
 function isWhatsApp(head: string, isNamed: boolean): boolean {
   const lines = head.split("\n").filter((line) => line.trim() !== "");
@@ -90,7 +113,7 @@ function isWhatsApp(head: string, isNamed: boolean): boolean {
     const stamp = stamps[at];
     return stamp
       ? /:\s|：/u.test(line.slice(stamp.length))
-      : looseMessage.test(line) || datedMessage.test(line);
+      : [looseMessage, datedMessage, earlyMessage].some((form) => form.test(line));
   }).length;
   if (messages === 0) return isNamed && stamps[0] !== undefined;
   return isNamed || stamps[0] !== undefined || messages >= 3 || messages * 2 >= lines.length;

@@ -6,7 +6,7 @@ export interface Authored {
   readonly body: string;
 }
 
-const authorForm = /^([^\n]{1,100}?)(?::(?:\s|$)|：)/u;
+export const authorForm: RegExp = /^([^\n]{1,100}?)(?::(?:\s|$)|：)/u;
 
 /** @param texts the messages of one chat, without their timestamps. */
 export function authorReader(

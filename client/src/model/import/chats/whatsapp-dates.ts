@@ -13,6 +13,8 @@ import {
 export interface Timestamp {
   /** In the line, with the separator after it. */
   readonly length: number;
+  /** Its separator, and whether it has seconds. One export has one form. */
+  readonly form: string;
   /** Three numbers in their written order, with slashes. */
   readonly date: string;
   /** No locale writes a two-digit year first in `17.05.24`. */
@@ -25,7 +27,9 @@ export interface Timestamp {
 }
 
 const datePart = String.raw`(?<a>\d{1,4})(?<mark>[./-] ?)(?<b>\d\d?)[./-](?<era>\D{0,12})(?<c>\d{1,4})`;
-const timePart = String.raw`(?<hour>[01]?\d|2[0-4])(?:[:.：]| ?h ?)(?<minute>[0-5]\d)(?:(?:[:.：]| min )(?<second>[0-5]\d)(?: s\b)?)?`;
+/** Yoruba has no leading zero. */
+const sixty = String.raw`[0-5]\d|(?<=:)\d`;
+const timePart = String.raw`(?<hour>[01]?\d|2[0-4])(?:[:.：]| ?h ?|(?<unit> \p{Lo}[^\d ]{1,11} ))(?<minute>${sixty})(?:(?:[:.：]| min )(?<second>${sixty})(?: s\b)?)?`;
 const [dateFirst, timeFirst] = [
   [datePart, timePart],
   [timePart, datePart],
@@ -46,17 +50,18 @@ export function timestampOf(line: string): Timestamp | undefined {
       .replaceAll(/\s+/gu, " ");
     const groups = (dateFirst.exec(plain) ?? timeFirst.exec(plain))?.groups;
     if (groups === undefined) continue;
-    const { a, b, c, mark, era, hour, minute, second = 0, x = "", y, z } = groups;
+    const { a, b, c, mark, era, hour, minute, second, unit = "", x = "", y, z } = groups;
     // A list item or a quotation within a message.
     if (/[^\p{L}\p{M} .[]/u.test(x)) return undefined;
     return {
       length: index + end.length,
+      form: `${/^[\]:]/u.exec(end)?.[0] ?? "-"}${second === undefined ? "" : "s"}`,
       date: `${a}/${b}/${c}`,
       isDotted: mark === ".",
       hour: Number(hour) % 24,
       minute: Number(minute),
-      second: Number(second),
-      letters: lettersOf(`${x}${era}${y}${z}`),
+      second: Number(second ?? 0),
+      letters: lettersOf(`${x}${era}${y}${unit}${z}`),
     };
   }
   return undefined;
@@ -64,6 +69,12 @@ export function timestampOf(line: string): Timestamp | undefined {
 
 /** WhatsApp was released in 2009. */
 const earliestMs = Date.UTC(2009);
+const threeYearsMs = 3 * 365 * 86_400_000;
+
+interface Reading {
+  readonly order: DateOrder;
+  readonly isLikely: boolean;
+}
 
 /** Reads the timestamps of one chat together, since one alone tells neither its language nor its order. */
 export class Timeline {
@@ -71,6 +82,8 @@ export class Timeline {
   readonly orders: readonly DateOrder[];
   /** A date on which the orders disagree. */
   readonly ambiguousDate: string | undefined;
+  /** In place of `ambiguousDate`, if the only other reading is an unlikely year. */
+  readonly assumedDate: string | undefined;
   readonly #meanings: Map<string, Meaning>;
   readonly #days = new Map<string, number | undefined>();
 
@@ -86,10 +99,13 @@ export class Timeline {
     }
     const known = all.filter(({ letters }) => this.#meanings.has(letters));
     const days = known.filter(({ date }, at) => date !== known[at - 1]?.date);
-    this.orders = known.length * 2 < all.length ? [] : this.#fittingOrders(days);
-    this.ambiguousDate = days.find(
-      (stamp) => new Set(this.orders.map((order) => this.#dayOf(stamp, order))).size > 1,
-    )?.date;
+    const readings = known.length * 2 < all.length ? [] : this.#readings(days);
+    const disputed = (some: readonly Reading[]): string | undefined =>
+      days.find((stamp) => new Set(some.map(({ order }) => this.#dayOf(stamp, order))).size > 1)
+        ?.date;
+    this.orders = readings.map(({ order }) => order);
+    this.ambiguousDate = disputed(readings.filter(({ isLikely }) => isLikely));
+    this.assumedDate = this.ambiguousDate === undefined ? disputed(readings) : undefined;
   }
 
   /** Undefined for a day that does not exist, and for a date within a sentence. */
@@ -111,27 +127,26 @@ export class Timeline {
     });
   }
 
-  #fittingOrders(stamps: readonly Timestamp[]): DateOrder[] {
+  #readings(stamps: readonly Timestamp[]): Reading[] {
     const latestMs = Date.UTC(new Date().getFullYear() + 1, 0, 2);
     const readings = (["day first", "month first", "year first"] as const).map((order) => {
       const days = stamps.flatMap((stamp) => this.#dayOf(stamp, order) ?? []);
       // Quoted messages may have another order, so the one that fits most dates wins.
       const score = days.length + days.filter((ms) => ms >= earliestMs && ms < latestMs).length;
       const spanMs = days.reduce((sum, ms, at) => sum + Math.abs(ms - (days[at - 1] ?? ms)), 0);
-      return { order, score, spanMs, lastMs: days.at(-1) ?? 0 };
+      const reversals = days.filter((ms, at) => ms < (days[at - 1] ?? ms)).length;
+      return { order, score, spanMs, reversals, lastMs: days.at(-1) ?? 0 };
     });
     const most = Math.max(1, ...readings.map(({ score }) => score));
     const best = readings.filter(({ score }) => score === most);
-    // Nearly every 17/5/24 could be in 2017. That is worth a question only if the language puts years first, or if
-    // it makes the chat shorter or more recent.
     const isUsual = [...this.#meanings.values()].some(({ isYearFirst }) => isYearFirst);
-    return best
-      .filter(
-        ({ order, spanMs, lastMs }) =>
-          order !== "year first" ||
-          isUsual ||
-          best.every((other) => (other.spanMs - spanMs || lastMs - other.lastMs) >= 0),
-      )
-      .map(({ order }) => order);
+    return best.flatMap(({ order, spanMs, reversals, lastMs }): Reading[] => {
+      const others = best.filter((other) => other.order !== order);
+      if (order !== "year first" || isUsual || others.every((other) => spanMs < other.spanMs))
+        return [{ order, isLikely: true }];
+      if (others.some((other) => other.reversals < reversals)) return [];
+      // Nearly every 17/5/24 could be in 2017, but few chats ended that much earlier.
+      return [{ order, isLikely: others.every((other) => other.lastMs - lastMs < threeYearsMs) }];
+    });
   }
 }

@@ -48,6 +48,8 @@ export function markerFinder(files: readonly VaultFile[]): (text: string) => Mar
         if (file) return { file, caption: without(at, index + label.length), label: keyOf(label) };
       }
     }
-    return undefined;
+    // "vCard attached: name" on older iPhones. A person could have typed it, so the words stay.
+    const file = named(/[:：](.+)/u.exec(line)?.[1] ?? "");
+    return file && { file, caption: text };
   };
 }

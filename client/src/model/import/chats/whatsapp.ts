@@ -3,9 +3,9 @@ import type { SavedMessage } from "../../export/space-file.ts";
 import { isOfProgram, type Vault, type VaultFile } from "../vault-file.ts";
 import { folderOf, nameOf } from "../vault-map.ts";
 import { type ChatContext, chatText, type ImportedChat, mapInSlices } from "./chat-export.ts";
-import { chatFormatOf } from "./chat-formats.ts";
+import { chatFormatOf, isMarkdown } from "./chat-formats.ts";
 import { withMarkdown } from "./chat-markup.ts";
-import { authorReader } from "./whatsapp-authors.ts";
+import { authorForm, authorReader } from "./whatsapp-authors.ts";
 import { Timeline, type Timestamp, timestampOf } from "./whatsapp-dates.ts";
 import { markerFinder } from "./whatsapp-media.ts";
 
@@ -18,13 +18,18 @@ export async function whatsAppChats(vault: Vault, context: ChatContext): Promise
       const called = nameOf(file.path).startsWith("_chat")
         ? nameOf(folder) || vault.name
         : nameOf(file.path);
-      const name = called.replaceAll(/^WhatsApp\sChat\s(?:with|-)\s|\.txt$/giu, "") || "WhatsApp";
+      const name =
+        called.replaceAll(/^WhatsApp\sChat\s(?:with|-)\s|\.(?:txt|md)$/giu, "") || "WhatsApp";
       const chat = await readChat(
         file,
         name,
         files.filter((each) => each !== file),
         context,
       );
+      if (isMarkdown(file.path))
+        context.warn(
+          `${file.path} looks like a chat. If it is a note, start it with a heading and leave "chat" and "WhatsApp" out of its name.`,
+        );
       if (chat !== undefined) chats.push(chat);
     }
   }
@@ -42,7 +47,7 @@ async function readChat(
   const lines = whole.trim().split("\n");
   const stamps = await mapInSlices(lines, timestampOf, context.signal);
   const timeline = new Timeline(stamps.filter((stamp) => stamp !== undefined));
-  const { orders, ambiguousDate } = timeline;
+  const { orders, ambiguousDate, assumedDate } = timeline;
   const [likely] = orders;
   if (likely === undefined) {
     context.warn(
@@ -55,12 +60,17 @@ async function readChat(
       (time, each) => time ?? timeline.timeOf(stamp, each),
       undefined,
     );
+  // A pasted message or a line of a timetable has a timestamp too, but not in the export's form.
+  const isQuoted = (line: string, stamp: Timestamp, previous: Timestamp): boolean =>
+    stamp.form !== previous.form &&
+    (Number(timeOf(stamp)) < Number(timeOf(previous)) - 60_000 ||
+      !authorForm.test(line.slice(stamp.length)));
 
   const entries: { readonly stamp: Timestamp; text: string }[] = [];
   const preface: string[] = [];
   for (const [at, line] of lines.entries()) {
     const [stamp, last] = [stamps[at], entries.at(-1)];
-    if (stamp && timeOf(stamp))
+    if (stamp && timeOf(stamp) && !(last && isQuoted(line, stamp, last.stamp)))
       entries.push({ stamp, text: withPlainSpaces(line).slice(stamp.length) });
     else if (last === undefined) preface.push(line);
     else last.text += `\n${line}`;
@@ -100,6 +110,7 @@ async function readChat(
     name,
     isPrivate: true,
     ...(ambiguousDate !== undefined && { ambiguousDate, dateOrders: orders }),
+    ...(assumedDate !== undefined && { assumedDate, dateOrders: orders }),
     messages: (order) =>
       read.map(({ stamp, author, body, marker }): SavedMessage => {
         const isGenerated = marker && (!marker.label || labels.get(marker.label)?.length === most);
