@@ -81,6 +81,17 @@ async function expectSecret(from: LiveSpace, to: LiveSpace, thief: LiveSpace): P
   expect(["Before", "Secret"].filter((text) => readable.includes(text))).toEqual(["Before"]);
 }
 
+/** How many of the published hand-overs the taker's device key opens. */
+async function handedOver(giver: Person, taker: Person): Promise<number> {
+  const { device, board, replica: from, tag: space } = giver.space.core;
+  const { agreement } = taker.space.core.identity().device;
+  const offers = board.handovers.get(from)?.handovers ?? [];
+  const opened = await Promise.all(
+    offers.map((each) => openHandover(device.suite, { space, from }, agreement, each)),
+  );
+  return opened.filter((each) => each !== undefined).length;
+}
+
 /** Whether the owner answers a key request as version 0.2.0 sends it. */
 async function answers({ space: { core } }: Person, asking: SpaceCore): Promise<boolean> {
   const first = knownCertificate(core.device.suite, core.record.get().certificates[0]);
@@ -294,13 +305,7 @@ it("a conversation that rotates before its space hands the device no keys", asyn
   await revoke(ben.tab, phone);
   await untilProgress(ben.tab, phone, { Garden: "sending", "Conversation with Ana": "done" });
   await idle(ana);
-  const { device, board, replica: from, tag: space } = ana.space.core;
-  const { agreement } = phone.space.core.identity().device;
-  const offers = board.handovers.get(from)?.handovers ?? [];
-  const opened = await Promise.all(
-    offers.map((each) => openHandover(device.suite, { space, from }, agreement, each)),
-  );
-  expect(opened.filter((each) => each !== undefined)).toHaveLength(0);
+  expect(await handedOver(ana, phone)).toBe(0);
 });
 
 it("the words alone revoke the only device, and recover every key afterwards", async () => {
@@ -480,4 +485,21 @@ it("an excluded device does not get the keys from its member's personal space", 
   await ben.tab.app.rename("Benjamin");
   await expect.poll(() => tablet.tab.app.me.get()?.name, eventually).toBe("Benjamin");
   await expectSecret(ana.space, ben.space, tablet.space);
+});
+
+it("an older device counts in a conversation that it has yet to join", async () => {
+  const { ana, ben, phone } = await pendingOnBen();
+  const others = [ben.space.core.me];
+  await ana.tab.app.converse(ana.space.tag, { kind: "private", name: "plans", others });
+  await untilProgress(ana.tab, phone, { Garden: "outdated Ben", plans: "outdated Ben" });
+  await expect.poll(() => handedOver(ana, ben), eventually).toBe(1);
+
+  await (await ana.tab.app.revocations()).excludeOutdated(ana.space.tag, others);
+  await untilProgress(ana.tab, phone, { Garden: "done", plans: "done" });
+  await idle(ana);
+  expect(await handedOver(ana, ben)).toBe(0);
+  const updated = await another(ben);
+  await expect
+    .poll(() => updated.space.conversations.get(), eventually)
+    .toMatchObject([{ name: "plans" }]);
 });

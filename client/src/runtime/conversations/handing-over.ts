@@ -31,6 +31,7 @@ import type { Deferral, Offer } from "./judge-offer.ts";
 import { pendingReadmissions, readmissionId } from "./readmissions.ts";
 import { WaitingOffers } from "./waiting-offers.ts";
 import { loggedEpochs } from "../devices/personal-keys.ts";
+import { outdatedDevices } from "../core/features.ts";
 
 export interface HandingOverHost {
   readonly device: Device;
@@ -255,10 +256,14 @@ export class HandingOver {
     const record = conversation.record.get();
     const outside = recipientsOutside(core, conversation, member);
     const membership = conversation.membership.get();
+    const older = (membership.revoked?.length ? outdatedDevices(core, "revocation") : [])
+      .map(({ device }) => device)
+      .filter((device) => outside.has(device));
     // After its keys have changed they are handed over anew.
     const devices = [
       countOfKeys(record),
       toHex(inviteSeed),
+      older.length,
       ...[...outside.keys()].toSorted(),
     ].join();
     const before = this.#sealed.get(key);
@@ -267,11 +272,12 @@ export class HandingOver {
     const { seeds, kind } = record;
     if (kind !== "private" && kind !== "direct") return undefined;
     // Rotated keys can arrive before the revocation that caused them.
-    const isExplained =
-      record.certificates.length === 1 ||
-      (await loggedEpochs(conversation)).get(hashOf(suite, record.certificates.at(-1))) !==
-        undefined;
+    const epochs = record.certificates.length > 1 ? await loggedEpochs(conversation) : undefined;
+    const epoch = epochs?.get(hashOf(suite, record.certificates.at(-1)));
+    const isExplained = epochs === undefined || epoch !== undefined;
     if (!isExplained || membership !== conversation.membership.get()) return before?.handover;
+    for (const { device } of epoch?.denials ?? [])
+      if (older.includes(device)) outside.delete(device);
     const handover = await sealHandover(
       suite,
       env.random,

@@ -17,12 +17,13 @@ import {
 } from "@skein/shared/space/membership-revocation.ts";
 import type { RevokedDevice } from "@skein/shared/space/membership.ts";
 import { derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
-import { advertiseFeatures, outdatedDevices } from "../core/features.ts";
+import { advertiseFeatures } from "../core/features.ts";
 import { trackWork } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { changeAgainMs, never, soonMs } from "./key-options.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { OwnRevocations } from "../devices/own-revocations.ts";
+import { olderDevices } from "./revocation-plan.ts";
 
 interface DeliveryOptions {
   readonly core: SpaceCore;
@@ -47,8 +48,8 @@ export class RevocationDelivery {
     const { core, parent = core } = options;
     this.#options = options;
     this.outdated = derived(
-      [core.membership, core.registersVersion, parent.registersVersion],
-      (membership) => revokedDevices(membership).length > 0 && outdatedDevices(core, "revocation"),
+      [core.membership, core.registersVersion, parent.membership, parent.registersVersion],
+      (membership) => revokedDevices(membership).length > 0 && olderDevices(core, membership),
       sameValue,
     );
     this.#undo = [...new Set([core.membership, parent.membership, core.record])].map((source) =>

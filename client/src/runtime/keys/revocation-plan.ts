@@ -5,6 +5,7 @@ import type { Denial } from "@skein/shared/space/epoch-operation.ts";
 import { type Epoch, staying } from "@skein/shared/space/epochs.ts";
 import type { Membership } from "@skein/shared/space/membership.ts";
 import type { Recipient } from "@skein/shared/space/rotation.ts";
+import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
 import { outdatedDevices } from "../core/features.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
@@ -43,7 +44,7 @@ export function revocationPlan(
     epoch?.held.has(device) === false &&
     before.some((each) => each.device === device && each.reason === "outdated");
   const { excluded = [], included = [] } = Object.groupBy(
-    outdatedDevices(core, "revocation", membership.members.values()),
+    olderDevices(core, membership),
     ({ member, device }) =>
       excludes.includes(member) || wasExcluded(device) ? "excluded" : "included",
   );
@@ -66,6 +67,23 @@ export function revocationPlan(
     outdated: [...new Set(included.map(({ member }) => member))],
     excluded: new Map(excluded.map(({ device, member }) => [device, member])),
   };
+}
+
+/** In a conversation this includes devices that have yet to join, because they are handed its keys. */
+export function olderDevices(
+  core: SpaceCore,
+  membership: Membership,
+): ReturnType<typeof outdatedDevices> {
+  const { members } = membership;
+  const outer = core.outer?.();
+  const invited = (outer ? outdatedDevices(outer, "revocation") : []).filter(
+    ({ member, device }) => {
+      const { hasLeft = true, replicas = [] } = members.get(member) ?? {};
+      const hasJoined = replicas.some((each) => each.device === device);
+      return !hasLeft && !hasJoined && !isRevokedDevice(membership, member, device);
+    },
+  );
+  return [...outdatedDevices(core, "revocation", members.values()), ...invited];
 }
 
 /** A member who is left without a device gets a grant that their recovery words open. */

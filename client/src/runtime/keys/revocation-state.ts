@@ -31,7 +31,15 @@ export class RevocationWatch {
     const outer = core.outer?.() ?? core;
     this.#core = core;
     this.changed = derived(
-      [membership, record, sent, registersVersion, outer.registersVersion, this.#epochs],
+      [
+        membership,
+        record,
+        sent,
+        registersVersion,
+        outer.membership,
+        outer.registersVersion,
+        this.#epochs,
+      ],
       () => ({}),
     );
     const report = (error?: unknown): void => device.troubles.storage(`epochs ${tag}`, error);

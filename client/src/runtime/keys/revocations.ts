@@ -4,13 +4,13 @@ import { derived, each, nested, type Observable, sameValue } from "../../platfor
 import type { SpacePutAway } from "../api/app.ts";
 import type { DeviceAct, RevocationRow, Revocations, SpaceRevocation } from "../api/revocation.ts";
 import type { IdleConversations } from "../conversations/idle-conversations.ts";
-import { outdatedDevices } from "../core/features.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { personalSpace, type SpaceDirectory } from "../core/space-directory.ts";
 import { OwnRevocations } from "../devices/own-revocations.ts";
 import { recentActs } from "./device-acts.ts";
 import { changeMember } from "./key-change.ts";
 import { RevocationWatch } from "./revocation-state.ts";
+import { olderDevices } from "./revocation-plan.ts";
 
 interface Directory extends SpaceDirectory {
   readonly idle: IdleConversations | undefined;
@@ -98,7 +98,7 @@ export class LiveRevocations implements Revocations {
     for (const core of this.#cores.get()) {
       if (core.tag !== space && core.record.get().within !== space) continue;
       await core.ready;
-      const isAffected = outdatedDevices(core, "revocation").some(({ member }) =>
+      const isAffected = olderDevices(core, core.membership.get()).some(({ member }) =>
         members.includes(member),
       );
       if (!isAffected || !core.mayWrite) continue;
