@@ -687,13 +687,13 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       test("are parked, listed, and nothing else", async () => {
         const device = await leader();
         const told = new TestSpace();
-        for (const kind of [0x3f, 0x4f, 0x1f, 0x99, 70_000]) {
+        for (const kind of [0x3f, 0x4f, 0x0f, 0x99, 70_000]) {
           told.write(ana, documents.channel, [{ kind, payload: utf8(`kind ${kind}`) }]);
         }
         await device.apply(...told.entries);
         const parked = await device.models.parked(space);
         expect(parked.map(({ kind, document }) => [kind, document])).toEqual(
-          [0x3f, 0x4f, 0x1f, 0x99, 70_000].map((kind) => [kind, documents.channel]),
+          [0x3f, 0x4f, 0x0f, 0x99, 70_000].map((kind) => [kind, documents.channel]),
         );
         expect(parked[0]?.payload).toEqual(utf8("kind 63"));
         expect(await device.models.channel(space, documents.channel)).toBeUndefined();
