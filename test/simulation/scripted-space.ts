@@ -1,5 +1,6 @@
 /** Signed membership entries written by a script, for attacks that random seeds would rarely find. */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Role } from "@skein/shared/crypto/access-keys.ts";
 import {
   deviceIdOf,
@@ -180,6 +181,17 @@ export class ScriptedSpace {
       operations: operations.map(encodeMembershipOperation),
     };
     this.#entries.push({ replica: by.replica, seq, hash: random.bytes(32), plain });
+  }
+
+  /** Every operation so far, oldest first. */
+  get operations(): (Stamp & RawOperation)[] {
+    return this.#entries.flatMap(({ replica, seq, plain }) =>
+      (plain?.operations ?? []).map((operation, index) => ({
+        ...operation,
+        id: { replica, seq, index },
+        lamport: plain?.lamport ?? 0,
+      })),
+    );
   }
 
   async gate(entries: readonly ExaminedEntry[] = this.#entries): Promise<MembershipGate> {

@@ -216,6 +216,9 @@ function evaluate(
       (offer) => revoked.has(offer.id.replica) || policy.against(offer).length > 0,
     ),
     owners: judgement.bySeniority(owner),
+    heirs: judgement.reasons.flatMap(({ act, member, said: { id, lamport } }) =>
+      act === "heir" ? { id, lamport, member } : [],
+    ),
     events: inOrder([
       ...judgement.reasons.flatMap((reason) => comingOf(reason, judgement)),
       ...counting(done.appointed).map(({ op: { member, role }, by, id, lamport }) => {

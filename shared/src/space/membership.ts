@@ -78,6 +78,8 @@ export interface Membership {
   readonly owners: readonly MemberId[];
   /** What has happened to members, in order. */
   readonly events: readonly MembershipEvent[];
+  /** Who became an owner without being appointed, with the stamp of what left the space without one. */
+  readonly heirs?: readonly (Stamp & { readonly member: MemberId })[];
   /** Query it through `membership-revocation.ts`. */
   readonly revoked?: readonly RevokedDevice[];
   /** The replica that signs each branch. */

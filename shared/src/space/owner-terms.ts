@@ -1,17 +1,26 @@
 /** Decides whether an operation outside the membership document was written by an owner. */
-import { keyOfId, type RawOperation, type Stamp } from "../crdt/crdt.ts";
+import { compareStamps, keyOfId, type RawOperation, type Stamp } from "../crdt/crdt.ts";
 import type { Role } from "../crypto/access-keys.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
 import type { MembershipEvent } from "./membership-events.ts";
 import { type SeenLog, understandMembership } from "./membership-operation.ts";
 import type { Membership } from "./membership.ts";
+import { type RevocationCopy, revocationCuts } from "./revocation-cuts.ts";
+
+type Event = MembershipEvent | (Stamp & { readonly kind: "succeeded"; readonly member: MemberId });
+
+interface Derived {
+  readonly events: ReadonlyMap<MemberId, readonly Event[]>;
+  readonly revokedAfter: ReadonlyMap<ReplicaId, number>;
+}
 
 const entryOf = ({ id }: Stamp): string => keyOfId({ ...id, index: 0 });
 
 export class OwnerTerms {
   /** The log positions that each membership entry names, by entry and operation index. */
   readonly #cuts = new Map<string, Map<number, readonly SeenLog[]>>();
-  readonly #events = new WeakMap<Membership, Map<MemberId, MembershipEvent[]>>();
+  readonly #revocations = new Map<string, RevocationCopy>();
+  #derived = new WeakMap<Membership, Derived>();
   readonly #signerOf: (log: ReplicaId) => ReplicaId;
 
   constructor(signerOf: (log: ReplicaId) => ReplicaId) {
@@ -24,6 +33,10 @@ export class OwnerTerms {
       const read = understandMembership(operation);
       if (read.kind !== "known") continue;
       const { op } = read;
+      if (op.kind === "revokeDevice") {
+        this.#revocations.set(keyOfId(operation.id), { ...op, id: operation.id });
+        this.#derived = new WeakMap();
+      }
       const logs = op.kind === "seen" ? op.logs : op.kind === "remove" ? op.cut : [];
       const cuts = this.#cuts.get(entryOf(operation)) ?? new Map<number, readonly SeenLog[]>();
       this.#cuts.set(entryOf(operation), cuts.set(operation.id.index, logs));
@@ -35,14 +48,19 @@ export class OwnerTerms {
     const id = membership.memberByReplica.get(this.#signerOf(stamp.id.replica));
     const member = id && membership.members.get(id);
     if (member === undefined || membership.founding?.spaceKind !== "shared") return false;
-    const all = this.#events.get(membership) ?? Map.groupBy(membership.events, (e) => e.member);
-    this.#events.set(membership, all);
+    const { events, revokedAfter } = this.#derive(membership);
+    if (stamp.id.seq > (revokedAfter.get(this.#signerOf(stamp.id.replica)) ?? Infinity))
+      return false;
     let role: Role | undefined;
     let isRuled = false;
     let hasLeft = false;
-    for (const event of all.get(member.id) ?? []) {
+    for (const event of events.get(member.id) ?? []) {
       if (event.kind === "left") hasLeft = !this.#precedes(stamp, event);
-      else if (event.kind === "founded" || event.kind === "joined") {
+      else if (event.kind === "succeeded") {
+        if (role !== "owner" && stamp.lamport <= event.lamport) return false;
+        role = "owner";
+      } else if (event.kind === "founded" || event.kind === "joined") {
+        if (role !== undefined && role !== "owner" && stamp.lamport <= event.lamport) return false;
         hasLeft &&= stamp.lamport <= event.lamport;
         // Joining again neither lowers a role nor overrides a ruling.
         if (!isRuled && role !== "owner") role = event.kind === "founded" ? "owner" : event.role;
@@ -53,8 +71,29 @@ export class OwnerTerms {
         [role, isRuled, hasLeft] = [next, true, false];
       }
     }
-    // The current role also reflects succession and concurrent rulings.
+    // The current role also reflects concurrent rulings.
     return member.role === "owner" && !hasLeft;
+  }
+
+  /** Changes when an operation may have gained or lost its authority. */
+  revision(membership: Membership): string {
+    const { events, revokedAfter } = this.#derive(membership);
+    const ofOwners = membership.owners.flatMap((owner) => events.get(owner) ?? []);
+    const applied = ofOwners.filter((event) => this.#cuts.has(entryOf(event)));
+    return `${ofOwners.length}.${applied.length}.${revokedAfter.size}`;
+  }
+
+  #derive(membership: Membership): Derived {
+    const known = this.#derived.get(membership);
+    if (known !== undefined) return known;
+    const { events, heirs = [] } = membership;
+    const all = [...events, ...heirs.map((each): Event => ({ ...each, kind: "succeeded" }))];
+    const derived = {
+      events: Map.groupBy(all.sort(compareStamps), ({ member }) => member),
+      revokedAfter: revocationCuts(membership, [...this.#revocations.values()], this.#signerOf),
+    };
+    this.#derived.set(membership, derived);
+    return derived;
   }
 
   /** Whether the event's author had seen the operation. Its Lamport time alone could be backdated. */

@@ -65,6 +65,11 @@ export class ChannelRules {
     );
   }
 
+  /** Changes when `isByOwner` may answer differently. It is the same after a restart. */
+  get ownersRevision(): string {
+    return this.#terms.revision(this.#core.membership.get());
+  }
+
   isAnnouncementOnly(channel: DocumentId): boolean {
     return this.#restrictions.get(channel)?.some(({ end }) => end === undefined) === true;
   }

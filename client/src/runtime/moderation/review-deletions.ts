@@ -36,15 +36,14 @@ export async function reviewDeletions(
   const { kv, env, models } = core.device;
   // Each part that arrives starts another review.
   if ((await models.pending(core.tag)).length > 0) return true;
-  const { events, owners } = core.membership.get();
-  const ownerChanges = events.filter(({ member }) => owners.includes(member)).length;
+  const { ownersRevision } = core.rules;
   const isSupported = allSupportModeration(core);
   let isDone = true;
   for (const review of reviews) {
     if (isClosed()) break;
     const { sinceMs = env.clock.now() } = review;
     const mayErase = isSupported || env.clock.now() >= sinceMs + waitForUpdatesMs;
-    const reviewedFor = `${ownerChanges} ${mayErase || review.reviewedFor?.endsWith("true") === true}`;
+    const reviewedFor = `${ownersRevision} ${mayErase || review.reviewedFor?.endsWith("true") === true}`;
     if (review.reviewedFor === reviewedFor) continue;
     if (await followUp(core, review, mayErase, sessions)) {
       await kv.write([stores.expiries], "relaxed", async (tx) =>

@@ -1,0 +1,55 @@
+/**
+ * How far a revoked device's logs speak for its member. Any editor can make everyone apply more of them, so only the
+ * cuts written by the member's other devices count.
+ */
+import { equalBytes } from "../bytes/bytes.ts";
+import type { OpId } from "../crdt/crdt.ts";
+import type { ReplicaId } from "../id/id.ts";
+import { signatureBytes } from "../log/entry.ts";
+import type { SeenLog } from "./membership-operation.ts";
+import type { Membership } from "./membership.ts";
+
+export interface RevocationCopy {
+  readonly id: OpId;
+  readonly proof: Uint8Array;
+  readonly cut: readonly SeenLog[];
+}
+
+const statementOf = (proof: Uint8Array): Uint8Array => proof.subarray(0, -signatureBytes);
+
+/** The last seq by signer. Omits the devices whose revocation their member has not confirmed. */
+export function revocationCuts(
+  { revoked = [], memberByReplica }: Membership,
+  copies: readonly RevocationCopy[],
+  signerOf: (log: ReplicaId) => ReplicaId,
+): ReadonlyMap<ReplicaId, number> {
+  const revokedSigners = new Set<ReplicaId>();
+  const pending = new Set(
+    revoked.flatMap(({ member, proof, replicas }) => {
+      const isTheirs = (signer: ReplicaId): boolean => memberByReplica.get(signer) === member;
+      const signers = replicas.map(({ replica }) => replica).filter(isTheirs);
+      for (const signer of signers) revokedSigners.add(signer);
+      return copies
+        .filter((copy) => equalBytes(statementOf(copy.proof), statementOf(proof)))
+        .map(({ id, cut }) => ({ carrier: signerOf(id.replica), seq: id.seq, cut, signers }))
+        .filter(({ carrier }) => isTheirs(carrier) && !signers.includes(carrier));
+    }),
+  );
+  const cuts = new Map<ReplicaId, number>();
+  for (;;) {
+    // As in membership-revoked.ts, a revoked carrier's copy stands like its other operations.
+    const kept = [...pending].filter(
+      ({ carrier, seq }) => !revokedSigners.has(carrier) || seq <= (cuts.get(carrier) ?? 0),
+    );
+    const trusted =
+      kept.length > 0 ? kept : [...pending].filter(({ carrier }) => !cuts.has(carrier));
+    if (trusted.length === 0) return cuts;
+    for (const copy of trusted) {
+      pending.delete(copy);
+      for (const signer of copy.signers) {
+        const named = copy.cut.filter(({ replica }) => signerOf(replica) === signer);
+        cuts.set(signer, Math.max(cuts.get(signer) ?? 0, ...named.map(({ seq }) => seq)));
+      }
+    }
+  }
+}
