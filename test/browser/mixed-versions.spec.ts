@@ -345,3 +345,24 @@ test("a released device keeps syncing and confirms snapshots after moderation", 
   await confirmSnapshot(relay.data, owner.page, member.page);
   await expect(owner.message("Refused")).toHaveCount(0);
 });
+
+test("a released newcomer joins after an owner's erasure", async ({ browser }) => {
+  await using relay = await startRelayOf(checkouts.current);
+  const owner = await openDeviceOf(checkouts.current, browser, relay, "Ana");
+  const member = await openDeviceOf(checkouts.current, browser, relay, "Ben");
+  await owner.createSpace("Garden");
+  await member.join(await owner.invite());
+  await exchange(owner, member, "Free cruise");
+  await deleteMessage(owner, "Free cruise!");
+  await expect(member.message("Message removed by an owner")).toBeVisible({ timeout: 30_000 });
+  await confirmSnapshot(relay.data, owner.page, member.page);
+  await member.page.close();
+  await prune(relay.data);
+
+  const newcomer = await openDeviceOf(checkouts.released, browser, relay, "Cleo");
+  await newcomer.join(await owner.invite());
+  await exchange(owner, newcomer, "Welcome");
+  await expect
+    .poll(() => newcomer.messages())
+    .toEqual(["Free cruise?", "(Removed by an owner)", "Welcome?", "Welcome!"]);
+});

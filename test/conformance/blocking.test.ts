@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { eventually, talking } from "../support/app-people.ts";
+import { eventually, talking, wordsAlone } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 import { conversationOf, idle } from "../support/chatting.ts";
 import { alsoOn } from "../support/second-device.ts";
@@ -20,7 +20,15 @@ it("silences a member on all of the user's devices, until they are unblocked", a
   const written = ben.space.core.head.get();
   await moderation.setBlocked(ana.space.core.me, true);
   await conversationOf("private", ana, ben);
-  await ana.channel.post("@Ben look");
+  const files = await ana.space.files();
+  const object = await files.keep(new Blob(["1234"]), () => {}, new AbortController().signal);
+  const file = { name: "plan.txt", object, preview: undefined };
+  await files.say([file]);
+  await ana.channel.post("@Ben look", undefined, [file]);
+  const listed = async () => ({
+    texts: (await ben.space.search(wordsAlone("look")))?.texts.length,
+    files: (await (await ben.space.files()).list(ben.channel.id)).files.length,
+  });
   await idle(ana, ben, phone);
   expect(ben.space.core.head.get()).toBe(written);
   await vi.waitFor(() => {
@@ -30,9 +38,11 @@ it("silences a member on all of the user's devices, until they are unblocked", a
       expect(space.news.get()).toEqual([]);
     }
   }, eventually);
+  expect(await listed()).toEqual({ texts: 0, files: 0 });
 
   await (await phone.space.moderation()).setBlocked(ana.space.core.me, false);
-  await vi.waitFor(() => {
+  await vi.waitFor(async () => {
+    expect(await listed()).toEqual({ texts: 1, files: 1 });
     expect(ben.space.conversations.get().map(({ unread }) => unread)).toEqual([1, 1, 1]);
     expect(ben.channel.messages.get()[0]).not.toHaveProperty("isBlocked");
   }, eventually);

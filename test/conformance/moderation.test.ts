@@ -2,8 +2,13 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { encodeAnnouncement } from "@skein/shared/chat/announcements.ts";
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { stampOfName } from "@skein/client/runtime/api/chat.ts";
+import { forward } from "@skein/client/runtime/api/forward.ts";
+import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
+import { createFromSaved } from "@skein/client/runtime/import/saved-space.ts";
+import type { SpaceFile } from "@skein/client/model/export/space-file.ts";
 import {
   another,
   eventually,
@@ -142,19 +147,27 @@ it("converges when a message was erased before an offline demotion became known"
   await expectShown([ana, ben, cleo], ["(removed)"]);
 });
 
-it("hides at once, and erases when the last older device has gone", async () => {
-  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
-  await ben.channel.post("free cruise");
-  const { features } = ana.space.core.board;
-  const known = new Map([...features].filter(([replica]) => replica !== cleo.space.core.replica));
-  vi.spyOn(features, "get").mockImplementation((replica) => known.get(replica));
-  await remove(ana, "free cruise");
-  await expectShown([ana, ben], ["(removed)"]);
-  await idle(ana, ben, cleo);
-  expect(await recoverableAtRelay(ana.space.core, relay.store)).toContain("free cruise");
-  await ana.space.removeMember(cleo.space.core.me);
-  await untilErased([ana, ben], "free cruise");
-});
+it.each(["has gone", "has had 30 days"])(
+  "hides at once, and erases when an older device %s",
+  async (how) => {
+    const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+    await ben.channel.post("free cruise");
+    const { features } = ana.space.core.board;
+    const known = new Map([...features].filter(([replica]) => replica !== cleo.space.core.replica));
+    vi.spyOn(features, "get").mockImplementation((replica) => known.get(replica));
+    await remove(ana, "free cruise");
+    await expectShown([ana, ben], ["(removed)"]);
+    await idle(ana, ben, cleo);
+    expect(await recoverableAtRelay(ana.space.core, relay.store)).toContain("free cruise");
+    if (how === "has gone") await ana.space.removeMember(cleo.space.core.me);
+    else {
+      await goOffline(ana);
+      world.aheadMs = 31 * dayMs;
+      await ana.tab.app.setOffline(false);
+    }
+    await untilErased([ana, ben], "free cruise");
+  },
+);
 
 it.each(["direct", "private"] as const)("lets nobody moderate a %s conversation", async (kind) => {
   const people = await talking(world, "Ana", "Ben");
@@ -205,6 +218,13 @@ it("refuses an editor's posts in an announcement channel, and tells their author
     encodeAnnouncement(ben.channel.id, "open", new Map()),
   );
   await ben.channel.post("forged");
+  await idle(ana, ben);
+  const [message] = ben.channel.messages.get();
+  const { signal } = new AbortController();
+  await expect(
+    message &&
+      forward({ from: ben.space, to: ben.space, message, channel: ben.channel.id, signal }),
+  ).rejects.toThrow("only owners");
   await ana.channel.post("news");
   await idle(ana, ben);
   expect(textsIn(ana.channel)).toEqual(["earlier", "news"]);
@@ -243,4 +263,28 @@ it("keeps a former owner's announcements and restriction", async () => {
   await ben.channel.post("as editor");
   await untilKept(ana.space, ben.space);
   await expectShown([ana, await another(ana)], ["as owner"]);
+});
+
+it("shows announcements behind pages of refused posts, and exports the channel's setting", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await restrict(ana, true);
+  await ana.channel.post("news");
+  await idle(ana, ben);
+  const spam = Array.from({ length: 200 }, () => "spam");
+  for (let count = 0; count < 3; count++) await postTogether(ben, spam);
+  await untilKept(ana.space, ben.space);
+  expect(textsIn(await ana.space.openChannel(ana.channel.id))).toEqual(["news"]);
+
+  let json = "";
+  await exportSpace(ana.space, {
+    async write(path, content) {
+      if (path === "space.json" && typeof content === "string") json = content;
+    },
+  });
+  expect(json).not.toContain("spam");
+  const file = JSON.parse(json) as SpaceFile;
+  const copy = await createFromSaved(ana.tab.app, file, async () => undefined, {
+    namesAuthors: false,
+  });
+  expect(copy.channels.get()).toMatchObject([{ isAnnouncementOnly: true }]);
 });

@@ -6,7 +6,7 @@ import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import type { SpaceCore } from "../runtime/core/space-core.ts";
 import { nameOfStamp } from "../runtime/messages/message-views.ts";
-import { lastRebase } from "../runtime/core/rebased.ts";
+import { copiedPosts, lastRebase } from "../runtime/core/rebased.ts";
 import { SkeinError } from "./errors.ts";
 import type { Channel, Message } from "./types.ts";
 
@@ -51,10 +51,10 @@ export async function withChannel<Result>(
   return task(open).finally(() => open.close());
 }
 
-/** The id that a message has now. It changes when an old copy of a folder rebases its unsent messages. */
+/** The id that a message has now. Unsent messages move in an old copy of a folder, and when a newcomer first connects. */
 export function currentId(core: SpaceCore, id: string): string {
-  const [stamp, rebase] = [stampOfName(id), lastRebase(core)];
-  return stamp && rebase ? nameOfStamp(movedStamp(stamp, core.replica, rebase.moves)) : id;
+  const [stamp, moves] = [stampOfName(id), lastRebase(core)?.moves ?? copiedPosts(core)];
+  return stamp && moves ? nameOfStamp(movedStamp(stamp, core.replica, moves)) : id;
 }
 
 export async function findRow(open: OpenChannel, id: string): Promise<Row | undefined> {

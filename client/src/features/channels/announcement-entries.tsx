@@ -5,6 +5,7 @@ import type { MenuEntry } from "../../ui/menu.tsx";
 import { tell } from "../../ui/notices.tsx";
 import { useSpace } from "../common/app-context.ts";
 import { useMayModerate } from "../common/moderating.tsx";
+import { requireModeration } from "../../runtime/api/moderation.ts";
 
 /** An owner's menu entry for who can post in a channel. */
 export function useAnnouncementEntries({
@@ -15,7 +16,7 @@ export function useAnnouncementEntries({
   const space = useSpace();
   if (!useMayModerate()) return [];
   const toggle = async (): Promise<void> => {
-    await (await space.moderation()).setAnnouncementOnly(id, !isAnnouncementOnly);
+    await (await requireModeration(space)).setAnnouncementOnly(id, !isAnnouncementOnly);
     tell(`${isAnnouncementOnly ? "Owners and editors" : "Only owners"} can post in #${name} now.`);
   };
   return [

@@ -11,6 +11,7 @@ import { MemberPicker } from "./member-picker.tsx";
 import { Form } from "../../ui/form.tsx";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
 import { useAction } from "../../ui/use-action.ts";
+import { useBlocked } from "../common/moderating.tsx";
 
 interface Closes {
   readonly onClose: () => void;
@@ -27,7 +28,7 @@ export function ConverseDialog({
   const known = useObservable(space.conversations).find((row) => row.space === conversation);
   const removed = useMaybeObservable(known && app.space(known.space)?.removedMembers) ?? [];
   const former = [...(known?.gone ?? []), ...removed.map(({ id }) => id)];
-  const blocked = useObservable(space.blocked);
+  const blocked = useBlocked(space);
   const isBlocked =
     known === undefined && chosen.size > 0 && [...chosen].every((id) => blocked.has(id));
   const submit = async () => {

@@ -28,7 +28,7 @@ import { placeIn } from "../common/reading-place.ts";
 import { soughtMessage } from "../common/sought-message.ts";
 import { typingWords } from "./typing-words.ts";
 import { answerWanted, ConversingContext, turnTo, type WritingKind } from "../common/writing.ts";
-import { useMayPost } from "../common/moderating.tsx";
+import { useBlocked, useMayPost } from "../common/moderating.tsx";
 import { useParts } from "../common/use-parts.ts";
 import { derived } from "../../platform/observable.ts";
 import { type ChannelPart, openTimeline } from "../../runtime/api/conversations.ts";
@@ -380,7 +380,7 @@ function TypingLine({
       ),
     [parts],
   );
-  const blocked = useObservable(useSpace().blocked);
+  const blocked = useBlocked(useSpace());
   const names = useShown(everyone, (members) =>
     members
       .filter(({ id }) => !blocked.has(id))

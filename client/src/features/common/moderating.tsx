@@ -1,9 +1,10 @@
 /** What views of messages need for owners' deletions, announcement channels and blocking. */
 import { type ReactNode, useState } from "react";
-import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { Message } from "../../runtime/api/chat.ts";
+import type { Space } from "../../runtime/api/space.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
-import { useObservable, useShown } from "../../ui/observable.ts";
+import { useMaybeObservable, useObservable, useShown } from "../../ui/observable.ts";
 import { useSpace } from "./app-context.ts";
 
 /** False in a conversation, although every participant has the owner's role there. */
@@ -20,6 +21,11 @@ export function useMayPost(channel: DocumentId): boolean {
   );
   return role === "owner" || (role === "editor" && !isRestricted);
 }
+
+const nobody: ReadonlyMap<MemberId, unknown> = new Map();
+
+export const useBlocked = (space: Space): ReadonlyMap<MemberId, unknown> =>
+  useMaybeObservable(space.blocked) ?? nobody;
 
 export const deletedText = (message: Message, noun = "Message"): string =>
   `${noun} ${message.isRemovedByOwner === true ? "removed by an owner" : "deleted"}`;

@@ -7,8 +7,9 @@ import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import type { MenuEntry } from "../../ui/menu.tsx";
 import { tell } from "../../ui/notices.tsx";
-import { useObservable } from "../../ui/observable.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
+import { requireModeration } from "../../runtime/api/moderation.ts";
+import { useBlocked } from "../common/moderating.tsx";
 
 const notSaved = "The setting could not be saved.";
 
@@ -17,14 +18,14 @@ async function setBlocked(
   { id, name }: Pick<MemberRow, "id" | "name">,
   isBlocked: boolean,
 ): Promise<void> {
-  await (await space.moderation()).setBlocked(id, isBlocked);
+  await (await requireModeration(space)).setBlocked(id, isBlocked);
   tell(isBlocked ? `You blocked ${name}. They are not told.` : `You unblocked ${name}.`);
 }
 
 export function useBlockEntry(member: MemberRow): MenuEntry {
   const space = useSpace();
   const { go } = useWays();
-  const isBlocked = useObservable(space.blocked).has(member.id);
+  const isBlocked = useBlocked(space).has(member.id);
   const toggle = async (): Promise<void> => {
     await setBlocked(space, member, !isBlocked);
     if (space.within !== undefined && space.conversation.get() === undefined) {
@@ -42,7 +43,7 @@ export function useBlockEntry(member: MemberRow): MenuEntry {
 /** Includes former members, with whom a direct conversation can continue. */
 export function BlockedMembers(): ReactNode {
   const space = useSpace();
-  const blocked = useObservable(space.blocked);
+  const blocked = useBlocked(space);
   const members = space.authors().filter(({ id }) => blocked.has(id));
   if (members.length === 0) return null;
   return (

@@ -13,6 +13,7 @@ import { tell } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useAction } from "../../ui/use-action.ts";
 import { Switch } from "../../ui/field.tsx";
+import { requireModeration } from "../../runtime/api/moderation.ts";
 
 const roles: readonly Role[] = ["owner", "editor", "reader"];
 
@@ -111,7 +112,7 @@ export function RemoveMemberDialog({
     // A second attempt may only have messages left to delete.
     if (!space.removedMembers.get().some(({ id }) => id === member))
       await space.removeMember(member);
-    if (deletes) await (await space.moderation()).deleteMessagesOf(member);
+    if (deletes) await (await requireModeration(space)).deleteMessagesOf(member);
     onClose();
     tell(`${name} was removed.`);
   });

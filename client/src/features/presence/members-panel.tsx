@@ -20,6 +20,7 @@ import { PrimaryOwner } from "./primary-owner.tsx";
 import { PanelHead } from "../common/panel-head.tsx";
 import { BlockedMembers } from "./blocking.tsx";
 import { ExcludedDevices } from "./excluded-devices.tsx";
+import { useBlocked } from "../common/moderating.tsx";
 import "./members-panel.css";
 
 const Askers = later(async () => (await import("./askers.tsx")).Askers);
@@ -144,7 +145,7 @@ function TalkButton({ member: { id, name } }: { readonly member: MemberRow }) {
   const { app, go } = useWays();
   const space = useSpace();
   const isRemoved = useMaybeObservable(app.space(space.within ?? space.tag)?.isRemoved);
-  const isBlocked = useObservable(space.blocked).has(id);
+  const isBlocked = useBlocked(space).has(id);
   if (isRemoved === true || isBlocked) return null;
   const talk = async () => {
     const others = [id];

@@ -77,6 +77,7 @@ export interface SavedChannel {
   readonly topic?: string;
   readonly archived?: boolean;
   readonly pinned?: boolean;
+  readonly announcementOnly?: boolean;
   /** Counts for what is written there from now on. */
   readonly disappearAfterDays?: number;
   /** Oldest first. */
@@ -164,6 +165,7 @@ export function readSpaceFile(text: string): SpaceFile | string {
     ["string", "undefined"].includes(typeof channel["topic"]) &&
     ["boolean", "undefined"].includes(typeof channel["archived"]) &&
     ["boolean", "undefined"].includes(typeof channel["pinned"]) &&
+    ["boolean", "undefined"].includes(typeof channel["announcementOnly"]) &&
     isDays(channel["disappearAfterDays"] ?? 1) &&
     isListOf(channel["messages"], isMessage);
   if (!hasTexts(file, "name") || nameFault(String(file["name"])) !== undefined)

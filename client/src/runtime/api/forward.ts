@@ -40,6 +40,9 @@ export async function forward({
     await open.toNewest();
     signal.throwIfAborted();
     if (to.myRole.get() === "reader") throw new Error("the channel is read-only");
+    const isRestricted = to.channels.get().find(({ id }) => id === channel)?.isAnnouncementOnly;
+    if (isRestricted === true && to.myRole.get() !== "owner")
+      throw new Error("only owners can post in the channel");
     if (files.length > 0 && (await target.say(files)).length > 0) return "file missing";
     const result = await open.post(text, undefined, files);
     if (result.kind !== "posted") throw new Error("the message was not stored");

@@ -150,9 +150,9 @@ export interface Space {
   pinChannel(channel: DocumentId, pinned: boolean): Promise<void>;
   /** How many days what is written from now on stays, for everybody; 0 for ever. */
   setStays(channel: DocumentId, days: number): Promise<void>;
-  moderation(): Promise<Moderation>;
+  moderation?(): Promise<Moderation>;
   /** The members that the user has blocked, in any space. */
-  readonly blocked: Observable<ReadonlyMap<MemberId, unknown>>;
+  readonly blocked?: Observable<ReadonlyMap<MemberId, unknown>>;
   /** Into a conversation, with all that was ever written there. */
   admit(members: readonly MemberId[]): Promise<void>;
   openNote(note: DocumentId): Promise<OpenNote>;

@@ -2,7 +2,8 @@
  * Reads what the window of a channel shows: further back, further on, or somewhere else; one page after the
  * other. What is far from where somebody reads is let go of, so that scrolling takes no memory.
  */
-import type { OrderKey } from "@skein/shared/chat/order-key.ts";
+import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { MessagePage } from "@skein/shared/device/message-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -30,6 +31,8 @@ export interface ChannelPagesOptions {
   readonly onLeft: () => void;
   /** What is shown here is still to come: it is asked for before other things. */
   readonly onWanted: () => void;
+  /** Such messages do not count toward a page. */
+  readonly isHidden?: (message: StoredMessage) => boolean;
 }
 
 /** Messages that stand side by side, oldest first, and how those of them that still stand get into the window. */
@@ -112,12 +115,38 @@ export class ChannelPages {
 
   #before(key: OrderKey | undefined, limit: number) {
     const { core, channel } = this.#options;
-    return core.device.models.messagesBefore(core.tag, channel, key, limit);
+    const read = (before: OrderKey | undefined) =>
+      core.device.models.messagesBefore(core.tag, channel, before, limit);
+    return this.#filled(read(key), limit, ([first]) => first && read(orderKey(first)));
   }
 
   #from(key: OrderKey, limit: number) {
     const { core, channel } = this.#options;
-    return core.device.models.messagesFrom(core.tag, channel, key, limit);
+    const read = (from: OrderKey) =>
+      core.device.models.messagesFrom(core.tag, channel, from, limit);
+    return this.#filled(read(key), limit, (messages) => {
+      const last = messages.at(-1);
+      return last && read(`${orderKey(last)}\0` as OrderKey);
+    });
+  }
+
+  /** Reads past hidden messages, since a list that shows nothing cannot be scrolled for more. */
+  async #filled(
+    first: Promise<MessagePage>,
+    limit: number,
+    beyond: (messages: readonly StoredMessage[]) => Promise<MessagePage> | undefined,
+  ): Promise<MessagePage> {
+    const isShown = (message: StoredMessage): boolean => this.#options.isHidden?.(message) !== true;
+    let page = await first;
+    if (page.messages.every(isShown)) return page;
+    const messages = [...page.messages];
+    while (page.hasMore && page.pending === undefined && messages.filter(isShown).length < limit) {
+      const next = await beyond(page.messages);
+      if (next === undefined) break;
+      page = next;
+      messages.push(...page.messages.filter(isShown));
+    }
+    return { ...page, messages: messages.sort(compareStamps) };
   }
 
   #setComing(pending: OrderKey | undefined): void {

@@ -44,7 +44,7 @@ import { type WindowRow, expiresMs, MessageViews, nameOfStamp } from "../message
 import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import { unsentWarning, warnIfInterrupted } from "../core/interrupted-write.ts";
-import { watchMoves } from "../core/rebased.ts";
+import { copiedPosts, watchMoves } from "../core/rebased.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { allSupportModeration, deletionOf } from "../messages/deletion.ts";
 import { holdSending } from "../outbox/deletion-hold.ts";
@@ -143,6 +143,8 @@ export class LiveChannel implements OpenChannel {
       ...{ core, channel, window: this.#window, amendments: this.#amendments },
       onChanged: () => this.#changed(),
       onLeft: () => this.#forgetOthers(),
+      isHidden: (message) =>
+        this.#amendments.isRefused(message) && core.memberOf(message.id.replica) !== core.me,
       onWanted: options.onWanted,
     });
     this.olderComing = this.#pages.olderComing;
@@ -372,7 +374,7 @@ export class LiveChannel implements OpenChannel {
     // Noted at once: after a crash, the next page would send the message.
     if (holds) noteRemoval(core, removal);
     const finish = (): Promise<void> => {
-      const moves = movesSince();
+      const moves = movesSince() ?? copiedPosts(core);
       const moved = moves ? movedStamp(stamp, core.replica, moves) : stamp;
       if (moved === stamp) return this.#removeNow(stored);
       noteRemoval(core, { channel: this.id, message: nameOfStamp(moved) });
@@ -718,7 +720,7 @@ export class LiveChannel implements OpenChannel {
     const appending = { disappears: expiry !== undefined || this.#isUnsent(message) };
     const movesSince = watchMoves(core);
     const build = (): RawOperation[] => {
-      const moves = movesSince();
+      const moves = movesSince() ?? copiedPosts(core);
       return moves
         ? operations.map((each) => withMessagesMoved(each, core.replica, moves))
         : operations;

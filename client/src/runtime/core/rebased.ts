@@ -18,3 +18,12 @@ export function applyRebase(core: SpaceCore, rebased: Rebased): void {
   // The old positions now hold another copy's entries, so their rows would read as sent.
   core.onAnew.emit();
 }
+
+const copies = new WeakMap<SpaceCore, Rebased["moves"]>();
+
+/** Where a newcomer's early posts went (early-posts.ts). Their old positions are never reused. */
+export const copiedPosts = (core: SpaceCore): Rebased["moves"] | undefined => copies.get(core);
+
+export function noteCopiedPosts(core: SpaceCore, moves: Rebased["moves"]): void {
+  copies.set(core, moves);
+}

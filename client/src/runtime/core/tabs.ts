@@ -59,6 +59,8 @@ export type TabMessage =
   /** A part of a snapshot has come, or earlier answers have got their rows: what shows the document reads it again. */
   | { readonly kind: "filled"; readonly space: SpaceTag; readonly document: DocumentId }
   | { readonly kind: "rebased"; readonly space: SpaceTag; readonly rebased: Rebased }
+  /** A newcomer's early posts were written again below the history. */
+  | { readonly kind: "copied"; readonly space: SpaceTag; readonly moves: Rebased["moves"] }
   /** More is known of what a note said earlier. */
   | { readonly kind: "past"; readonly space: SpaceTag; readonly note: DocumentId }
   /** A file, by its name, has come in whole; or another party has all of one that only this device had. */

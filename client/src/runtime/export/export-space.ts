@@ -230,6 +230,7 @@ async function exportChannels(
       ...(topic !== undefined && { topic }),
       ...(archived && { archived }),
       ...(pinned && { pinned }),
+      ...(core.rules.isAnnouncementOnly(id) && { announcementOnly: true }),
       ...(stays?.days && { disappearAfterDays: stays.days }),
       messages,
     };

@@ -26,7 +26,7 @@ const deleteKind = 0x32;
 export const changesFiles = ({ operations }: ReadyEntry): boolean =>
   operations.some(({ kind }) => kind === fileKind || kind === deleteKind);
 
-/** Files of deleted messages are left out, so a page may have fewer than there is room for. */
+/** Files of deleted messages and blocked members are left out, so a page may have fewer than there is room for. */
 export async function filesIn(
   core: SpaceCore,
   channel: DocumentId,
@@ -34,7 +34,8 @@ export async function filesIn(
 ): Promise<FilePage> {
   const { models } = core.device;
   const placed = await models.filesBefore(core.tag, channel, before, pageFiles);
-  const listed = await Promise.all(placed.map((each) => listedFile(core, { ...each, channel })));
+  const shown = placed.filter(({ id }) => !core.rules.isBlocked(core.memberOf(id.replica)));
+  const listed = await Promise.all(shown.map((each) => listedFile(core, { ...each, channel })));
   const last = placed.length < pageFiles ? undefined : placed.at(-1);
   return { files: listed.flatMap((file) => file ?? []), before: last && orderKey(last) };
 }

@@ -88,6 +88,7 @@ export class SpaceFiles implements SpaceFilesApi {
     const afterParts = Soon.after(partsEveryMs, changed);
     core.onFilled.on(() => afterParts.ask());
     core.onMissed.on(changed);
+    core.rules.version.subscribe(changed);
     core.onHollow.on(({ objects }) => {
       if (objects.length > 0) changed();
     });

@@ -23,6 +23,7 @@ import {
 } from "../../model/export/space-file.ts";
 import { placeSaid, sayComments } from "./saved-comments.ts";
 import { sayMessages, timeOf } from "./saved-messages.ts";
+import { requireModeration } from "../api/moderation.ts";
 
 type NewSpace = Space & { readonly core: SpaceCore; readonly catalog: SpaceCatalog };
 
@@ -92,6 +93,7 @@ export async function createFromSaved<Made extends NewSpace>(
     if (known !== undefined) await space.describeChannel(known, { name, ...(topic && { topic }) });
     if (archived === true) await space.archiveChannel(channel, true);
     if (pinned === true) await space.pinChannel(channel, true);
+    if (saved.announcementOnly === true) await restrict(space, channel);
     // Devices that load a snapshot learn from the channel's past settings how long to spare files.
     const longestDays = messages.reduce(
       (days, each) => Math.max(days, each.disappearsAfterDays ?? 0),
@@ -103,6 +105,12 @@ export async function createFromSaved<Made extends NewSpace>(
     await sayMessages(space.core, channel, { messages, notes, keep, ...options });
   }
   return space;
+}
+
+async function restrict(space: NewSpace, channel: DocumentId): Promise<void> {
+  // The user is an owner once the genesis is applied.
+  await space.core.untilApplied(1);
+  await (await requireModeration(space)).setAnnouncementOnly(channel, true);
 }
 
 async function fillNote(

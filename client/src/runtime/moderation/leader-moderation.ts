@@ -1,5 +1,6 @@
 /** Completes moderation that had to wait for sync, for updated devices or for a role change. */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { readReviews } from "@skein/shared/device/erasure-queue.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { derived } from "../../platform/observable.ts";
@@ -16,6 +17,7 @@ export class LeaderModeration implements LeaderService {
   readonly #undo: readonly (() => void)[] = [];
   #isDue = true;
   #hasReviews = false;
+  #ranAtMs = 0;
 
   constructor(core: SpaceCore, sessions: () => Iterable<Session>) {
     this.#core = core;
@@ -49,8 +51,12 @@ export class LeaderModeration implements LeaderService {
   }
 
   async #run(): Promise<boolean> {
+    const nowMs = this.#core.device.env.clock.now();
+    // The wait for older devices also ends in an app that stays open.
+    this.#isDue ||= this.#hasReviews && nowMs >= this.#ranAtMs + dayMs;
     if (!this.#isDue || !this.#core.catchUp.isInSync.get()) return true;
     this.#isDue = false;
+    this.#ranAtMs = nowMs;
     const isDone = await this.#complete().catch(() => false);
     this.#isDue ||= !isDone;
     return isDone;

@@ -3,11 +3,14 @@
  * device, it is written again with a later time, and the originals are cancelled.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
+import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind } from "@skein/shared/chat/file.ts";
 import { postKind } from "@skein/shared/chat/post.ts";
+import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { canBeHollow, makeHollow, readUnhanded } from "@skein/shared/device/hollowing.ts";
 import { type Move, movedStamp, withMessagesMoved } from "@skein/shared/device/snapshot/unsent.ts";
+import { noteCopiedPosts } from "../core/rebased.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { tellHollow } from "./hollow-entries.ts";
 import { openOwn } from "./own-entries.ts";
@@ -29,7 +32,6 @@ export async function moveEarlyPosts(core: SpaceCore): Promise<void> {
   // Only applied entries can be cancelled.
   if ((core.vector.get().get(core.log) ?? 0) < last) return;
   const moves = await copy(core, entries);
-  await core.untilApplied(core.head.get(), waitMsMax);
   // The stored draft may edit or reply to a message that has moved.
   await device.models.changeDraft(tag, core.documents.general, (draft) =>
     draft.replaceAll(/\d+@[0-9a-f]{32}:\d+:\d+/g, (name) => {
@@ -51,30 +53,43 @@ export async function moveEarlyPosts(core: SpaceCore): Promise<void> {
   );
 }
 
-async function copy(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<Map<number, Move>> {
+/** Also copies what the user writes meanwhile, and adds that to `entries`. */
+async function copy(core: SpaceCore, entries: OpenedEntry[]): Promise<Map<number, Move>> {
   const moves = new Map<number, Move>();
-  // An interrupted run leaves a post and its copy.
+  // An interrupted run leaves posts and edits with their copies.
   const copied = new Map<string, Move>();
   for (const entry of entries) {
     const { plain, seq } = entry;
     if (plain === undefined) continue;
-    const post = plain.operations.find(({ kind }) => kind === postKind);
-    const name = post === undefined ? `entry ${seq}` : toHex(post.payload);
+    const operations = plain.operations.map((each) => withMessagesMoved(each, core.replica, moves));
+    const name = operations.some(hasText)
+      ? operations.map(({ payload }) => toHex(payload)).join()
+      : `entry ${seq}`;
     let move = plain.lamport === seq ? undefined : copied.get(name);
     if (move === undefined) {
       // With `disappears` the writer adds no clock, so every operation keeps its index.
-      const { head, lamport } = await core.append(
-        plain.document,
-        () => plain.operations.map((each) => withMessagesMoved(each, core.replica, moves)),
-        { after: core.catchUp.historyEnd, disappears: true },
-      );
+      const { head, lamport } = await core.append(plain.document, () => operations, {
+        after: core.catchUp.historyEnd,
+        disappears: true,
+      });
       move = { seq: head.to, lamport, oldLamport: undefined };
     }
     copied.set(name, move);
-    moves.set(seq, move);
+    moves.set(seq, { ...move, oldLamport: plain.lamport });
+    if (entry !== entries.at(-1)) continue;
+    // From here on, tabs address their changes to the copies.
+    noteCopiedPosts(core, new Map(moves));
+    core.device.tabs.post({ kind: "copied", space: core.tag, moves });
+    await until(() => core.pending === 0);
+    await core.untilApplied(core.head.get(), waitMsMax);
+    const done = new Set([...moves].flatMap(([from, to]) => [from, to.seq]));
+    entries.push(...(await chatEntries(core)).filter((each) => !done.has(each.seq)));
   }
   return moves;
 }
+
+const hasText = (operation: RawOperation): boolean =>
+  operation.kind === postKind || amendmentOf(operation)?.kind === "edit";
 
 /** Those in the general channel, the only one that a newcomer knows. */
 async function chatEntries(core: SpaceCore): Promise<OpenedEntry[]> {

@@ -116,6 +116,8 @@ export class Handing {
     if (isNew && core.mayWrite && !this.#closed && core.head.get() + core.pending > 0) {
       // Messages in the wrong place are better than none.
       await whileAway(core, () => moveEarlyPosts(core)).catch(() => {});
+      // The user may have deleted one meanwhile.
+      await untilNoHold(core, true);
     }
   }
 

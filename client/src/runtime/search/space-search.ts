@@ -201,7 +201,7 @@ export class SpaceSearch {
     return channel;
   }
 
-  /** As it is now; undefined if it is not there or deleted. */
+  /** As it is now; undefined if it is not there, deleted or a blocked member's. */
   async #found(id: string, words: string): Promise<FoundText | undefined> {
     const [document, key] = id.split(" ") as [DocumentId, OrderKey | undefined];
     if (key === undefined) {
@@ -214,6 +214,7 @@ export class SpaceSearch {
     const core = this.#core;
     const { message } = amended;
     const author = core.memberOf(message.id.replica);
+    if (core.rules.isBlocked(author)) return undefined;
     const signed = { id: signedId(authorsIn(core), message.id), lamport: message.lamport };
     return {
       kind: "message",

@@ -5,7 +5,7 @@ import type { LeaderLink } from "../core/leader-link.ts";
 import type { NetworkSettings } from "../core/network-settings.ts";
 import type { SpaceDirectory } from "../core/space-directory.ts";
 import type { LeaderStatus } from "../core/status.ts";
-import { applyRebase } from "../core/rebased.ts";
+import { applyRebase, noteCopiedPosts } from "../core/rebased.ts";
 import { tellTroubles } from "./space-troubles.ts";
 
 /** Returns the functions that unsubscribe. */
@@ -27,6 +27,10 @@ export function followTabs(
     tabs.on("rebased", ({ space, rebased }) => {
       const open = core(space);
       if (open !== undefined) applyRebase(open, rebased);
+    }),
+    tabs.on("copied", ({ space, moves }) => {
+      const open = core(space);
+      if (open !== undefined) noteCopiedPosts(open, moves);
     }),
     tabs.on("file moved", ({ space, file, way }) => core(space)?.fileMoved(file, way)),
     tabs.on("hollow", ({ space, entry }) => core(space)?.onHollow.emit(entry)),
