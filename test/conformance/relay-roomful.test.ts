@@ -1,8 +1,9 @@
 /** A hundred people behind one address, at a relay with its default limits. `bench roomful` does it with whole devices. */
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { openSkein } from "@skein/client/sdk/index.ts";
 import { readAppFiles } from "@skein/server/http/app-files.ts";
 import { relayLimits, requestsFactors } from "@skein/server/limits/limits.ts";
@@ -119,6 +120,46 @@ it("refuses an address that guesses invites, even a correct one, for a minute", 
   expect(await ask(invite)).toBe(429);
   clock.advance(60_000);
   expect(await ask(invite)).toBe(200);
+});
+
+it("does not use an invite for an address that ran out of guesses meanwhile", async () => {
+  const [begun, guessed] = [Promise.withResolvers<void>(), Promise.withResolvers<number>()];
+  const take = vi
+    .fn<Rate["take"]>(async () => 0)
+    .mockImplementationOnce(() => {
+      begun.resolve();
+      return guessed.promise;
+    });
+  const { store, ask, guess, invite } = await classroom({
+    newRate: (name, perMinute) => (name === "invites" ? { take } : memoryRate(name, perMinute)),
+  });
+  const uses = vi.spyOn(store, "useInvite");
+  const correct = ask(invite, { method: "POST" });
+  await begun.promise;
+  await times(relayLimits.invitesPerMinute, guess);
+  guessed.resolve(0);
+  expect(await correct).toBe(429);
+  expect(uses).not.toHaveBeenCalled();
+});
+
+it("gives a pipelined request no download slot before its turn", async () => {
+  const { relay, store, space } = await classroom({
+    limits: { blobRequestsPerAddressMax: 2, blobWaitMs: 60_000 },
+  });
+  const client = await RelayClient.connect(relay.port);
+  onTestFinished(() => client.close());
+  await client.greet();
+  await client.enter(space);
+  const [blobs, photo] = [await BlobClient.open(relay.port, space), testBlob(100)];
+  await blobs.bring([photo]);
+  const reads = vi.spyOn(store, "blob").mockReturnValueOnce(new Promise(() => {}));
+  const socket = connect(relay.port, "127.0.0.1");
+  const head = `Host: ${new URL(blobs.origin).host}\r\nAuthorization: ${blobs.pass}`;
+  socket.write(`GET /blobs/${space.tag}/${photo.id} HTTP/1.1\r\n${head}\r\n\r\n`.repeat(3));
+  await vi.waitFor(() => expect(reads).toHaveBeenCalled(), { timeout: 20_000 });
+  socket.destroy();
+  expect(await blobs.get(photo.id)).toEqual(photo.bytes);
+  expect(reads).toHaveBeenCalledTimes(2);
 });
 
 it("adds up guesses across a cluster", async () => {

@@ -94,6 +94,8 @@ export class BlobPages {
     const { address } = visitorOf(request);
     const retryAfterMs = await this.#requests.begin(address);
     if (retryAfterMs > 0) return turnAway(response, 429, "Too many requests.", retryAfterMs);
+    // A pipelined request waits for its turn. Until then Node 20 reports no disconnection, and its slot would leak.
+    if (response.socket === null) await new Promise((resolve) => response.once("socket", resolve));
     // Gone meanwhile: nothing would say so any more.
     if (response.destroyed) return undefined;
     if (request.method !== "GET") this.#requests.charge(address);

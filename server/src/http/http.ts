@@ -261,10 +261,11 @@ class Pages {
     const retryAfterMs = await this.#invites.begin(address);
     if (retryAfterMs > 0) return refuse(retryAfterMs);
     const code = /^\/invites\/([0-9a-f]{32})$/.exec(path)?.[1];
-    const found = await this.#find(code, uses);
+    const peeked = await this.#find(code, false);
     const blockedMs = this.#invites.blockedMs(address);
-    // A use that has been counted must deliver its keys.
-    if (blockedMs > 0 && !(uses && found.kind === "open")) return refuse(blockedMs);
+    if (blockedMs > 0) return refuse(blockedMs);
+    // Only now, because a use that has been counted must deliver its keys.
+    const found = uses && peeked.kind === "open" ? await this.#find(code, true) : peeked;
     switch (found.kind) {
       case "open":
         response.setHeader("Content-Type", "application/octet-stream");
