@@ -11,6 +11,7 @@ import {
 import { pushKey } from "@skein/client/model/settings/push-preferences.ts";
 import type { PushDevice, PushPort } from "@skein/client/platform/push-port.ts";
 import { recipientsIn } from "@skein/client/runtime/push/recipients.ts";
+import { hasUnsentPushes } from "@skein/client/runtime/push/sender.ts";
 import { fromBase64Url } from "@skein/shared/bytes/base64url.ts";
 import { openPreview } from "@skein/shared/chat/push-preview.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -237,6 +238,37 @@ it("pushes its first message at the next start if it closed before the request",
   await vi.waitFor(() => expect(pushed).toEqual(["Ana in #general|Bye"]), eventually);
 });
 
+it("pushes a conversation's first message at the next start, and lets it idle otherwise", async () => {
+  // Ben subscribes only after the conversation has opened.
+  await ben.tab.app.setSetting(pushKey(deviceOf(ben)), "");
+  await anaKnows();
+  const others = [ben.space.core.me];
+  const direct = spaceOf(
+    ana.tab,
+    await ana.tab.app.converse(ana.space.tag, { kind: "direct", others }),
+  );
+  const { core } = direct;
+  const channel = await openGeneral(direct);
+  await untilIdle(ana.browser, ben.browser);
+  await ben.tab.app.setSetting(pushKey(deviceOf(ben)), "1");
+  await anaKnows({});
+  await closePhone();
+  await untilIdle(ana.browser);
+  await direct.describeChannel(channel.id, { topic: "Not a message" });
+  await untilIdle(ana.browser);
+  expect(await hasUnsentPushes(core)).toBe(false);
+
+  vi.spyOn(core.onApplied, "emit").mockReturnValue();
+  const before = core.head.get();
+  await channel.post("Bye");
+  await vi.waitFor(() => expect(core.sent.get().storedTo).toBeGreaterThan(before), eventually);
+  await untilIdle(ana.browser);
+  expect(pushed).toEqual([]);
+  ana.tab.close();
+  ana = await another(ana);
+  await vi.waitFor(() => expect(pushed).toEqual(["Ana|Bye"]), eventually);
+});
+
 it("shows the tick only once the relay has the push too", async () => {
   await closePhone();
   const accepted = Promise.withResolvers<Response>();
@@ -280,6 +312,8 @@ it("has the relay hold the push for a device in use, and withdraws it on deliver
     () => expect(requests).toMatchObject([{ pushes: [], held: [{ to }] }, { withdrawn: [to] }]),
     eventually,
   );
+  expect(requests[0]?.ticket).toMatch(/^[0-9a-f]{32}$/);
+  expect(requests[1]?.ticket).toBe(requests[0]?.ticket);
 });
 
 it("sends no text of a disappearing message", async () => {

@@ -35,6 +35,8 @@ beforeEach(async () => {
 afterEach(() => started.disposeAsync());
 
 /** A relay with five stored entries and one subscription. */
+const ticket = "7".repeat(32);
+
 async function setUp(limits: RelayStage["limits"] = {}) {
   const options = {
     store: store.push,
@@ -74,7 +76,7 @@ async function setUp(limits: RelayStage["limits"] = {}) {
   });
   const push = (seq: number, authorization = pass) => call("POST", requestFor(seq), authorization);
   const hold = (seq: number) =>
-    call("POST", { ...requestFor(seq), pushes: [], held: requestFor(seq).pushes });
+    call("POST", { ...requestFor(seq), pushes: [], held: requestFor(seq).pushes, ticket });
   const postTo = async (port: number, body: unknown, signal: AbortSignal | null = null) => {
     const there = await BlobClient.open(port, space);
     const init = {
@@ -136,13 +138,18 @@ it("waits for the entry, also after the sender has hung up", async () => {
   await receives("/phone#1");
 });
 
-it("sends a held push unless it is withdrawn at any relay of the cluster", async () => {
+it("sends a held push unless its sender withdraws it at any relay of the cluster", async () => {
   const { relay, addRelay, requestFor, hold, postTo, received } = await setUp();
   for (const [at, { port }] of [relay, await addRelay()].entries()) {
     expect(await hold(at + 1)).toBe(201);
-    expect(await postTo(port, { ...requestFor(at + 1), pushes: [], withdrawn: [to] })).toBe(200);
+    expect(await postTo(port, { ...requestFor(at + 1), pushes: [], withdrawn: [to], ticket })).toBe(
+      200,
+    );
   }
   expect([await hold(3), await hold(3)]).toEqual([201, 201]);
+  // Other members know the entry and the subscription, but not the ticket.
+  const foreign = { ...requestFor(3), pushes: [], withdrawn: [to], ticket: "8".repeat(32) };
+  expect(await postTo(relay.port, foreign)).toBe(200);
   await expect.poll(received, { timeout: 20_000 }).toContain("/phone#3");
   await relay.close();
   expect(received()).toEqual(["/phone#3"]);
@@ -153,8 +160,10 @@ it("refuses invalid bodies", async () => {
   for (const more of [
     { held: null },
     { held: [{ to }] },
-    { withdrawn: to },
-    { withdrawn: ["a,b"] },
+    { withdrawn: to, ticket },
+    { withdrawn: ["a,b"], ticket },
+    { withdrawn: [to] },
+    { held: [], ticket: "a,b" },
   ])
     expect(await call("POST", { ...requestFor(1), ...more })).toBe(400);
   const { endpoint, keys } = service.subscription("phone");

@@ -175,10 +175,11 @@ export class PushRoutes {
   async #push(space: SpaceTag, body: unknown): Promise<Reply> {
     const request = pushRequestIn(body);
     if (request === undefined) return [400, "The body is not a valid push request."];
-    const { entry, pushes, held, withdrawn } = request;
+    const { entry, pushes, held, withdrawn, ticket = "" } = request;
     const keyOf = (to: string): string => `${space}:${to}:${entry.hash}`;
+    const heldKeyOf = (to: string): string => `${keyOf(to)}:${ticket}`;
     if (withdrawn !== undefined) {
-      this.held.withdraw(withdrawn.map(keyOf));
+      this.held.withdraw(withdrawn.map(heldKeyOf));
       return [200, "Withdrawn."];
     }
     const isStored =
@@ -195,7 +196,7 @@ export class PushRoutes {
     for (const { to, data } of pushes) await send(to, data);
     if (held === undefined || this.held.size >= heldPushesMax) return [202, "Accepted."];
     for (const { to, data } of held) {
-      await this.held.hold(keyOf(to), async () => {
+      await this.held.hold(heldKeyOf(to), async () => {
         try {
           // Most are withdrawn, so the space pays only for those that go out.
           if (!this.queue.isFull && (await this.#rates.space.take(space, 1)) === 0)

@@ -39,7 +39,7 @@ export function subscriptionIn(body: unknown): WebPushSubscription | undefined {
 }
 
 export function pushRequestIn(body: unknown): PushRequest | undefined {
-  const { entry, pushes, held = [], withdrawn = [] } = fieldsOf(body);
+  const { entry, pushes, held = [], withdrawn = [], ticket } = fieldsOf(body);
   const { space, log, seq, hash } = fieldsOf(entry);
   const isValid =
     matches(space, hex16) &&
@@ -50,6 +50,7 @@ export function pushRequestIn(body: unknown): PushRequest | undefined {
     Array.isArray(pushes) &&
     Array.isArray(held) &&
     Array.isArray(withdrawn) &&
+    (ticket === undefined ? withdrawn.length === 0 : matches(ticket, hex16)) &&
     withdrawn.length <= withdrawalsPerRequestMax &&
     withdrawn.every((to) => matches(to, hex16)) &&
     pushes.length + held.length <= pushesPerRequestMax &&

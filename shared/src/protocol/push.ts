@@ -39,6 +39,8 @@ export interface PushRequest {
   readonly held?: PushRequest["pushes"];
   /** Subscription ids whose held push for this entry is no longer needed. Such a request does nothing else. */
   readonly withdrawn?: readonly string[];
+  /** 16 random bytes, hexadecimal. A withdrawal must repeat them, so that other members cannot cancel a push. */
+  readonly ticket?: string;
 }
 
 /** Members know the id and can push to it. Only the device knows the secret, which changes or ends the subscription. */

@@ -71,7 +71,7 @@ export class PushSender {
   /** Entries up to here are dealt with. */
   #cursor: number | undefined;
   #isCursorStored = false;
-  /** The last entry that may hold a message. Other entries cost no database access. */
+  /** The last entry that may hold a message. Other entries cost no search for one. */
   #postedTo = 0;
   /** The last own entry of any kind that was reported as applied. */
   #heardTo = 0;
@@ -79,6 +79,7 @@ export class PushSender {
   #awaitedTo = 0;
   /** Assumed for each connection until the relay shows otherwise. Then this device does the waiting. */
   #relayHolds = true;
+  #ticket: string | undefined;
 
   constructor(space: OpenSpace, status: Observable<LeaderStatus>) {
     trackTask(space.core.device, workName, this.#task);
@@ -97,7 +98,7 @@ export class PushSender {
         this.#postedTo = Math.max(this.#postedTo, post?.seq ?? 0);
         this.#task.request();
       }),
-      core.registersVersion.subscribe(() => {
+      subscribedSpaceOf(core).registersVersion.subscribe(() => {
         if (this.#needsCursor) this.#task.request();
       }),
       core.sent.subscribe(this.#task.request),
@@ -118,10 +119,9 @@ export class PushSender {
     return !this.#task.isClosed && this.#status()?.network.kind === "connected";
   }
 
-  /** Stored ahead of the first message, which then does not wait for it. A cursor would keep conversations from idling. */
+  /** Stored ahead of the first message, which then does not wait for it. */
   get #needsCursor(): boolean {
-    const { core, within } = this.#space;
-    return !this.#isCursorStored && within === undefined && recipientsIn(core).length > 0;
+    return !this.#isCursorStored && recipientsIn(this.#space.core).length > 0;
   }
 
   get #cursorKey(): readonly string[] {
@@ -145,12 +145,18 @@ export class PushSender {
   }
 
   async #run(): Promise<boolean> {
-    const { core } = this.#space;
+    const { core, within } = this.#space;
     const from = (this.#cursor ??= await this.#readCursor());
     if (this.#needsCursor) await this.#moveCursor(from, true);
+    if (from >= this.#postedTo) {
+      // A conversation idles only once its cursor has passed all own entries.
+      if (within !== undefined && this.#isCursorStored && from < this.#heardTo)
+        await this.#moveCursor(this.#heardTo, true);
+      return true;
+    }
     const appliedTo = seqOf(core.vector.get(), core.log);
     const to = this.#relayHolds ? appliedTo : Math.min(core.sent.get().storedTo, appliedTo);
-    if (from >= Math.min(to, this.#postedTo) || !this.#isConnected) return true;
+    if (from >= to || !this.#isConnected) return true;
     const recipients = recipientsIn(core);
     const [planned] = await Promise.all([
       recipients.length === 0 ? [] : this.#plan(from, to, recipients),
@@ -301,6 +307,8 @@ export class PushSender {
   }
 
   #post(request: PushRequest): Promise<Response | undefined> {
-    return requestPush(subscribedSpaceOf(this.#space.core), "POST", request);
+    const { core } = this.#space;
+    const ticket = (this.#ticket ??= toHex(core.device.env.random.bytes(16)));
+    return requestPush(subscribedSpaceOf(core), "POST", { ...request, ticket });
   }
 }
