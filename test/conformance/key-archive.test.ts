@@ -3,7 +3,11 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { bringer } from "@skein/client/runtime/api/bring-file.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { keysToHand } from "@skein/client/runtime/core/key-record.ts";
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import { decodeKeyPage, encodeKeyPage } from "@skein/shared/space/key-pages.ts";
 import {
+  another,
   arrive,
   eventually,
   inviteFrom,
@@ -70,4 +74,54 @@ it("shows the whole history to a newcomer and a recovered device after 200 remov
   const recovered = await world.browser("Ana’s new phone").tab();
   expect(await recovered.app.link(words)).toBe("restored");
   await readsAll(await vi.waitFor(() => spaceOf(recovered, tag), eventually));
+}, 180_000);
+
+it("takes no invented keys, and still finds the real ones among them", async () => {
+  const invented = Array.from({ length: 250 }, (_, at) => new Uint8Array(32).fill(at));
+  const inventedIn = ({ core }: LiveSpace): number =>
+    core.record.get().contentKeys.filter((key) => new Set(key).size === 1).length;
+  // The owner's page has too many keys to be true. Cleo, an editor, publishes a plausible number.
+  const { setKeyPage, setProfile } = Object.getOwnPropertyDescriptors(RegisterDesk.prototype);
+  vi.spyOn(RegisterDesk.prototype, "setKeyPage").mockImplementation(function (
+    this: RegisterDesk,
+    page,
+    value,
+  ) {
+    const keys = decodeKeyPage(value);
+    if (isMalformed(keys)) throw keys;
+    setKeyPage.value?.call(this, page, encodeKeyPage([...invented, ...keys]));
+  });
+  vi.spyOn(RegisterDesk.prototype, "setProfile").mockImplementation(function (
+    this: RegisterDesk,
+    name,
+  ) {
+    setProfile.value?.call(this, name);
+    if (name === "Cleo") setKeyPage.value?.call(this, 0, encodeKeyPage(invented.slice(0, 20)));
+  });
+  onTestFinished(() => void vi.restoreAllMocks());
+  const world = new AppWorld();
+  onTestFinished(() => world.end());
+  world.relay();
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const { core } = ana.space;
+  ben.tab.close();
+  for (let count = 1; count <= 100; count++) {
+    if (count > 1) await ana.space.setRole(ben.space.core.me, "editor");
+    await core.untilApplied(core.head.get());
+    await ana.space.removeMember(ben.space.core.me);
+    await core.untilApplied(core.head.get());
+    if (count % 10 === 0) await untilNewKeys(ana.space, count + 1);
+  }
+  await ana.channel.post("Last");
+  const link = await inviteFrom(ana.space);
+  await untilIdle(ana.browser);
+  ana.tab.close();
+
+  const cleo = await arrive(world, "Cleo");
+  const theirs = await joined(cleo.tab, link);
+  const channel = await vi.waitFor(() => openGeneral(theirs), eventually);
+  await vi.waitFor(() => expect(textsIn(channel)).toEqual(["Last"]), eventually);
+  const { space } = await another(ana);
+  await untilIdle(cleo.browser, ana.browser);
+  expect([space, theirs].map(inventedIn)).toEqual([0, 0]);
 }, 180_000);

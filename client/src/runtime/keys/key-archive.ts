@@ -45,6 +45,8 @@ export class KeyArchive implements LeaderService {
   readonly #opened = new WeakMap<StoredRegister, ReadonlyMap<EpochId, Uint8Array>>();
   /** The archived keys as last published, concatenated. */
   #published: Uint8Array = new Uint8Array();
+  /** The keys that logs lacked at the last tick. */
+  #lacked: ReadonlySet<EpochId> = new Set();
   #isClosed = false;
 
   /** @param onDue a register is waiting to be written. */
@@ -53,9 +55,7 @@ export class KeyArchive implements LeaderService {
     this.#options = options;
     this.#onDue = onDue;
     trackTask(core.device, "key archive", this.#look);
-    const look = (): void => {
-      if (archivedCount(core.record.get().contentKeys.length) > 0) this.#look.ask();
-    };
+    const look = (): void => this.#requestLook();
     this.#undo = [
       core.record.subscribe(look),
       core.onApplied.on(look),
@@ -64,9 +64,26 @@ export class KeyArchive implements LeaderService {
     look();
   }
 
+  /** A log can come to lack a key while nothing is applied. */
+  wakeAtMs(): number {
+    const { core, replica } = this.#options;
+    const isNew = [...replica.unknownEpochs.values()].some((epoch) => !this.#lacked.has(epoch));
+    return isNew ? core.device.env.clock.now() : Infinity;
+  }
+
+  tick(): void {
+    if (this.wakeAtMs() === Infinity) return;
+    this.#lacked = new Set(this.#options.replica.unknownEpochs.values());
+    this.#requestLook();
+  }
+
   close(): void {
     this.#isClosed = true;
     for (const undo of this.#undo) undo();
+  }
+
+  #requestLook(): void {
+    if (archivedCount(this.#options.core.record.get().contentKeys.length) > 0) this.#look.ask();
   }
 
   get #isOver(): boolean {
@@ -104,9 +121,13 @@ export class KeyArchive implements LeaderService {
     );
     if (missing.length === 0 || this.#isOver) return;
     const { certificates, contentKeys } = core.record.get();
-    // Any member can publish invented keys. Beyond a plausible number, a key must be needed for a log.
+    // Any member can publish invented keys. Unless an owner lists a plausible number, a log must need the key.
+    const { members, memberByReplica } = core.membership.get();
+    const id = memberByReplica.get(register.replica);
+    const author = id === undefined ? undefined : members.get(id);
+    const isByOwner = author?.role === "owner" && !author.hasLeft;
     const rotations = knownCertificate(core.device.suite, certificates.at(-1)).n;
-    const isPlausible = contentKeys.length + missing.length <= 2 * rotations;
+    const isPlausible = isByOwner && contentKeys.length + missing.length <= 2 * rotations;
     const needed = new Set(replica.unknownEpochs.values());
     const keys = missing
       .filter(([epoch]) => isPlausible || needed.has(epoch))
