@@ -1,9 +1,7 @@
 /** What people see when a relay asks them to wait, and when a space has no room for more devices. */
 import { expect } from "@playwright/test";
-import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import { decodeFrame, encodeFrame } from "@skein/shared/protocol/codec.ts";
-import { codes } from "@skein/shared/protocol/codes.ts";
 import { untilIdle } from "../support/idle.ts";
+import { reloadAsFull } from "./harness/full-space.ts";
 import { arrive } from "./harness/people.ts";
 import { RelayProcess } from "./harness/relay-process.ts";
 import { test } from "./harness/test.ts";
@@ -41,23 +39,7 @@ test("a newcomer waits for a busy relay, and an owner continues a full space in 
   await expect(ana.message("Made it")).toBeVisible();
   await untilIdle(ana, ben);
 
-  // The relay's refusal stands in for 3,000 devices.
-  const full = ana.page.url();
-  await ana.page.routeWebSocket(/\/sync/, (socket) => {
-    const server = socket.connectToServer();
-    socket.onMessage((bytes) => {
-      const frame = decodeFrame(Buffer.from(bytes));
-      if (isMalformed(frame) || frame.type !== "hello" || !full.includes(frame.tag))
-        return server.send(bytes);
-      const refusal = {
-        code: codes.tooLarge,
-        retryAfterMs: 0,
-        detail: "3000 logs are the most in a space",
-      };
-      socket.send(Buffer.from(encodeFrame({ type: "leave", yourSpace: frame.space, ...refusal })));
-    });
-  });
-  await ana.page.reload();
+  await reloadAsFull(ana.page);
   const warning = ana.page.getByText("This space has reached its limit of 3,000 devices.");
   await expect(warning).toBeVisible();
   await ana.page.getByRole("button", { name: "Continue in a new space" }).click();

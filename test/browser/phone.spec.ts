@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { keepToRelays, openTab } from "./harness/device.ts";
+import { reloadAsFull } from "./harness/full-space.ts";
 import { orientations, setKeyboard, turn, unreachableIn } from "./harness/phone.ts";
 import { test } from "./harness/test.ts";
 
@@ -136,6 +137,10 @@ for (const [name, orientation] of Object.entries(orientations)) {
         await checkDialog(kind);
       }
     }
+
+    await reloadAsFull(page);
+    await press("Continue in a new space");
+    await checkDialog("copy space");
 
     await page.goto(`${relay.origin}/#/s/${space}/channels`);
     await tab.openSettings("Privacy");

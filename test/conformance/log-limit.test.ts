@@ -11,9 +11,11 @@ import {
   spaceOf,
   talking,
   textsIn,
+  untilAlone,
   untilKept,
 } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
+import { untilIdle } from "../support/idle.ts";
 
 it("warns at four fifths, tells a device that does not fit, and has room for it in a copy", async () => {
   const { logsMax } = limits;
@@ -45,6 +47,12 @@ it("warns at four fifths, tells a device that does not fit, and has room for it 
     .poll(() => refused.sync.get(), eventually)
     .toMatchObject({ logsUsed: 5, network: { kind: "waiting" } });
 
+  // Between attempts too, or the warning and its dialog would come and go.
+  await late.tab.app.setOffline(true);
+  await expect.poll(() => refused.sync.get().network.kind, eventually).not.toBe("waiting");
+  expect(refused.sync.get().logsUsed).toBe(5);
+  await late.tab.app.setOffline(false);
+
   const { tag, missing } = await ana.tab.app.copySpace(ana.space, "Garden 2");
   expect(missing).toBe(0);
   const copy = await joined(late.tab, await inviteFrom(spaceOf(ana.tab, tag)));
@@ -58,4 +66,29 @@ it("warns at four fifths, tells a device that does not fit, and has room for it 
   await bringer()(theirs, copied);
   expect(await (await theirs.open(copied, ""))?.text()).toBe("80 × 30");
   expect(copy.sync.get().logsUsed).toBeUndefined();
+});
+
+it("keeps a space's restrictions in its copy, and says when the copy may be incomplete", async () => {
+  const world = new AppWorld();
+  onTestFinished(() => world.end());
+  world.relay();
+  const [ana] = await talking(world, "Ana", "Ben");
+  const news = await ana.space.createChannel("news");
+  await (await ana.space.moderation()).setAnnouncementOnly(news, true);
+  await ana.space.restrictInvites(true);
+  await untilIdle(ana.browser);
+  await expect.poll(() => ana.space.sync.get().equal, eventually).toBe(true);
+
+  const { tag, isBehind } = await ana.tab.app.copySpace(ana.space, "Garden 2");
+  await untilIdle(ana.browser);
+  const copy = spaceOf(ana.tab, tag);
+  expect
+    .soft(copy.channels.get().filter((row) => row.isAnnouncementOnly))
+    .toMatchObject([{ name: "news" }]);
+  expect.soft(copy.ownership.get().onlyOwnersInvite).toBe(true);
+  expect(isBehind).toBe(false);
+
+  await ana.tab.app.setOffline(true);
+  await untilAlone(ana);
+  expect(await ana.tab.app.copySpace(ana.space, "Garden 3")).toMatchObject({ isBehind: true });
 });

@@ -85,7 +85,7 @@ function CopyDialog({
           <p>
             Skein copies the notes, open channels and their files. You become their author, and
             messages start with the original author’s name. Members, private conversations,
-            reactions and note history stay in this space, which does not change.
+            reactions, poll votes and note history stay in this space, which does not change.
           </p>
           <TextField
             label="Name"
@@ -106,7 +106,8 @@ function CopyDialog({
           <output>
             The copy is ready. Create an invite there and post it in this space.
             {copied.missing > 0 && ` ${counted(copied.missing, "file")} could not be downloaded.`}
-            {copied.isBehind && " Some changes were still syncing and are not included."}
+            {copied.isBehind &&
+              " This device was not fully synced, so some changes may be missing."}
           </output>
           <div className="dialog-actions">
             <Button

@@ -11,6 +11,8 @@ export async function copySpace(
   source: Space,
   name: string,
 ): Promise<CopiedSpace> {
+  // Without a connection, the export cannot know what it lacks.
+  const isOffline = source.sync.get().network.kind !== "connected";
   // Browsers keep large blobs on disk.
   const written = new Map<string, Blob>();
   const write = async (path: string, bytes: string | AsyncIterable<Uint8Array>): Promise<void> => {
@@ -25,8 +27,21 @@ export async function copySpace(
   );
   const file = readSpaceFile((await written.get(spaceFileName)?.text()) ?? "");
   if (typeof file === "string") throw new ExportRefused(`This space cannot be copied: ${file}`);
-  const { tag } = await createFromSaved(app, { ...file, name }, async (path) => written.get(path), {
+  const copy = await createFromSaved(app, { ...file, name }, async (path) => written.get(path), {
     namesAuthors: true,
   });
-  return { tag, missing, isBehind };
+  await copy.core.untilApplied(copy.core.head.get());
+  await copy.catalog.untilCurrent();
+  await copyRestrictions(source, copy);
+  return { tag: copy.tag, missing, isBehind: isBehind || isOffline };
+}
+
+/** An export does not record who may post and invite. */
+async function copyRestrictions(source: Space, copy: Space): Promise<void> {
+  if (source.ownership.get().onlyOwnersInvite) await copy.restrictInvites(true);
+  const restricted = source.channels.get().filter((row) => row.isAnnouncementOnly);
+  const moderation = await copy.moderation();
+  for (const { id, name } of copy.channels.get()) {
+    if (restricted.some((row) => row.name === name)) await moderation.setAnnouncementOnly(id, true);
+  }
 }

@@ -18,6 +18,8 @@ import type { LogDamage } from "./log-damage.ts";
 import type { SyncProgress } from "./sync-progress.ts";
 
 const logsWarningShare = 0.8;
+/** Refused for too many logs. The network state says so only between attempts. */
+const refusedReplicas = new WeakSet<Replica>();
 
 interface StatusSources {
   readonly core: SpaceCore;
@@ -59,9 +61,7 @@ export function isIdle(space: StatusSources): boolean {
 export function statusOf(space: StatusSources, network: Network, peers: PeerFacts): SpaceStatus {
   const sessions = [...space.replica.exchange.sessions];
   const { missing, unknownDevices } = space.progress.backlog();
-  // A device that does not fit is refused before it has all the logs.
-  const isRefused = network.kind === "waiting" && network.reason.endsWith(tooManyLogs);
-  const logsUsed = isRefused ? limits.logsMax : space.replica.exchange.holdings.logs.size;
+  const logsUsed = logsUsedIn(space, network);
   return {
     network,
     ...(logsUsed >= logsWarningShare * limits.logsMax && { logsUsed }),
@@ -83,4 +83,13 @@ export function statusOf(space: StatusSources, network: Network, peers: PeerFact
     connections: space.connections.facts(),
     comparison: space.states.facts,
   };
+}
+
+/** A device that does not fit is refused before it has all the logs. */
+function logsUsedIn({ core, replica }: StatusSources, network: Network): number {
+  if (network.kind === "waiting" && network.reason.endsWith(tooManyLogs))
+    refusedReplicas.add(replica);
+  else if (network.kind === "connected" && core.sent.get().storedTo >= core.head.get())
+    refusedReplicas.delete(replica);
+  return refusedReplicas.has(replica) ? limits.logsMax : replica.exchange.holdings.logs.size;
 }
