@@ -7,6 +7,7 @@ import { noteMarkdown } from "../model/export/note-markdown.ts";
 import { readMarkdown } from "../model/export/read-markdown.ts";
 import { contentOf, type SavedNode } from "../model/export/space-file.ts";
 import type { Found } from "../model/export/surroundings.ts";
+import { restoreMentions } from "../model/note/restore-mentions.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { checkWritable } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
@@ -64,7 +65,10 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
         await withNote(await find(note), (live, isReadOnly) => {
           if (isReadOnly) throw new SkeinError("read-only", "Update Skein to edit this note.");
           const text = typeof markdown === "string" ? markdown : markdown(markdownOf(live.content));
-          live.put(edited(live.content, text, base), undefined, { movesLines: true });
+          const { content } = live;
+          const names = space.authors().map(({ name }) => name);
+          const next = restoreMentions(content, edited(content, text, base), names);
+          live.put(next, undefined, { movesLines: true });
         });
       }),
   };
