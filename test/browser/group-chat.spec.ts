@@ -90,7 +90,12 @@ test("a link leads to an old reply, from a message and in a new tab", async ({
   await chooseFor(a.message("Under the pot"), "Copy link");
   await expect(a.page.getByText("Link copied.")).toBeVisible();
   const link = await clipboardOf(a);
-  for (const day of ["Monday", "Tuesday"]) await a.say(`${day}${"\nrain".repeat(60)}`);
+  // More than a channel loads when it opens.
+  for (let day = 0; day < 60; day++) {
+    await a.composer.fill(`Rain on day ${day}`);
+    await a.page.keyboard.press("Enter");
+    await expect(a.composer).toHaveValue("");
+  }
   await a.composer.fill(`See ${link}.`);
   await a.composer.press("Enter");
   await untilIdle(a, b);

@@ -5,6 +5,14 @@ import type { Message, OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import { bringer } from "@skein/client/runtime/api/bring-file.ts";
 import { forward } from "@skein/client/runtime/api/forward.ts";
 import { savedMessages } from "@skein/client/runtime/export/saved-messages.ts";
+import { Element, Text } from "@skein/client/model/content/content.ts";
+import { LiveContent } from "@skein/client/model/content/live-content.ts";
+import { noteMarkdown } from "@skein/client/model/export/note-markdown.ts";
+import { withPlainMentions } from "@skein/client/model/export/plain-mentions.ts";
+import { mentionAddress } from "@skein/client/model/note/mention-address.ts";
+import { Lifetime } from "@skein/client/sdk/lifetime.ts";
+import { notesFacade } from "@skein/client/sdk/notes.ts";
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { pollText } from "@skein/shared/chat/poll.ts";
 import {
   eventually,
@@ -68,6 +76,48 @@ it("counts one vote per person, also when two of their devices vote offline", as
   await untilTally(["Ana 3️⃣", "Ben 🌱", "Ben 👍"]);
 });
 
+it("a typed ranking is not a poll", async () => {
+  const [{ channel }] = await talking(world, "Ana");
+  await channel.post("📊 Best sellers\n1️⃣ Kale\n2️⃣ Leeks");
+  const { key } = await stored(channel, "📊");
+  for (const emoji of ["1️⃣", "2️⃣"]) await channel.react(key, emoji, true);
+  await expect.poll(() => channel.messages.get()[0]?.reactions, eventually).toHaveLength(2);
+});
+
+// The note is "Water @Ben today" and "Weed @Ben today", for two members who are now One and Two.
+it.each([
+  ["rewords", "Water **@One** soon\n\nWeed beds, @Two\n"],
+  ["moves and converts", "- Weed @Two today\n\n# Water @One today\n"],
+  ["joins", "Weed @Two and Water @One today\n"],
+  ["deletes", "Weed @Two soon\n"],
+  ["adds", "Cook @Ben\n\nWater @One soon\n\nWeed @Two today\n"],
+  ["replaces", "Water @Ben Lee today\n\nWeed `@Ben` @Benno today\n\n```\n@Ben\n```\n"],
+])("mentions keep their members when a program %s lines", async (_, expected) => {
+  const [{ space }] = await talking(world, "Ben Lee");
+  const [one, two] = ["1".repeat(32), "2".repeat(32)];
+  const line = (task: string, member: string) =>
+    new Element("paragraph", {}, [
+      new Text([
+        { text: `${task} `, marks: {} },
+        { text: "@Ben", marks: { link: { href: mentionAddress({ member, name: "Ben" }) } } },
+        { text: " today", marks: {} },
+      ]),
+    ]);
+  const id = await space.createNote("Rota");
+  const note = await space.openNote(id);
+  const live = new LiveContent(note.doc.getXmlFragment(note.fragment));
+  live.put([line("Water", one), line("Weed", two)], undefined);
+  const notes = notesFacade(space, Object.assign(new Lifetime(), { catchUpMs: 0 }));
+  await expect
+    .poll(() => notes.readNote(id), eventually)
+    .toBe("Water @Ben today\n\nWeed @Ben today\n");
+  await notes.updateNote(id, expected.replaceAll(/One|Two/g, "Ben"));
+  const shown = () => withPlainMentions(live.content, (member) => (member === one ? "One" : "Two"));
+  await expect
+    .poll(() => noteMarkdown("", shown(), { note: String, file: String }), eventually)
+    .toBe(expected);
+});
+
 it("a mention written offline follows a rename, and never reaches the name's new holder", async () => {
   const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
   await ana.tab.app.setOffline(true);
@@ -109,6 +159,38 @@ it("saved messages follow their person's devices, show edits, and go with their 
   await expect.poll(() => ben.tab.app.bookmarks.get(), eventually).toEqual([]);
   list.close();
 });
+
+it.each(["it expires", "its conversation is left"])(
+  "a saved message goes when %s",
+  async (event) => {
+    const [ana, ben] = await talking(world, "Ana", "Ben");
+    const { app } = ana.tab;
+    const tag = await app.converse(ana.space.tag, {
+      kind: "private",
+      name: "gate",
+      others: [ben.space.core.me],
+    });
+    const home = spaceOf(ana.tab, tag);
+    const channel = await openGeneral(home);
+    await home.setStays(channel.id, 7);
+    await channel.post("Code 1234");
+    const message = channel.nameOf((await stored(channel, "Code")).key)!;
+    await app.setSetting(
+      bookmarkKey({ space: tag, channel: channel.id, message }),
+      bookmarkValue(1),
+    );
+    const list = await app.openSaved(ana.space.tag);
+    const texts = () => list.rows.get()?.map((row) => row.message.text);
+    await untilIdle(ana.browser, ben.browser);
+    await expect.poll(texts, eventually).toEqual(["Code 1234"]);
+    if (event === "it expires") {
+      world.aheadMs += 8 * dayMs;
+      home.syncNow();
+    } else await app.leave(tag);
+    await expect.poll(texts, eventually).toEqual([]);
+    list.close();
+  },
+);
 
 it("forwards a file into another space, and posts nothing if that cannot be finished", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");

@@ -11,6 +11,7 @@ import { pieceBytes } from "@skein/shared/crypto/sealed-object.ts";
 import type { OpenChannel } from "../runtime/api/chat.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
+import { textToStore } from "../runtime/messages/mention-text.ts";
 import {
   channelsOf,
   checkWritable,
@@ -55,6 +56,8 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
           if (home.core.rules.isAnnouncementOnly(open.id) && !home.core.rules.mayModerate)
             throw new SkeinError("read-only", `Only owners can post in "${channel}".`);
           checkMessage(text, files);
+          // Choosing a namesake takes up space too.
+          checkMessage(textToStore(home.core, text), files);
           if (replyTo !== undefined) await requireRow(open, currentId(home.core, replyTo));
           const attached = await attach(home, files, signal);
           const message = await inTurn(home, life, async () => {

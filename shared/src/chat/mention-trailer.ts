@@ -12,6 +12,8 @@ export interface MentionBinding {
   readonly to: number;
   /** A member id. Only its first eight digits are stored. */
   readonly member: string;
+  /** The name alone would mean somebody else too. Not stored. */
+  readonly isRequired?: boolean;
 }
 
 const [zero, one] = ["\uFEFF", "\u200A"];
@@ -33,11 +35,19 @@ function checksum(text: string): number {
   return sum;
 }
 
-/** Bindings that would make the message too long are left out, and those mentions match by name. */
+/** An older version can copy or quote a trailer, or type after it. */
+export const withoutTrailers = (text: string): string =>
+  text.replaceAll(/[\uFEFF\u200A]{80,}/gu, (run) =>
+    run.includes(zero) && run.includes(one) ? "" : run,
+  );
+
+/** Optional bindings that would make the message too long are left out, and those mentions match by name. */
 export function withTrailer(text: string, bindings: readonly MentionBinding[]): string {
   const freeBits = (limits.postBytesMax - new TextEncoder().encode(text).length) / bytesPerBit;
+  const required = bindings.filter(({ isRequired }) => isRequired).length;
+  let spare = Math.floor((freeBits - footerBits) / bindingBits) - required;
   const records = bindings
-    .slice(0, Math.max(0, Math.floor((freeBits - footerBits) / bindingBits)))
+    .filter(({ isRequired }) => isRequired === true || spare-- > 0)
     .map(
       ({ from, to, member }) =>
         bitsOf(from, 14) +
@@ -56,11 +66,12 @@ export function splitTrailer(stored: string): {
   const count = valueOf(stored.slice(-footerBits, -16));
   const start = stored.length - footerBits - count * bindingBits;
   if (!(count > 0 && start > 0) || Number.isNaN(valueOf(stored.slice(start))))
-    return { text: stored, bindings: [] };
+    return { text: withoutTrailers(stored), bindings: [] };
   const text = stored.slice(0, start);
   const bindings: MentionBinding[] = [];
   // An older version can edit the text and leave the trailer in place.
-  if (valueOf(stored.slice(-16)) !== checksum(text)) return { text, bindings };
+  if (valueOf(stored.slice(-16)) !== checksum(text))
+    return { text: withoutTrailers(text), bindings };
   for (let at = start; at < stored.length - footerBits; at += bindingBits) {
     const from = valueOf(stored.slice(at, at + 14));
     const to = from + valueOf(stored.slice(at + 14, at + 24));

@@ -15,6 +15,8 @@ export interface Poll {
 }
 
 const heading = "📊 ";
+/** Distinguishes a poll from a typed ranking, and explains voting in older versions. */
+const footer = "Poll: react with a number to vote.";
 const numbers = ["1️⃣", "2️⃣", "3️⃣", "4️⃣", "5️⃣", "6️⃣", "7️⃣", "8️⃣", "9️⃣", "🔟"];
 
 export const pollOptionsMax: number = numbers.length;
@@ -25,12 +27,14 @@ export const pollText = (question: string, options: readonly string[]): string =
   [
     heading + oneLine(question),
     ...options.map((option, at) => `${numbers[at]} ${oneLine(option)}`),
+    footer,
   ].join("\n");
 
 /** Undefined if the text is an ordinary message. */
 export function pollOf(text: string): Poll | undefined {
   if (!text.startsWith(heading)) return undefined;
   const [question = "", ...lines] = text.slice(heading.length).trimEnd().split("\n");
+  if (lines.pop() !== footer) return undefined;
   const options = lines.flatMap((line, at) => {
     const emoji = numbers[at];
     return emoji && line.startsWith(`${emoji} `)

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { splitTrailer, withTrailer } from "@skein/shared/chat/mention-trailer.ts";
+import { draftPost } from "@skein/shared/chat/post.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { forwardedText } from "./forwarded.ts";
 import { blocksOf, mentionsIn, plainWords } from "./markdown.ts";
@@ -89,6 +90,31 @@ it("matches by name for an outdated member, in a full message and after an older
   expect(bind(full, all)).toBe(full);
   expect(alerts(full, all)).toEqual([true, false]);
   expect(alerts(bind("@Ben go", all).replace("Ben", "Ana"), all)).toEqual([false, true]);
+});
+
+it("never widens the choice of a namesake to make a message fit", () => {
+  const all = people("Ana", "Ben", "Ben");
+  const ofLength = (length: number) => bind("@Ana @Ben (2) ".padEnd(length, "x"), all);
+  expect(alerts(ofLength(16_100), all)).toEqual([true, false, true]);
+  expect(draftPost(ofLength(16_100), 0).kind).toBe("ready");
+  expect(draftPost(ofLength(16_384), 0)).toMatchObject({ reason: "too long" });
+});
+
+it("stays short enough to import when a member takes a longer name", () => {
+  const later = people("李".repeat(80), "Ben");
+  const stored = bind("@Ben ".repeat(20).padEnd(12_900, "x"), people("Ben"));
+  expect(draftPost(show(stored, later).text, 0).kind).toBe("ready");
+  expect(editableText(show(stored, later), new Roster(later))).not.toContain("@Ben");
+});
+
+it("drops a trailer that an older version has quoted, copied or typed after", () => {
+  const all = people("Ben", "Ana");
+  const stored = bind("@Ben go", all);
+  expect(show(`${stored} today`, all).text).toBe("@Ben go today");
+  expect(show(`${stored}, ${stored}`, all).text).toBe("@Ben go, @Ben go");
+  expect(bind(`${stored} with @Ana`, all)).toBe(bind("@Ben go with @Ana", all));
+  const spaced = `a${"\u200A".repeat(200)}b`;
+  expect(show(bind(spaced, all), all).text).toBe(spaced);
 });
 
 it("alerts nobody from a forwarded message", () => {

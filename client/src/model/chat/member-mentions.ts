@@ -2,9 +2,11 @@
 import {
   type MentionBinding,
   splitTrailer,
+  withoutTrailers,
   withTrailer,
 } from "@skein/shared/chat/mention-trailer.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
 import { isForwarded } from "./forwarded.ts";
 import { calls, everybody, namesAfterAt, slotName } from "./inlines.ts";
 import { mentionsIn } from "./markdown.ts";
@@ -66,10 +68,11 @@ const currentName = (written: string, members: readonly Named[]): string =>
  * @param isOutdated such a member gets exactly the typed text, unless they have a namesake: a bot may compare it.
  */
 export function bindMentions(
-  typed: string,
+  input: string,
   roster: Roster,
   isOutdated: (member: MemberId) => boolean,
 ): string {
+  const typed = withoutTrailers(input);
   if (isForwarded(typed)) return typed;
   const found = inProse(typed, namesAfterAt(typed, roster.names)).filter(
     ({ name }) => name !== everybody,
@@ -81,12 +84,17 @@ export function bindMentions(
     roster
       .called(name)
       .filter((member) => member.label !== member.name || !isOutdated(member.id))
-      .map(({ id }) => ({ from, to, member: id })),
+      .map((member) => ({
+        from,
+        to,
+        member: member.id,
+        isRequired: member.name.toLowerCase() !== name.toLowerCase(),
+      })),
   );
   return withTrailer(text, bindings);
 }
 
-/** The stored text with current names. */
+/** The stored text with current names, unless they make it too long to import again. */
 export function resolveMentions(
   stored: string,
   find: (idPrefix: string) => Named | undefined,
@@ -98,9 +106,11 @@ export function resolveMentions(
     to: same[0]?.to ?? from,
     members: same.flatMap(({ member }) => find(member) ?? []),
   }));
-  const { text, ranges } = renamed(written, grouped, ({ members }, name) =>
-    currentName(name, members),
-  );
+  const current = renamed(written, grouped, ({ members }, name) => currentName(name, members));
+  const fits =
+    current.text === written ||
+    new TextEncoder().encode(current.text).length <= limits.postBytesMax;
+  const { text, ranges } = fits ? current : { text: written, ranges: grouped };
   return {
     text,
     mentions: ranges.map((range) => ({ ...range, members: range.members.map(({ id }) => id) })),
@@ -111,7 +121,8 @@ export function resolveMentions(
 export const editableText = ({ text, mentions = [] }: MentionedText, roster?: Roster): string =>
   renamed(text, mentions, ({ members: [id, other] }, written) => {
     const member = id && !other ? roster?.get(id) : undefined;
-    return member && member.label !== member.name ? member.label : written;
+    if (member === undefined) return written;
+    return member.label === member.name ? currentName(written, [member]) : member.label;
   }).text;
 
 /** Tests whether a message alerts a member. @param names for mentions without a binding. */
