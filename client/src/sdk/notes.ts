@@ -7,7 +7,7 @@ import { noteMarkdown } from "../model/export/note-markdown.ts";
 import { readMarkdown } from "../model/export/read-markdown.ts";
 import { contentOf, type SavedNode } from "../model/export/space-file.ts";
 import type { Found } from "../model/export/surroundings.ts";
-import { restoreMentions } from "../model/note/restore-mentions.ts";
+import { restoreMentions } from "./restore-mentions.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { checkWritable } from "./channels.ts";
 import { SkeinError } from "./errors.ts";

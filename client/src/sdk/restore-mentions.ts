@@ -1,5 +1,5 @@
 /** Restores the mention bindings that a note loses when it is edited as Markdown. */
-import { namesAfterAt } from "../chat/inlines.ts";
+import { namesAfterAt } from "../model/chat/inlines.ts";
 import {
   type Content,
   Element,
@@ -9,10 +9,10 @@ import {
   sliced,
   Text,
   textOf,
-} from "../content/content.ts";
-import { wordsOf } from "../content/words.ts";
-import { linklessBlocks, linklessMarks } from "../mentions/linkless.ts";
-import { mentionOf } from "./mention-address.ts";
+} from "../model/content/content.ts";
+import { wordsOf } from "../model/content/words.ts";
+import { linklessBlocks, linklessMarks } from "../model/mentions/linkless.ts";
+import { mentionOf } from "../model/note/mention-address.ts";
 
 /** An `@Name`, bound or not. */
 interface Occurrence {
