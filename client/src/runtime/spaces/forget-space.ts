@@ -6,7 +6,12 @@ import type { BlobId, SpaceTag } from "@skein/shared/id/id.ts";
 import { isLetGo } from "@skein/shared/space/parting.ts";
 import { forgetBeside, namesBeside } from "../core/beside-database.ts";
 import type { Device } from "../core/device.ts";
-import { deleteSpaceRows, SpaceRecords, spaceRecords } from "../core/space-records.ts";
+import {
+  deleteSpaceRows,
+  type SpaceRecord,
+  SpaceRecords,
+  spaceRecords,
+} from "../core/space-records.ts";
 import { placeKeysOf } from "../../platform/place-keys.ts";
 
 const lookEveryMs = 1_000;
@@ -25,8 +30,7 @@ export async function untilFilesAreSent(
 /** Takes away all that the device keeps of it, but for the record that says so. A retained space waits. */
 export async function forgetSpace(device: Device, tag: SpaceTag): Promise<void> {
   const record = await spaceRecords(device.kv).get(tag);
-  // A retained space may have been reopened by another tab since this one closed it.
-  if (record?.isReopened === true && !isLetGo(record)) return;
+  if (isBack(record)) return;
   const { retained } = record ?? {};
   if (retained !== undefined) {
     if (device.env.clock.now() < retained.untilMs) return;
@@ -34,5 +38,11 @@ export async function forgetSpace(device: Device, tag: SpaceTag): Promise<void> 
   }
   for (const name of namesBeside({ device, tag }, "")) forgetBeside({ device, tag }, name);
   for (const key of Object.values(placeKeysOf(tag))) device.platform.marks?.removeItem(key);
-  await device.kv.write(deviceStores, "strict", async (tx) => deleteSpaceRows(tx, tag));
+  await device.kv.write(deviceStores, "strict", async (tx) => {
+    if (!isBack(await spaceRecords(device.kv).read(tx, tag))) deleteSpaceRows(tx, tag);
+  });
 }
+
+/** Another tab may have reopened or rejoined the space since this one closed it. */
+const isBack = (record: SpaceRecord | undefined): boolean =>
+  record !== undefined && !isLetGo(record);

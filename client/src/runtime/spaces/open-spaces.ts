@@ -1,5 +1,6 @@
 /** Opens and closes a tab's spaces to match their stored records, which other tabs change too. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 import { isLetGo } from "@skein/shared/space/parting.ts";
 import { Cell, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpacePutAway, SpaceSummary } from "../api/app.ts";
@@ -10,7 +11,7 @@ import type { OwnIdentity } from "../core/identity.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import { PersonalSettings } from "../core/settings.ts";
 import { SpaceCore } from "../core/space-core.ts";
-import { type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
+import { type SpaceRecord, SpaceRecords, spaceRecords } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { SpaceEntry } from "./space-entry.ts";
 import { SpaceExit } from "./space-exit.ts";
@@ -127,6 +128,13 @@ export class OpenSpaces<Space extends ManagedSpace> {
     await this.#findingIdle;
     for (const { key, value } of records) {
       if (this.idle?.remains(key, value) === true) continue;
+      const open = this.core(key);
+      if (open !== undefined && this.#isOtherCopy(open, value)) {
+        // The user left and returned. Either this tab missed that, or `records` predates it.
+        const stored = await spaceRecords(this.#device.kv).get(key);
+        if (stored === undefined || !this.#isOtherCopy(open, stored)) continue;
+        await this.#shut(open);
+      }
       if (isLetGo(value)) {
         this.#device.troubles.opening(key, undefined);
         await this.#opening.get(key)?.catch(() => {});
@@ -226,9 +234,13 @@ export class OpenSpaces<Space extends ManagedSpace> {
     return Promise.all(this.all.get().map((space) => space.catalog.painted));
   }
 
+  #isOtherCopy(core: SpaceCore, { replica }: SpaceRecord): boolean {
+    return core.replica !== replicaIdOf(this.#device.suite, replica.publicKey);
+  }
+
   async #shut(core: SpaceCore): Promise<void> {
     const space = this.space(core.tag);
-    if (space === undefined) return;
+    if (space?.core !== core) return;
     this.all.set(this.all.get().filter((other) => other !== space));
     this.cores.set(this.cores.get().filter((other) => other !== core));
     this.#parentOf(core)?.inner.remove(space);
