@@ -1,7 +1,8 @@
 /** What happens past the limits on received conversations and on spaces per connection. */
-import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { PersonalSettings } from "@skein/client/runtime/core/settings.ts";
 import { SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
-import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import {
   another,
@@ -16,6 +17,8 @@ import { blockKey, blockValue } from "@skein/client/model/settings/blocking.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
 import { spaceFacade } from "@skein/client/sdk/space.ts";
 import { untilIdle } from "../support/idle.ts";
+import { revoke } from "../support/revoking.ts";
+import { alsoOn } from "../support/second-device.ts";
 
 let world: AppWorld;
 beforeEach(() => {
@@ -30,6 +33,22 @@ async function start({ tab, space }: Person, name: string, other: Person): Promi
   await (await openGeneral(spaceOf(tab, tag))).post("Hello");
 }
 
+async function receive(
+  { space: { core } }: Person,
+  count: number,
+  handedBy: MemberId,
+): Promise<void> {
+  for (let index = 1; index <= count; index++) {
+    await new SpaceRecords(core.device.kv).add(`${index}`.padStart(32, "0") as SpaceTag, {
+      ...core.record.get(),
+      kind: "direct",
+      left: "away",
+      within: core.tag,
+      handedBy,
+    });
+  }
+}
+
 const unread = ({ space }: Person): string[] =>
   space.conversations.get().map((row) => `${row.name} ${row.unread}`);
 
@@ -40,15 +59,7 @@ it.each([
   const [ana, ben] = await together(world, "Ana", "Ben");
   const { core, requests } = ben.space;
   const sender = ana.space.core.me;
-  for (let index = 1; index < count; index++) {
-    await new SpaceRecords(core.device.kv).add(`${index}`.padStart(32, "0") as SpaceTag, {
-      ...core.record.get(),
-      kind: "direct",
-      left: "away",
-      within: core.tag,
-      handedBy: from === "others" ? core.me : sender,
-    });
-  }
+  await receive(ben, count - 1, from === "others" ? core.me : sender);
   await start(ana, "a", ben);
   const joined = ["a 1"];
   await expect.poll(() => unread(ben), eventually).toEqual(joined);
@@ -91,4 +102,22 @@ it("conversations that do not fit on one connection sync over further ones", asy
   for (const each of (await another(ana)).space.inner.all.get())
     await (await openGeneral(each)).post("Again");
   await expect.poll(() => unread(reloaded), eventually).toEqual(names.map((name) => `${name} 2`));
+});
+
+it("revoking a device withdraws its requests", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const lost = await alsoOn(world, ana);
+  const { senders } = ben.space.requests;
+  for (const person of [ana, ben]) await receive(person, 64, ana.space.core.me);
+  await untilIdle(ana.browser, lost.browser);
+  // Ana's other device must not join by her list either, or it would offer the keys too.
+  const listing = vi.spyOn(PersonalSettings.prototype, "set").mockResolvedValue();
+  onTestFinished(() => listing.mockRestore());
+  await start(lost, "a", ben);
+  await expect.poll(() => senders.get(), eventually).toEqual([ana.space.core.me]);
+  await untilIdle(lost.browser);
+  lost.tab.close();
+  listing.mockRestore();
+  await revoke(ana.tab, lost);
+  await expect.poll(() => senders.get(), eventually).toEqual([]);
 });

@@ -2,6 +2,8 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import { WaitingOffers } from "@skein/client/runtime/conversations/waiting-offers.ts";
+import { forgetSpace } from "@skein/client/runtime/spaces/forget-space.ts";
+import { OpenSpaces } from "@skein/client/runtime/spaces/open-spaces.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import {
   another,
@@ -126,4 +128,90 @@ it("an offer that was used does not undo a later departure", async () => {
     .toEqual([tag]);
   await untilIdle(ben.browser);
   expect(again.tab.app.space(tag)?.tag).toBeUndefined();
+}, 120_000);
+
+async function startChannel(founder: Person, member: Person): Promise<SpaceTag> {
+  const channel = { kind: "private", name: "board", others: [member.space.core.me] } as const;
+  const tag = await founder.tab.app.converse(founder.space.tag, channel);
+  await (await open(founder, tag)).post("First");
+  await sees(member, tag, ["First"]);
+  return tag;
+}
+
+async function leave(leaver: Person, tag: SpaceTag, witness: Person): Promise<void> {
+  await leaver.tab.app.leave(tag);
+  await untilGone(leaver, tag);
+  const { conversation } = spaceOf(witness.tab, tag);
+  await expect.poll(() => conversation.get()?.gone, eventually).toEqual([leaver.space.core.me]);
+  await untilIdle(leaver.browser, witness.browser);
+}
+
+it("a new group conversation does not show a former member what was said without them", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  const group = { kind: "direct", others: [ben.space.core.me, cleo.space.core.me] } as const;
+  const tag = await ana.tab.app.converse(ana.space.tag, group);
+  await (await open(ana, tag)).post("First");
+  await sees(cleo, tag, ["First"]);
+  await leave(cleo, tag, ana);
+  expect(await ana.tab.app.converse(ana.space.tag, group)).not.toBe(tag);
+  expect(spaceOf(ana.tab, tag).conversation.get()?.gone).toEqual([cleo.space.core.me]);
+}, 120_000);
+
+it.each(["before", "after"])(
+  "a member blocked %s the departure cannot bring the channel back",
+  async (when) => {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    const tag = await startChannel(ana, ben);
+    const block = async (isBlocked: boolean): Promise<void> =>
+      (await ben.space.moderation()).setBlocked(ana.space.core.me, isBlocked);
+    if (when === "before") await block(true);
+    await leave(ben, tag, ana);
+    if (when === "after") await block(true);
+    await spaceOf(ana.tab, tag).admit([ben.space.core.me]);
+    await open(ben, tag);
+    await untilIdle(ana.browser, ben.browser);
+    expect(ben.space.conversations.get()).toEqual([]);
+    await block(false);
+    await expect.poll(() => ben.space.conversations.get(), eventually).toHaveLength(1);
+  },
+  120_000,
+);
+
+it("a tab that is late in deleting the old copy spares the new one", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const tag = await startChannel(ana, ben);
+  await leave(ben, tag, ana);
+  await spaceOf(ana.tab, tag).admit([ben.space.core.me]);
+  await sees(ben, tag, ["First"]);
+  await ben.tab.app.setOffline(true);
+  await (await open(ben, tag)).post("Unsent");
+  await untilIdle(ben.browser);
+  await forgetSpace(ben.space.core.device, tag);
+  expect(textsIn(await open(ben, tag))).toEqual(["First", "Unsent"]);
+}, 120_000);
+
+it("a tab that slept through the departure and the return writes in the new log", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const tag = await startChannel(ana, ben);
+  const asleep = await another(ben);
+  const old = spaceOf(asleep.tab, tag).core;
+  // oxlint-disable-next-line typescript/unbound-method -- called with its receiver
+  const { follow } = OpenSpaces.prototype;
+  const sleeping = vi.spyOn(OpenSpaces.prototype, "follow").mockImplementation(async function (
+    this: OpenSpaces<never>,
+    records,
+  ) {
+    if (this.core(tag) !== old) await follow.call(this, records);
+  });
+  await ben.tab.app.leave(tag);
+  await untilGone(ben, tag);
+  await untilMembers(spaceOf(ana.tab, tag), 1);
+  await spaceOf(ana.tab, tag).admit([ben.space.core.me]);
+  await sees(ben, tag, ["First"]);
+  sleeping.mockRestore();
+  const { device, replica } = spaceOf(ben.tab, tag).core;
+  device.tabs.post({ kind: "records" });
+  await expect.poll(() => asleep.tab.app.space(tag)?.core.replica, eventually).toBe(replica);
+  await (await open(asleep, tag)).post("Awake");
+  await sees(ana, tag, ["First", "Awake"]);
 }, 120_000);

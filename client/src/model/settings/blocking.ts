@@ -16,6 +16,10 @@ const shortTag = (tag: SpaceTag): string => tag.slice(0, 8);
 export const blockValue = (earlier: readonly SpaceTag[]): string =>
   ["1", ...earlier.slice(0, earlierMax).map(shortTag)].join(" ");
 
+/** The same block, without its exception for one earlier conversation. */
+export const withoutEarlier = (value: string, tag: SpaceTag): string =>
+  value.replace(` ${shortTag(tag)}`, "");
+
 export const blocksIn = (settings: ReadonlyMap<string, string> | undefined): Blocks =>
   new Map(
     [...(settings ?? [])]

@@ -1,5 +1,6 @@
 /** Decides what a device does with conversation keys that another member offers. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { blockKey, withoutEarlier } from "../../model/settings/blocking.ts";
 import type { Device } from "../core/device.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
@@ -52,6 +53,11 @@ export async function judgeOffer(
   if (needsConsent(records, tag, entrance)) {
     const { handedBy } = entrance;
     return handedBy !== undefined && privacy.blocks.get().has(handedBy) ? "later" : "request";
+  }
+  // A block spares the groups that the user was in, but not one that they have left since.
+  for (const [member, value] of privacy.blocks.get()) {
+    const narrowed = withoutEarlier(value, tag);
+    if (usedKey !== undefined && narrowed !== value) await personal.set(blockKey(member), narrowed);
   }
   await enter(usedKey === undefined ? entrance : { ...entrance, isAnew: true });
   if (usedKey !== undefined) await personal.set(usedKey, "1");

@@ -53,21 +53,23 @@ export async function startConversation(
   return core.tag;
 }
 
-/** Adds those who left back to the direct conversations that exactly these members had. */
+/**
+ * Adds someone who left a one-to-one conversation back to it. A group starts afresh instead,
+ * because a former member would read what the others said without them.
+ */
 async function readmit(
   held: ConversationDirectory,
   parent: OpenSpace,
-  others: readonly MemberId[],
+  [other, ...more]: readonly MemberId[],
 ): Promise<void> {
-  const { members } = parent.core.membership.get();
-  if (parent.isRemoved.get() || others.some((id) => members.get(id)?.hasLeft !== false)) return;
+  if (other === undefined || more.length > 0 || parent.isRemoved.get()) return;
+  if (parent.core.membership.get().members.get(other)?.hasLeft !== false) return;
   for (const row of parent.conversations.get()) {
-    const everyone = [...row.others.map(({ id }) => id), ...row.gone];
-    if (row.kind !== "direct" || row.gone.length === 0) continue;
-    if (everyone.toSorted().join() !== others.toSorted().join()) continue;
+    if (row.kind !== "direct" || row.others.length > 0 || !row.gone.includes(other)) continue;
     const space = held.space(row.space);
-    if (space?.core.mayWrite !== true) continue;
-    await space.admit(row.gone);
+    await space?.core.ready;
+    if (space?.core.mayWrite !== true || space.core.membership.get().members.size > 2) continue;
+    await space.admit([other]);
     await space.core.untilApplied(space.core.head.get(), appliedMsMax);
   }
 }

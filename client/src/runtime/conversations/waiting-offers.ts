@@ -1,5 +1,6 @@
 /** Holds the offers of one space that could not be taken yet, and lists those that need the user's consent. */
 import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
@@ -41,6 +42,11 @@ export class WaitingOffers {
   }
 
   async settle(judge: (offer: Offer) => Promise<Deferral | void>): Promise<void> {
+    for (const sender of this.#bySender.keys()) {
+      if (!isRevokedLog(this.#core.membership.get(), sender)) continue;
+      this.#bySender.delete(sender);
+      this.invalidate();
+    }
     if (!this.#isDue && !this.awaitsDeletion) return;
     this.#isDue = false;
     try {
