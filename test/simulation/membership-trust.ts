@@ -95,6 +95,17 @@ export class Trust {
     }
   }
 
+  /**
+   * Whether one of the log and the device is the thief's, and the other the cheating member's. A writer
+   * who claims to have applied late entries makes everyone apply them, as an honest offline writer must.
+   */
+  isOtherAttackers(log: ReplicaId, { id }: Device): boolean {
+    const phone = this.#theft?.phone.id;
+    const author = this.#world.devices.find(({ replica }) => replica === log);
+    if (author === undefined || author.id === id) return false;
+    return author.id === phone || (id === phone && author.person.cheats);
+  }
+
   knowsRevoked({ gate }: Device, { id }: Device): boolean {
     return revokedDevices(gate.membership).some(
       ({ device, isConfirmed }) => device === id && isConfirmed,

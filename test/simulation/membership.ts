@@ -147,7 +147,7 @@ export class World {
     for (const role of ["owner", "owner", "editor", "editor"] as const) {
       await device.invite(role);
       const person = await world.newPerson(
-        fault.steals !== true && world.people.length === cheater,
+        world.people.length === cheater,
       );
       await world.join(person, device, world.links.at(-1));
     }
