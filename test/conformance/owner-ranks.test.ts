@@ -1,9 +1,15 @@
 /** Owner ranks and restricted inviting between whole apps. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { memberOf } from "@skein/client/runtime/devices/custody.ts";
 import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
 import { keepOperation, operationsOf } from "@skein/shared/device/operation-rows.ts";
-import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
+import { idBytes, replicaId } from "@skein/shared/id/id.ts";
+import { charterFor, signCharter } from "@skein/shared/space/membership-charter.ts";
+import {
+  encodeMembershipOperation,
+  membershipKinds,
+} from "@skein/shared/space/membership-operation.ts";
 import {
   another,
   arrive,
@@ -75,6 +81,33 @@ it("a hand-over from a second tab closes the owner links", async () => {
     closed: true,
   });
   expect(ben.space.ownership.get().reversible).toContain(idOf(ana));
+});
+
+it("a hand-over is stored, so a later tab rejects a backdated rival", async () => {
+  const [ana, ben, cleo] = await together(world, "Ana", "Ben", "Cleo");
+  await promote(ana, ben);
+  const { core } = ana.space;
+  const rival = await signCharter(
+    core.device.suite,
+    await memberOf(core.device, core.identity()),
+    core.tag,
+    charterFor(core.membership.get(), idOf(cleo), core.vector.get()),
+  );
+  await ana.space.namePrimary(idOf(ben));
+  await vi.waitFor(() => expect(ben.space.core.record.get().terms).toHaveLength(2), eventually);
+  const operations = await core.device.models.operations(core.tag, core.documents.membership);
+  // A second version of an early entry, as after a fork.
+  const branch = replicaId(new Uint8Array(idBytes.replica));
+  const forged = operations.slice(0, 1).map((first) => ({
+    ...first,
+    ...encodeMembershipOperation(rival),
+    id: { replica: branch, seq: 2, index: 0 },
+  }));
+  for (const { space } of [ben, await another(ben)]) {
+    space.core.gate.know(branch, core.replica);
+    await space.core.gate.restore(forged);
+    expect(space.ownership.get()).toMatchObject({ primary: idOf(ben), isContested: true });
+  }
 });
 
 it("a primary owner who leaves hands over to the longest-standing member", async () => {

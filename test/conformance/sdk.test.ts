@@ -61,6 +61,26 @@ it.each(["online", "offline"])("a space created %s lists its founder at once", a
   expect(await owner.members()).toMatchObject([{ name: "Owner", role: "owner", isMe: true }]);
 });
 
+it.each([
+  [{}, "owner"],
+  [{ ranked: true }, "editor"],
+])(
+  "in a space created with %o, a second owner's owner link admits an %s",
+  async (options, role) => {
+    const device = await open("Owner", { relay: relay.address });
+    const first = await device.createSpace("Workshop", options);
+    const second = await (await open("Second")).join(await first.invite({ role: "owner" }));
+    await (await open("Third")).join(await second.invite({ role: "owner" }));
+    await expect
+      .poll(
+        async () =>
+          Object.fromEntries((await first.members()).map((each) => [each.name, each.role])),
+        patience,
+      )
+      .toEqual({ Owner: "owner", Second: "owner", Third: role });
+  },
+);
+
 it("two devices in one process exchange a message, a file, receipts and presence", async () => {
   const { owner, bot, device } = await pair();
   const stream = bot.subscribe()[Symbol.asyncIterator]();

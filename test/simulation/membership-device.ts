@@ -341,7 +341,9 @@ export class Device {
     if (fault.tricks === true && forger.dice.chance(0.5)) return this.#trick(forger);
     const whom = dice.pick(people).member;
     const seen = (seq: number): SeenLog[] =>
-      [...logs.keys()].flatMap((replica) => (trust.isOtherAttackers(replica, this) ? [] : { replica, seq }));
+      [...logs.keys()].flatMap((replica) =>
+        trust.isOtherAttackers(replica, this) ? [] : { replica, seq },
+      );
     const claimed = dice.pick([[], seen(1), seen(1_000_000)]);
     const knowing: MembershipOperation = { kind: "seen", logs: claimed };
     const past = dice.chance(0.5) ? { lamport: dice.between(1, 5), deps: [] } : {};

@@ -11,6 +11,7 @@ import {
   revokedDevices,
   signRevocation,
 } from "@skein/shared/space/membership-revocation.ts";
+import { termsToKeep } from "@skein/shared/space/membership-terms.ts";
 import { currentOwners, type Membership } from "@skein/shared/space/membership.ts";
 import { Broken, type Device } from "./membership-device.ts";
 import type { World } from "./membership.ts";
@@ -104,6 +105,14 @@ export class Trust {
     const author = this.#world.devices.find(({ replica }) => replica === log);
     if (author === undefined || author.id === id) return false;
     return author.id === phone || (id === phone && author.person.cheats);
+  }
+
+  /** As the app does once it is in sync with a relay. */
+  keepTerms(): void {
+    for (const { gate, keys } of this.#world.honest) {
+      const terms = termsToKeep(gate.membership);
+      if (terms !== undefined && keys.isInside) gate.keepTerms(terms);
+    }
   }
 
   knowsRevoked({ gate }: Device, { id }: Device): boolean {

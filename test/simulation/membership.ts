@@ -61,7 +61,7 @@ export interface MembershipFault {
   readonly tricks?: boolean;
   /** The space has a primary owner, from the start or by an upgrade. Owners also restrict inviting. */
   readonly ranks?: boolean;
-  /** The one who cheats is no member, but has stolen a member's device, which is later revoked. */
+  /** A second attacker has stolen an honest member's device, which is later revoked. */
   readonly steals?: boolean;
   readonly withSight?: typeof withSight;
   readonly unsaidSight?: typeof unsaidSight;
@@ -146,9 +146,7 @@ export class World {
     const cheater = fault.tricks === true ? 3 : dice.between(1, 3);
     for (const role of ["owner", "owner", "editor", "editor"] as const) {
       await device.invite(role);
-      const person = await world.newPerson(
-        world.people.length === cheater,
-      );
+      const person = await world.newPerson(world.people.length === cheater);
       await world.join(person, device, world.links.at(-1));
     }
     await world.settle();
@@ -345,6 +343,7 @@ export class World {
         break;
       }
     }
+    this.trust.keepTerms();
     await this.#checkRest();
     this.#check();
     await this.#checkSecrets();

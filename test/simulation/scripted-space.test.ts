@@ -5,6 +5,8 @@ import { closingBy, closingOfOwnerLinks } from "@skein/shared/space/membership-c
 import { inviteId } from "@skein/shared/space/membership-operation.ts";
 import { policyFor } from "@skein/shared/space/membership-restriction.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
+import { termsToKeep } from "@skein/shared/space/membership-terms.ts";
+import { currentOwners, type Membership } from "@skein/shared/space/membership.ts";
 import { ScriptedSpace } from "./scripted-space.ts";
 
 async function garden(isRanked = true) {
@@ -121,6 +123,87 @@ describe("an upgrade", () => {
     await space.propose(cleo, cleo);
     expect((await space.membership(cleo)).ranks?.primary).toBe(cleo.member);
     expect(await space.roles(ana, ben, cleo)).toBe("owner owner out");
+  });
+});
+
+describe("a change of primary owner", () => {
+  /** The membership on a device that was in sync at `earlier`. */
+  async function since(earlier: Membership, space: ScriptedSpace): Promise<Membership> {
+    const gate = await space.gate();
+    gate.keepTerms(termsToKeep(earlier));
+    return gate.membership;
+  }
+
+  it.each(["an accomplice", "the same successor"])(
+    "survives a backdated hand-over to %s",
+    async (to) => {
+      const { space, ana, ben, cleo, dan } = await garden();
+      const hidden = await space.introduce(ana);
+      space.disconnect(hidden);
+      await space.admit(ana, "reader");
+      await space.propose(ana, cleo);
+      await space.remove(cleo, ana);
+      const earlier = await space.membership();
+      await space.setRole(hidden, dan, "owner");
+      await space.propose(hidden, to === "an accomplice" ? dan : cleo);
+      const later = await since(earlier, space);
+      expect(later.ranks).toMatchObject({ primary: cleo.member, isContested: true });
+      expect(currentOwners(later)).toEqual([ben.member, cleo.member].sort());
+      const next = { term: 3, primary: ben.member, signers: [cleo.member], entries: [] };
+      await space.sign(cleo, next);
+      expect((await since(earlier, space)).ranks?.primary).toBe(ben.member);
+    },
+  );
+
+  it("survives a rival upgrade by a founder who was removed before it", async () => {
+    const { space, ana, ben, cleo } = await garden(false);
+    space.disconnect(ana);
+    await space.remove(ben, ana);
+    await space.sign(cleo, await space.propose(ben, ben));
+    const earlier = await space.membership();
+    for (const owner of [ben, cleo]) await space.remove(ana, owner);
+    await space.propose(ana, ana);
+    const later = await since(earlier, space);
+    expect(later.ranks).toMatchObject({ primary: ben.member, isContested: true });
+    expect(currentOwners(later)).toEqual([ben.member, cleo.member].sort());
+  });
+
+  it.each([false, true])(
+    "yields to another upgrade that all signed, unless that undoes a removal (%s)",
+    async (removes) => {
+      const { space, ana, ben, cleo } = await garden(false);
+      const [anas, bens] = [await space.propose(ana, ana), await space.propose(ben, ben)];
+      await space.sign(ben, anas);
+      for (const owner of [ana, cleo]) await space.sign(owner, bens);
+      const earlier = await space.membership();
+      if (removes) await space.remove(ben, cleo);
+      await space.sign(cleo, anas);
+      expect((await since(earlier, space)).ranks).toMatchObject({
+        primary: (removes ? ben : ana).member,
+        isContested: removes,
+      });
+    },
+  );
+
+  it.each([true, false])(
+    "keeps the founder's invitees despite a backdated departure (ranked: %s)",
+    async (isRanked) => {
+      const { space, ana, ben, cleo, dan } = await garden(isRanked);
+      const charter = await space.propose(isRanked ? ana : cleo, cleo);
+      for (const owner of isRanked ? [] : [ana, ben]) await space.sign(owner, charter);
+      const hidden = await space.introduce(ana);
+      space.write(hidden, [
+        { kind: "remove", member: ana.member, cut: [{ replica: hidden.replica, seq: 1 }] },
+      ]);
+      expect(await space.roles(ana, ben, cleo, dan)).toBe("out owner primary editor");
+    },
+  );
+
+  it("admits no second founder where the address names none", async () => {
+    const { space, ana, ben, cleo } = await garden(false);
+    const charter = await space.propose(ana, ana);
+    for (const owner of [ben, cleo]) await space.sign(owner, charter);
+    expect(await space.roles(ana, await space.found(false))).toBe("primary out");
   });
 });
 

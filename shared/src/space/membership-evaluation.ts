@@ -33,7 +33,7 @@ import {
   witnessedBy,
   witnessLists,
 } from "./membership-sorted.ts";
-import { type Term, Terms } from "./membership-terms.ts";
+import { type KeptTerm, type Term, Terms, termsPinning } from "./membership-terms.ts";
 import type { Invite, Member, Membership } from "./membership.ts";
 
 type Offer = Done<"invited">;
@@ -58,13 +58,14 @@ type AuthorOf = (log: ReplicaId) => MemberId | undefined;
 export function evaluateMembership(
   facts: Iterable<MembershipFact>,
   signers: ReadonlyMap<ReplicaId, ReplicaId> = new Map(),
+  kept: readonly KeptTerm[] = [],
 ): Membership {
   const sorted = sortFacts(facts);
   const settle = (given: SortedFacts, terms: readonly Term[] = []): Membership => {
     const { membership, words, isInDoubt } = evaluate(given, signers, terms, []);
     return isInDoubt ? evaluate(given, signers, terms, words).membership : membership;
   };
-  const terms = new Terms(sorted, signers, settle);
+  const terms = new Terms(sorted, signers, settle, kept);
   const membership = settle(sorted, terms.all);
   return { ...membership, proposals: terms.openProposals(membership) };
 }
@@ -103,10 +104,7 @@ function evaluate(
     return (
       revoked.keeps(author, fact) ||
       isSettled(author, fact) ||
-      terms.some(
-        ({ pinned }, at) =>
-          pinned.has(fact.entry) && (at === 0 || terms[at - 1]?.primary === author),
-      )
+      termsPinning(terms, author, fact.entry).length > 0
     );
   });
   const isSilent = (log: ReplicaId) => {
@@ -117,15 +115,22 @@ function evaluate(
   const knows = (later: Stamp, earlier: Stamp) => sights.knows(later, earlier);
   const leavings = leavingsOf(sorted.removed, authorOf);
   const sureOf = Map.groupBy(sure, ({ about }) => about?.member);
-  const cameFirst = (act: Act, leaving: Stamp) =>
+  const cameFirst = (act: Act & Pick<MembershipFact, "entry">, leaving: MembershipFact) =>
+    termsPinning(terms, act.by, act.entry).some(({ pinned }) => !pinned.has(leaving.entry)) ||
     sureOf.get(act.by)?.some((word) => knows(word, act) && !knows(word, leaving)) === true;
   const leftBefore = (act: Act) =>
     leavings
       .get(act.by)
       ?.findLast((leaving) => isAfter(act, leaving, knows) && !cameFirst(act, leaving));
+  // In early spaces every owner can sign a genesis, which would make a new owner.
+  const [first] = terms;
+  const founded = sorted.founded.filter(
+    ({ op, entry }) =>
+      first === undefined || op.member === first.primary || first.pinned.has(entry),
+  );
   const caseOf = (of: DoneBy): Case<Admission> => ({
     acts: Object.values(of).flat<Act[][]>().sort(compareStamps),
-    reasons: admissionsOf(sorted, of),
+    reasons: admissionsOf({ ...sorted, founded }, of),
     knows,
     leftBefore,
   });
@@ -192,6 +197,7 @@ function evaluate(
     ranks: term && {
       primary: term.primary,
       term: terms.length,
+      terms,
       isContested: terms.some(({ isContested }) => isContested === true),
       contenders: terms.flatMap(({ predecessors }) => predecessors),
       overruled: overruledMembers(forbidden, words, knows).filter(

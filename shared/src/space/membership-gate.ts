@@ -19,6 +19,7 @@ import {
   verifyMembershipEntry,
 } from "./membership-fact.ts";
 import { MembershipRecord } from "./membership-record.ts";
+import type { KeptTerm } from "./membership-terms.ts";
 import type { Membership } from "./membership.ts";
 import type { UnheardWord } from "./unheard-word.ts";
 
@@ -102,6 +103,11 @@ export class MembershipGate {
     const to = reach.get(replica) ?? (isStrangers ? 0 : undefined);
     if (to === undefined) return "through";
     return seq <= to ? "alone" : "built on";
+  }
+
+  /** From now on, rival charters do not replace these primary owners. See `termsToKeep`. */
+  keepTerms(terms: readonly KeptTerm[] = []): void {
+    this.#record.keepTerms(terms);
   }
 
   /** That log is a branch of the signer's: its entries are the same device's. */

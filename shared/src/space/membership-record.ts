@@ -5,6 +5,7 @@ import { lamportAfter, lamportHeardAfter } from "../log/plain.ts";
 import { evaluateMembership } from "./membership-evaluation.ts";
 import type { MembershipClaim, MembershipFact } from "./membership-fact.ts";
 import { isOfRegister } from "./membership-sorted.ts";
+import type { KeptTerm } from "./membership-terms.ts";
 import type { Membership } from "./membership.ts";
 
 /**
@@ -19,6 +20,7 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
   /** Said by registers: the newest version of each. */
   readonly #readers = new Map<ReplicaId, { number: number; facts: readonly MembershipFact[] }>();
   readonly #signers = new Map<ReplicaId, ReplicaId>();
+  #terms: readonly KeptTerm[] = [];
   #evaluated: Membership | undefined;
   #atBound: Membership | undefined;
   /** An entry just after this time can be applied at once. A later one could stall its log. */
@@ -32,7 +34,7 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
   get value(): Membership {
     if (this.#evaluated === undefined) {
       const heard = this.#heardOf(this.#facts);
-      this.#evaluated = evaluateMembership(heard, this.#signers);
+      this.#evaluated = evaluateMembership(heard, this.#signers, this.#terms);
       this.#atBound = undefined;
     }
     const spokenAt = Math.min(this.#evaluated.spokenAt, this.#answerableTo);
@@ -46,7 +48,7 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
   /** What it would say if it held these facts, too. */
   supposing(facts: readonly MembershipFact[]): Membership {
     const news = facts.filter(({ id }) => this.#entries.get(placeOf(id))?.has(id.index) !== true);
-    return evaluateMembership(this.#heardOf([...this.#facts, ...news]), this.#signers);
+    return evaluateMembership(this.#heardOf([...this.#facts, ...news]), this.#signers, this.#terms);
   }
 
   /**
@@ -126,6 +128,12 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
   applyReader(replica: ReplicaId, number: number, facts: readonly MembershipFact[]): void {
     if ((this.#readers.get(replica)?.number ?? -1) >= number) return;
     this.#readers.set(replica, { number, facts });
+    this.#evaluated = undefined;
+  }
+
+  keepTerms(terms: readonly KeptTerm[]): void {
+    if (terms.at(-1)?.digest === this.#terms.at(-1)?.digest) return;
+    this.#terms = terms;
     this.#evaluated = undefined;
   }
 

@@ -2,7 +2,6 @@
 import type { Stamp } from "../crdt/crdt.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
 import type { MembershipFact } from "./membership-fact.ts";
-import type { Charter } from "./membership-operation.ts";
 import { RevokedLogs } from "./membership-revoked.ts";
 import { type FactOf, filterFacts, type SortedFacts } from "./membership-sorted.ts";
 import { currentOwners, type Membership, type RankProposal } from "./membership.ts";
@@ -15,12 +14,32 @@ export interface Term {
   readonly pinned: ReadonlySet<string | undefined>;
   /** Who held or had held the top rank before, and could sign a rival charter. */
   readonly predecessors: readonly MemberId[];
+  /** Of its charter. Undefined for a founder's first term. */
+  readonly digest?: string;
   /** The previous primary owner also named someone else. */
   readonly isContested?: boolean;
 }
 
+/** A term as a device stores it. It is complete, since a signer could alter its charter's log by forking. */
+export interface KeptTerm extends Omit<Term, "pinned" | "isContested"> {
+  readonly pinned: readonly (string | undefined)[];
+}
+
+/** What a synced device stores in place of `kept`, or undefined if there is no new charter. */
+export function termsToKeep(
+  { ranks }: Membership,
+  kept: readonly KeptTerm[] = [],
+): KeptTerm[] | undefined {
+  const digest = ranks?.terms.at(-1)?.digest;
+  if (digest === undefined || kept.some((term) => term.digest === digest)) return undefined;
+  return ranks?.terms.map(({ pinned, isContested: _, ...term }) => ({
+    ...term,
+    pinned: [...pinned],
+  }));
+}
+
 interface Proposal extends RankProposal {
-  readonly since: Stamp;
+  readonly since: FactOf<"chartered">;
 }
 
 /** Checking an upgrade takes two evaluations, so one owner gets only this many. */
@@ -34,11 +53,15 @@ export class Terms {
   readonly #wrote: (member: MemberId, fact: Stamp) => boolean;
   readonly #charters: readonly FactOf<"chartered">[];
 
-  /** @param unranked evaluates facts without ranks. */
+  /**
+   * @param unranked evaluates facts without ranks.
+   * @param kept win over rival charters, whose signers can backdate them.
+   */
   constructor(
     sorted: SortedFacts,
     signers: ReadonlyMap<ReplicaId, ReplicaId>,
     unranked: (facts: SortedFacts) => Membership,
+    kept: readonly KeptTerm[],
   ) {
     this.#sorted = sorted;
     this.#unranked = unranked;
@@ -48,12 +71,42 @@ export class Terms {
         .get(signers.get(id.replica) ?? id.replica)
         ?.some(({ op }) => op.introduction.memberId === member) === true;
     this.#charters = sorted.chartered.filter((fact) => this.#wrote(fact.op.member, fact));
-    const all: Term[] = [];
-    for (let term = this.#founding(signers) ?? this.#upgrade(); term !== undefined;) {
-      all.push(term);
-      term = this.#successor(term.primary, all.length + 1);
+    const first = this.#founding(signers) ?? this.#upgrade();
+    const written = this.#withSuccessors(first === undefined ? [] : [first]);
+    this.all =
+      kept.length === 0 || sorted.founded.length === 0 || this.#concedes(kept, first)
+        ? written
+        : this.#withSuccessors(
+            kept.map((term, at) => ({
+              ...term,
+              pinned: new Set(term.pinned),
+              isContested: written[at]?.digest !== term.digest || written[at]?.isContested === true,
+            })),
+          );
+  }
+
+  #withSuccessors(terms: Term[]): Term[] {
+    for (let term = terms.at(-1); term !== undefined;) {
+      term = this.#successor(term.primary, terms.length + 1);
+      if (term !== undefined) terms.push(term);
     }
-    this.all = all;
+    return terms;
+  }
+
+  /** Honest owners can complete two upgrades at once. The kept primary owner has then signed both. */
+  #concedes([term, next]: readonly KeptTerm[], rival: Term | undefined): boolean {
+    if (term === undefined || next !== undefined) return false;
+    if (rival === undefined || rival.digest === term.digest) return false;
+    const { removed, appointed } = this.#sorted;
+    return (
+      this.#charters.some(({ op }) => op.digest === rival.digest && op.member === term.primary) &&
+      ![...removed, ...appointed.filter(({ op }) => op.role !== "owner")].some(
+        (fact) =>
+          this.#wrote(term.primary, fact) &&
+          !rival.pinned.has(fact.entry) &&
+          rival.predecessors.includes(fact.op.member),
+      )
+    );
   }
 
   /** Each owner's latest proposal that the current owners can still complete. */
@@ -98,11 +151,12 @@ export class Terms {
 
   #successor(primary: MemberId, term: number): Term | undefined {
     const [first, ...rivals] = this.#charters.filter(
-      ({ op }) => op.member === primary && op.charter.term === term,
+      ({ op }) =>
+        op.member === primary && op.charter.term === term && op.charter.primary !== primary,
     );
     if (first === undefined) return undefined;
     const isContested = rivals.some(({ op }) => op.charter.primary !== first.op.charter.primary);
-    return { ...termOf(first.op.charter, first, [primary]), isContested };
+    return { ...termOf(first, [primary]), isContested };
   }
 
   #proposals(): Proposal[] {
@@ -133,7 +187,7 @@ export class Terms {
     }
     for (const proposal of signed) {
       const before = this.#agreedOn(proposal);
-      if (before !== undefined) return termOf(proposal.charter, proposal.since, before.owners);
+      if (before !== undefined) return termOf(proposal.since, before.owners);
     }
     return undefined;
   }
@@ -170,12 +224,22 @@ export class Terms {
 }
 
 const termOf = (
-  { primary, entries }: Charter,
-  { id, lamport }: Stamp,
+  { id, lamport, op: { charter, digest } }: FactOf<"chartered">,
   predecessors: readonly MemberId[],
 ): Term => ({
   predecessors,
-  primary,
+  digest,
+  primary: charter.primary,
   since: { id, lamport },
-  pinned: new Set(entries),
+  pinned: new Set(charter.entries),
 });
+
+/** The terms whose charters vouch for that entry. A hand-over speaks only for its signer's entries. */
+export const termsPinning = (
+  terms: readonly Term[],
+  author: MemberId | undefined,
+  entry: string | undefined,
+): Term[] =>
+  terms.filter(
+    ({ pinned }, at) => pinned.has(entry) && (at === 0 || terms[at - 1]?.primary === author),
+  );

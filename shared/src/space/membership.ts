@@ -38,7 +38,8 @@
  *     version counts, and admit them as readers, whatever the invite would give. Of a log that does not
  *     introduce itself nothing counts.
  * 11. Device revocations (`membership-revoked.ts`), owner ranks (`membership-ranks.ts`) and the invite
- *     policy (`membership-policy.ts`) narrow these rules.
+ *     policy (`membership-policy.ts`) narrow these rules. Only between rival charters does arrival
+ *     matter (`membership-terms.ts`).
  */
 import type { Stamp } from "../crdt/crdt.ts";
 import type { Role } from "../crypto/access-keys.ts";
@@ -47,6 +48,7 @@ import type { DeviceId, MemberId, ReplicaId } from "../id/id.ts";
 import type { MembershipEvent } from "./membership-events.ts";
 import type { Charter, InviteId, SpaceKind } from "./membership-operation.ts";
 import type { ActEntry } from "./membership-sorted.ts";
+import type { Term } from "./membership-terms.ts";
 
 export interface Membership {
   /** Undefined before a valid genesis is known. */
@@ -100,9 +102,11 @@ interface Ranks {
   readonly primary: MemberId;
   /** 1 for the first primary owner. */
   readonly term: number;
-  /** A primary owner has handed the role to two different members. */
+  /** Oldest first. */
+  readonly terms: readonly Term[];
+  /** A charter has a rival, so devices that joined at different times may disagree. */
   readonly isContested: boolean;
-  /** Former primary owners, and owners from before the upgrade. They could sign a rival charter. */
+  /** Former primary owners, and owners from before the upgrade. Their rival charter could mislead new devices. */
   readonly contenders: readonly MemberId[];
   /** Members whose role 0.2.0 sees differently until the primary owner states it again. */
   readonly overruled: readonly MemberId[];

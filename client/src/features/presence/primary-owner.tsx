@@ -37,8 +37,8 @@ export function PrimaryOwner(): ReactNode {
       <h3 className="panel-heading">Primary owner</h3>
       {isContested && (
         <p className="field-problem">
-          A former primary owner handed the role to two different people. If it has not gone to the
-          right person, move to a new space.
+          There are conflicting records of who became the primary owner. Devices keep the first one
+          they saw, so newer devices may show other members. Move to a new space.
         </p>
       )}
       {isGone && (

@@ -20,6 +20,7 @@ import { RevocationDelivery } from "../keys/revocation-delivery.ts";
 import { ComingIn } from "../members/coming-in.ts";
 import { FirstDevices } from "../members/further-devices.ts";
 import { LeaderRanks } from "../keys/leader-ranks.ts";
+import { LeaderTerms } from "../keys/leader-terms.ts";
 import { LeaderSight } from "../members/leader-sight.ts";
 import { Handing } from "../outbox/handing.ts";
 import { LeaderOutbox } from "../outbox/leader-outbox.ts";
@@ -292,6 +293,12 @@ export class LeaderSpaceServices extends LeaderServices {
       this.handing,
       this.marks,
       new LeaderSight(core),
+      new LeaderTerms(
+        core,
+        () =>
+          this.replica.isAtRest &&
+          [...this.replica.exchange.sessions].some((each) => each.withRelay && each.equal),
+      ),
       new LeaderRanks(core, () => this.replica.isAtRest && this.progress.isLevel),
       new LeaderModeration(core, () => this.replica.exchange.sessions),
       { close: core.catchUp.lead(this.replica.exchange) },

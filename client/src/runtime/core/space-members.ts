@@ -28,6 +28,13 @@ export class SpaceMembers {
       ...foundingOf(record.get()),
       ...(record.get().kind === "personal" && { soleMember: core.me }),
     });
+    this.rules.keepTerms(record.get().terms);
+    record.subscribe(() => {
+      const { terms } = record.get();
+      if (terms === undefined) return;
+      this.rules.keepTerms(terms);
+      this.publish();
+    });
     this.gate = {
       know: (branch, signer) => this.knowBranch(branch, signer),
       admitted: (replica) => this.rules.admitted(replica),

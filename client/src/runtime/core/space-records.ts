@@ -12,6 +12,7 @@ import { Records } from "@skein/shared/device/records.ts";
 import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import { after, isLetGo, type Parting, type Stay } from "@skein/shared/space/parting.ts";
+import type { KeptTerm } from "@skein/shared/space/membership-terms.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import { type OwnIdentity, type StoredPair, storePair } from "./identity.ts";
 import type { WebSuite } from "../crypto/web-suite.ts";
@@ -69,6 +70,8 @@ export interface SpaceRecord extends Stay {
   readonly retained?: { readonly untilMs: number; readonly record: SpaceRecord } | undefined;
   /** It was retained once, and goes on with the same rows. */
   readonly isReopened?: boolean;
+  /** The primary owners that this device has accepted (leader-terms.ts). */
+  readonly terms?: readonly KeptTerm[];
   /** Links made on this device, which nobody else can show again. */
   readonly links: readonly OwnLink[];
 }

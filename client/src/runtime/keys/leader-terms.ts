@@ -1,0 +1,78 @@
+/** Stores each change of primary owner, so that its signers cannot replace it with a backdated one. */
+import { entriesWithin } from "@skein/shared/clock/version-vector.ts";
+import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
+import { termsToKeep } from "@skein/shared/space/membership-terms.ts";
+import { foundingOf } from "../core/founding.ts";
+import { addWorkSource, namesWhere } from "../core/pending-work.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+const delayMs = 200;
+
+export class LeaderTerms {
+  readonly #core: SpaceCore;
+  readonly #isInSync: () => boolean;
+  readonly #undo: readonly (() => void)[];
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #storing = 0;
+
+  /** @param isInSync with a relay. Part of the history can make a removed owner's charter look valid. */
+  constructor(core: SpaceCore, isInSync: () => boolean) {
+    this.#core = core;
+    this.#isInSync = isInSync;
+    this.#undo = [
+      core.membership.subscribe(() => this.#schedule()),
+      addWorkSource(core.device, () => ({
+        pending: namesWhere({
+          "storing the primary owner":
+            this.#storing > 0 || (this.#timer !== undefined && isInSync()),
+        }),
+      })),
+    ];
+    this.#schedule();
+  }
+
+  close(): void {
+    clearTimeout(this.#timer);
+    for (const undo of this.#undo) undo();
+  }
+
+  #schedule(): void {
+    const { membership, record } = this.#core;
+    if (
+      this.#timer !== undefined ||
+      termsToKeep(membership.get(), record.get().terms) === undefined
+    )
+      return;
+    this.#timer = setTimeout(() => {
+      this.#timer = undefined;
+      if (!this.#isInSync()) return this.#schedule();
+      this.#storing++;
+      // After a storage error, the next membership change or start tries again.
+      void this.#store()
+        .catch(() => {})
+        .finally(() => this.#storing--);
+    }, delayMs);
+  }
+
+  async #store(): Promise<void> {
+    const { device, tag, record, membership, vector, documents } = this.#core;
+    const synced = membership.get();
+    // The tab's membership also has the claims of refused snapshots, so the applied operations must
+    // show the same first term. Hand-overs need only their signatures.
+    const gate = new MembershipGate({
+      suite: device.suite,
+      space: tag,
+      ...foundingOf(record.get()),
+    });
+    for (const [branch, signer] of synced.signers ?? []) gate.know(branch, signer);
+    gate.cameOut(entriesWithin(vector.get()));
+    gate.keepTerms(record.get().terms);
+    await gate.restore(await device.models.operations(tag, documents.membership));
+    const first = gate.membership.ranks?.terms[0];
+    if (first === undefined || first.digest !== synced.ranks?.terms[0]?.digest) return;
+    await this.#core.changeRecord((held) => {
+      const terms = termsToKeep(synced, held.terms);
+      return terms === undefined ? held : { ...held, terms };
+    });
+  }
+}
