@@ -1,6 +1,7 @@
 /** Some seeds of members who remove each other; `pnpm simulate --workload membership` runs as many as one likes. */
 import { expect, it } from "vitest";
-import { runMembership } from "./membership.ts";
+import { Prng } from "@skein/shared/simulated/prng.ts";
+import { forgerSeed, runMembership, World } from "./membership.ts";
 
 it("leaves all honest devices with the same members and entries, whatever is done at once", async () => {
   for (const seed of [...Array.from({ length: 100 }, (_, at) => at + 1), 3092, 4148]) {
@@ -19,14 +20,7 @@ it("leaves them with the keys for it, and nobody else", async () => {
 }, 180_000);
 
 it("goes on where somebody forges times and names whom they like", async () => {
-  for (const seed of [
-    ...Array.from({ length: 60 }, (_, at) => at + 1),
-    30391,
-    101037,
-    101107,
-    101221,
-    101473,
-  ]) {
+  for (const seed of [...Array.from({ length: 60 }, (_, at) => at + 1), 30391, 101037, 101473]) {
     const found = await runMembership(seed, { withoutKeys: true, forges: true });
     expect(found, `seed ${seed}`).toBeUndefined();
   }
@@ -75,4 +69,29 @@ it.each([{}, { forges: true }, { steals: true }, { steals: true, forges: true }]
     }
   },
   180_000,
+);
+
+it.each([101107, 101221, 101903, 101941, 107791, 109151, 109275, 109471, 109725])(
+  "passes seed %i, which has forged times, with and without ranks",
+  async (seed) => {
+    for (const ranks of [false, true])
+      expect(await runMembership(seed, { withoutKeys: true, forges: true, ranks })).toBeUndefined();
+  },
+);
+
+it.each([
+  [101492, false, "counts when they are no owner"],
+  [106402, false, "counts when they are no owner"],
+  [102951, true, "who is given a role has another"],
+])(
+  "agrees on members in seed %i, which reaches a limit of equal owners",
+  async (seed, forges, limit) => {
+    const fault = { withoutKeys: true, forges };
+    const world = await World.begin(new Prng(seed), fault, new Prng(seed + forgerSeed));
+    await expect(world.run()).rejects.toThrow(limit);
+    for (const device of [...world.devices, ...world.devices])
+      for (const other of world.devices) await device.hear(other, 1);
+    expect(new Set(world.honest.map(({ drawn }) => drawn)).size).toBe(1);
+    expect(await runMembership(seed, { ...fault, ranks: true })).toBeUndefined();
+  },
 );

@@ -44,7 +44,7 @@ import { Trust } from "./membership-trust.ts";
 
 const rounds = 8;
 /** Its dice are its own, so that what it learns leaves other worlds as they are. */
-const forgerSeed = 0x5eed;
+export const forgerSeed = 0x5eed;
 
 /** Mistakes that devices can make, each of which has to be noticed. */
 export interface MembershipFault {

@@ -21,7 +21,7 @@ export interface Term {
 }
 
 /** A term as a device stores it. It is complete, since a signer could alter its charter's log by forking. */
-export interface KeptTerm extends Omit<Term, "pinned" | "isContested"> {
+export interface KeptTerm extends Omit<Term, "pinned"> {
   readonly pinned: readonly (string | undefined)[];
 }
 
@@ -32,7 +32,7 @@ export function termsToKeep(
 ): KeptTerm[] | undefined {
   const digest = ranks?.terms.at(-1)?.digest;
   if (digest === undefined || kept.some((term) => term.digest === digest)) return undefined;
-  return ranks?.terms.map(({ pinned, isContested: _, ...term }) => ({
+  return ranks?.terms.map(({ pinned, ...term }) => ({
     ...term,
     pinned: [...pinned],
   }));
