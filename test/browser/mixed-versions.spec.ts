@@ -354,7 +354,9 @@ test("a released newcomer joins after an owner's erasure", async ({ browser }) =
   await member.join(await owner.invite());
   await exchange(owner, member, "Free cruise");
   await deleteMessage(owner, "Free cruise!");
-  await expect(member.message("Message removed by an owner")).toBeVisible({ timeout: 30_000 });
+  await expect(
+    member.page.getByRole("article").getByText("Message removed by an owner"),
+  ).toBeVisible({ timeout: 30_000 });
   await confirmSnapshot(relay.data, owner.page, member.page);
   await member.page.close();
   await prune(relay.data);
