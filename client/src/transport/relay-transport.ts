@@ -175,6 +175,10 @@ export class RelayTransport implements Sleeper {
     const space = this.#spaces.get(access.tag);
     if (space === undefined) return;
     space.access = access;
+    // This side closed the socket after the refusal, which is no reason to back off.
+    const { origin, retry } = this.#relayOf(space);
+    const wasClosed = retry.state.kind === "waiting" && retry.state.code === codes.closed;
+    if (wasClosed && space.refusedBy.get(origin)?.code === codes.unproven) retry.reset();
     for (const [relay, { code }] of space.refusedBy) {
       if (code === codes.unproven) space.refusedBy.delete(relay);
     }

@@ -10,6 +10,8 @@ import { type LeaderKeysOptions, pleaMsMax, never } from "./key-options.ts";
 
 const firstPleaMs = 1_000;
 const removedPleasMax = 3;
+/** Rotations of the personal space that a device follows before a relay first admits it. */
+const recoveryStepsMax = 1_000;
 const toldAfterMs = 5_000;
 
 export class RelayReentry {
@@ -98,7 +100,10 @@ export class RelayReentry {
     }
     // Presenting a derived certificate too early would rotate the relay, so wait for a second refusal.
     const isCertain = this.#isOutdated && this.#outdated === this.shown;
-    if (isCertain && certificates.length < limits.certificatesMax && (await deriveNextKeys(core))) {
+    // A relay that lies must not lead a working device so far ahead that its hello shows no known certificate.
+    const stepsMax =
+      core.record.get().entered === undefined ? recoveryStepsMax : limits.certificatesMax - 1;
+    if (isCertain && certificates.length - entered < stepsMax && (await deriveNextKeys(core))) {
       this.pleas = 0;
       return;
     }
