@@ -248,6 +248,36 @@ it("a reader's revocation survives a restart without a relay, and an owner compl
   await expectSecret(owner.space, back.space, phone.space);
 });
 
+it("a device that cannot catch up publishes the revocation after ten connected minutes", async () => {
+  const [ana] = await talking(world, "Ana");
+  const phone = await alsoOn(world, ana);
+  await idle(ana, phone);
+  phone.tab.close();
+  const ticks = vi.spyOn(RevocationDelivery.prototype, "tick").mockReturnValue();
+  await revoke(ana.tab, phone);
+  const delivery = await vi.waitUntil(
+    () => (ticks.mock.contexts as RevocationDelivery[]).find((each) => each.wakeAtMs() < Infinity),
+    eventually,
+  );
+  ticks.mockRestore();
+  const tick = delivery.tick.bind(delivery);
+  delivery.tick = () => {};
+  // Nothing else sees the clock move, so the connection stays open.
+  const tickAtHours = (...hours: readonly number[]): void => {
+    for (const hour of hours) {
+      world.aheadMs = hour * 3_600_000;
+      tick(() => false);
+    }
+    world.aheadMs = 0;
+  };
+  // Each pause counts as one minute.
+  tickAtHours(1, 2, 3, 4, 5, 6, 7, 8, 9);
+  await idle(ana);
+  expect(ana.space.core.membership.get().revoked ?? []).toEqual([]);
+  tickAtHours(10);
+  await untilProgress(ana.tab, phone, { Garden: "done" });
+});
+
 it("idle conversations rotate, while later conversations and spaces need not", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const phone = await alsoOn(world, ana);
@@ -388,8 +418,15 @@ it("the review lists its invites and grants, and undoes the chosen ones", async 
 
   await revocations.setUndone(acts[0]?.id ?? "", true);
   // The thief's own choice does not count.
-  await (await phone.tab.app.revocations()).setUndone(acts[1]?.id ?? "", true);
   await idle(ana, phone);
+  const thiefs = await phone.tab.app.revocations();
+  await thiefs.setUndone(acts[0]?.id ?? "", false);
+  await thiefs.setUndone(acts[1]?.id ?? "", true);
+  await idle(ana, phone);
+  expect(await revocations.review(deviceOf(phone))).toMatchObject([
+    { isUndone: true },
+    { isUndone: false },
+  ]);
   await revoke(ana.tab, phone);
   await untilProgress(ana.tab, phone, { Garden: "done" });
   await expectSecret(ana.space, ben.space, accomplice);

@@ -126,7 +126,7 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
           Cancel sign-out
         </Button>
       )}
-      {!isThis && own.custody !== "keys" && (
+      {!isThis && (
         <Button
           size="small"
           look="quiet"

@@ -1,4 +1,4 @@
-/** Finds the spaces that one device took off the person's list, and lists them again. */
+/** Finds the spaces that one device took off the person's list or listed with false keys, and lists them again. */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -12,7 +12,7 @@ import {
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { SpaceRecords } from "../core/space-records.ts";
-import { listedIn, ownSpaceOf } from "./own-spaces.ts";
+import { opensSpace, ownSpaceOf } from "./own-spaces.ts";
 import { authorOf } from "./signed-settings.ts";
 
 type Joined = Extract<OwnSpace, { state: "in" }>;
@@ -24,24 +24,28 @@ export async function lostSpaces(
 ): Promise<ReadonlyMap<SpaceTag, Joined>> {
   const { device, tag: home, documents } = personal.core;
   const known = new Map<SpaceTag, Joined>();
+  const lost = new Set<SpaceTag>();
   const operations = await device.models.operations(home, documents.settings);
   for (const operation of operations.toSorted(compareStamps)) {
     const setting = understandSetting(operation);
     if (setting.kind !== "known") continue;
-    const tag = tagOfOwnSpace(setting.op.key);
-    const space = tag && setting.op.value && decodeOwnSpace(setting.op.value);
-    if (tag && space && !isMalformed(space) && space.state === "in") known.set(tag, space);
+    const { key, value } = setting.op;
+    const tag = tagOfOwnSpace(key);
+    if (tag === undefined || authorOf(personal, key) !== by) continue;
+    lost.add(tag);
+    const space = value && decodeOwnSpace(value);
+    if (!space || isMalformed(space) || space.state !== "in") continue;
+    const { kind, within } = known.get(tag) ?? space;
+    const isSameSpace = space.kind === kind && space.within === within;
+    if (!isSameSpace || !(await opensSpace(device, space.keys, tag))) continue;
+    known.set(tag, space);
+    lost.delete(tag);
   }
   for (const { key, value } of await new SpaceRecords(device.kv).all()) {
     const space = value.retained && ownSpaceOf(value.retained.record);
     if (space !== undefined) known.set(key, space);
   }
-  const isLost = (tag: SpaceTag): boolean => {
-    const listed = listedIn(personal, tag);
-    const isIn = listed !== "unknown" && listed?.state === "in";
-    return !isIn && authorOf(personal, ownSpaceKey(tag)) === by;
-  };
-  return new Map([...known].filter(([tag]) => isLost(tag)));
+  return new Map([...known].filter(([tag]) => lost.has(tag)));
 }
 
 /** With its conversations. Every device then opens it again. */

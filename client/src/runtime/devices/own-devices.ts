@@ -1,6 +1,7 @@
 /** The devices of this person, as each says of itself in the personal space, and who of them is here now. */
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { Device } from "../core/device.ts";
+import { custodyOf } from "../core/identity.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { custodyKey, forgetKey, hasErasedItself } from "./device-requests.ts";
@@ -68,6 +69,9 @@ export function reportedCustody(personal: PersonalSettings, device: DeviceId): C
   const key = custodyKey(device);
   if (authorOf(personal, key) !== device) return undefined;
   const value = personal.get(key).get();
+  // Only one device of an identity without a seed has them. A thief would claim it to look irrevocable.
+  const me = personal.core.identity();
+  if (value === "keys" && device !== me.deviceId && custodyOf(me) !== "none") return undefined;
   return (["words", "passphrase", "none", "keys"] as const).find((each) => each === value);
 }
 

@@ -1,6 +1,6 @@
 /** The revocations in the user's personal space, and which of their other spaces each concerns. */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
-import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
 import { isRevokedDevice, isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { RevokedDevice } from "@skein/shared/space/membership.ts";
 import { compareStamps, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
@@ -11,10 +11,15 @@ import { derived, type Observable } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { ownRevoked } from "./personal-keys.ts";
-import { isByRevoked } from "./signed-settings.ts";
+import { deviceOfLog, isByRevoked } from "./signed-settings.ts";
 
 const enteredAfterKey = (tag: SpaceTag): string => `entered-after/${tag}`;
-const disownedKey = (entry: string): string => `disowned/${entry}`;
+const disownedPrefix = "disowned/";
+
+async function historyOf({ core }: PersonalSettings): Promise<readonly (Stamp & RawOperation)[]> {
+  const { device, tag, documents } = core;
+  return (await device.models.operations(tag, documents.settings)).toSorted(compareStamps);
+}
 
 /** The end of the signature, which the revoked device could not have written in advance. */
 const markOf = ({ proof }: RevokedDevice): string => toHex(proof.subarray(-16));
@@ -26,10 +31,7 @@ const markOf = ({ proof }: RevokedDevice): string => toHex(proof.subarray(-16));
 export async function markIfNew(personal: PersonalSettings, tag: SpaceTag): Promise<void> {
   const revoked = ownRevoked(personal.core);
   if (revoked.length === 0 || personal.written(ownSpaceKey(tag)) !== undefined) return;
-  const { device, tag: home, documents } = personal.core;
-  const history = (await device.models.operations(home, documents.settings)).toSorted(
-    compareStamps,
-  );
+  const history = await historyOf(personal);
   const unaware = revoked.filter(({ since }) => !wasAsking(history, since));
   await personal.set(enteredAfterKey(tag), unaware.map(markOf).join());
 }
@@ -91,13 +93,26 @@ export class OwnRevocations {
     );
   }
 
-  /** Whether the user chose to void a membership entry, named as in `ActEntry`. */
-  isDisowned(entry: string): boolean {
-    const key = disownedKey(entry);
-    return this.#personal.bytesOf(key) !== undefined && !isByRevoked(this.#personal, key);
+  /**
+   * The membership entries that the user chose to void, named as in `ActEntry`. Read from the
+   * history, because `suspect` can overwrite a choice until it is revoked.
+   */
+  async disowned(suspect: DeviceId): Promise<ReadonlySet<string>> {
+    const personal = this.#personal;
+    const ignored = [undefined, suspect, ...ownRevoked(personal.core).map(({ device }) => device)];
+    const entries = new Set<string>();
+    for (const operation of await historyOf(personal)) {
+      const setting = understandSetting(operation);
+      if (setting.kind !== "known" || !setting.op.key.startsWith(disownedPrefix)) continue;
+      if (ignored.includes(deviceOfLog(personal, operation.id.replica))) continue;
+      const entry = setting.op.key.slice(disownedPrefix.length);
+      if (setting.op.value === undefined) entries.delete(entry);
+      else entries.add(entry);
+    }
+    return entries;
   }
 
   setDisowned(entry: string, isDisowned: boolean): Promise<void> {
-    return this.#personal.set(disownedKey(entry), isDisowned ? "1" : "");
+    return this.#personal.set(disownedPrefix + entry, isDisowned ? "1" : "");
   }
 }

@@ -150,8 +150,10 @@ export class OwnSpaces {
     const isConnected =
       this.#host.status.get().spaces.get(personal.core.tag)?.network.kind === "connected";
     await this.#compareSpaces(personal, isOut);
-    // A space that was created offline must be listed before this device is erased.
-    if (!isOut || this.#closed || (this.#withheld.size > 0 && !isConnected)) return;
+    // A space that only this device has must be listed before the device is erased.
+    const mustWait = (tag: SpaceTag): boolean =>
+      !isConnected || listedIn(personal, tag) === undefined;
+    if (!isOut || this.#closed || [...this.#withheld].some(mustWait)) return;
     await signOut({
       ...{ device: this.#device, me: me.deviceId, cores: this.#cores, personal },
       status: this.#host.status,
@@ -204,7 +206,7 @@ export class OwnSpaces {
 
   /** With its old keys alone, the relay would report the person as gone. */
   async #reopen(tag: SpaceTag, keys: InviteKeys): Promise<void> {
-    const opens = await this.#opens(keys, tag);
+    const opens = await opensSpace(this.#device, keys, tag);
     await reopenSpace(this.#device, tag, (record) =>
       opens && isAhead(keys, record) ? withOwnKeys(record, keys) : record,
     );
@@ -216,7 +218,7 @@ export class OwnSpaces {
   }
 
   async #enter(tag: SpaceTag, space: Extract<OwnSpace, { state: "in" }>): Promise<void> {
-    if (await this.#opens(space.keys, tag))
+    if (await opensSpace(this.#device, space.keys, tag))
       await this.#host.enter(tag, recordOf(this.#device, space));
   }
 
@@ -258,20 +260,13 @@ export class OwnSpaces {
     await core?.changeRecord((held) => ({ ...held, isAnew: undefined }));
   }
 
-  async #opens(keys: InviteKeys, tag: SpaceTag): Promise<boolean> {
-    const chain = await verifyCertificateChain(this.#device.suite, keys.certificates);
-    return (
-      chain.kind !== "refused" && chain.space === tag && fits(this.#device, keys, chain.newest)
-    );
-  }
-
   /** Keys have changed, and another device of this person was given the new ones. */
   async #take(tag: SpaceTag, keys: InviteKeys): Promise<void> {
     const core = this.#cores.get().find((each) => each.tag === tag);
     const isNewer = (record: SpaceRecord) =>
       record.ahead === undefined && record.undelivered === undefined && isAhead(keys, record);
     if (core === undefined || !isNewer(core.record.get())) return;
-    if (!(await this.#opens(keys, tag))) return;
+    if (!(await opensSpace(this.#device, keys, tag))) return;
     await core.changeRecord((record) => (isNewer(record) ? withOwnKeys(record, keys) : record));
   }
 
@@ -296,6 +291,15 @@ export class OwnSpaces {
     await personal.set(ownSpaceKey(tag), encodeOwnSpace(space));
     return true;
   }
+}
+
+export async function opensSpace(
+  device: Device,
+  keys: InviteKeys,
+  tag: SpaceTag,
+): Promise<boolean> {
+  const chain = await verifyCertificateChain(device.suite, keys.certificates);
+  return chain.kind !== "refused" && chain.space === tag && fits(device, keys, chain.newest);
 }
 
 /** A device that has the space replaces whatever keys a revoked device listed. */

@@ -4,7 +4,7 @@
  */
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
-import { bytesOfId, type DeviceId } from "@skein/shared/id/id.ts";
+import { bytesOfId, type DeviceId, type ReplicaId } from "@skein/shared/id/id.ts";
 import { signatureBytes } from "@skein/shared/log/entry.ts";
 import { isRevokedDevice, revokedDevices } from "@skein/shared/space/membership-revocation.ts";
 import type { OwnIdentity } from "../core/identity.ts";
@@ -19,8 +19,13 @@ const statementOf = (author: DeviceId, key: string, value: Uint8Array): Uint8Arr
 
 /** The device that wrote the current value. */
 export function authorOf(personal: PersonalSettings, key: string): DeviceId | undefined {
-  const { core } = personal;
-  const log = personal.logOf(key);
+  return deviceOfLog(personal, personal.logOf(key));
+}
+
+export function deviceOfLog(
+  { core }: PersonalSettings,
+  log: ReplicaId | undefined,
+): DeviceId | undefined {
   const signer = log && core.signerOf(log);
   if (signer === core.replica) return core.identity().deviceId;
   const membership = core.membership.get();

@@ -35,6 +35,11 @@ interface DeliveryOptions {
   readonly onDue: () => void;
 }
 
+/** Connected time allowed for catching up. A thief who keeps writing could otherwise prevent it forever. */
+const catchUpMs = 10 * 60_000;
+/** A hidden tab's timers run once a minute. During a longer pause the device slept. */
+const stepMsMax = 60_000;
+
 export class RevocationDelivery {
   /** Changes when an older device updates or joins, in a space with revocations. */
   readonly outdated: Observable<unknown>;
@@ -42,6 +47,7 @@ export class RevocationDelivery {
   readonly #undo: (() => void)[];
   #own: Observable<OwnRevocations | undefined> | undefined;
   #dueAtMs = never;
+  #waitedMs = 0;
   #isWriting = false;
 
   constructor(options: DeliveryOptions) {
@@ -72,9 +78,15 @@ export class RevocationDelivery {
     const nowMs = device.env.clock.now();
     if (nowMs < this.#dueAtMs) return;
     const [next] = this.#unpublished();
+    const isAtRelay = [...this.#options.replica.exchange.sessions].some(
+      ({ withRelay }) => withRelay,
+    );
+    if (next === undefined) this.#waitedMs = 0;
+    else if (isAtRelay) this.#waitedMs += Math.min(nowMs - this.#dueAtMs + soonMs, stepMsMax);
     this.#dueAtMs = next === undefined ? never : nowMs + soonMs;
+    if (next === undefined || this.#isWriting) return;
     // A revocation voids the device's invites and grants that its publisher has not applied.
-    if (next === undefined || this.#isWriting || !this.#isInSync || !hasReadAll()) return;
+    if (this.#waitedMs < catchUpMs && !(this.#isInSync && hasReadAll())) return;
     this.#isWriting = true;
     const report = (error?: unknown): void => {
       this.#isWriting = false;
@@ -133,11 +145,12 @@ export class RevocationDelivery {
     const { core } = this.#options;
     const own = this.#own?.get();
     await own?.ready;
+    const disowned = await own?.disowned(revoked.device);
     const operations = revocationOperations(
       revoked,
       core.membership.get(),
       core.vector.get(),
-      ({ entry }) => revoked.member === core.me && own?.isDisowned(entry) !== true,
+      ({ entry }) => revoked.member === core.me && disowned?.has(entry) !== true,
     );
     if (!core.mayWrite) return this.#publishAsReader(operations);
     const written = await Promise.all(operations.map((each) => core.appendMembership(each)));

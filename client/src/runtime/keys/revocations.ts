@@ -38,11 +38,12 @@ export class LiveRevocations implements Revocations {
   }
 
   async review(device: DeviceId): Promise<readonly DeviceAct[]> {
+    const disowned = await this.#own.disowned(device);
     const bySpace = this.#cores.get().map(async (core) =>
       (await recentActs(core, device)).map((act) => ({
         ...act,
         where: nameOf(core),
-        isUndone: this.#own.isDisowned(act.id),
+        isUndone: disowned.has(act.id),
       })),
     );
     return (await Promise.all(bySpace)).flat();
