@@ -11,10 +11,12 @@ import { faultsOf } from "./harness/accessibility.ts";
 import { type DeviceTab, keepToRelays, openTab } from "./harness/device.ts";
 import {
   linkInto,
+  press,
   readWords,
   recoverWith,
   renameThisDevice,
   revokeOther,
+  showWords,
 } from "./harness/own-devices.ts";
 import { RelayProcess } from "./harness/relay-process.ts";
 import { test } from "./harness/test.ts";
@@ -154,3 +156,51 @@ for (const way of ["from the first device", "with only the words"]) {
     }
   });
 }
+
+test("a phone that is revoked with the passphrase is erased and recovers from the words", async ({
+  browser,
+}) => {
+  const open = async (): Promise<DeviceTab> => {
+    const context = await browser.newContext();
+    await keepToRelays(context);
+    return openTab(context, relay.origin);
+  };
+  const [laptop, phone] = [await open(), await open()];
+  await laptop.introduce("Ana");
+  await laptop.createSpace("Garden");
+  await laptop.openChannel();
+  await laptop.say("Before");
+  await linkInto(laptop, phone, "Write down the words");
+  const words = await showWords(laptop);
+  await phone.openChannel();
+  await expect(phone.message("Before")).toBeVisible();
+
+  const passphrase = laptop.page.getByLabel("Recovery passphrase", { exact: true });
+  await laptop.openSettings("Devices and recovery");
+  await press(laptop, "Protect words …");
+  await laptop.page.getByLabel("Your twelve words").fill(words);
+  await passphrase.fill("four cups of tea");
+  await press(laptop, "Save");
+  await press(laptop, /^Revoke /);
+  await passphrase.fill("four cups of coffee");
+  await press(laptop, "Continue");
+  await expect(laptop.page.getByText("Incorrect passphrase.")).toBeVisible();
+  await passphrase.fill("four cups of tea");
+  await press(laptop, "Continue");
+  await press(laptop, "Revoke device");
+  await expect(laptop.page.getByRole("list", { name: "Revocation progress" })).toContainText(
+    "keys have changed",
+  );
+  await press(laptop, "Close");
+  await laptop.say("After");
+  await untilIdle(laptop);
+  await laptop.page.close();
+
+  await expect(phone.page.getByText("This device was revoked")).toBeVisible();
+  await phone.openSettings("Devices and recovery");
+  await press(phone, "Erase this device …");
+  await press(phone, "Erase and start over");
+  await recoverWith(phone, words);
+  await phone.openChannel();
+  await expect(phone.message("After")).toBeVisible();
+});

@@ -4,7 +4,14 @@ import { outKey } from "@skein/client/runtime/api/devices.ts";
 import { type SpaceRecord, SpaceRecords } from "@skein/client/runtime/core/space-records.ts";
 import { custodyKey, forgetKey } from "@skein/client/runtime/devices/device-requests.ts";
 import { goneKey } from "@skein/client/runtime/devices/signed-out.ts";
-import { ownSpaceKey } from "@skein/shared/space/own-space.ts";
+import { PersonalSettings } from "@skein/client/runtime/core/settings.ts";
+import { SpaceCore } from "@skein/client/runtime/core/space-core.ts";
+import { ownSpaceOf } from "@skein/client/runtime/devices/own-spaces.ts";
+import { rotateWithout } from "@skein/client/runtime/devices/personal-keys.ts";
+import { memberOf } from "@skein/client/runtime/devices/custody.ts";
+import { signRevocation } from "@skein/shared/space/membership-revocation.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
+import { encodeOwnSpace, ownSpaceKey } from "@skein/shared/space/own-space.ts";
 import {
   another,
   eventually,
@@ -21,6 +28,7 @@ import { type CopiedKeys, readableWith } from "../support/copied-keys.ts";
 import { directMessage, untilAt, untilHas, untilSays, wipe } from "../support/hosting.ts";
 import { untilIdle } from "../support/idle.ts";
 import { asText, recoverableOnDevice } from "../support/recoverable.ts";
+import { untilProgress } from "../support/revoking.ts";
 import { alsoOn, linked } from "../support/second-device.ts";
 
 const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
@@ -60,6 +68,15 @@ const untilSetting = ({ tab }: Pick<Person, "tab">, key: string, value: string |
 const storesSeed = async ({ space }: Person) =>
   (await recoverableOnDevice(space.core)).includes(seed);
 
+async function settingsOf({ tab }: Person): Promise<PersonalSettings> {
+  const set = vi.spyOn(PersonalSettings.prototype, "set");
+  const written = tab.app.setSetting("probe", "1");
+  const settings = set.mock.contexts[0] as PersonalSettings;
+  set.mockRestore();
+  await written;
+  return settings;
+}
+
 async function copyOf(person: Person): Promise<CopiedKeys> {
   const { device, identity } = person.space.core;
   const me = identity();
@@ -97,11 +114,24 @@ describe("the seed", () => {
     await expect(manager.signOut(idOf(ana))).rejects.toThrow("needs the recovery words");
     await expect(manager.revoke(idOf(ana), strangersWords)).rejects.toThrow("wrong recovery words");
 
-    await untilHas(await linked(phone.tab, world.browser("tablet"), words), ana.space);
+    const tablet = await linked(phone.tab, world.browser("tablet"), { secret: words });
+    await untilHas(tablet, ana.space);
+    expect(tablet.app.custody.get()).toBe("none");
     const restored = await world.browser("restored").tab();
     await restored.app.restore((await app.backUp(cheap, words)).file, cheap);
     expect(await restored.app.recoveryWords()).toBe(words);
     expect([await storesSeed(ana), await storesSeed(phone)]).toEqual([true, false]);
+  });
+
+  it("goes to a device that a program links with the released call", async () => {
+    const second = await linked(ana.tab, world.browser("second"), {});
+    await untilHas(second, ana.space);
+    expect(await second.app.recoveryWords()).toBe(words);
+    expect((await second.app.backUp(cheap)).damaged).toEqual([]);
+    await untilHas(await linked(second, world.browser("third"), {}), ana.space);
+    await second.app.setSetting(outKey(idOf(phone)), "1");
+    const { former } = await managerOf(ana);
+    await expect.poll(() => former.get(), eventually).toMatchObject([{ device: idOf(phone) }]);
   });
 
   it("leaves other devices only once the words are typed, and can stay under a passphrase", async () => {
@@ -171,6 +201,78 @@ describe("the personal space", () => {
     expect((await managerOf(found)).former.get()).toHaveLength(2);
   });
 
+  it("opens with the words after more rotations than a hello has certificates", async () => {
+    phone.tab.close();
+    const rotations = limits.certificatesMax + 1;
+    await ana.tab.app.setSetting("motto", "Still me");
+    const { core } = await settingsOf(ana);
+    const me = core.identity();
+    const proof = await signRevocation(
+      core.device.suite,
+      await memberOf(core.device, me),
+      idOf(phone),
+    );
+    for (let n = 1; n <= rotations; n++) {
+      await rotateWithout(core, me.seed, idOf(phone), proof);
+      await untilPersonal(ana, { entered: n + 1, ahead: undefined });
+    }
+    await untilIdle(ana.browser);
+    ana.tab.close();
+    const { app } = await world.browser("new").tab();
+    await app.link(words);
+    // Each generation takes two refusals, two seconds apart.
+    await expect.poll(() => app.setting("motto").get(), { timeout: 120_000 }).toBe("Still me");
+  }, 180_000);
+
+  it("stays pending after two simultaneous revocations, until one is repeated", async () => {
+    const tablet = await alsoOn(world, ana, "tablet");
+    const [laptop, desktop] = [await recovered(), await alsoOn(world, ana, "desktop")];
+    await untilIdle(ana.browser, tablet.browser, laptop.browser, desktop.browser);
+    const copies = [await copyOf(phone), await copyOf(tablet)];
+    for (const { tab } of [phone, tablet]) tab.close();
+    const [here, there] = [await managerOf(ana), await managerOf(laptop)];
+    // Neither appends its rotation until both have made one.
+    const both = Promise.withResolvers<void>();
+    const append = vi.spyOn(SpaceCore.prototype, "appendMembership");
+    append.mockImplementation(async function (this: SpaceCore, ...operations) {
+      if (append.mock.calls.length === 2) {
+        append.mockRestore();
+        both.resolve();
+      }
+      await both.promise;
+      return this.appendMembership(...operations);
+    });
+    await Promise.all([here.revoke(idOf(phone)), there.revoke(idOf(tablet))]);
+    for (const lost of [phone, tablet]) await untilProgress(ana.tab, lost, { Garden: "done" });
+    await untilIdle(ana.browser, laptop.browser, desktop.browser);
+    for (const manager of [here, there])
+      expect(await manager.stateOf(idOf(phone))).toMatchObject({ isListSafe: false });
+    await ana.channel.post("Secret plan");
+
+    // Its keys cannot be listed yet, so the only device that has them must not erase itself.
+    const orchard = spaceOf(desktop.tab, await desktop.tab.app.createSpace("Secret orchard"));
+    await here.signOut(idOf(desktop));
+    await untilIdle(ana.browser, desktop.browser);
+    await revoke(ana, phone);
+    await untilHas(laptop.tab, orchard);
+    await expect.poll(() => here.former.get(), eventually).toHaveLength(3);
+    await untilSays(ben.space, ["Before", "Secret plan"]);
+    for (const copy of copies)
+      expect((await readableWith(copy, relay.store)).match(/Before|Secret \w+/g)).toEqual([
+        "Before",
+      ]);
+  });
+
+  it("lists a space that was created offline just before closing", async () => {
+    phone.browser.online.set(false);
+    await untilIdle(phone.browser);
+    const orchard = spaceOf(phone.tab, await phone.tab.app.createSpace("Orchard"));
+    phone.tab.close();
+    phone.browser.online.set(true);
+    await phone.browser.tab();
+    expect((await untilHas((await recovered()).tab, orchard)).tag).toBe(orchard.tag);
+  });
+
   it("opens with the words at a relay that has lost the rotation", async () => {
     phone.tab.close();
     await revoke(ana, phone);
@@ -208,6 +310,13 @@ describe("a stolen device", () => {
     const { former } = await managerOf(ana);
     await expect.poll(() => former.get(), eventually).toMatchObject([{ isRevoked: false }]);
     await revoke(ana, phone);
+  });
+
+  it("cannot pass for a device that is impossible to revoke", async () => {
+    await phone.tab.app.setSetting(custodyKey(idOf(phone)), "keys");
+    await untilSetting(ana, custodyKey(idOf(phone)), "keys");
+    const devices = await ana.tab.app.ownDevices();
+    expect(devices.get().map(({ custody }) => custody)).toEqual(["words", undefined]);
   });
 
   it("cannot erase a space: it returns with its conversations and unsent changes", async () => {
@@ -253,14 +362,19 @@ describe("a stolen device", () => {
       .toMatchObject([{ device: idOf(phone) }]);
   });
 
-  it("cannot hide a space from recovery by words", async () => {
+  it.each(["garbage", "wrong keys"])("cannot hide a space from recovery with %s", async (kind) => {
     ana.tab.close();
-    await phone.tab.app.setSetting(ownSpaceKey(ana.space.tag), "garbage");
+    const record = phone.space.core.record.get();
+    const forged = ownSpaceOf({ ...record, seeds: { ...record.seeds, read: new Uint8Array(32) } });
+    const value = kind === "garbage" || forged === undefined ? kind : encodeOwnSpace(forged);
+    const settings = await settingsOf(phone);
+    await settings.set(ownSpaceKey(ana.space.tag), value);
+    await settings.set("motto", "Hidden");
     await untilIdle(phone.browser);
     phone.tab.close();
     const tab = await world.browser("new").tab();
     await tab.app.link(words);
-    await untilSetting({ tab }, ownSpaceKey(ana.space.tag), "garbage");
+    await untilSetting({ tab }, "motto", "Hidden");
     await revoke({ tab }, phone);
     expect(tab.app.spaces.get()).toEqual([]);
     await (await managerOf({ tab })).restoreSpace(idOf(phone), ana.space.tag);

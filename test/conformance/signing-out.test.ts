@@ -12,6 +12,7 @@ import {
   textsIn,
 } from "../support/app-people.ts";
 import { AppWorld, type Browser, type Tab } from "../support/app-world.ts";
+import { untilIdle } from "../support/idle.ts";
 import { alsoOn, linked } from "../support/second-device.ts";
 import { type LockedDoor, outKey } from "@skein/client/runtime/api/devices.ts";
 
@@ -102,23 +103,30 @@ it("a device with a passphrase forgets everything once it is opened, and asks fo
   expect(app.troubles.get()).toMatchObject([{ kind: "signed out" }]);
 });
 
-it("of two that sign out each other while they are apart one stays", async () => {
-  const { browser, tab } = await arrive(world, "Ana");
-  const onLocked = vi.fn<() => void>();
-  const away = world.browser("Ana’s second");
-  (await linked(tab, away)).close();
-  away.online.set(false);
-  const second = await away.tab({ onLocked });
-  const devices = await tab.app.ownDevices();
-  await signOut(tab, deviceOf(second));
-  world.aheadMs += 1_000;
-  await signOut(second, deviceOf(tab));
-  away.online.set(true);
-  await vi.waitFor(() => expect(onLocked).toHaveBeenCalled(), eventually);
-  const only = [{ isThis: true, isTold: false }];
-  await vi.waitFor(() => expect(devices.get()).toMatchObject(only), eventually);
-  expect(await left(browser)).toContain("spaces");
-});
+it.each([0, 1])(
+  "of two managing devices that sign out each other one stays, beside %i others",
+  async (others) => {
+    const { browser, tab } = await arrive(world, "Ana");
+    if (others > 0) await linked(tab, world.browser("Ana’s phone"));
+    const onLocked = vi.fn<() => void>();
+    const away = world.browser("Ana’s second");
+    await linked(tab, away, {}).then(async (first) => {
+      await untilIdle(browser, away);
+      first.close();
+    });
+    away.online.set(false);
+    const second = await away.tab({ onLocked });
+    const devices = await tab.app.ownDevices();
+    await signOut(tab, deviceOf(second));
+    world.aheadMs += 1_000;
+    await signOut(second, deviceOf(tab));
+    away.online.set(true);
+    await vi.waitFor(() => expect(onLocked).toHaveBeenCalled(), eventually);
+    const only = [{ isThis: true, isTold: false }, { custody: "none" }].slice(0, 1 + others);
+    await vi.waitFor(() => expect(devices.get()).toMatchObject(only), eventually);
+    expect(await left(browser)).toContain("spaces");
+  },
+);
 
 it("a page that is erased leaves nothing beside the database as it goes away", async () => {
   const [{ browser, tab, channel }] = await talking(world, "Ana");

@@ -2,10 +2,10 @@
 import { expect, vi } from "vitest";
 import { eventually, openGeneral, type Person, spaceOf, type Talker } from "./app-people.ts";
 import type { AppWorld, Browser, Tab } from "./app-world.ts";
-import type { Linking } from "@skein/client/runtime/api/devices.ts";
+import type { Linking, LinkOptions } from "@skein/client/runtime/api/devices.ts";
 
-async function begun({ app }: Tab, carried?: string, secret?: string): Promise<Linking> {
-  const linking = await app.link(carried, secret);
+async function begun({ app }: Tab, carried?: string, options?: LinkOptions): Promise<Linking> {
+  const linking = await app.link(carried, options);
   if (linking === "restored" || linking.kind !== "linking") throw new Error("no linking");
   return linking;
 }
@@ -17,9 +17,13 @@ async function digits({ state }: Linking): Promise<string> {
 }
 
 /** A tab in a new browser that is one of whoever is at `tab`. */
-export async function linked(tab: Tab, browser: Browser, secret?: string): Promise<Tab> {
+export async function linked(
+  tab: Tab,
+  browser: Browser,
+  options: LinkOptions = { revocable: true },
+): Promise<Tab> {
   const other = await browser.tab();
-  const here = await begun(tab, undefined, secret);
+  const here = await begun(tab, undefined, options);
   const there = await begun(other, here.shown?.link);
   expect(await digits(there)).toBe(await digits(here));
   here.compared(true);

@@ -2,12 +2,17 @@
 import { expect } from "@playwright/test";
 import type { DeviceTab } from "./device.ts";
 
-const press = ({ page }: DeviceTab, name: string | RegExp): Promise<void> =>
+export const press = ({ page }: DeviceTab, name: string | RegExp): Promise<void> =>
   page.getByRole("button", { name, exact: true }).last().click();
 
 export async function readWords(tab: DeviceTab): Promise<string> {
   await tab.openSettings("Devices and recovery");
   await press(tab, "Recovery words");
+  return showWords(tab);
+}
+
+/** In the open dialog. */
+export async function showWords(tab: DeviceTab): Promise<string> {
   await press(tab, "Show the words");
   const items = tab.page.getByRole("list", { name: "Recovery words" }).getByRole("listitem");
   await expect(items).toHaveCount(12);
@@ -23,7 +28,11 @@ export async function recoverWith(tab: DeviceTab, words: string): Promise<void> 
 }
 
 /** `guest` shows the first screen. */
-export async function linkInto(host: DeviceTab, guest: DeviceTab): Promise<void> {
+export async function linkInto(
+  host: DeviceTab,
+  guest: DeviceTab,
+  lastButton = "Done",
+): Promise<void> {
   await host.openSettings("Devices and recovery");
   await press(host, "Link a device");
   await recoverWith(
@@ -31,7 +40,7 @@ export async function linkInto(host: DeviceTab, guest: DeviceTab): Promise<void>
     await host.page.getByRole("textbox", { name: "Link", exact: true }).inputValue(),
   );
   for (const each of [guest, host]) await press(each, "Yes, they match");
-  await press(host, "Done");
+  await press(host, lastButton);
 }
 
 /** Removes the words from every device, and ends at the device list. */

@@ -13,6 +13,7 @@ import { TextField } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { Unlocked } from "./unlocked.tsx";
 import { RestoreForm } from "./restore-form.tsx";
+import { SaveWordsPrompt } from "./save-words-prompt.tsx";
 import { endedWords, refusedWords } from "./linking-words.ts";
 import type { Linking } from "../../runtime/api/devices.ts";
 import { Form, FormError } from "../../ui/form.tsx";
@@ -66,7 +67,7 @@ function LinkingFlow({
   const begin = (carried: string | undefined) => {
     setBusy(true);
     setProblem(undefined);
-    follow(app.link(carried, secret));
+    follow(app.link(carried, { secret, revocable: true }));
   };
   useEffect(() => {
     isGone.current = false;
@@ -77,7 +78,7 @@ function LinkingFlow({
   }, []);
   const shows = !isNew && link === undefined;
   useEffect(() => {
-    if (shows) follow(app.link(undefined, secret));
+    if (shows) follow(app.link(undefined, { secret, revocable: true }));
   }, [shows, follow, app, secret]);
 
   if (linking !== undefined) {
@@ -237,6 +238,7 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
               ? "This device is now linked."
               : "The other device is now linked. Your spaces are syncing to it."}
           </output>
+          {!isNew && <SaveWordsPrompt />}
           <DoneAction onPress={onClose} />
         </div>
       );

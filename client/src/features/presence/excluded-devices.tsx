@@ -1,12 +1,12 @@
 import { type ReactNode, useMemo } from "react";
 import { namesInWords } from "../../model/text/list-words.ts";
-import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
+import { useMaybeObservable } from "../../ui/observable.ts";
 import { useSpace } from "../common/app-context.ts";
 import { useRevocations } from "../devices/use-revocations.ts";
 
 /** Names the members whose older devices an owner has excluded. */
 export function ExcludedDevices(): ReactNode {
-  return useObservable(useSpace().hasRevokedDevices) && <Names />;
+  return useMaybeObservable(useSpace().hasRevokedDevices) === true && <Names />;
 }
 
 function Names(): ReactNode {

@@ -15,6 +15,7 @@ import type {
   OwnDevice,
   Linking,
   LinkingRefusal,
+  LinkOptions,
   Arrival,
   Custody,
   DeviceManager,
@@ -52,9 +53,9 @@ export interface App {
   rename(name: string): Promise<void>;
   /**
    * Makes two devices one person's. `carried`: what the other one shows, as a link or twelve words; without it this
-   * one shows something. Who has no name yet comes back by their recovery words, too. For `secret`, see `DeviceManager`.
+   * one shows something. Who has no name yet comes back by their recovery words, too.
    */
-  link(carried?: string, secret?: string): Promise<Linking | LinkingRefusal | "restored">;
+  link(carried?: string, options?: LinkOptions): Promise<Linking | LinkingRefusal | "restored">;
   readonly custody: Observable<Custody>;
   deviceManager(): Promise<DeviceManager>;
   revocations(): Promise<Revocations>;

@@ -29,6 +29,16 @@ export interface Linking {
   close(): void;
 }
 
+export interface LinkOptions {
+  /** The recovery words or their passphrase, as for `DeviceManager`. */
+  readonly secret?: string | undefined;
+  /**
+   * Withholds the recovery words, so that the new device can be fully revoked. Otherwise it gets
+   * them if this device stores them unprotected.
+   */
+  readonly revocable?: boolean;
+}
+
 export type LinkingRefusal =
   | Extract<Carried, { kind: "refusal" }>
   /** Recovery words, where there is a person already. */

@@ -82,7 +82,7 @@ export interface Space {
   /** Who has come with a further device since `knowDevices`, or since this device came in. */
   readonly furtherDevices: Observable<readonly FurtherDevice[]>;
   /** `App.revocations` has the details. */
-  readonly hasRevokedDevices: Observable<boolean>;
+  readonly hasRevokedDevices?: Observable<boolean>;
   knowDevices(): Promise<void>;
   readonly myRole: Observable<Role>;
   readonly ownership: Observable<Ownership>;

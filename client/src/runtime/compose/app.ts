@@ -26,6 +26,7 @@ import type {
   OwnDevice,
   Linking,
   LinkingRefusal,
+  LinkOptions,
   Arrival,
   Custody,
   DeviceManager,
@@ -180,8 +181,8 @@ export class LiveApp implements App {
     return this.#services.account.isRecoveryRefused();
   }
 
-  link(carried?: string, secret?: string): Promise<Linking | LinkingRefusal | "restored"> {
-    return this.#services.account.link(carried, secret);
+  link(carried?: string, options?: LinkOptions): Promise<Linking | LinkingRefusal | "restored"> {
+    return this.#services.account.link(carried, options);
   }
 
   async rename(name: string): Promise<void> {

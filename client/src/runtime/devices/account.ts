@@ -1,7 +1,13 @@
 /** Manages the identity of this device's user, from the first name or link to signing out. */
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { Me, Trouble } from "../api/app.ts";
-import type { Custody, DeviceManager, Linking, LinkingRefusal } from "../api/devices.ts";
+import type {
+  Custody,
+  DeviceManager,
+  Linking,
+  LinkingRefusal,
+  LinkOptions,
+} from "../api/devices.ts";
 import { assertName } from "../core/assert-name.ts";
 import type { Device } from "../core/device.ts";
 import { custodyOf, IdentityRecord, type OwnIdentity } from "../core/identity.ts";
@@ -114,7 +120,10 @@ export class Account {
     );
   }
 
-  async link(carried?: string, secret?: string): Promise<Linking | LinkingRefusal | "restored"> {
+  async link(
+    carried?: string,
+    { secret, revocable = false }: LinkOptions = {},
+  ): Promise<Linking | LinkingRefusal | "restored"> {
     const { beginLinking } = await import("./linking.ts");
     const identity = this.identity.get() && (await this.unlocked(secret));
     return beginLinking(
@@ -122,6 +131,7 @@ export class Account {
         ...{ device: this.#device, identity },
         personal: identity && personalSpace(this.#held)[0].record.get(),
         settings: this.#held.personal.get(),
+        revocable: revocable || this.custody.get() !== "words",
         onLinked: () => this.linked(),
       },
       carried,

@@ -51,6 +51,8 @@ export interface LinkingPlace {
   /** Of the personal space. */
   readonly personal: SpaceRecord | undefined;
   readonly settings?: PersonalSettings | undefined;
+  /** Withholds the seed from the new device. */
+  readonly revocable?: boolean;
   /** This device has a person now. */
   readonly onLinked: () => Promise<void>;
 }
@@ -214,7 +216,7 @@ const askAgainMs = 10_000;
 const tryAgainMs = 2_000;
 
 async function partyOf(
-  { device, identity, personal, settings, onLinked }: LinkingPlace,
+  { device, identity, personal, settings, revocable, onLinked }: LinkingPlace,
   options: LinkingOptions,
 ): Promise<LinkingHost | LinkingGuest> {
   const { suite } = device;
@@ -239,13 +241,14 @@ async function partyOf(
   return new LinkingHost({
     ...{ ...options, member: memberKeys },
     grant: async (keys) => {
+      const seed = revocable === true ? undefined : identity.seed;
       // Recorded first, so that the new device can never pass for an older app with the seed.
-      await settings?.set(custodyKey(deviceIdOf(suite, keys)), "none");
+      if (seed === undefined) await settings?.set(custodyKey(deviceIdOf(suite, keys)), "none");
       const opens = keysOf(settings?.core.record.get() ?? personal);
       return {
         deviceCertificate: await makeDeviceCertificate(suite, member, keys),
-        ...{ seed: undefined, name },
-        personal: { ...opens, seeds: seedsForRole(opens.seeds, "editor") },
+        ...{ seed, name },
+        personal: seed ? opens : { ...opens, seeds: seedsForRole(opens.seeds, "editor") },
       };
     },
   });

@@ -9,6 +9,8 @@ import type { Observable } from "../../platform/observable.ts";
 import type { Device } from "../core/device.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { cancelForgedSignOuts, mustSignOut } from "./device-requests.ts";
+import { reportedCustody } from "./own-devices.ts";
+import { authorOf } from "./signed-settings.ts";
 import { goneKey } from "./signed-out.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
@@ -40,7 +42,12 @@ export async function signOut(place: SigningOut): Promise<void> {
   await cancelForgedSignOuts(personal);
   const { replicas = [] } = core.membership.get().members.get(core.me) ?? {};
   const devices = replicas.map((each) => each.device);
-  if (whoStays(devices, personal.all.get()) === me) return personal.set(outKey(me), "");
+  // A managing device asks without the words being typed, so it must not erase their last copy.
+  const managing = devices.filter((each) => reportedCustody(personal, each) !== "none");
+  const author = authorOf(personal, outKey(me));
+  const groups = managing.some((each) => each === author) ? [devices, managing] : [devices];
+  if (groups.some((group) => whoStays(group, personal.all.get()) === me))
+    return personal.set(outKey(me), "");
   await personal.set(goneKey(me), String(device.env.clock.now()));
   if (await untilSent(place, core, () => [core])) await forget();
 }

@@ -1,0 +1,22 @@
+/** Shown after linking, when people tend to assume that either device is enough. */
+import type { ReactNode } from "react";
+import { Button } from "../../ui/button.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { useWays } from "../common/app-context.ts";
+import { recoverySeenKey } from "./installation.ts";
+
+export function SaveWordsPrompt(): ReactNode {
+  const { app, show } = useWays();
+  const custody = useObservable(app.custody);
+  const hasSeenWords = useObservable(app.setting(recoverySeenKey)) === "1";
+  if (custody !== "words" || hasSeenWords) return null;
+  return (
+    <>
+      <p className="panel-quiet">
+        The new device does not store your recovery words. Write them down: if you lose this device,
+        you need them to link, revoke or back up.
+      </p>
+      <Button onPress={() => show({ kind: "recovery words" })}>Write down the words</Button>
+    </>
+  );
+}
