@@ -428,3 +428,32 @@ it("adds omitted media to a chat of mostly media, but not again after it was del
   await bring(full, media);
   expect(await texts()).toEqual([["Look", "<omitted>", "<omitted>", "Two"]]);
 });
+
+it("imports into a new channel once an editor may not post in the earlier one", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const importTexts = async (...texts: string[]) => {
+    const day = JSON.stringify(texts.map((text, at) => ({ ts: `${at + 1}`, text })));
+    const chats = await found({
+      "channels.json": '[{"id":"C1","name":"beds"}]',
+      "beds/2024-01-01.json": day,
+    });
+    await importChats(ben.tab.app, ben.space, chats, options);
+  };
+  const beds = (space: LiveSpace) =>
+    space.channels.get().find(({ name }) => name === "beds") ?? assert.fail();
+  await importTexts("Sown");
+  const { id } = await vi.waitFor(() => beds(ana.space), eventually);
+  await (await ana.space.moderation()).setAnnouncementOnly(id, true);
+  await expect.poll(() => beds(ben.space).isAnnouncementOnly, eventually).toBe(true);
+  await importTexts("Sown", "Picked");
+  await vi.waitFor(
+    async () => {
+      const added = (await channelsOf(ana.space)).find(({ name }) => name === "beds-2");
+      expect(added?.messages.map(({ text }) => text.split("\n").at(-1))).toEqual([
+        "Sown",
+        "Picked",
+      ]);
+    },
+    { ...eventually, interval: 200 },
+  );
+});

@@ -47,6 +47,8 @@ export async function* channelsFor(
   for (const { space: tag, channel, name } of chat.isPrivate ? closed : open) {
     const target = app.space(tag);
     if (target === undefined || target.myRole.get() === "reader") continue;
+    const row = target.channels.get().find(({ id }) => id === channel);
+    if (row?.isAnnouncementOnly && target.myRole.get() !== "owner") continue;
     const isRemembered = remembered.includes(`${tag}/${channel}`);
     if (isRemembered || name === base || name.replace(/-\d+$| \(\d+\)$/u, "") === base)
       yield { space: target, channel, isCertain: remembered[0] === `${tag}/${channel}` };

@@ -68,8 +68,6 @@ export interface SpaceRecord extends Stay {
   };
   /** Left from another device: its rows and former record stay until then (retained-spaces.ts). */
   readonly retained?: { readonly untilMs: number; readonly record: SpaceRecord } | undefined;
-  /** It was retained once, and goes on with the same rows. */
-  readonly isReopened?: boolean;
   /** The primary owners that this device has accepted (leader-terms.ts). */
   readonly terms?: readonly KeptTerm[];
   /** Links made on this device, which nobody else can show again. */

@@ -38,7 +38,7 @@ export async function reopenSpace(
   update: (record: SpaceRecord) => SpaceRecord,
 ): Promise<void> {
   await new SpaceRecords(kv).change(tag, (held) =>
-    held.retained === undefined ? held : { ...update(held.retained.record), isReopened: true },
+    held.retained === undefined ? held : update(held.retained.record),
   );
   tabs.post({ kind: "records" });
 }

@@ -32,16 +32,7 @@ export async function copySpace(
   });
   await copy.core.untilApplied(copy.core.head.get());
   await copy.catalog.untilCurrent();
-  await copyRestrictions(source, copy);
-  return { tag: copy.tag, missing, isBehind: isBehind || isOffline };
-}
-
-/** An export does not record who may post and invite. */
-async function copyRestrictions(source: Space, copy: Space): Promise<void> {
+  // An export does not record who may invite.
   if (source.ownership.get().onlyOwnersInvite) await copy.restrictInvites(true);
-  const restricted = source.channels.get().filter((row) => row.isAnnouncementOnly);
-  const moderation = await copy.moderation();
-  for (const { id, name } of copy.channels.get()) {
-    if (restricted.some((row) => row.name === name)) await moderation.setAnnouncementOnly(id, true);
-  }
+  return { tag: copy.tag, missing, isBehind: isBehind || isOffline };
 }
