@@ -352,7 +352,9 @@ it("finds messages as they were edited, also where that comes after somebody beg
   if (store === undefined) throw new Error("no relay");
   const blob = store.blob.bind(store);
   const { parts } = await manifestOf(space);
-  let hidden = parts.flatMap((part) => (part.kind === "parked" ? part.object.chunks : []));
+  let hidden = parts.flatMap((part) =>
+    part.kind === "parked" && part.document === general.id ? part.object.chunks : [],
+  );
   store.blob = async (tag, id) => (hidden.includes(id) ? undefined : blob(tag, id));
   const ben = await joined("Ben", url);
   const found = async (typed: string) => (await ben.space.search(wordsAlone(typed)))?.texts;
