@@ -33,8 +33,10 @@ import {
 } from "@skein/shared/device/handed-past.ts";
 import { newSegment, unpackSegment } from "@skein/shared/device/log-segments.ts";
 import {
+  decodeItems as decodeFeatures,
   decodeProfile,
   decodeVectorRegister,
+  encodeItems as encodeFeatures,
   encodeProfile,
   encodeVectorRegister,
 } from "@skein/shared/device/register-values.ts";
@@ -392,6 +394,12 @@ export const decoders: readonly TargetEntry[] = [
     seeds: () => [encodeVectorRegister(clock), encodeVectorRegister(new Map())],
     // Padding may follow: what has one form stands before it.
     decode: (bytes) => sameAgain(bytes, decodeVectorRegister, encodeVectorRegister),
+  }),
+  target({
+    name: "feature-list",
+    about: "a device's features inside a register",
+    seeds: () => [[], [Uint8Array.of(97), zeroHash]].map(encodeFeatures),
+    decode: (bytes) => sameAgain(bytes, decodeFeatures, encodeFeatures),
   }),
   target({
     name: "key-page",
