@@ -41,8 +41,10 @@ async function read(space: Space, id: DocumentId): Promise<Read> {
   const note = await space.openNote(id);
   try {
     const live = new LiveContent(note.doc.getXmlFragment(note.fragment));
-    const names = new Map<string, string>(space.authors().map((each) => [each.id, each.name]));
-    const content = withPlainMentions(live.content, (member) => names.get(member));
+    const content = withPlainMentions(
+      live.content,
+      (member) => space.authors().find((each) => each.id === member)?.name,
+    );
     live.close();
     const files = new Map<string, AttachedFile>();
     for (const name of new Set(fileNamesIn(nodesOf(content)))) {
