@@ -14,11 +14,18 @@ const unneeded: Readonly<Record<string, RegExp>> = {
   "@smithy": /^dist-(es|types)$/,
   "core-js":
     /^(actual|features|full|proposals|stable|stage|web)$|^modules\/(esnext|web)\.|^es\/(?!(array|array-buffer|iterator|map|object|promise|set)(\/|$))/,
+  // Headers for compiling a native module, which comes prebuilt.
+  "node-addon-api": /\.h$/,
+  "markdown-it": /^dist$/,
+  "y-protocols": /^dist$/,
 };
+/** Only ES modules import these, so their CommonJS builds never load. */
+const importedOnly = /^(@tiptap\/|prosemirror-|lib0$)/;
 
 export function isNeeded(name: string, path: string): boolean {
   // Released declarations name Automerge's types.
   if (/\.[cm]?ts$/.test(path) && name !== automerge) return false;
+  if (path.endsWith(".cjs") && importedOnly.test(name)) return false;
   const own = unneeded[name] ?? unneeded[name.replace(/\/.*/, "")];
   return !neverNeeded.test(path) && !own?.test(path);
 }
