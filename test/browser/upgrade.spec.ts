@@ -170,7 +170,7 @@ for (const release of releases) {
       await recoverWith(second, words);
       await expectWhole(second, await fixture("device-export"));
       await protectWords(second, words);
-      await expect(second.page.getByText("Can be fully revoked")).toHaveCount(2);
+      await expect(second.page.getByText("Can be fully revoked", { exact: true })).toHaveCount(2);
       await revokeOther(second, words);
       await expect(first.page.getByText("This device was revoked")).toBeVisible();
     });
