@@ -6,8 +6,9 @@ import { randomBytes } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { monitorEventLoopDelay } from "node:perf_hooks";
 import { setTimeout as pause } from "node:timers/promises";
-import { openSkein, type Skein } from "@skein/client/sdk/index.ts";
+import { openSkein, type Skein, SkeinError, type SkeinSpace } from "@skein/client/sdk/index.ts";
 import { freePort } from "../support/free-port.ts";
 import { startRelayProcess } from "../support/relay.ts";
 import type { Bench } from "./figure.ts";
@@ -53,10 +54,20 @@ export const roomfulBench: Bench = {
 
     say(`${count} devices join`);
     const startMs = performance.now();
+    const stalls = monitorEventLoopDelay();
+    stalls.enable();
+    let repeats = 0;
+    // This process can stall for longer than the relay keeps an idle connection open.
+    const joinWith = (device: Skein): Promise<SkeinSpace> =>
+      device.join(link).catch((error: unknown) => {
+        const isCut = error instanceof SkeinError && error.code === "unreachable";
+        if (!isCut || ++repeats > count) throw error;
+        return joinWith(device);
+      });
     const pupils = await Promise.all(
       Array.from({ length: count }, async (_, at) => {
         await pause(at * arriveEveryMs);
-        return (await open(`Pupil ${at}`)).join(link);
+        return joinWith(await open(`Pupil ${at}`));
       }),
     );
     while ((await teacher.members()).length <= count) await pause(50);
@@ -85,6 +96,8 @@ export const roomfulBench: Bench = {
         value: (joinedMs - startMs) / 1_000,
         unit: "s",
       },
+      { figure: "joins repeated after a lost connection", value: repeats, unit: "" },
+      { figure: "longest stall of the devices' process", value: stalls.max / 1e9, unit: "s" },
       { figure: "all have the 3 MB photo", value: (openedMs - joinedMs) / 1_000, unit: "s" },
       {
         figure: "frames sent from the address",
