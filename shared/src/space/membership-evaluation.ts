@@ -50,6 +50,15 @@ interface Join {
   readonly fact: FactOf<"joined">;
 }
 
+interface Judged {
+  readonly given: Case<Admission>;
+  readonly revocations: Revocations;
+  /** Without the joins that `revocations` void. */
+  readonly reasons: readonly Admission[];
+  /** Before the invite policy applies. */
+  readonly unrestricted: Judgement<Admission>;
+}
+
 const { owner, editor } = numberOfRole;
 
 type AuthorOf = (log: ReplicaId) => MemberId | undefined;
@@ -136,15 +145,21 @@ function evaluate(
   });
   const term = terms.at(-1);
   const attempted = withRanks(doneBy(sorted, authorOf), terms);
-  const { done, forbidden } = withoutForbidden(attempted, () =>
-    judgeInTerm(caseOf(attempted), leavings, term),
+  const judgeValidJoins = (of: DoneBy): Judged => {
+    const given = caseOf(of);
+    const revocations = revocationsOf(of, new Judgement(given), sights);
+    const reasons = given.reasons.filter(
+      ({ join }) => join === undefined || !isVoid(join, revocations),
+    );
+    const unrestricted = judgeInTerm({ ...given, reasons }, leavings, term);
+    return { given, revocations, reasons, unrestricted };
+  };
+  // A join through a revoked owner link must not protect anyone from removal.
+  const { done, forbidden } = withoutForbidden(
+    attempted,
+    () => judgeValidJoins(attempted).unrestricted,
   );
-  const given = caseOf(done);
-  const revocations = revocationsOf(done, new Judgement(given), sights);
-  const reasons = given.reasons.filter(
-    ({ join }) => join === undefined || !isVoid(join, revocations),
-  );
-  const unrestricted = judgeInTerm({ ...given, reasons }, leavings, term);
+  const { given, revocations, reasons, unrestricted } = judgeValidJoins(done);
   const policy = new InvitePolicy(done.policy, unrestricted, knows);
   const judgement =
     done.policy.length === 0
