@@ -51,6 +51,7 @@ export class Comparison {
   #hasAskedAgain = false;
   /** Ours are due, and held back. */
   #owesHeads = false;
+  #sentDigest: Uint8Array | undefined;
   #hearsRegisters = false;
   #sentVersions = false;
   /** Their whole list of registers was answered in this round. */
@@ -85,6 +86,7 @@ export class Comparison {
     this.#beginRound(Number.NEGATIVE_INFINITY);
     const [logs, registers] = [holdings.logDigest(), holdings.registerDigest()];
     session.connection.send({ type: "digest", space: session.mySpace, logs, registers });
+    this.#sentDigest = logs.slice();
     // An equal digest gets no reply, but a list does.
     if (this.#listsWanted > 0 || this.#awaitsConfirmation()) this.#sendHeads();
     if (this.#listsWanted === 0) return;
@@ -139,6 +141,9 @@ export class Comparison {
       this.#allAgree();
       session.follow();
       owner.onListed(session, { kind: "equal", what: "heads" });
+    } else if (this.#sentDigest !== undefined && equalBytes(frame.logs, this.#sentDigest)) {
+      // Our logs grew since our digest. They see no difference, so they will never list first.
+      this.#sendHeads(false);
     } else this.#sendHeads();
     if (equalBytes(frame.registers, holdings.registerDigest())) {
       owner.onListed(session, { kind: "equal", what: "versions" });
@@ -180,10 +185,10 @@ export class Comparison {
     this.#sendHeads();
   }
 
-  #sendHeads(): void {
+  #sendHeads(mayHoldBack = true): void {
     if (this.#sentHeads) return;
     const { session, owner, branches } = this.#options;
-    if (owner.holdsBack) {
+    if (mayHoldBack && owner.holdsBack) {
       this.#owesHeads = true;
       return;
     }
