@@ -56,6 +56,8 @@ export async function confirmMove(space: LiveSpace, from: RelayHost): Promise<vo
 /** Closes the old device. */
 export async function restoreAt(world: AppWorld, from: Person, relay: RelayHost): Promise<Person> {
   const cheap = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
+  // `post` resolves before its message is stored.
+  await expect.poll(() => from.space.core.device.troubles.saving.get(), eventually).toBe(false);
   const { file } = await from.tab.app.backUp(cheap);
   const browser = world.browser(`${from.tab.app.me.get()?.name} restored`, relay.origin);
   from.tab.close();
