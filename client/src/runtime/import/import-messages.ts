@@ -104,7 +104,7 @@ async function lateFiles(
   const replies: SavedMessage[] = [];
   for (const [place, { author, text, files: all = [] }] of messages.entries()) {
     const match = pairs.get(place);
-    // Counted, because an iPhone numbers the files of each export anew.
+    // Counted, because an iPhone renumbers the files in each export.
     if (match === undefined || match.text === "" || match.fileNames.length >= all.length) continue;
     if (erased.has(match.timeMs)) continue;
     const at = new Date(match.timeMs).toJSON();

@@ -8,7 +8,7 @@ import { expiresMs } from "./message-views.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /**
- * Without those whose time is over, also while nobody has let go of them yet, and without refused ones.
+ * Omits refused messages, and expired ones even if they are not erased yet.
  * @param messages stand side by side in the channel.
  */
 export async function amendedMessages(
