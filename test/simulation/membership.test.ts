@@ -76,6 +76,11 @@ it("lets any owner remove an editor whose join through an owner link is void", a
   expect(await runMembership(708100, fault)).toBeUndefined();
 });
 
+it("keeps a former primary owner's links closed when a removal denies having seen the hand-over", async () => {
+  const fault = { withoutKeys: true, ranks: true, steals: true, forges: true };
+  expect(await runMembership(810311, fault)).toBeUndefined();
+});
+
 it.each([101107, 101221, 101903, 101941, 107791, 109151, 109275, 109471, 109725])(
   "passes seed %i, which has forged times, with and without ranks",
   async (seed) => {

@@ -37,6 +37,8 @@ export interface Act extends Stamp {
   readonly isSubordinate?: boolean;
   /** It also applies to admissions granted with knowledge of it. */
   readonly isStanding?: boolean;
+  /** It counts whatever is later ruled about its author. */
+  readonly isFinal?: boolean;
 }
 
 export interface Reason {
@@ -212,7 +214,8 @@ export class Judgement<Why extends Reason = Reason> {
     for (let before = -1; counting.size > before;) {
       before = counting.size;
       for (const act of this.#case.acts) {
-        if (!counting.has(act) && this.#holds(act.by, act.needs, counting, feared, act)) {
+        if (counting.has(act)) continue;
+        if (act.isFinal === true || this.#holds(act.by, act.needs, counting, feared, act)) {
           counting.add(act);
         }
       }

@@ -27,6 +27,13 @@ export function withRanks(done: DoneBy, terms: readonly Term[]): DoneBy {
     acts.map((act) =>
       hasAuthority(act) ? act : { ...act, op: limit(act.op), isSubordinate: true },
     );
+  // Only in the charter's own log, where its signer cannot hold an entry back until after their removal.
+  const precedesHandOver = ({ id, entry, isSubordinate }: Act & MembershipFact): boolean =>
+    isSubordinate !== true &&
+    terms.some(
+      ({ since, pinned }, at) =>
+        at > 0 && since.id.replica === id.replica && id.seq < since.id.seq && pinned.has(entry),
+    );
   const invited = marked(done.invited, (op) =>
     op.role === "owner" ? { ...op, role: "editor" } : op,
   );
@@ -40,7 +47,7 @@ export function withRanks(done: DoneBy, terms: readonly Term[]): DoneBy {
     closed: marked(done.closed, (op) => ({
       ...op,
       invites: op.invites.filter((invite) => !ownerLinks.has(invite)),
-    })),
+    })).map((act) => (precedesHandOver(act) ? { ...act, isFinal: true } : act)),
   };
 }
 
