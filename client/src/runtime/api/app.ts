@@ -87,6 +87,8 @@ export interface App {
    * once: it is found instead.
    */
   converse(within: SpaceTag, conversation: NewConversation): Promise<SpaceTag>;
+  /** The hidden space for this user's private notes in a space. Created on first use, also offline. */
+  onlyMe?(within: SpaceTag): Promise<SpaceTag>;
   /**
    * A space with its conversations, or one conversation, on all devices of this person. What this device holds of it
    * is taken away as soon as the others can know.

@@ -40,6 +40,7 @@ import type { LiveAuthors, NoteHistory } from "./history.ts";
 import type { SpaceRelay } from "./relay.ts";
 import type { Moderation } from "./moderation.ts";
 import type { ConversationRequests } from "./conversations.ts";
+import type { NoteAudience } from "./audiences.ts";
 
 export interface SpaceEnding {
   readonly by: string;
@@ -64,6 +65,8 @@ export interface Space {
   readonly news: Observable<readonly ChannelNews[]>;
   /** What some members have among themselves, this person among them. */
   readonly conversations: Observable<readonly ConversationRow[]>;
+  /** See `noteAudiences`. */
+  readonly audiences?: Observable<readonly NoteAudience[]>;
   readonly requests?: ConversationRequests;
   /** Of a conversation, which is a space of its own: where people find it. */
   readonly within: SpaceTag | undefined;

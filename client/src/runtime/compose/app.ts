@@ -255,6 +255,10 @@ export class LiveApp implements App {
     return startConversation(this.#services.held, this.#services.account, within, conversation);
   }
 
+  async onlyMe(within: SpaceTag): Promise<SpaceTag> {
+    return (await import("../conversations/only-me.ts")).onlyMe(this.#services.held, within);
+  }
+
   async leave(space: SpaceTag): Promise<void> {
     await this.space(space)?.prepareToLeave();
     return this.#services.held.part(space, "leave");

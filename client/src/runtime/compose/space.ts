@@ -66,6 +66,8 @@ import { SpaceServices } from "./space-services.ts";
 import type { Moderation } from "../api/moderation.ts";
 import type { ConversationRequests } from "../api/conversations.ts";
 import { conversationRequests } from "../conversations/requests.ts";
+import type { NoteAudience } from "../api/audiences.ts";
+import { audiencesOf } from "../conversations/note-audiences.ts";
 
 export class LiveSpace implements Space {
   readonly tag: SpaceTag;
@@ -86,6 +88,7 @@ export class LiveSpace implements Space {
   readonly merged: Cell<Partial<ConversationRow> | undefined>;
   readonly within: SpaceTag | undefined;
   readonly inner: Conversations;
+  readonly audiences: Observable<readonly NoteAudience[]>;
   readonly requests: ConversationRequests;
   readonly removals: Removals;
   readonly members: Observable<readonly MemberRow[]>;
@@ -155,6 +158,7 @@ export class LiveSpace implements Space {
     this.connections = services.network.connections;
     this.comparison = services.network.comparison;
     this.ending = services.ending.state;
+    this.audiences = audiencesOf(this, this.inner.all);
     this.requests = conversationRequests(core);
     this.noteTimes = noteTimes(core);
     this.news = this.inner.news(services.channels.news);

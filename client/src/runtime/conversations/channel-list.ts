@@ -52,7 +52,9 @@ export class ChannelList {
         },
         sameValue,
       ),
-      marks.hasMessages,
+      within === undefined
+        ? marks.hasMessages
+        : derived([marks.hasMessages, catalog.tree], (has, { notes }) => has || notes.length > 0),
       settingsByKey,
     );
     const listedRow = new Cell(listed?.row);

@@ -16,6 +16,7 @@ import { toldApart } from "../api/members.ts";
 import { isDeserted } from "../receipts/deserted.ts";
 import { isBlockedConversation } from "../../model/settings/blocking.ts";
 import { mergeDuplicates } from "./duplicates.ts";
+import { hostsGuests, isOnlyMe } from "../core/hidden-spaces.ts";
 
 /** What lists show of a conversation that is not open. */
 export interface ListedConversation {
@@ -131,7 +132,7 @@ export class Conversations {
         const { here, gone } = othersIn(core);
         const { left, removed } = core.record.get();
         const isIn = left === undefined && removed === undefined && !core.hasLeft;
-        const isWhole = isIn && gone.length === 0;
+        const isWhole = isIn && gone.length === 0 && !isOnlyMe(core);
         return isWhole && here.toSorted().join() === wanted;
       })
       .map(({ tag }) => tag)
@@ -227,6 +228,7 @@ export function conversationOf(
     [core.record, core.membership, core.registersVersion, channel, own, hasWords, verified],
     ({ kind, left, admission, isAskedFor }, membership, _registers, its, mine, isBegun, known) => {
       if ((kind !== "private" && kind !== "direct") || left !== undefined) return undefined;
+      if (isOnlyMe(core)) return undefined;
       // Until then it is an empty page that somebody else has opened. Where messages disappear none may be left.
       const isUsed = isBegun || its.stays !== undefined;
       const isWanted = isUsed || admission.kind === "founder" || isAskedFor === true;
@@ -342,8 +344,10 @@ const compareRows = (a: ConversationRow, b: ConversationRow): number =>
 
 /** Undefined where this person has nothing to do with it: what others handed over, and is no conversation yet. */
 const syncOf = ({ sync, conversation, core }: OpenSpace): Observable<SyncState | undefined> =>
-  derived([sync, conversation, core.record], (state, row, { left }) =>
-    row === undefined && left === undefined ? undefined : state,
+  derived([sync, conversation, core.record, core.membership], (state, row, { left }) =>
+    row === undefined && left === undefined && !isOnlyMe(core) && !hostsGuests(core)
+      ? undefined
+      : state,
   );
 
 const tagged = (

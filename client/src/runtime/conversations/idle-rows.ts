@@ -17,7 +17,7 @@ import { hasRelayBlobs } from "../files/relay-blobs-flag.ts";
 import type { ListedConversation } from "./conversations.ts";
 
 /** Raise it when the fields change, or the rules that produce them. Other versions are ignored. */
-const form = 3;
+const form = 4;
 
 export interface IdleSummary extends ListedConversation, Pick<SpaceWatch, "replica" | "digests"> {
   /** Including those who have left. */

@@ -69,6 +69,9 @@ async function readmit(
     const space = held.space(row.space);
     await space?.core.ready;
     if (space?.core.mayWrite !== true || space.core.membership.get().members.size > 2) continue;
+    // Its notes would be revealed without a warning.
+    await space.catalog.untilCurrent();
+    if (space.notes.get().length > 0) continue;
     await space.admit([other]);
     await space.core.untilApplied(space.core.head.get(), appliedMsMax);
   }

@@ -7,6 +7,7 @@ import type { SpaceDirectory } from "../core/space-directory.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { applyRebase, noteCopiedPosts } from "../core/rebased.ts";
 import { tellTroubles } from "./space-troubles.ts";
+import { isOnlyMe } from "../core/hidden-spaces.ts";
 
 /** Returns the functions that unsubscribe. */
 export function followTabs(
@@ -66,7 +67,8 @@ export function applyStatus(
       core.sentUpTo(status.sent);
     }
     const { within } = core.record.get();
-    const isSeen = within === undefined || !!held.space(core.tag)?.conversation.get();
+    const isSeen =
+      within === undefined || isOnlyMe(core) || !!held.space(core.tag)?.conversation.get();
     tellTroubles(core, status, isSeen, isRevoked);
   }
 }

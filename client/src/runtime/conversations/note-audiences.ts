@@ -1,0 +1,31 @@
+/** Lists the audiences whose notes a user can read in a space. */
+import { derived, each, type Observable } from "../../platform/observable.ts";
+import type { NoteAudience } from "../api/audiences.ts";
+import { isOnlyMe, onlyMeName } from "../core/hidden-spaces.ts";
+import type { OpenSpace } from "../core/open-space.ts";
+
+/** Conversations with notes are never idle, so `inner` has them all. */
+export const audiencesOf = (
+  space: OpenSpace,
+  inner: Observable<readonly OpenSpace[]>,
+): Observable<readonly NoteAudience[]> =>
+  derived([space.name, each(inner, audienceOf)], (name, others) => [
+    { kind: "space", name, space },
+    ...others.filter((other) => other !== undefined).sort(compare),
+  ]);
+
+const audienceOf = (space: OpenSpace): Observable<NoteAudience | undefined> =>
+  derived(
+    [space.tree, space.conversation, space.core.record, space.core.membership],
+    ({ notes }, row, { left }): NoteAudience | undefined => {
+      if (notes.length === 0 || left !== undefined) return undefined;
+      if (isOnlyMe(space.core)) return { kind: "me", name: onlyMeName, space };
+      return row && { kind: row.kind, name: row.name, space };
+    },
+    (a, b) => a?.kind === b?.kind && a?.name === b?.name,
+  );
+
+const compare = (a: NoteAudience, b: NoteAudience): number =>
+  Number(b.kind === "me") - Number(a.kind === "me") ||
+  a.name.localeCompare(b.name) ||
+  (a.space.tag < b.space.tag ? -1 : 1);

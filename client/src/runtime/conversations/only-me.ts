@@ -1,0 +1,25 @@
+/** Finds or creates the space that holds a user's private notes. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { isOnlyMe, onlyMeName } from "../core/hidden-spaces.ts";
+import type { SpaceDirectory } from "../core/space-directory.ts";
+
+export async function onlyMe(held: SpaceDirectory, within: SpaceTag): Promise<SpaceTag> {
+  const parent = held.space(within);
+  if (parent === undefined || parent.within !== undefined) throw new Error(`no space ${within}`);
+  const { device, record, identity } = parent.core;
+  await held.whole;
+  return device.platform.locks.request(`${device.name}/only-me/${within}`, async () => {
+    // Another tab may just have created it.
+    const records = await held.records();
+    if (records.some(({ key, value }) => value.name === onlyMeName && !held.core(key)))
+      await held.follow(records);
+    const inner = held.all.get().filter((space) => space.within === within);
+    await Promise.all(inner.map(({ core }) => core.ready));
+    const [known] = inner
+      .filter(({ core }) => isOnlyMe(core) && core.mayWrite && !core.record.get().left)
+      .map(({ tag }) => tag)
+      .sort();
+    const more = { within, relays: record.get().relays };
+    return known ?? (await held.found("direct", onlyMeName, identity(), more)).tag;
+  });
+}
