@@ -72,11 +72,11 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const about = useObservable(channel.draftAbout);
   const { edit: edited, answers: answered } = draft;
   const isAbout = edited !== undefined || answered !== undefined;
-  const { notes } = spaceOfNotes(app, space);
+  const { notes, tree } = spaceOfNotes(app, space);
   const [before, setBefore] = useState<string>();
   // An edit that another tab has begun is here before its message is.
   if (before === undefined && edited && about)
-    setBefore(writtenNotes(editableText(about, roster), notes.get()));
+    setBefore(writtenNotes(editableText(about, roster), notes.get(), tree.get()));
   const text = edited === undefined ? draft.text : (edited.text ?? before ?? "");
   const [completion, setCompletion] = useState<Completion>();
   const [chosen, setChosen] = useState(0);
@@ -124,7 +124,9 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
     setCompletion(
       caret === undefined
         ? undefined
-        : completionAt(value, caret, roster?.offered ?? names, () => titlesOf(notes.get())),
+        : completionAt(value, caret, roster?.offered ?? names, () =>
+            titlesOf(notes.get(), tree.get()),
+          ),
     );
     setChosen(0);
   };
@@ -192,7 +194,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
     const focused = document.activeElement;
     attached?.problem.set(undefined);
     setCompletion(undefined);
-    const said = saidNotes(text, notes.get());
+    const said = saidNotes(text, notes.get(), tree.get());
     const saying = edited
       ? channel.edit(edited.message, said)
       : hasFiles

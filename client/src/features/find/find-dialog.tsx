@@ -40,6 +40,7 @@ import { type Answer, Excerpt, SearchLimits, useFoundTexts } from "./found-texts
 import { ConversationIcon } from "../channels/channel-item.tsx";
 import { useNewNote } from "../notes/tree/new-note.ts";
 import { type Findable, foundApart } from "../../model/search/palette-search.ts";
+import { noteLabel } from "../../model/note/note-labels.ts";
 import "./find-dialog.css";
 
 interface Row {
@@ -188,7 +189,7 @@ function useTextRows(answer: Answer | undefined): Row[] {
     if (text.kind === "message") {
       const note = space.noteCommentedIn(document);
       if (note !== undefined && !note.trashed) {
-        const where = `Comments on ${note.title.trim() || "Untitled"}`;
+        const where = `Comments on ${noteLabel(space.tree.get(), note.id)}`;
         return [
           {
             ...row(`${document} ${text.message}`, where, text.authorName, text.atMs),
@@ -224,7 +225,7 @@ function useTextRows(answer: Answer | undefined): Row[] {
     const author = members.find(({ id }) => id === note.createdBy)?.name ?? "";
     return [
       {
-        ...row(document, note.title.trim() || "Untitled", author, note.createdMs),
+        ...row(document, noteLabel(space.tree.get(), note.id), author, note.createdMs),
         kind: "In a note",
         icon: <FileText aria-hidden />,
         run: () => go({ kind: "note", space: space.tag, note: document }),
@@ -263,9 +264,9 @@ function useEntries(): Entry[] {
   return [
     ...notes
       .filter(({ trashed }) => !trashed)
-      .map(({ id, title, tags }): Entry => ({
+      .map(({ id, tags }): Entry => ({
         ...{ id, tags },
-        label: title.trim() || "Untitled",
+        label: noteLabel(space.tree.get(), id),
         kind: "Note",
         icon: <FileText aria-hidden />,
         run: () => go({ kind: "note", space: space.tag, note: id }),

@@ -2,7 +2,7 @@
 import { useCallback, useState } from "react";
 import { FileText, Link2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { NoteMention, NoteRow, NoteMentions } from "../../runtime/api/notes.ts";
+import type { NoteMention, NoteMentions } from "../../runtime/api/notes.ts";
 import { naming } from "../../model/text/words.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -13,6 +13,7 @@ import { tell } from "../../ui/notices.tsx";
 import { useLate, useObservable } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import { PanelHead } from "../common/panel-head.tsx";
+import { noteLabel } from "../../model/note/note-labels.ts";
 import "./mentions-panel.css";
 
 const close = (mentions: NoteMentions) => mentions.close();
@@ -41,12 +42,13 @@ interface FoundProps {
   readonly mentions: NoteMentions;
 }
 
-/** With the note that it is in. */
-type Shown = NoteMention & { readonly row: NoteRow };
+/** With the label of the note that it is in. */
+type Shown = NoteMention & { readonly name: string };
 
 function Found({ note, mentions }: FoundProps) {
   const answer = useObservable(mentions.mentions);
   const rows = useObservable(useSpace().notes);
+  const tree = useObservable(useSpace().tree);
   const mayWrite = useMayWrite();
   const isLate = useLate();
   /** Where the keyboard goes on when its row is among the links. */
@@ -59,7 +61,9 @@ function Found({ note, mentions }: FoundProps) {
   const shown = (all: readonly NoteMention[]) =>
     all.flatMap((mention): readonly Shown[] => {
       const row = rows.find(({ id }) => id === mention.note);
-      return row === undefined || row.trashed ? [] : [{ ...mention, row }];
+      return row === undefined || row.trashed
+        ? []
+        : [{ ...mention, name: noteLabel(tree, row.id) }];
     });
   const { hasMore, isReading } = answer.found;
   const [linked, unlinked] = [shown(answer.found.linked), shown(answer.found.unlinked)];
@@ -103,9 +107,8 @@ function Found({ note, mentions }: FoundProps) {
   );
 }
 
-async function link(mentions: NoteMentions, { note, row }: Shown): Promise<void> {
+async function link(mentions: NoteMentions, { note, name }: Shown): Promise<void> {
   const linked = await mentions.linkIn(note);
-  const name = nameOf(row);
   if (linked.kind === "refused") return tell(`“${name}” cannot be changed here.`);
   if (linked.kind === "gone") return tell(`“${name}” no longer mentions this note.`);
   tell(`“${name}” links here now.`, {
@@ -137,7 +140,7 @@ function List({ mentions, title, label, made, onLink }: ListProps) {
           >
             <FileText aria-hidden />
             <span className="row-text">
-              <bdi className="row-title">{nameOf(mention.row)}</bdi>
+              <bdi className="row-title">{mention.name}</bdi>
               <Excerpt text={mention.excerpt} title={title} />
             </span>
           </BareButton>
@@ -145,7 +148,7 @@ function List({ mentions, title, label, made, onLink }: ListProps) {
             <Button
               size="small"
               icon={<Link2 aria-hidden />}
-              label={`Link in ${nameOf(mention.row)}`}
+              label={`Link in ${mention.name}`}
               onPress={() => onLink(mention)}
             >
               Link
@@ -156,8 +159,6 @@ function List({ mentions, title, label, made, onLink }: ListProps) {
     </ul>
   );
 }
-
-const nameOf = ({ title }: NoteRow): string => title.trim() || "Untitled";
 
 function Excerpt({ text, title }: { readonly text: string; readonly title: string }) {
   const match = naming(title)?.exec(text);

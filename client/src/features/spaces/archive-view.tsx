@@ -13,6 +13,7 @@ import { bringBack } from "../common/bring-back.ts";
 import { pathOf, type Place } from "../../model/places/place.ts";
 import { type AwayRow, rowsAway } from "../notes/tree/rows-away.ts";
 import { Unread } from "../unread/unread.tsx";
+import { noteLabel } from "../../model/note/note-labels.ts";
 import "../notes/tree/trash-view.css";
 
 const notesAtOnce = 200;
@@ -60,10 +61,10 @@ export function ArchiveView() {
   );
 }
 
-function ArchivedNote({ note: { id, kind, title }, depth }: AwayRow) {
+function ArchivedNote({ note: { id, kind }, depth }: AwayRow) {
   const space = useSpace();
   const mayWrite = useMayWrite();
-  const name = title.trim() || "Untitled";
+  const name = noteLabel(useObservable(space.tree), id);
   const place: Place = { kind: "note", space: space.tag, note: id };
   const label = <bdi className="row-label">{name}</bdi>;
   return (

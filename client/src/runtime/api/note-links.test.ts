@@ -10,6 +10,8 @@ import {
   withoutNoteLinks,
   writtenNotes,
 } from "./note-links.ts";
+import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
+import { NoteTree } from "@skein/shared/space/note-tree.ts";
 
 const note = (id: string, title: string, trashed = false) =>
   ({ id: id.repeat(16), title, trashed }) as NoteRow;
@@ -63,6 +65,49 @@ it("words can stand without their links, and links lead to where notes have move
 
 it("offers titles once, and none of the bin", () => {
   expect(titlesOf(notes)).toEqual(["Plans", "Beds new"]);
+});
+
+/** The notes and folders that the paths name. */
+function catalog(...paths: string[]): [NoteRow[], NoteTree] {
+  const all: CatalogNote[] = [];
+  for (const path of paths) {
+    let parent: DocumentId | undefined;
+    for (const [at, title] of path.split("/").entries()) {
+      const id = String(all.length).padStart(16, "0") as DocumentId;
+      const kind = at === path.split("/").length - 1 ? "page" : "folder";
+      all.push({ id, title, kind, parent, createdMs: 0, trashed: title === "Bin" } as CatalogNote);
+      parent = id;
+    }
+  }
+  const tree = new NoteTree(all);
+  const pages = all.filter(({ kind }) => kind === "page");
+  return [
+    pages.map(({ id, title }) => ({ id, title, trashed: tree.is("trashed", id) }) as NoteRow),
+    tree,
+  ];
+}
+
+it.each([
+  ["Orchard/Budget;Greenhouse/Budget;Plan", "Budget (Orchard);Budget (Greenhouse);Plan"],
+  ["Budget;Shed [old]/budget", "Budget (top level);budget (Shed old)"],
+  ["2025/May/Budget;2026/May/Budget", "Budget (2025 / May);Budget (2026 / May)"],
+  ["Shed/Budget;Shed/Budget", "Budget (Shed);Budget (Shed, 2)"],
+  ["A/Budget;B/Budget;Budget (A)", "Budget (A, 2);Budget (B);Budget (A)"],
+  ["Shed/Budget;Bin/Budget", "Budget"],
+])("offers each of %s, and links to the chosen one", (paths, offered) => {
+  const [rows, tree] = catalog(...paths.split(";"));
+  expect(titlesOf(rows, tree).join(";")).toBe(offered);
+  for (const [at, name] of offered.split(";").entries()) {
+    const link = `[${rows[at]?.title}](note:${rows[at]?.id})`;
+    expect(saidNotes(`[[${name}]]`, rows, tree)).toBe(link);
+    expect(writtenNotes(link, rows, tree)).toBe(`[[${name}]]`);
+  }
+});
+
+it("a drafted link still works after the other note with its title is gone", () => {
+  expect(saidNotes("[[Budget (Shed)]]", ...catalog("Shed/Budget"))).toBe(
+    "[Budget](note:0000000000000001)",
+  );
 });
 
 it("an address leads to a note of its own space alone", () => {

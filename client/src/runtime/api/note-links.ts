@@ -9,6 +9,8 @@ import type { NoteRow } from "./notes.ts";
 import type { Space } from "./space.ts";
 import { placeOf } from "../../model/places/place.ts";
 import { notesIn } from "../../model/chat/markdown.ts";
+import { folderPath, labelSuffix } from "../../model/note/note-labels.ts";
+import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 
 /** Conversations have none of their own: those of the space that they belong to are meant. */
 export const spaceOfNotes = (app: App, space: Space): Space =>
@@ -22,11 +24,15 @@ export const plainTitle = ({ title }: NoteRow): string =>
     .slice(0, 200)
     .toWellFormed();
 
-export const titlesOf = (notes: readonly NoteRow[]): string[] => [
-  ...new Set(notes.flatMap((note) => (note.trashed ? [] : plainTitle(note) || []))),
+/** What stands between `[[` and `]]`. With `tree`, notes that share a title have different names. */
+const linkName = (note: NoteRow, tree: NoteTree | undefined): string =>
+  plainTitle(note) && plainTitle(note) + (tree ? labelSuffix(tree, note.id) : "");
+
+export const titlesOf = (notes: readonly NoteRow[], tree?: NoteTree): string[] => [
+  ...new Set(notes.flatMap((note) => (note.trashed ? [] : linkName(note, tree) || []))),
 ];
 
-const written = /\[\[([^\][\n]{1,200})\]\]/gu;
+const written = /\[\[([^\][\n]{1,400})\]\]/gu;
 const said = /\[([^\][\n]{1,500})\]\(note:([0-9a-f]{16})\)/gu;
 
 /**
@@ -60,20 +66,38 @@ function whereLinksAre(
   return replaced((at) => (read.has(ids[at]) ? changes[at] : undefined));
 }
 
+function noteCalled(
+  name: string,
+  notes: readonly NoteRow[],
+  tree: NoteTree | undefined,
+): NoteRow | undefined {
+  const namings = [
+    (note: NoteRow) => linkName(note, tree),
+    plainTitle,
+    // A draft can outlast the other note with that title.
+    (note: NoteRow) => tree && `${plainTitle(note)} (${folderPath(tree, note.id)})`,
+  ];
+  const found = namings.flatMap((nameOf) =>
+    notes.filter((note) => nameOf(note)?.toLowerCase() === name.toLowerCase()),
+  );
+  return found.find(({ trashed }) => !trashed) ?? found[0];
+}
+
 /** What is no title stays as it is written. */
-export const saidNotes = (text: string, notes: readonly NoteRow[]): string =>
+export const saidNotes = (text: string, notes: readonly NoteRow[], tree?: NoteTree): string =>
   whereLinksAre(text, written, (whole, title) => {
-    const isMeant = (note: NoteRow) => plainTitle(note).toLowerCase() === title.toLowerCase();
-    const note = notes.find((each) => !each.trashed && isMeant(each)) ?? notes.find(isMeant);
+    const note = noteCalled(title, notes, tree);
     return note === undefined ? whole : `[${plainTitle(note)}](note:${note.id})`;
   });
 
 /** For who edits the message. A title that several notes have would lead to another one: that link stays. */
-export const writtenNotes = (text: string, notes: readonly NoteRow[]): string =>
+export const writtenNotes = (text: string, notes: readonly NoteRow[], tree?: NoteTree): string =>
   whereLinksAre(text, said, (whole, _title, id) => {
     const note = notes.find((each) => each.id === id);
-    const title = note && `[[${plainTitle(note)}]]`;
-    return title !== undefined && saidNotes(title, notes).endsWith(`(note:${id})`) ? title : whole;
+    const title = note && `[[${linkName(note, tree)}]]`;
+    return title !== undefined && saidNotes(title, notes, tree).endsWith(`(note:${id})`)
+      ? title
+      : whole;
   });
 
 /** With titles alone, as they were when it was written. */

@@ -25,6 +25,8 @@ import { matchingNames } from "../../../model/chat/mentions.ts";
 import type { Roster } from "../../../model/chat/roster.ts";
 import { mentionAddress } from "../../../model/note/mention-address.ts";
 import { NamesakeHint } from "../../chat/member-names.tsx";
+import { labelSuffix } from "../../../model/note/note-labels.ts";
+import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 
 interface Entry {
   readonly key: string;
@@ -204,7 +206,7 @@ function useEntries(
     case undefined:
       return [];
     case "note":
-      return noteEntries(typed, notes, aliases, createNote);
+      return noteEntries(typed, notes, aliases, createNote, space?.tree.get());
     case "tag":
       return tagEntries(typed, notes);
     case "emoji":
@@ -239,28 +241,30 @@ function noteEntries(
   notes: readonly NoteRow[],
   aliases: readonly Alias[],
   createNote: CompletionsProps["createNote"],
+  tree: NoteTree | undefined,
 ): readonly Entry[] {
   const named = notes.flatMap((note) => {
     const title = plainTitle(note);
-    return note.trashed || title === "" ? [] : [{ id: note.id, title }];
+    const label = title + (tree ? labelSuffix(tree, note.id) : "");
+    return note.trashed || title === "" ? [] : [{ id: note.id, title, label }];
   });
-  const found = fitting(named, typed, ({ title }) => title).slice(0, shownMax);
+  const found = fitting(named, typed, ({ label }) => label).slice(0, shownMax);
   const wanted = typed.trim();
   const isThere = named.some(({ title }) => title.toLowerCase() === wanted.toLowerCase());
   return [
-    ...found.map(({ id, title }) => ({
-      ...{ key: id, name: title, icon: <FileText aria-hidden /> },
+    ...found.map(({ id, title, label }) => ({
+      ...{ key: id, name: label, icon: <FileText aria-hidden /> },
       put: (editor: Editor) => name(editor, id, title),
     })),
     ...fitting(aliases, typed, ({ alias }) => alias)
       .slice(0, shownMax)
       .map(({ note, alias }) => {
-        const title = named.find(({ id }) => id === note)?.title ?? alias;
+        const { title = alias, label = alias } = named.find(({ id }) => id === note) ?? {};
         const link = { type: "noteLink", attrs: { note, title, label: alias } };
         return {
           ...{
             key: `${note} ${alias}`,
-            name: `${alias} (${title})`,
+            name: `${alias} (${label})`,
             icon: <FileText aria-hidden />,
           },
           put: (editor: Editor) => void editor.commands.insertContent(link),

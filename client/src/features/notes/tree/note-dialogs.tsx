@@ -17,6 +17,7 @@ import { setOpen } from "./open-folders.ts";
 import { findIn } from "../../../model/search/palette-search.ts";
 import { Form } from "../../../ui/form.tsx";
 import { SubmitAction } from "../../../ui/dialog-actions.tsx";
+import { noteLabel } from "../../../model/note/note-labels.ts";
 import "./note-dialogs.css";
 
 const Picker = later(async () => (await import("../../chat/emoji-picker.tsx")).Picker);
@@ -179,7 +180,7 @@ function targetsFor(tree: NoteTree, note: DocumentId): Target[] {
     const { each, depth } = next;
     if (each.id === note || !tree.isListed(each.id)) continue;
     if (each.kind === "folder") {
-      targets.push({ folder: each.id, label: each.title.trim() || "Untitled", depth });
+      targets.push({ folder: each.id, label: noteLabel(tree, each.id), depth });
     }
     for (const child of tree.childrenOf(each.id).toReversed()) {
       open.push({ each: child, depth: depth + 1 });

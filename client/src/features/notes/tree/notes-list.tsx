@@ -19,6 +19,7 @@ import { NotesMore } from "./notes-more.tsx";
 import { openFolders, setOpen } from "./open-folders.ts";
 import { pathOf, type Place } from "../../../model/places/place.ts";
 import type { ListProps } from "../../common/list-props.ts";
+import { labelSuffix } from "../../../model/note/note-labels.ts";
 
 /** @public */
 export type { ListProps } from "../../common/list-props.ts";
@@ -69,7 +70,12 @@ export function NotesList({ place, heading = false }: ListProps) {
           </div>
           <ul className="row-favourites">
             {favourites.map((note) => (
-              <NoteItem key={note.id} note={note} shown={shown} />
+              <NoteItem
+                key={note.id}
+                note={note}
+                shown={shown}
+                suffix={labelSuffix(tree, note.id)}
+              />
             ))}
           </ul>
         </>
@@ -186,7 +192,14 @@ function Notes({
   );
 }
 
-function NoteItem({ note, shown }: { readonly note: CatalogNote; readonly shown: Shown }) {
+interface NoteItemProps {
+  readonly note: CatalogNote;
+  readonly shown: Shown;
+  /** Follows the title where the note is listed outside its folder. */
+  readonly suffix?: string;
+}
+
+function NoteItem({ note, shown, suffix = "" }: NoteItemProps) {
   const { id, title, kind } = note;
   const { tree, current, open } = shown;
   const isFolder = kind === "folder";
@@ -194,7 +207,7 @@ function NoteItem({ note, shown }: { readonly note: CatalogNote; readonly shown:
   const isExpanded = isFolder ? open.has(id) : tree.childrenOf(id).length > 0;
   return (
     <li data-note={id} data-folder={isFolder || undefined}>
-      <NoteRow note={note} isCurrent={current === id} isExpanded={isExpanded} />
+      <NoteRow note={note} suffix={suffix} isCurrent={current === id} isExpanded={isExpanded} />
       {isExpanded && (
         <ul className="row-inner" aria-label={title.trim() || "Untitled"}>
           {!tree.childrenOf(id).some((child) => tree.isListed(child.id)) ? (
@@ -210,12 +223,13 @@ function NoteItem({ note, shown }: { readonly note: CatalogNote; readonly shown:
 
 interface NoteRowProps {
   readonly note: CatalogNote;
+  readonly suffix: string;
   readonly isCurrent: boolean;
   readonly isExpanded: boolean;
 }
 
 /** Drawn anew only where something of it has changed: there may be hundreds. */
-const NoteRow = memo(function NoteRow({ note, isCurrent, isExpanded }: NoteRowProps) {
+const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: NoteRowProps) {
   const space = useSpace();
   const mayWrite = useMayWrite();
   const [renames, setRenames] = useState(false);
@@ -242,7 +256,9 @@ const NoteRow = memo(function NoteRow({ note, isCurrent, isExpanded }: NoteRowPr
     </span>
   );
   const label = (
-    <bdi className={`row-label${title.trim() === "" ? " row-untitled" : ""}`}>{gestures.name}</bdi>
+    <bdi className={`row-label${title.trim() === "" ? " row-untitled" : ""}`}>
+      {gestures.name + suffix}
+    </bdi>
   );
   const onKeyDown = ({ key }: React.KeyboardEvent) => {
     if (!mayWrite) return;

@@ -8,6 +8,7 @@ import { Menu, type MenuEntry } from "../../../ui/menu.tsx";
 import { useObservable } from "../../../ui/observable.ts";
 import { useNewNote } from "./new-note.ts";
 import { noteSorts, sortWords } from "../../../model/note/note-sort.ts";
+import { noteLabel } from "../../../model/note/note-labels.ts";
 
 export function NotesMore() {
   const space = useSpace();
@@ -41,9 +42,9 @@ export function NotesMore() {
     });
   }
   const made = mayWrite
-    ? templates.map(({ id, title }): MenuEntry => ({
+    ? templates.map(({ id }): MenuEntry => ({
         id,
-        label: `New from “${title.trim() || "Untitled"}”`,
+        label: `New from “${noteLabel(tree, id)}”`,
         icon: <FilePlus2 aria-hidden />,
         onAction: () => makeFrom(id),
       }))

@@ -7,6 +7,7 @@ import { Button } from "../../../ui/button.tsx";
 import { useMayWrite } from "../../common/may-write.ts";
 import { useObservable } from "../../../ui/observable.ts";
 import { rowsAway } from "./rows-away.ts";
+import { noteLabel } from "../../../model/note/note-labels.ts";
 import "./trash-view.css";
 
 const rowsAtOnce = 200;
@@ -16,7 +17,8 @@ export function TrashView() {
   const { go } = useWays();
   const mayWrite = useMayWrite();
   const [countMax, setCountMax] = useState(rowsAtOnce);
-  const rows = rowsAway(useObservable(space.tree), "trashed");
+  const tree = useObservable(space.tree);
+  const rows = rowsAway(tree, "trashed");
   return (
     <>
       <header className="bar">
@@ -30,8 +32,8 @@ export function TrashView() {
           </p>
         ) : (
           <ul>
-            {rows.slice(0, countMax).map(({ note: { id, kind, title }, depth }) => {
-              const name = title.trim() || "Untitled";
+            {rows.slice(0, countMax).map(({ note: { id, kind }, depth }) => {
+              const name = noteLabel(tree, id);
               return (
                 <li
                   key={id}
