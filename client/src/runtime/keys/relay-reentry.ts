@@ -90,8 +90,12 @@ export class RelayReentry {
   async #getIn(taking: Promise<void>): Promise<void> {
     const { core, onAccess } = this.#options;
     await taking;
-    // Others are on their way to it already.
-    if (!this.#isShutOut || !this.#mayPlead || this.shown !== this.#refused) return;
+    if (!this.#isShutOut || !this.#mayPlead) return;
+    if (this.shown !== this.#refused) {
+      // The relay may have refused the newer keys already, and will not report that again.
+      this.#options.onChanged();
+      return;
+    }
     // Keys that the log has brought: the relay asks for newer ones now. Of too many it would find none that it knows.
     const { ahead, certificates, entered = 1 } = core.record.get();
     if (ahead !== undefined && certificates.length - entered < limits.certificatesMax) {

@@ -1,0 +1,30 @@
+import { codes } from "@skein/shared/protocol/codes.ts";
+import { expect, it, vi } from "vitest";
+import { RelayReentry } from "./relay-reentry.ts";
+
+vi.mock("./pleas.ts", () => ({ sealPlea: () => Promise.resolve(Uint8Array.of(1)) }));
+
+it("asks again when newer keys are refused while it waits to retry the older ones", async () => {
+  const refusal = { kind: "refused", relay: "", code: codes.unproven, reason: "keys have changed" };
+  let now = 0;
+  const onAccess = vi.fn<() => void>();
+  const reentry = new RelayReentry({
+    core: {
+      record: { get: () => ({ certificates: [] }) },
+      device: { env: { clock: { now: () => now } } },
+    },
+    onAccess,
+    onDue: () => {},
+    onChanged: () => reentry.seen(refusal),
+  });
+  const shown = vi.spyOn(reentry, "shown", "get").mockReturnValue("older");
+  reentry.seen(refusal);
+  now = 60_000;
+  shown.mockReturnValue("newer");
+  reentry.seen(refusal);
+
+  await reentry.tick(Promise.resolve());
+  expect(reentry.wakeAtMs()).toBe(now);
+  await reentry.tick(Promise.resolve());
+  expect(onAccess).toHaveBeenCalledOnce();
+});
