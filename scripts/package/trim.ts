@@ -1,7 +1,8 @@
 /** Chooses the files of a dependency that the package needs. Paths are relative to the dependency. */
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { readManifest } from "../workspace.ts";
+import { readFileSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { dirname, join, relative } from "node:path";
+import { readManifest, root } from "../workspace.ts";
 
 const automerge = "@automerge/automerge";
 const neverNeeded =
@@ -12,17 +13,41 @@ const unneeded: Readonly<Record<string, RegExp>> = {
   "@aws-sdk": /^dist-(es|types)$/,
   "@photostructure/sqlite": /^(src|scripts|binding\.gyp)$/,
   "@smithy": /^dist-(es|types)$/,
-  "core-js":
-    /^(actual|features|full|proposals|stable|stage|web)$|^modules\/(esnext|web)\.|^es\/(?!(array|array-buffer|iterator|map|object|promise|set)(\/|$))/,
+  bowser: /^bundled\.js$/,
+  diff: /^(dist|libcjs|release-notes\.md)$/,
+  minisearch: /^(src|dist\/(cjs|umd))$/,
   // Headers for compiling a native module, which comes prebuilt.
   "node-addon-api": /\.h$/,
   "markdown-it": /^dist$/,
+  papaparse: /^(player$|ISSUE|PR_)/,
   "y-protocols": /^dist$/,
 };
 /** Only ES modules import these, so their CommonJS builds never load. */
 const importedOnly = /^(@tiptap\/|prosemirror-|lib0$)/;
 
+const polyfills = polyfillPaths();
+
+/** The files of core-js that node20/globals.ts loads, with their folders. */
+function polyfillPaths(): ReadonlySet<string> {
+  const entry = join(root, "scripts/node20/globals.ts");
+  const folder = dirname(createRequire(entry).resolve("core-js/package.json"));
+  const files = new Set([entry]);
+  const paths = new Set(["", "package.json", "LICENSE"]);
+  for (const file of files) {
+    const requires = readFileSync(file, "utf8").matchAll(/require\(["']((?:\.|core-js\/)[^"']*)/g);
+    for (const [, specifier = ""] of requires) {
+      const required = createRequire(file).resolve(specifier);
+      files.add(required);
+      for (let path = relative(folder, required); path !== "."; path = dirname(path)) {
+        paths.add(path.replaceAll("\\", "/"));
+      }
+    }
+  }
+  return paths;
+}
+
 export function isNeeded(name: string, path: string): boolean {
+  if (name === "core-js") return polyfills.has(path);
   // Released declarations name Automerge's types.
   if (/\.[cm]?ts$/.test(path) && name !== automerge) return false;
   if (path.endsWith(".cjs") && importedOnly.test(name)) return false;
