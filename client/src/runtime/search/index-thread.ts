@@ -2,26 +2,11 @@
 import { scriptUrl } from "../../platform/trusted-types.ts";
 // oxlint-disable-next-line import/default -- Vite makes it of the query.
 import workerAddress from "../../worker/search-worker.ts?worker&url";
-import {
-  type Call,
-  carryOut,
-  type FromIndex,
-  type ToIndex,
-  type Verb,
-} from "../../model/search/index-messages.ts";
-import { TextIndex } from "../../model/search/text-index.ts";
+import type { Call, FromIndex, ToIndex, Verb } from "../../model/search/index-messages.ts";
+import { type Answer, IndexHere, type RemoteIndex } from "./local-index.ts";
 
-type Given<Called extends Verb> = Parameters<TextIndex[Called]>;
-type Answer<Called extends Verb> = ReturnType<TextIndex[Called]>;
-
-/** A `TextIndex`, wherever it is. Its methods are carried out in the order in which they are called. */
-export interface RemoteIndex {
-  tell<Called extends Verb>(verb: Called, ...given: Given<Called>): void;
-  /** Fails once the worker has, which takes the index with it. */
-  ask<Called extends Verb>(verb: Called, ...given: Given<Called>): Promise<Answer<Called>>;
-  clear(): void;
-  close(): void;
-}
+/** @public */
+export type { RemoteIndex };
 
 /** One for all indexes: each conversation has an index, and a worker takes megabytes. */
 let thread: IndexThread | undefined;
@@ -104,23 +89,3 @@ class IndexThread {
 }
 
 const ended = (): Error => new Error("the search index has ended");
-
-class IndexHere implements RemoteIndex {
-  #index = new TextIndex();
-
-  tell<Called extends Verb>(verb: Called, ...given: Given<Called>): void {
-    carryOut(this.#index, { verb, given });
-  }
-
-  async ask<Called extends Verb>(verb: Called, ...given: Given<Called>): Promise<Answer<Called>> {
-    return carryOut(this.#index, { verb, given }) as Answer<Called>;
-  }
-
-  clear(): void {
-    this.#index = new TextIndex();
-  }
-
-  close(): void {
-    this.clear();
-  }
-}

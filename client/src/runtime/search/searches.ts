@@ -61,8 +61,12 @@ export class Searches {
 
 /** Not before the space knows its members: whose a message is, and which edits count, goes by them. */
 async function openSearch(core: SpaceCore): Promise<SpaceSearch> {
-  const [{ SpaceSearch: Opened }] = await Promise.all([import("./space-search.ts"), core.ready]);
-  return new Opened(core);
+  const [{ SpaceSearch: Opened }, thread] = await Promise.all([
+    import("./space-search.ts"),
+    "Worker" in globalThis ? import("./index-thread.ts") : undefined,
+    core.ready,
+  ]);
+  return new Opened(core, undefined, thread?.openIndex());
 }
 
 function closeOpened(opening: Promise<SpaceSearch>): void {

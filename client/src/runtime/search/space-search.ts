@@ -11,7 +11,7 @@ import { type AmendedMessage, rewordedAt, signedId } from "@skein/shared/crdt/op
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainWords } from "../../model/chat/markdown.ts";
-import { openIndex } from "./index-thread.ts";
+import { IndexHere, type RemoteIndex } from "./local-index.ts";
 import { foundMax, type TextQuery } from "../../model/search/text-query.ts";
 import { excerptAround, excerptAt, naming } from "../../model/text/words.ts";
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
@@ -37,7 +37,7 @@ const mentionsMax = 100;
 export class SpaceSearch {
   readonly #core: SpaceCore;
   readonly #messagesAtOnce: number;
-  readonly #index = openIndex();
+  readonly #index: RemoteIndex;
   readonly #channels = new Map<DocumentId, ChannelWords>();
   readonly #notes = new Map<DocumentId, NoteWords>();
   readonly #unreadNotes = new Set<DocumentId>();
@@ -50,7 +50,12 @@ export class SpaceSearch {
   #last: Promise<unknown> = Promise.resolve();
   #closed = false;
 
-  constructor(core: SpaceCore, messagesAtOnce = stretchMessages) {
+  constructor(
+    core: SpaceCore,
+    messagesAtOnce = stretchMessages,
+    index: RemoteIndex = new IndexHere(),
+  ) {
+    this.#index = index;
     this.#core = core;
     this.#messagesAtOnce = messagesAtOnce;
     const readAnew = () => this.#afterStep(() => this.#forget());

@@ -1,0 +1,35 @@
+/** A search index in the calling thread. Unlike index-thread.ts, it loads without a bundler. */
+import { carryOut, type Verb } from "../../model/search/index-messages.ts";
+import { TextIndex } from "../../model/search/text-index.ts";
+
+type Given<Called extends Verb> = Parameters<TextIndex[Called]>;
+export type Answer<Called extends Verb> = ReturnType<TextIndex[Called]>;
+
+/** A `TextIndex`, wherever it is. Its methods are carried out in the order in which they are called. */
+export interface RemoteIndex {
+  tell<Called extends Verb>(verb: Called, ...given: Given<Called>): void;
+  /** Fails once the worker has, which takes the index with it. */
+  ask<Called extends Verb>(verb: Called, ...given: Given<Called>): Promise<Answer<Called>>;
+  clear(): void;
+  close(): void;
+}
+
+export class IndexHere implements RemoteIndex {
+  #index = new TextIndex();
+
+  tell<Called extends Verb>(verb: Called, ...given: Given<Called>): void {
+    carryOut(this.#index, { verb, given });
+  }
+
+  async ask<Called extends Verb>(verb: Called, ...given: Given<Called>): Promise<Answer<Called>> {
+    return carryOut(this.#index, { verb, given }) as Answer<Called>;
+  }
+
+  clear(): void {
+    this.#index = new TextIndex();
+  }
+
+  close(): void {
+    this.clear();
+  }
+}
