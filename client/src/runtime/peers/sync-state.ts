@@ -37,6 +37,8 @@ export function syncStateOf(
   );
 }
 
-/** Of a space that was just made, before the leader has taken it to its relay. */
+/** Of a space that was just made, before the leader has taken it to its relay. Refusals concern other spaces. */
 const notYet = (ofDevice: Network): Network =>
-  ofDevice.kind === "connected" ? { kind: "connecting", relay: ofDevice.relay } : ofDevice;
+  ofDevice.kind === "connected" || ofDevice.kind === "refused"
+    ? { kind: "connecting", relay: ofDevice.relay }
+    : ofDevice;
