@@ -6,7 +6,7 @@ import type { OwnIdentity } from "../core/identity.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
 import { OpenSpaces, type OpenSpacesOptions } from "../spaces/open-spaces.ts";
-import type { Entrance } from "../spaces/space-entry.ts";
+import type { Admit, Entrance } from "../spaces/space-entry.ts";
 import type { LiveSpace } from "./space.ts";
 import type { Deferral, Offer } from "../conversations/judge-offer.ts";
 
@@ -33,8 +33,9 @@ export class HeldSpaces extends OpenSpaces<LiveSpace> {
     name: string,
     identity: OwnIdentity,
     more?: Partial<SpaceRecord>,
+    admit?: Admit,
   ): Promise<SpaceCore> {
-    return this.entry.found(kind, name, identity, more);
+    return this.entry.found(kind, name, identity, more, admit);
   }
 
   async enterHandedOver(tag: SpaceTag, entrance: Entrance): Promise<void> {

@@ -84,7 +84,8 @@ export type SpaceAdmission =
   | { readonly kind: "founder"; readonly isRanked?: boolean; readonly others?: readonly MemberId[] }
   /** Somebody else admitted this member by name. */
   | { readonly kind: "named" }
-  | { readonly kind: "joiner"; readonly inviteSeed: Uint8Array };
+  /** `isDone`: another copy has written the first entry, and this one downloads it. */
+  | { readonly kind: "joiner"; readonly inviteSeed: Uint8Array; readonly isDone?: boolean };
 
 export interface OwnLink {
   /** Public key of the invite, in hexadecimal. */

@@ -64,9 +64,9 @@ export class ComingIn implements Sleeper {
   /** Others know who we are, or will as soon as they hear of us. */
   get #isIn(): boolean {
     const { core, desk } = this.#options;
-    const { left, removed } = core.record.get();
+    const { left, removed, admission } = core.record.get();
     if (left === "gone" || left === "away" || removed !== undefined) return true;
-    if (core.mayWrite) return core.isIntroduced;
+    if (core.mayWrite) return core.isIntroduced || ("isDone" in admission && admission.isDone);
     const said = desk.introduction;
     if (said === undefined) return false;
     return left === "leaving" ? hasLeftBy(core, said) : said.lamport > this.#earlierDeparture;

@@ -14,6 +14,9 @@ import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 
 export type Entrance = Omit<SpaceRecord, "replica">;
 
+/** Runs before a new space is stored. If it rejects, the space is not created. */
+export type Admit = (device: Device, record: SpaceRecord) => Promise<void>;
+
 interface EntryHost {
   readonly device: Device;
   readonly records: SpaceRecords;
@@ -60,9 +63,11 @@ export class SpaceEntry {
     name: string,
     identity: OwnIdentity,
     more: Partial<SpaceRecord> = {},
+    admit?: Admit,
   ): Promise<SpaceCore> {
     const { foundSpace } = await loadBeginnings();
     const { tag, record } = await foundSpace(this.#host.device, identity, kind, name);
+    await admit?.(this.#host.device, record);
     return this.#enter(tag, await this.#host.records.add(tag, { ...record, ...more }));
   }
 
