@@ -1,20 +1,17 @@
 /** Notes as Markdown. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { type Content, Element } from "../model/content/content.ts";
+import { tagsMax } from "@skein/shared/space/catalog-view.ts";
+import type { Content } from "../model/content/content.ts";
 import { LiveContent } from "../model/content/live-content.ts";
-import { merge } from "../model/content/merge.ts";
-import { noteMarkdown } from "../model/export/note-markdown.ts";
-import { readMarkdown } from "../model/export/read-markdown.ts";
-import { contentOf, type SavedNode } from "../model/export/space-file.ts";
 import type { Found } from "../model/export/surroundings.ts";
-import { restoreMentions } from "./restore-mentions.ts";
+import { parseFrontMatter } from "../model/import/front-matter.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { checkWritable } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
 import type { Lifetime } from "./lifetime.ts";
 import { checkName, pick } from "./names.ts";
 import type { SkeinSpace } from "./types.ts";
-import { applyEdit } from "../model/content/apply-edit.ts";
+import { editedNote, filesIn, normalizeText, parseNote, printNote, textEdit } from "./note-text.ts";
 import { inTurn } from "./turns.ts";
 
 type Notes = Pick<SkeinSpace, "notes" | "createNote" | "readNote" | "updateNote">;
@@ -55,7 +52,16 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
         checkWritable(space);
         checkName(title);
         const content = parse(markdown, []);
-        const id = await space.createNote(title);
+        const { tags, icon, template, archived, createdMs } = parseFrontMatter(
+          normalizeText(markdown),
+        ).front;
+        const id = await space.catalog.createNote(title, {
+          tags: tags.slice(0, tagsMax),
+          icon,
+          template,
+          archived,
+          createdMs,
+        });
         await withNote(id, (live) => live.put(content, undefined));
         return { id, title };
       }),
@@ -66,23 +72,20 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
           if (isReadOnly) throw new SkeinError("read-only", "Update Skein to edit this note.");
           const text = typeof markdown === "string" ? markdown : markdown(markdownOf(live.content));
           const { content } = live;
-          const names = space.authors().map(({ name }) => name);
-          const next = restoreMentions(content, edited(content, text, base), names);
-          live.put(next, undefined, { movesLines: true });
+          const next = editedNote(content, {
+            given: parse(text, content),
+            base: base === undefined ? undefined : parse(base, content),
+            roundTrip: (each) => parse(markdownOf(each), content),
+            memberNames: space.authors().map(({ name }) => name),
+          });
+          live.put(next, undefined, textEdit);
         });
       }),
   };
 }
 
-function edited(content: Content, markdown: string, base: string | undefined): Content {
-  const current = parse(markdownOf(content), content);
-  const given = parse(markdown, content);
-  const wanted = base === undefined ? given : merge(parse(base, content), given, current);
-  return applyEdit(content, current, wanted);
-}
-
 const markdownOf = (content: Content): string =>
-  noteMarkdown("", content, { note: (id) => `note:${id}`, file: fileAddress });
+  printNote(content, { note: (id) => `note:${id}`, file: fileAddress });
 
 const fileAddress = (id: unknown): string => `files/${String(id)}`;
 
@@ -94,19 +97,11 @@ function parse(markdown: string, note: Content): Content {
       `A note must be a string of at most ${markdownBytesMax / 1e6} MB.`,
     );
   }
-  const files = new Map(filesIn(note));
-  const doc = readMarkdown(markdown.replace(/^\uFEFF/, ""), {
-    find: (address) => files.get(address),
-  });
-  return contentOf((doc.toJSON() as SavedNode).content ?? []);
-}
-
-function* filesIn(content: Content): Generator<[string, Found]> {
-  for (const piece of content) {
-    if (!(piece instanceof Element)) continue;
-    const { attributes } = piece;
-    if (piece.name === "file")
-      yield [fileAddress(attributes["file"]), { kind: "file", file: attributes } as Found];
-    else yield* filesIn(piece.children);
-  }
+  const files = new Map(
+    filesIn(note).map(({ attributes: file }) => [
+      fileAddress(file["file"]),
+      { kind: "file", file } as Found,
+    ]),
+  );
+  return parseNote(markdown, { find: (address) => files.get(address) });
 }

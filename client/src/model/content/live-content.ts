@@ -51,7 +51,8 @@ export class LiveContent {
 
   /** Must not be called in a transaction that has changed it. */
   put(content: Content, origin: unknown, options?: WriteOptions): void {
-    if (options?.movesLines) this.put(rewordedInPlace(this.content, content), origin);
+    if (options?.movesLines)
+      this.put(rewordedInPlace(this.content, content), origin, { ...options, movesLines: false });
     if (isSame(this.content, content)) return;
     const { doc } = this.#fragment;
     if (doc === null) throw new Error("a fragment without its document");

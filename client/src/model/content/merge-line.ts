@@ -184,6 +184,9 @@ function mergeLetters(
   const [before = [], own = [], others = []] = [base, mine, theirs].map((words) =>
     words.flatMap(({ runs }) => runs),
   );
+  // Digits from both would make a number that nobody wrote.
+  if ([mine, theirs].every((words) => words.some(({ key }) => /^\p{N}/u.test(key))))
+    return undefined;
   const here = typedInto(lettersIn(before), lettersIn(own));
   const there = typedInto(lettersIn(before), lettersIn(others));
   if (here === undefined || there === undefined) return undefined;

@@ -2,6 +2,7 @@
 import type { Origins, Shape } from "@skein/shared/note/reshape-table.ts";
 import { placeCells, type Placed } from "@skein/shared/note/table-areas.ts";
 import { type Content, Element, type Piece } from "./content.ts";
+import { hunksOf } from "./hunks.ts";
 import { placesOf, wordsIn } from "./places.ts";
 
 export const emptyCellContent: Content = [new Element("paragraph", {}, [])];
@@ -103,6 +104,17 @@ export function mergeTable(
   });
 }
 
+/** Whether two new rows or columns are one, which they may have filled in further. */
+function isAddedByBoth(mine: Piece | undefined, theirs: Piece | undefined): boolean {
+  if (!(mine instanceof Element && theirs instanceof Element)) return false;
+  if (mine.isBlank || theirs.isBlank) return mine.key === theirs.key;
+  const [head] = mine.children as Element[];
+  if (mine.name === "column" && head?.name === "tableHeader" && !head.isBlank)
+    return head.key === theirs.children[0]?.key;
+  const filled = ({ children }: Element): Content => children.filter(({ isBlank }) => !isBlank);
+  return hunksOf(filled(mine), filled(theirs)).every(({ from, to }) => from === to);
+}
+
 /** The rows, or the columns, that either side has, in order. What both added alike counts once. */
 function united(
   own: Origins,
@@ -115,7 +127,12 @@ function united(
     // New ones sort first.
     const a = i < own.length ? (own[i] ?? -1) : Infinity;
     const b = k < others.length ? (others[k] ?? -1) : Infinity;
-    if (a === b && (a >= 0 || mine[i]?.key === theirs[k]?.key)) all.push([own[i], i++, k++]);
+    if (a === b && (a >= 0 || isAddedByBoth(mine[i], theirs[k]))) all.push([own[i], i++, k++]);
+    else if (
+      a === b &&
+      theirs.some((each, at) => at > k && others[at] === undefined && isAddedByBoth(mine[i], each))
+    )
+      all.push([undefined, undefined, k++]);
     else if (a <= b) all.push([own[i], i++, undefined]);
     else all.push([others[k], undefined, k++]);
   }

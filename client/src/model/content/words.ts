@@ -7,7 +7,7 @@ export interface Word {
 }
 
 /**
- * Spaces, a letter of writing without spaces, a word, an emoji with all that belongs to it, or any other
+ * Spaces, a letter of writing without spaces, a word or number, an emoji with all that belongs to it, or any other
  * character. `Intl.Segmenter` knows more of words, but V8's takes time by the square of the text: a minute for
  * half a megabyte.
  */
@@ -15,7 +15,7 @@ const word = new RegExp(
   [
     String.raw`\s+`,
     String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]\p{M}*`,
-    String.raw`[\p{L}\p{N}_][\p{L}\p{N}\p{M}_]*`,
+    String.raw`[\p{L}\p{N}_][\p{L}\p{N}\p{M}_]*(?:(?<=\d)[.,:/'\-]\d\w*)*`,
     String.raw`\p{ExtPict}(?:\p{M}|\p{EMod}|\u200D\p{ExtPict})*`,
     ".",
   ].join("|"),

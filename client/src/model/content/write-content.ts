@@ -10,6 +10,7 @@ import { MovedLines } from "./moved-lines.ts";
 import { MovedTasks } from "./moved-tasks.ts";
 import { placesOf } from "./places.ts";
 import { shapeOf } from "./tables.ts";
+import { replacesLoneNumber } from "./word-edits.ts";
 import { changesOf, writeText } from "./write-text.ts";
 
 /** A child of a Yjs type, and what it says. */
@@ -22,6 +23,13 @@ export interface Part {
 export interface WriteOptions {
   /** Refer to converted and moved text instead of copying it. The content must follow the note schema. */
   readonly movesLines?: boolean;
+  /** Replace a changed word or number as a whole. */
+  readonly wholeWords?: boolean;
+}
+
+interface Writer {
+  readonly partsOf: (type: Y.XmlFragment) => readonly Part[];
+  readonly wholeWords: boolean;
 }
 
 /** @param partsOf What stands in a type now, in order; what it leaves out stays as it is. */
@@ -29,31 +37,35 @@ export function writeContent(
   parent: Y.XmlFragment,
   content: Content,
   partsOf: (type: Y.XmlFragment) => readonly Part[],
-  { movesLines = false }: WriteOptions = {},
+  { movesLines = false, wholeWords = false }: WriteOptions = {},
 ): void {
+  const writer = { partsOf, wholeWords };
   // Only a note can move blocks.
-  if (arrangementOf(parent) === undefined) return writeChildren(parent, content, partsOf);
+  if (arrangementOf(parent) === undefined) return writeChildren(parent, content, writer);
   const tasks = movesLines
     ? new MovedLines(parent, content, partsOf)
     : new MovedTasks(parent, content, partsOf);
   parent.doc?.transact((transaction) => {
-    writeChildren(parent, content, partsOf, tasks);
-    tasks.finish(transaction, (part, now) => change([part], part.piece, now, partsOf, tasks));
+    writeChildren(parent, content, writer, tasks);
+    tasks.finish(transaction, (part, now) => change([part], part.piece, now, writer, tasks));
   });
 }
 
 function writeChildren(
   parent: Y.XmlFragment,
   content: Content,
-  partsOf: (type: Y.XmlFragment) => readonly Part[],
+  writer: Writer,
   tasks?: MovedTasks<Part>,
 ): void {
-  const groups = groupsOf(partsOf(parent));
+  const groups = groupsOf(writer.partsOf(parent));
   const before = groups.map(({ piece }) => piece);
   const places = placesOf(
     before,
     content,
-    (a, b) => isOneType(a, b) && tasks?.mayPair(a, b) !== false,
+    (a, b) =>
+      isOneType(a, b) &&
+      tasks?.mayPair(a, b) !== false &&
+      !(writer.wholeWords && replacesLoneNumber(a, b)),
   );
   const insert = (index: number, from: number, to: number): void => {
     if (from < to)
@@ -69,14 +81,14 @@ function writeChildren(
     const now = content[place];
     if (now === undefined) {
       // A line's text stays, without its letters: somebody may be writing in it.
-      if (piece instanceof Text) change(parts, piece, new Text([]), partsOf);
+      if (piece instanceof Text) change(parts, piece, new Text([]), writer);
       else if (tasks) for (const part of parts) tasks.deleteLater(part);
       else for (const { index } of parts) parent.delete(index, 1);
       continue;
     }
     insert((parts.at(-1)?.index ?? 0) + 1, place + 1, next);
     next = place;
-    if (now.key !== piece.key) change(parts, piece, now, partsOf, tasks);
+    if (now.key !== piece.key) change(parts, piece, now, writer, tasks);
   }
   insert(0, 0, next);
 }
@@ -85,7 +97,7 @@ function change(
   parts: readonly Part[],
   piece: Piece,
   now: Piece,
-  partsOf: (type: Y.XmlFragment) => readonly Part[],
+  writer: Writer,
   tasks?: MovedTasks<Part>,
 ): void {
   const types = parts.map(({ type }) => type);
@@ -94,6 +106,7 @@ function change(
       types.filter((type) => type instanceof Y.XmlText),
       piece,
       now,
+      writer.wholeWords,
     );
   }
   const [type] = types;
@@ -102,29 +115,24 @@ function change(
     if (value === null) type.removeAttribute(name);
     else type.setAttribute(name, value as string);
   }
-  if (now.name !== "table") writeChildren(type, now.children, partsOf, tasks);
-  else if (!writeTable(type, piece, now, partsOf)) writeChildren(type, now.children, partsOf);
+  if (now.name !== "table") writeChildren(type, now.children, writer, tasks);
+  else if (!writeTable(type, piece, now, writer)) writeChildren(type, now.children, writer);
 }
 
 /** False unless `table` is a well-formed table of a note. */
-function writeTable(
-  table: Y.XmlElement,
-  piece: Element,
-  now: Element,
-  partsOf: (type: Y.XmlFragment) => readonly Part[],
-): boolean {
+function writeTable(table: Y.XmlElement, piece: Element, now: Element, writer: Writer): boolean {
   const layout = tableLayoutOf(table);
   const shape = layout && shapeOf(piece.children, now.children);
   if (layout === undefined || shape === undefined) return false;
   const pieces = new Map<unknown, Piece>(
-    layout.rows.flatMap((row) => partsOf(row)).map((part) => [part.type, part.piece]),
+    layout.rows.flatMap((row) => writer.partsOf(row)).map((part) => [part.type, part.piece]),
   );
   const { cells, drop, keep } = reshapeTable(layout, shape);
   for (const { cell, type, before } of cells) {
     const was = pieces.get(before) as Element | undefined;
     if (was?.key === cell.key) continue;
     writeCellAttributes(type, changesOf(was?.attributes ?? {}, cell.attributes));
-    writeChildren(type, cell.children, partsOf);
+    writeChildren(type, cell.children, writer);
   }
   drop();
   keep();

@@ -2,15 +2,30 @@
 import type * as Y from "yjs";
 import { type Attributes, isEqual, lettersIn, type Run, sliced, type Text } from "./content.ts";
 import { type Hunk, hunksOf } from "./hunks.ts";
-import { inCommon, type Word, wordsOf } from "./words.ts";
+import { startsOf, wordEdits } from "./word-edits.ts";
+import { inCommon, wordsOf } from "./words.ts";
 
 /** @param types Hold `before`, one after the other. */
-export function writeText(types: readonly Y.XmlText[], before: Text, now: Text): void {
-  const edits = editsOf(lettersIn(before.runs), lettersIn(now.runs));
+export function writeText(
+  types: readonly Y.XmlText[],
+  before: Text,
+  now: Text,
+  wholeWords = false,
+): void {
+  const old = lettersIn(before.runs);
+  const edits = (wholeWords ? wordEdits : editsOf)(old, lettersIn(now.runs));
+  const remove = (from: number, to: number): void =>
+    within(types, from, to, (type, start, length) => type.delete(start, length));
   // From the end on: so the places before stay what they are.
   for (const { from, to, at, until } of edits.toReversed()) {
-    within(types, from, to, (type, start, length) => type.delete(start, length));
-    insert(types, from, sliced(now.runs, at, until));
+    // A new word goes inside the old one, so that concurrent text before and after it keeps its side.
+    const [first = ""] = wholeWords && at < until ? old.slice(from, to) : "";
+    const inside = from + first.length;
+    if (first === "") remove(from, to);
+    insert(types, inside, sliced(now.runs, at, until));
+    if (first === "") continue;
+    remove(inside + until - at, to + until - at);
+    remove(from, inside);
   }
   let [from, at] = [0, 0];
   const { length } = lettersIn(now.runs);
@@ -52,12 +67,6 @@ function editsOf(before: string, now: string): readonly Hunk[] {
       ...{ at: at + same.start, until: until - same.end },
     };
   });
-}
-
-/** Where each begins, and where the last one ends. */
-function startsOf(words: readonly Word[], start: number): readonly number[] {
-  let at = start;
-  return [start, ...words.map(({ key }) => (at += key.length))];
 }
 
 /** The stretches in which neither text changes its marks, of two with the same letters. */

@@ -1,0 +1,125 @@
+import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
+import { defineNote, noteContent } from "@skein/shared/note/note-schema.ts";
+import { expect, it } from "vitest";
+import * as Y from "yjs";
+import { type Content, Element, plainText, Text } from "../model/content/content.ts";
+import { LiveContent } from "../model/content/live-content.ts";
+import { editedNote, mapElements, parseNote, printNote, textEdit } from "./note-text.ts";
+
+const parse = (text: string) => parseNote(text, { find: () => undefined });
+const print = (content: Content) => printNote(content, { note: String, file: String });
+const edited = (content: Content, text: string, base: string) =>
+  editedNote(content, {
+    given: parse(text),
+    base: parse(base),
+    roundTrip: (each) => parse(print(each)),
+    memberNames: [],
+  });
+
+function device(clientID: number) {
+  const doc = Object.assign(newDocument(), { clientID });
+  defineNote(doc);
+  const live = new LiveContent(noteContent(doc));
+  const update = (text: string, base = print(live.content)) => {
+    live.put(edited(live.content, text, base), undefined, textEdit);
+    return print(live.content);
+  };
+  return { doc, live, update };
+}
+
+function offline(base: string, mine: string, theirs: string) {
+  const [a, b] = [device(1), device(2)];
+  a.update(base);
+  Y.applyUpdate(b.doc, Y.encodeStateAsUpdate(a.doc));
+  a.update(mine);
+  b.update(theirs);
+  Y.applyUpdate(a.doc, Y.encodeStateAsUpdate(b.doc));
+  return print(a.live.content);
+}
+
+const withBase = (base: string, mine: string, theirs: string) =>
+  print(edited(parse(theirs), mine, base));
+const table = (head: string, ...rows: string[]) =>
+  [head, head.replaceAll(/[^,]+/g, "---"), ...rows]
+    .map((row) => `| ${row.replaceAll(",", " | ")} |\n`)
+    .join("");
+
+it.each([
+  "---\nzip: 01234 # as typed\ntags: [a]\n---\n\nText\n",
+  "---\na: b\n---\n",
+  "***\n\n# Slide\n\n---\n",
+])("reads back %j", (text) => expect(device(1).update(text)).toBe(text));
+
+it.each([
+  [table("a,b,c", "1,2,3"), table("a,b", "1,2")],
+  [table("a,b,c", "1,2,3"), table("a,b", "1,2", "4,5")],
+  [table("a,c,b", "1,,2"), table("a,b", "1,7", "4,5")],
+  [table("a,b,c", "1,2,3"), table("a,b,d", "1,2,4")],
+  [table("a,b", "1,2", "4,5"), table("a,c,b", "1,3,2")],
+  [table("a,b,c", "1,2,3", "x,y,z"), table("a,b", "1,2", "4,5")],
+  [table("a,b,c", "1,9,3"), table("a,b", "1,8")],
+])("a repeated update to %j changes nothing in %j", (mine, theirs) => {
+  const { update } = device(1);
+  update(theirs);
+  const first = update(mine, table("a,b", "1,2"));
+  expect(update(mine, table("a,b", "1,2"))).toBe(first);
+});
+
+it.each([
+  ["100", "200", "105"],
+  ["100", "2100", "1005"],
+  ["1,000.50", "2,000.50", "1,000.75"],
+  ["2026-01-05", "2026-02-05", "2026-01-09"],
+])("keeps both replacements of %s whole", (...values) => {
+  for (const line of ["Pay N now", "Total: $N.", "N boards", "N", "- N", table("a,b", "x,N")]) {
+    const [base = "", mine = "", theirs = ""] = values.map((value) => line.replace("N", value));
+    for (const merged of [offline(base, mine, theirs), withBase(base, mine, theirs)])
+      expect(merged.match(/\d[\d,.-]*\d/g)?.toSorted()).toEqual(values.slice(1).toSorted());
+  }
+});
+
+it("merges a new number with words added around it", () => {
+  expect(offline("Pay 100 now", "Pay 200 now", "Pay about 100 euros now")).toBe(
+    "Pay about 200 euros now\n",
+  );
+});
+
+const moves = [
+  ["a paragraph", "buy oak\n\nb\n\nc\n", "b\n\nc\n\nbuy oak\n"],
+  ["a converted paragraph", "buy oak\n\nb\n", "b\n\n- buy oak\n"],
+  ["an indented item", "- a\n- buy oak\n- c\n", "- a\n  - buy oak\n- c\n"],
+  ["a duplicate", "buy oak\n\nb\n\nc\n\nd\n\nbuy oak\n", "b\n\nc\n\nbuy oak\n\nd\n\nbuy oak\n"],
+  ["a row", table("a,b", "buy oak,x", "c,d", "e,f"), table("a,b", "c,d", "e,f", "buy oak,x")],
+  ["a table", `${table("a,b", "buy oak,x")}\nc\n\nd\n`, `c\n\nd\n\n${table("a,b", "buy oak,x")}`],
+];
+const typed = (text: string) => text.replace("oak", "oak today");
+
+it.each(moves)("an edit follows %s that the other side moved", (_, base, moved) => {
+  expect(withBase(base, moved, typed(base))).toBe(typed(moved));
+  expect(withBase(base, typed(base), moved)).toBe(typed(moved));
+});
+
+it.each([
+  ...moves,
+  ["a rewritten paragraph", "buy oak\n\nb\n\nc\n", "b\n\nc\n\nsell all the oak\n"],
+  ["a column", table("a,b,c", "buy oak,x,y"), table("b,c,a", "x,y,buy oak")],
+])("text typed in %s survives its concurrent move, once", (_, base, moved) => {
+  for (const merge of [offline, withBase])
+    expect(merge(base, moved, typed(base)).match(/today/g)).toHaveLength(1);
+});
+
+it("keeps the space and the empty paragraph that someone has just typed", () => {
+  const content = [
+    new Element("paragraph", {}, [new Text([{ text: "buy oak ", marks: {} }])]),
+    new Element("paragraph", {}, []),
+  ];
+  expect(plainText(edited(content, "sell oak", "buy oak"))).toBe("sell oak \n");
+});
+
+it("keeps the column widths of a moved table", () => {
+  const base = `${table("a", "b")}\nc\n\nd\n`;
+  const content = mapElements(parse(base), ({ name, attributes }) =>
+    name === "tableCell" ? { ...attributes, colwidth: [90] } : attributes,
+  );
+  expect(edited(content, `c\n\nd\n\n${table("a", "b")}`, base)[2]).toEqual(content[0]);
+});

@@ -1,0 +1,85 @@
+/** A note as editable Markdown with front matter. Shared by `updateNote` and `skein sync`. */
+import { applyEdit } from "../model/content/apply-edit.ts";
+import { type Content, Element, type Piece, plainText } from "../model/content/content.ts";
+import { mergeWithMoves } from "../model/content/merge-moves.ts";
+import type { WriteOptions } from "../model/content/write-content.ts";
+import { type Addresses, noteMarkdown } from "../model/export/note-markdown.ts";
+import { readMarkdown } from "../model/export/read-markdown.ts";
+import { contentOf, type SavedNode } from "../model/export/space-file.ts";
+import type { Surroundings } from "../model/export/surroundings.ts";
+import { propertiesOf } from "../model/import/foreign-text.ts";
+import { parseFrontMatter } from "../model/import/front-matter.ts";
+import { propertiesLanguage } from "../model/note/source-syntax.ts";
+import { restoreMentions } from "./restore-mentions.ts";
+
+export const textEdit: WriteOptions = { movesLines: true, wholeWords: true };
+
+export const normalizeText = (text: string): string =>
+  text.replace(/^\uFEFF/u, "").replaceAll(/\r\n?/gu, "\n");
+
+export function parseNote(text: string, surroundings: Surroundings): Content {
+  const { front, body } = parseFrontMatter(normalizeText(text));
+  const { content = [] } = readMarkdown(body, surroundings).toJSON() as SavedNode;
+  return mapElements(
+    contentOf([...propertiesOf(front, surroundings), ...content]),
+    // Stored notes have no null attributes, and blocks are compared with theirs.
+    ({ attributes }) =>
+      Object.fromEntries(Object.entries(attributes).filter(([, value]) => value !== null)),
+  );
+}
+
+export function printNote(content: Content, addresses: Addresses): string {
+  const [first, ...others] = content;
+  if (first instanceof Element && first.attributes["language"] === propertiesLanguage) {
+    const yaml = plainText(first.children);
+    const head = `---\n${yaml}\n---\n`;
+    // Properties that would not be read back as such stay a code block.
+    if (parseFrontMatter(head).front.yaml === yaml) {
+      const body = noteMarkdown("", others, addresses);
+      return body === "\n" ? head : `${head}\n${body}`;
+    }
+  }
+  const text = noteMarkdown("", content, addresses);
+  // A leading rule must not open front matter.
+  return parseFrontMatter(text).body === text ? text : text.replace("---", "***");
+}
+
+export interface NoteEdit {
+  readonly given: Content;
+  /** What `given` was edited from. Default: the current content. */
+  readonly base: Content | undefined;
+  /** Prints content and parses it again. */
+  readonly roundTrip: (content: Content) => Content;
+  readonly memberNames: readonly string[];
+}
+
+/** Keeps what others changed since the base, and what Markdown cannot express. */
+export function editedNote(content: Content, edit: NoteEdit): Content {
+  const { given, base, roundTrip, memberNames } = edit;
+  const current = roundTrip(content);
+  // All three take the same trip, or its losses would look like someone's edits.
+  const wanted = base ? mergeWithMoves(roundTrip(base), roundTrip(given), current) : given;
+  // Markdown omits the empty last paragraph, in which someone may be about to type.
+  const end = content.findLastIndex((piece) => !isEmptyLine(piece)) + 1 || content.length;
+  const next = [...applyEdit(content.slice(0, end), current, wanted), ...content.slice(end)];
+  return restoreMentions(content, next, memberNames);
+}
+
+export const isEmptyLine = (piece: Piece): boolean =>
+  piece instanceof Element && piece.name === "paragraph" && piece.children.length === 0;
+
+export const mapElements = (
+  content: Content,
+  attributesOf: (element: Element) => Element["attributes"],
+): Content =>
+  content.map((piece) =>
+    piece instanceof Element
+      ? new Element(piece.name, attributesOf(piece), mapElements(piece.children, attributesOf))
+      : piece,
+  );
+
+export const filesIn = (content: Content): Element[] =>
+  content.flatMap((piece) => {
+    if (!(piece instanceof Element)) return [];
+    return piece.name === "file" ? [piece] : filesIn(piece.children);
+  });
