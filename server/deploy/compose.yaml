@@ -42,6 +42,7 @@ x-relay:
     # Listed so that they can also come from the shell or from `docker compose --env-file`.
     SKEIN_DATABASE_URL_FILE:
     SKEIN_REDIS_URL_FILE:
+    SKEIN_REDIS_CLUSTER:
     SKEIN_S3_BUCKET:
     SKEIN_S3_ENDPOINT:
     SKEIN_S3_ACCESS_KEY_ID:

@@ -15,6 +15,7 @@ import { type Config, help, readConfig } from "./base/config.ts";
 import { tuneGc } from "./base/gc.ts";
 import { relayLimits } from "./limits/limits.ts";
 import { type Log, openLog } from "./base/log.ts";
+import { splitRedisUrls } from "./base/redis-urls.ts";
 import { memoryRate, type NewRate } from "./limits/rate.ts";
 import { type RunningRelay, serve } from "./serve.ts";
 import type { PostgresStore } from "./store/postgres.ts";
@@ -151,9 +152,10 @@ async function expiryJobs(config: Config, registry: Registry, log: Log): Promise
 
 /** What a fleet shares through Redis. One that is not there is waited for by the bus alone. */
 async function openBus(
-  { redisUrl: url }: Config,
+  { redisUrl, isRedisCluster }: Config,
   log: Log,
 ): Promise<{ bus: Bus; newRate: NewRate; metrics: readonly Metric[] }> {
+  const [url, ...otherUrls] = redisUrl === undefined ? [] : splitRedisUrls(redisUrl);
   if (url === undefined) {
     return { bus: new MemoryBusHub().connect(), newRate: memoryRate, metrics: [] };
   }
@@ -161,7 +163,8 @@ async function openBus(
     import("./bus/redis.ts"),
     import("./limits/fleet-rates.ts"),
   ]);
-  const bus = new RedisBus({ url, limits: relayLimits, log });
+  const cluster = isRedisCluster ? { otherUrls } : undefined;
+  const bus = new RedisBus({ url, cluster, limits: relayLimits, log });
   const newRate = fleetRates(bus.scripts, () => systemEnv.clock.now());
   return { bus, newRate, metrics: bus.metrics };
 }

@@ -3,7 +3,7 @@
  * PostgreSQL and Redis, all on loopback. Prints the address, and ends all of it at Ctrl+C. A relay that
  * is killed is started again, as a service manager would.
  *
- *   pnpm cluster [--port 8787] [--by-space]
+ *   pnpm cluster [--port 8787] [--by-space] [--shards 3]
  */
 import { parseArgs } from "node:util";
 import { Fleet } from "../support/fleet.ts";
@@ -26,12 +26,18 @@ async function main(): Promise<number> {
   const { values } = parseArgs({
     options: {
       port: { type: "string", default: "8787" },
+      shards: { type: "string", default: "1" },
       "by-space": { type: "boolean", default: false },
     },
   });
   const port = Number(values.port);
   if (!Number.isInteger(port) || port < 1 || port > 65_535) {
     complain(`--port ${values.port} is no port. For example --port 9000`);
+    return 2;
+  }
+  const shards = Number(values.shards);
+  if (!Number.isInteger(shards) || shards < 1 || shards > 16) {
+    complain(`--shards ${values.shards} is not a number from 1 to 16. For example --shards 3`);
     return 2;
   }
   if (!(await isFree(port))) {
@@ -50,7 +56,7 @@ async function main(): Promise<number> {
     return 1;
   }
   const told = signalled();
-  const fleet = await Fleet.start({ port, bySpace: values["by-space"] }).catch(asError);
+  const fleet = await Fleet.start({ port, shards, bySpace: values["by-space"] }).catch(asError);
   if (fleet instanceof Error) {
     if (await Promise.race([told, pause(0)])) return 0;
     complain(`The fleet did not start: ${fleet.message}`);
@@ -61,12 +67,19 @@ async function main(): Promise<number> {
     say(`HAProxy tells how it is at ${fleet.haproxy.address}`);
     const pids = (): string => fleet.relays.map(({ pid }) => pid).join(", ");
     say(`Its relays are the processes ${pids()}: kill -9 one of them, and nobody should notice.`);
+    const shardPids = (): string => fleet.shards.map(({ pid }) => pid).join(", ");
+    if (shards > 1) say(`Its Redis shards are the processes ${shardPids()}, at ${fleet.redis.url}`);
     say("Ctrl+C ends all of it; what was written here is gone then.");
     while (!(await Promise.race([told, pause(500)]))) {
       for (const relay of fleet.relays) {
         if (!relay.hasEnded) continue;
         await relay.start();
         say(`A relay had ended and was started again; they are ${pids()} now.`);
+      }
+      for (const shard of fleet.shards) {
+        if (!shard.hasEnded) continue;
+        await shard.start();
+        say(`Redis had ended and was started again as process ${shard.pid}.`);
       }
     }
   } finally {

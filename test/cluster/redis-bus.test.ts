@@ -1,37 +1,85 @@
 /** The bus of a fleet on a real Redis: what every bus promises, and what comes when Redis does not. */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { spaceTag } from "@skein/shared/id/id.ts";
+import { type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
 import { busContract } from "../../server/src/bus/bus.contract.ts";
-import { RedisBus } from "../../server/src/bus/redis.ts";
+import { RedisBus, type RedisBusOptions } from "../../server/src/bus/redis.ts";
 import { type RelayLimits, relayLimits } from "../../server/src/limits/limits.ts";
 import { openLog } from "../../server/src/base/log.ts";
 import { FaultProxy } from "../support/fault-proxy.ts";
 import { freePort } from "../support/free-port.ts";
 import { RedisServer } from "../support/redis.ts";
+import { RedisCluster } from "../support/redis-cluster.ts";
+import { shardOf, spaceOnEachShard } from "./shards.ts";
 
-let redis: RedisServer;
-beforeAll(async () => (redis = await RedisServer.start()));
-afterAll(() => redis.dispose());
+const space = spaceTag(new Uint8Array(16).fill(0xa0));
 
-function connect(changes: Partial<RelayLimits> = {}, url = redis.url): RedisBus {
-  return new RedisBus({ url, limits: { ...relayLimits, ...changes }, log: openLog("silent") });
+let single: RedisServer;
+let cluster: RedisCluster;
+beforeAll(async () => {
+  single = await RedisServer.start();
+  cluster = await RedisCluster.start();
+}, 60_000);
+afterAll(() => Promise.all([single.dispose(), cluster.dispose()]));
+
+interface Topology {
+  readonly name: string;
+  /** The server that carries `space`. */
+  readonly server: () => RedisServer;
+  /** Options that reach that server at the given port. */
+  readonly through: (port: number) => Pick<RedisBusOptions, "url" | "cluster">;
 }
 
-const marks = spaceTag(new Uint8Array(16).fill(0xee));
+const topologies: readonly Topology[] = [
+  {
+    name: "Redis",
+    server: () => single,
+    through: (port) => ({ url: `redis://127.0.0.1:${port}` }),
+  },
+  {
+    name: "Redis Cluster",
+    server: () => shardOf(cluster, space),
+    through(port) {
+      const { url } = shardOf(cluster, space);
+      const mapAddress = (address: string) =>
+        url.endsWith(address) ? `127.0.0.1:${port}` : address;
+      return { url, cluster: { mapAddress } };
+    },
+  },
+];
 
-/** Relays on one Redis, each of which hears a channel of marks that nothing else is published in. */
+function connect(
+  { server, through }: Topology,
+  changes: Partial<RelayLimits> = {},
+  port = server().port,
+): RedisBus {
+  return new RedisBus({
+    ...through(port),
+    limits: { ...relayLimits, ...changes },
+    log: openLog("silent"),
+  });
+}
+
+/** Relays that each hear a channel of marks on every shard, in which nothing else is published. */
 class Relays {
   readonly #open = new Map<RedisBus, { heard: number }>();
+  readonly #marks = spaceOnEachShard(cluster);
+  readonly #topology: Topology;
   #round = 0;
 
+  constructor(topology: Topology) {
+    this.#topology = topology;
+  }
+
   async connect(): Promise<RedisBus> {
-    const bus = connect();
+    const bus = connect(this.#topology);
     const marksHeard = { heard: 0 };
-    bus.subscribe(
-      marks,
-      ([round]) => void (round === this.#round && marksHeard.heard++),
-      () => {},
-    );
+    for (const marks of this.#marks) {
+      bus.subscribe(
+        marks,
+        ([round]) => void (round === this.#round && marksHeard.heard++),
+        () => {},
+      );
+    }
     this.#open.set(bus, marksHeard);
     const close = bus.close.bind(bus);
     bus.close = () => {
@@ -46,11 +94,16 @@ class Relays {
   async settle(): Promise<void> {
     const buses = [...this.#open.keys()];
     // Behind everything that has been asked of Redis so far.
-    await Promise.all(buses.map((bus) => subscribed(bus)));
+    for (const unused of spaceOnEachShard(cluster)) {
+      await Promise.all(buses.map((bus) => subscribed(bus, unused)));
+    }
     this.#round = (this.#round + 1) % 256;
     for (const marksHeard of this.#open.values()) marksHeard.heard = 0;
-    for (const bus of buses) bus.publish(marks, Uint8Array.of(this.#round));
-    await until(() => [...this.#open.values()].every(({ heard }) => heard === buses.length - 1));
+    for (const bus of buses) {
+      for (const marks of this.#marks) bus.publish(marks, Uint8Array.of(this.#round));
+    }
+    const expected = (buses.length - 1) * this.#marks.length;
+    await until(() => [...this.#open.values()].every(({ heard }) => heard === expected));
   }
 
   async dispose(): Promise<void> {
@@ -58,9 +111,9 @@ class Relays {
   }
 }
 
-async function subscribed(bus: RedisBus): Promise<void> {
+async function subscribed(bus: RedisBus, unused: SpaceTag): Promise<void> {
   const subscription = bus.subscribe(
-    spaceTag(crypto.getRandomValues(new Uint8Array(16))),
+    unused,
     () => {},
     () => {},
   );
@@ -72,17 +125,20 @@ async function until(isSo: () => boolean): Promise<void> {
   while (!isSo()) await new Promise((resolve) => setTimeout(resolve, 1));
 }
 
-busContract("Redis", async () => {
-  const relays = new Relays();
-  return {
-    connect: () => relays.connect(),
-    settle: () => relays.settle(),
-    dispose: () => relays.dispose(),
-  };
-});
+for (const topology of topologies) {
+  busContract(topology.name, async () => {
+    const relays = new Relays(topology);
+    return {
+      connect: () => relays.connect(),
+      settle: () => relays.settle(),
+      dispose: () => relays.dispose(),
+    };
+  });
+}
 
-describe("a bus whose Redis fails", () => {
-  const space = spaceTag(new Uint8Array(16).fill(0xa0));
+describe.each(topologies)("a bus whose $name fails", (topology) => {
+  let redis: RedisServer;
+  beforeAll(() => void (redis = topology.server()));
   const cleanups: (() => Promise<unknown>)[] = [];
   afterEach(async () => {
     for (const cleanup of cleanups.splice(0).toReversed()) await cleanup();
@@ -91,8 +147,8 @@ describe("a bus whose Redis fails", () => {
   /** Impatient, so that nobody waits for seconds. */
   const quick = { busTickMs: 50, busSilentTicksMax: 40, busRetryMs: 20, busRetryMsMax: 200 };
 
-  async function relay(changes: Partial<RelayLimits> = {}, url?: string): Promise<RedisBus> {
-    const bus = connect({ ...quick, ...changes }, url);
+  async function relay(changes: Partial<RelayLimits> = {}, port?: number): Promise<RedisBus> {
+    const bus = connect(topology, { ...quick, ...changes }, port);
     cleanups.push(() => bus.close());
     await until(() => bus.health.state === "up");
     return bus;
@@ -102,7 +158,7 @@ describe("a bus whose Redis fails", () => {
     const port = await freePort();
     const proxy = await FaultProxy.open(redis.port, port);
     cleanups.push(() => proxy.close());
-    return { proxy, bus: await relay(changes, `redis://127.0.0.1:${port}`) };
+    return { proxy, bus: await relay(changes, port) };
   }
 
   async function listen(bus: RedisBus) {
@@ -238,7 +294,9 @@ describe("a bus whose Redis fails", () => {
     const [speaker, hearer] = [await relay(impatient), await relay(impatient)];
     const heard = await listen(hearer);
     redis.freeze();
-    await until(() => hearer.health.state === "down" && speaker.health.state === "down");
+    await until(() =>
+      [hearer, speaker].every((bus) => bus.health.state === "down" && !bus.reaches(space)),
+    );
     redis.thaw();
     await until(() => heard.losses > 0 && speaker.health.state === "up");
     say(speaker, 1);
@@ -265,7 +323,7 @@ describe("a bus whose Redis fails", () => {
 
   test("begins when Redis does", async () => {
     await redis.kill();
-    const buses = [connect(quick), connect(quick)] as const;
+    const buses = [connect(topology, quick), connect(topology, quick)] as const;
     for (const bus of buses) cleanups.push(() => bus.close());
     const heard = await listen(buses[1]);
     expect(buses[0].health.state).toBe("down");

@@ -2,7 +2,7 @@
  * `pnpm soak`: trials at random, by seed, for as long as one likes, and what came of it in figures. Ends
  * with 1 and the complaints as soon as something is lost, twice or wrong.
  *
- *   pnpm soak [--minutes 10] [--devices 120] [--seed 1] [--only "a relay is killed"]
+ *   pnpm soak [--minutes 10] [--devices 120] [--seed 1] [--shards 3] [--only "a relay is killed"]
  *   pnpm soak --times 10 …      not at random and by the clock, but each trial so often
  */
 import { parseArgs } from "node:util";
@@ -18,6 +18,7 @@ const { values } = parseArgs({
     minutes: { type: "string", default: "10" },
     devices: { type: "string", default: "120" },
     seed: { type: "string", default: "1" },
+    shards: { type: "string", default: "1" },
     times: { type: "string" },
     only: { type: "string" },
   },
@@ -35,7 +36,10 @@ async function main(): Promise<number> {
   }
   const prng = new Prng(Number(values.seed));
   const spaces = Math.ceil(Number(values.devices) / devicesEach);
-  const stage = await openStage({ spaces, devicesEach, writesEveryMs: 3_000, prng });
+  const stage = await openStage(
+    { spaces, devicesEach, writesEveryMs: 3_000, prng },
+    Number(values.shards),
+  );
   const stop = new AbortController();
   process.once("SIGINT", () => stop.abort());
   const figures = new Figures();

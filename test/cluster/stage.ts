@@ -16,9 +16,12 @@ export interface Stage {
   close(): Promise<void>;
 }
 
-export async function openStage(options: Omit<CrowdOptions, "addresses">): Promise<Stage> {
+export async function openStage(
+  options: Omit<CrowdOptions, "addresses">,
+  shards = 1,
+): Promise<Stage> {
   const proxyPort = await freePort();
-  const fleet = await Fleet.start({ alsoAt: [proxyPort], settings: { SKEIN_YJS: "open" } });
+  const fleet = await Fleet.start({ shards, alsoAt: [proxyPort], settings: { SKEIN_YJS: "open" } });
   const proxy = await FaultProxy.open(fleet.port, proxyPort);
   const [direct, spoilt] = [fleet.port, proxyPort].map((port) => `http://127.0.0.1:${port}`);
   if (direct === undefined || spoilt === undefined) throw new Error("two ports");

@@ -43,15 +43,17 @@ const trials = {
   "all relays restart, one after the other": async ({ fleet }) => fleet.restartRelays(),
 
   "Redis is killed": async ({ fleet, prng }) => {
-    await fleet.redis.kill();
+    const redis = prng.pick(fleet.shards);
+    await redis.kill();
     await pause(prng.between(500, 2_000));
-    await fleet.redis.start();
+    await redis.start();
   },
 
   "Redis freezes": async ({ fleet, prng }) => {
-    fleet.redis.freeze();
+    const redis = prng.pick(fleet.shards);
+    redis.freeze();
     await pause(prng.between(500, 3_000));
-    fleet.redis.thaw();
+    redis.thaw();
   },
 
   "PostgreSQL freezes": async ({ fleet, prng }) => {

@@ -8,6 +8,7 @@ import { Haproxy, type RelayPorts } from "./haproxy.ts";
 import { LocalServer } from "./local-server.ts";
 import { PostgresServer } from "./postgres.ts";
 import { RedisServer } from "./redis.ts";
+import { RedisCluster } from "./redis-cluster.ts";
 
 const relayProgram = join(import.meta.dirname, "../../server/src/main.ts");
 
@@ -17,6 +18,8 @@ export interface FleetOptions {
   /** Further ports of 127.0.0.1 that lead to it: a proxy's in front. */
   readonly alsoAt?: readonly number[];
   readonly bySpace?: boolean;
+  /** More than one starts a Redis Cluster. */
+  readonly shards?: number;
   /** Further settings of the relays. */
   readonly settings?: Readonly<Record<string, string>>;
 }
@@ -24,7 +27,7 @@ export interface FleetOptions {
 export class Fleet {
   readonly port: number;
   readonly postgres: PostgresServer;
-  readonly redis: RedisServer;
+  readonly redis: RedisServer | RedisCluster;
   readonly relays: readonly LocalServer[];
   readonly relayPorts: RelayPorts;
   readonly haproxy: Haproxy;
@@ -36,13 +39,15 @@ export class Fleet {
     try {
       const postgres = await PostgresServer.start();
       closing.push(() => postgres.dispose());
-      const redis = await RedisServer.start();
+      const { shards = 1 } = options;
+      const redis = shards > 1 ? await RedisCluster.start(shards) : await RedisServer.start();
       closing.push(() => redis.dispose());
       const ports: RelayPorts = [await freePort(), await freePort(), await freePort()];
       const settings = {
         SKEIN_ORIGIN: [port, ...(options.alsoAt ?? [])].flatMap(originsAt).join(","),
         SKEIN_DATABASE_URL: postgres.url,
         SKEIN_REDIS_URL: redis.url,
+        SKEIN_REDIS_CLUSTER: shards > 1 ? "on" : "off",
         SKEIN_PROXIES: "127.0.0.1",
         SKEIN_DRAIN_SECONDS: "1",
         ...options.settings,
@@ -76,6 +81,11 @@ export class Fleet {
     this.relayPorts = parts.relayPorts;
     this.haproxy = parts.haproxy;
     this.#closing = closing;
+  }
+
+  /** The primaries of a Redis Cluster, or the single Redis. */
+  get shards(): readonly RedisServer[] {
+    return this.redis instanceof RedisCluster ? this.redis.shards : [this.redis];
   }
 
   /** What to open in a browser. */

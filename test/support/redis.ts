@@ -31,6 +31,14 @@ export class RedisServer {
     return `redis://127.0.0.1:${this.port}`;
   }
 
+  get pid(): number | undefined {
+    return this.#server.pid;
+  }
+
+  get hasEnded(): boolean {
+    return this.#server.hasEnded;
+  }
+
   /** Again, after `stop` or `kill`. */
   start(): Promise<void> {
     return this.#server.start();
@@ -58,11 +66,11 @@ export class RedisServer {
   }
 
   /** Sends one command, its words apart by spaces; what is answered, as a text or a line like "+OK". */
-  ask(command: string): Promise<string> {
+  ask(command: string, withinMs = 1_000): Promise<string> {
     return new Promise((resolve, reject) => {
       let answer = "";
       const socket = connect(this.port, "127.0.0.1", () => socket.write(`${command}\r\n`));
-      socket.setTimeout(1_000, () => socket.destroy(new Error("Redis does not answer")));
+      socket.setTimeout(withinMs, () => socket.destroy(new Error("Redis does not answer")));
       socket.setEncoding("latin1").on("data", (text: string) => {
         answer += text;
         const [line = "", length] = /^(?:\$(\d+)|.*)\r\n/.exec(answer) ?? [];

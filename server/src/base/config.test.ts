@@ -114,6 +114,26 @@ test.each([
   expect(found[0]).toMatch(new RegExp(`^${name}=.* For example ${name}=`));
 });
 
+test("only a Redis Cluster has several URLs, and they share a login", () => {
+  const environment = (urls: string, cluster: string) => ({
+    SKEIN_DATABASE_URL: "postgresql://db/skein",
+    SKEIN_REDIS_URL: urls,
+    SKEIN_REDIS_CLUSTER: cluster,
+  });
+  const redisUrl = "redis://:x,y@a, redis://:x,y@b:7000";
+  expect(valid(environment(redisUrl, "on"))).toMatchObject({ redisUrl, isRedisCluster: true });
+  expect(valid(environment("redis://:x,y@a", "off")).isRedisCluster).toBeUndefined();
+  for (const [urls, cluster, problem] of [
+    [redisUrl, "off", "needs SKEIN_REDIS_CLUSTER=on"],
+    ["", "on", "needs SKEIN_REDIS_URL"],
+    ["redis://a,b", "on", "a whole URL for each node"],
+    ["redis://a,redis://b/c", "on", "is not a Redis URL"],
+    ["redis://a,rediss://b", "on", "differ in more than host and port"],
+  ] as const) {
+    expect(problems(environment(urls, cluster))).toEqual([expect.stringContaining(problem)]);
+  }
+});
+
 test("Redis goes with a database that relays share, and is missed where they have one", () => {
   const databaseUrl = "postgres://db/skein";
   const environment = { SKEIN_DATABASE_URL: databaseUrl, SKEIN_REDIS_URL: "rediss://:x@redis/1" };

@@ -12,6 +12,7 @@ import { type PushConfig, pushConfig, pushContactWarnings } from "./push-config.
 import { readText, unquote, Wrong } from "./setting-values.ts";
 import { type Setting, settings, type YjsAccess } from "./settings.ts";
 import { checkTls, type Tls } from "./tls-files.ts";
+import { splitRedisUrls } from "./redis-urls.ts";
 
 export interface Config {
   readonly port: number;
@@ -20,6 +21,8 @@ export interface Config {
   /** Of the PostgreSQL database that the relays of a fleet share; undefined = SQLite in the folder. */
   readonly databaseUrl: string | undefined;
   readonly redisUrl: string | undefined;
+  /** `redisUrl` lists one or more nodes of a Redis Cluster. */
+  readonly isRedisCluster?: boolean;
   /** Without it, blobs are stored in the data folder or in PostgreSQL. */
   readonly s3?: S3Config | undefined;
   /** Addresses people open, as WHATWG origins; undefined = the machine's own. */
@@ -93,6 +96,7 @@ export function readConfig(environment: Environment): ConfigVerdict {
     dataFolder: read(settings.dataFolder),
     databaseUrl: read(settings.databaseUrl),
     redisUrl: read(settings.redisUrl),
+    ...(read(settings.redisCluster) === "on" && { isRedisCluster: true }),
     s3: readS3((row) => read<string>(row), problems),
     origins,
     otherRelays: read(settings.otherRelays),
@@ -136,6 +140,12 @@ export function readConfig(environment: Environment): ConfigVerdict {
       "SKEIN_REDIS_URL is set without SKEIN_DATABASE_URL. Redis connects relays that share " +
         "a PostgreSQL database; a single SQLite relay does not need it",
     );
+  }
+  if (config.isRedisCluster && config.redisUrl === undefined && problems.length === 0) {
+    problems.push("SKEIN_REDIS_CLUSTER=on needs SKEIN_REDIS_URL, with at least one node");
+  }
+  if (!config.isRedisCluster && splitRedisUrls(config.redisUrl ?? "").length > 1) {
+    problems.push("SKEIN_REDIS_URL lists several nodes, which needs SKEIN_REDIS_CLUSTER=on");
   }
   if (problems.length > 0) return { kind: "refused", problems };
   const warnings = [

@@ -12,13 +12,13 @@ import {
   parseHost,
   parseOrigins,
   parsePath,
-  parseRedisUrl,
   parseStunServers,
   parseSwitch,
   parseToken,
   readText,
   Wrong,
 } from "./setting-values.ts";
+import { parseRedisUrls } from "./redis-urls.ts";
 import { parsePushContact, parsePushServices } from "./push-config.ts";
 
 export interface Setting<T> {
@@ -87,7 +87,15 @@ export const settings = {
     example: "redis://:password@redis.example:6379",
     unset: undefined,
     secret: true,
-    parse: parseRedisUrl,
+    parse: parseRedisUrls,
+  }),
+  redisCluster: setting<"on" | "off">({
+    name: "SKEIN_REDIS_CLUSTER",
+    standard: "off",
+    what: "on shards updates over a Redis Cluster. SKEIN_REDIS_URL may then list several nodes, separated by commas.",
+    example: "on",
+    unset: "off",
+    parse: parseSwitch,
   }),
   ...s3Settings,
   origins: setting<readonly string[] | undefined>({

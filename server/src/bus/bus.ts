@@ -10,6 +10,9 @@ export interface Bus {
   /** While it is down nobody hears anything, and rooms look at the store more often. */
   readonly health: BusHealth;
 
+  /** Whether the bus is up for this space. A sharded bus that is down may still carry most spaces. */
+  reaches?(space: SpaceTag): boolean;
+
   /** No other relay is on it: nothing has to be put into words. */
   readonly isAlone?: boolean;
 

@@ -23,10 +23,12 @@ const runsMax = 16;
 /** How long after a look at the store a room looks again, though nobody says that there is something. */
 export function lookAgainMs(
   { lookEveryMs, lookRetryMs, lookAloneMs }: RelayLimits,
-  bus: Pick<Bus, "health">,
+  bus: Pick<Bus, "health" | "reaches">,
   isBehind: boolean,
+  space?: SpaceTag,
 ): number {
   if (isBehind) return lookRetryMs;
+  if (space !== undefined && bus.reaches?.(space)) return lookEveryMs;
   return bus.health.state === "down" ? lookAloneMs : lookEveryMs;
 }
 

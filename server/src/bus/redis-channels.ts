@@ -11,18 +11,31 @@
  */
 import { isIP } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
-import { Histogram } from "prom-client";
-import { createClient } from "redis";
+import type { Histogram } from "prom-client";
+import { createClient, ErrorReply } from "redis";
 import type { ScriptRunner } from "../limits/fleet-rates.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import type { Log } from "../base/log.ts";
 import type { BusHealth, Subscription } from "./bus.ts";
+import { newPublishTimes } from "./redis-metrics.ts";
+import type { SlotRange } from "./redis-slots.ts";
 
 export interface ChannelsOptions {
   /** redis:// or rediss://, with name and password if it wants them. */
   readonly url: string;
   readonly limits: RelayLimits;
   readonly log: Log;
+  /** Set for a node of a Redis Cluster, whose channels are sharded. */
+  readonly shard?: ShardHost;
+}
+
+interface ShardHost {
+  readonly times: Histogram;
+  onHealth(): void;
+  /** This node does not serve the channel's slot. */
+  onMoved(name: string): void;
+  /** Reads this node's slot map and ends the subscriptions that belong elsewhere. */
+  refresh(): Promise<void>;
 }
 
 export interface Listener {
@@ -38,12 +51,7 @@ const subscribedAtOnceMax = 1_000;
 
 export class RedisChannels implements ScriptRunner {
   readonly #options: ChannelsOptions;
-  readonly times = new Histogram({
-    name: "skein_bus_seconds",
-    help: "Time for Redis to acknowledge a publication.",
-    buckets: [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1],
-    registers: [],
-  });
+  readonly times: Histogram;
   readonly #channels = new Map<string, Channel>();
   readonly #closing = new AbortController();
   readonly #kept: Promise<void>;
@@ -54,9 +62,11 @@ export class RedisChannels implements ScriptRunner {
   /** Handed to the connection, and not answered yet. */
   #waitingBytes = 0;
   #silentTicks = 0;
+  #endedSubscriptions = 0;
 
   constructor(options: ChannelsOptions) {
     this.#options = options;
+    this.times = options.shard?.times ?? newPublishTimes();
     this.#kept = this.#keepUp();
   }
 
@@ -73,12 +83,13 @@ export class RedisChannels implements ScriptRunner {
     this.#waitingBytes += length;
     const beganMs = performance.now();
     try {
-      await client.publish(name, Buffer.from(message.buffer, message.byteOffset, length));
+      const bytes = Buffer.from(message.buffer, message.byteOffset, length);
+      await (this.#options.shard ? client.sPublish(name, bytes) : client.publish(name, bytes));
       this.#silentTicks = 0;
       this.times.observe((performance.now() - beganMs) / 1_000);
       return true;
     } catch (error) {
-      this.#failed(client, error);
+      this.#refused(client, name, error);
       return false;
     } finally {
       if (client === this.#client) this.#waitingBytes -= length;
@@ -95,12 +106,18 @@ export class RedisChannels implements ScriptRunner {
     return this.#client.eval(script, options);
   }
 
-  /** One listener for a channel at a time. */
-  subscribe(name: string, listener: Listener): Subscription {
+  /** The cluster's slot map as this node knows it; undefined without a connection. */
+  async slots(): Promise<readonly SlotRange[] | undefined> {
+    return this.#client?.clusterSlots();
+  }
+
+  /** One listener for a channel at a time. With `isAfterGap`, `missed` is called once it is subscribed. */
+  subscribe(name: string, listener: Listener, { isAfterGap = false } = {}): Subscription {
     if (this.#channels.has(name)) throw new Error("a channel has one listener");
     const channel = new Channel(listener);
     if (this.#closing.signal.aborted) return { ready: Promise.resolve(), end: () => {} };
     this.#channels.set(name, channel);
+    if (isAfterGap) channel.deafen();
     if (this.#client === undefined) channel.waitNoLonger();
     else {
       setTimeout(() => channel.waitNoLonger(), this.#options.limits.busPatienceMs).unref();
@@ -110,8 +127,8 @@ export class RedisChannels implements ScriptRunner {
       if (this.#channels.get(name) !== channel) return;
       this.#channels.delete(name);
       channel.waitNoLonger();
-      const client = this.#client;
-      client?.unsubscribe(name, this.#receive, true).catch((error) => this.#failed(client, error));
+      this.#endedSubscriptions++;
+      if (this.#client !== undefined) void this.#unsubscribe(this.#client, name);
     };
     return { ready: channel.ready, end };
   }
@@ -123,7 +140,7 @@ export class RedisChannels implements ScriptRunner {
   }
 
   async #keepUp(): Promise<void> {
-    const { limits, log } = this.#options;
+    const { limits, log, shard } = this.#options;
     const { signal } = this.#closing;
     let failures = 0;
     let loggedError: string | undefined;
@@ -133,9 +150,11 @@ export class RedisChannels implements ScriptRunner {
         this.#health = { state: "up", sinceMs: Date.now() };
         log.info("Redis is connected");
         loggedError = undefined;
+        shard?.onHealth();
       });
       if (signal.aborted) return;
       if (this.#health.state === "up") this.#health = { state: "down", sinceMs: Date.now() };
+      shard?.onHealth();
       const error = wordsOf(reason);
       if (error !== loggedError) log.warn({ error }, "Redis is unreachable");
       loggedError = error;
@@ -154,6 +173,7 @@ export class RedisChannels implements ScriptRunner {
     const ended = Promise.withResolvers<unknown>();
     const client = newClient(url, limits);
     client.on("error", ended.resolve);
+    client.on("sharded-channel-moved", (name: string) => this.#options.shard?.onMoved(name));
     const closed = (): void => ended.resolve("closed");
     signal.addEventListener("abort", closed);
     const late = new Error(`Redis was not ready within ${limits.busOpenWithinMs} ms`);
@@ -193,6 +213,11 @@ export class RedisChannels implements ScriptRunner {
 
   /** Resolves when Redis has subscribed this connection to them. */
   async #ask(client: Client, names: string[]): Promise<void> {
+    if (this.#options.shard) {
+      // One command cannot name channels of different slots.
+      await Promise.all(names.map((name) => this.#askShard(client, name)));
+      return;
+    }
     const asked = names.map((name) => [name, this.#channels.get(name)] as const);
     try {
       await client.subscribe(names, this.#receive, true);
@@ -203,6 +228,30 @@ export class RedisChannels implements ScriptRunner {
     for (const [name, channel] of asked) {
       // Somebody may have left, and another come.
       if (channel !== undefined && this.#channels.get(name) === channel) channel.heard();
+    }
+  }
+
+  async #askShard(client: Client, name: string): Promise<void> {
+    const channel = this.#channels.get(name);
+    if (channel === undefined) return;
+    // The library sends nothing for a channel that it believes is still subscribed.
+    client.getPubSubListeners("SHARDED").delete(name);
+    try {
+      await client.sSubscribe(name, this.#receive, true);
+    } catch (error) {
+      return this.#refused(client, name, error);
+    }
+    if (client === this.#client && this.#channels.get(name) === channel) channel.heard();
+  }
+
+  async #unsubscribe(client: Client, name: string): Promise<void> {
+    try {
+      if (!this.#options.shard) return await client.unsubscribe(name, this.#receive, true);
+      // The library would keep the listener of a channel whose slot has moved.
+      client.getPubSubListeners("SHARDED").delete(name);
+      await client.sUnsubscribe(name);
+    } catch (error) {
+      if (!isMoved(error)) this.#failed(client, error);
     }
   }
 
@@ -227,10 +276,29 @@ export class RedisChannels implements ScriptRunner {
     if (this.#silentTicks++ >= this.#options.limits.busSilentTicksMax) {
       return this.#end(new Error("Redis does not answer"));
     }
-    client.ping().then(
+    const isAudited = this.#options.shard !== undefined && this.#health.state === "up";
+    (isAudited ? this.#audit(client) : client.ping()).then(
       () => (this.#silentTicks = 0),
       (error: unknown) => this.#failed(client, error),
     );
+  }
+
+  /**
+   * Redis ends the subscriptions of a slot that moves, and the library drops that notice if a command is
+   * pending. If the slot then moves back, only the connection's subscription count shows the loss.
+   */
+  async #audit(client: Client): Promise<void> {
+    const begun = this.#channels.size + this.#endedSubscriptions;
+    const info = await client.sendCommand<string>(["CLIENT", "INFO"]);
+    const ssub = Number(/ ssub=(\d+)/.exec(info)?.[1] ?? Number.POSITIVE_INFINITY);
+    const isShort = (): boolean => ssub < begun - this.#endedSubscriptions;
+    if (isShort()) await this.#options.shard?.refresh();
+    if (isShort()) throw new Error("Redis has dropped a subscription");
+  }
+
+  #refused(client: Client, name: string, error: unknown): void {
+    if (this.#options.shard && isMoved(error)) this.#options.shard.onMoved(name);
+    else this.#failed(client, error);
   }
 
   /** A command that Redis refuses, or does not take in time: a new connection is the only cure known. */
@@ -297,6 +365,9 @@ function newClient(url: string, { busOpenWithinMs }: RelayLimits) {
     maintNotifications: "disabled",
   });
 }
+
+const isMoved = (error: unknown): boolean =>
+  error instanceof ErrorReply && /^(MOVED |CLUSTERDOWN Hash slot)/.test(error.message);
 
 /** Expected, so without the stack; a host with several addresses fails at each of them. */
 function wordsOf(error: unknown): string {

@@ -13,11 +13,14 @@ import type { Log } from "../base/log.ts";
 import type { Bus, BusHealth, Subscription } from "./bus.ts";
 import { decodePacket, encodePacket, Hearing, Telling } from "./numbering.ts";
 import { type Listener, RedisChannels } from "./redis-channels.ts";
+import { type ClusterOptions, RedisShards } from "./redis-shards.ts";
 
 export interface RedisBusOptions {
   readonly url: string;
   readonly limits: RelayLimits;
   readonly log: Log;
+  /** Set if `url` is a node of a Redis Cluster, to use sharded pub/sub. */
+  readonly cluster?: ClusterOptions | undefined;
 }
 
 interface Receiver {
@@ -27,7 +30,7 @@ interface Receiver {
 
 export class RedisBus implements Bus {
   readonly #limits: RelayLimits;
-  readonly #channels: RedisChannels;
+  readonly #channels: RedisChannels | RedisShards;
   /** Of which a receiver is here, or others may not have heard the last word. */
   readonly #spaces = new Map<SpaceTag, Space>();
   /** With messages that wait for the end of this tick. */
@@ -39,9 +42,11 @@ export class RedisBus implements Bus {
   #flushing: NodeJS.Immediate | undefined;
   #closed = false;
 
-  constructor({ url, limits, log }: RedisBusOptions) {
+  constructor({ url, limits, log, cluster }: RedisBusOptions) {
     this.#limits = limits;
-    this.#channels = new RedisChannels({ url, limits, log });
+    this.#channels = cluster
+      ? new RedisShards({ url, limits, log, ...cluster })
+      : new RedisChannels({ url, limits, log });
     this.#prefix = channelPrefix(url);
     this.#ticking = setInterval(() => this.#tick(), limits.busTickMs);
     this.#ticking.unref();
@@ -49,6 +54,11 @@ export class RedisBus implements Bus {
 
   get health(): BusHealth {
     return this.#channels.health;
+  }
+
+  reaches(tag: SpaceTag): boolean {
+    if (this.health.state === "up") return true;
+    return this.#channels instanceof RedisShards && this.#channels.reaches(this.#prefix + tag);
   }
 
   /** For the operator. */
@@ -64,7 +74,7 @@ export class RedisBus implements Bus {
   publish(tag: SpaceTag, message: Uint8Array): void {
     if (this.#closed) return;
     const space = this.#space(tag);
-    if (this.health.state === "down") {
+    if (!this.reaches(tag)) {
       space.telling.dropped(performance.now());
       return this.#unsettle(space);
     }
@@ -149,8 +159,8 @@ export class RedisBus implements Bus {
   }
 
   #tick(): void {
-    if (this.health.state === "down") return;
     for (const space of this.#unsettled) {
+      if (!this.reaches(space.tag)) continue;
       const quietTicks = space.quietTicks++;
       if (space.telling.owes) this.#tell(space);
       else if (quietTicks > this.#limits.busRepeatsMax) {

@@ -211,7 +211,7 @@ export class Room implements ExchangeHost {
   /** Looks at the store if that was long ago, or did not go well; whether it does. */
   lookIfDue(nowMs: number): boolean {
     const isBehind = this.#catchingUp.isBehind || this.#storeFailed;
-    const afterMs = lookAgainMs(relayLimits, this.#options.bus, isBehind);
+    const afterMs = lookAgainMs(relayLimits, this.#options.bus, isBehind, this.#options.tag);
     if (nowMs - this.#lookedAtMs < afterMs) return false;
     this.#lost();
     return true;

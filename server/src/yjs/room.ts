@@ -176,10 +176,10 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
       this.#askToRise();
       this.#publish({ kind: "rise" });
     }
-    const { bus, limits } = this.#options;
+    const { address, bus, limits } = this.#options;
     // What the bus has lost without a word, the store knows.
     const isBehind = this.#looks.hasFailed || this.#arrivals.hasGap;
-    if (nowMs - this.#looks.lookedAtMs >= lookAgainMs(limits, bus, isBehind)) this.#look();
+    if (nowMs - this.#looks.lookedAtMs >= lookAgainMs(limits, bus, isBehind, address)) this.#look();
     const { yjsCompactIdleMs, yjsCompactIdleBytes } = limits;
     const isIdle = nowMs - this.#changedAtMs >= yjsCompactIdleMs;
     if (isIdle && this.#document.tailBytes >= yjsCompactIdleBytes) this.#compact();
