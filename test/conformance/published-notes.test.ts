@@ -277,6 +277,22 @@ describe("an app", () => {
     expect(isCarried()).toBe(true);
   });
 
+  it.each(["current", "former"])(
+    "empties the %s room of a permanently deleted note",
+    async (which) => {
+      const { here, id } = await published();
+      const note = await here.openNote(id);
+      write(note.doc.getXmlFragment(note.fragment), "from Ana");
+      const fred = await stranger();
+      await until(() => textOf(contentOf(fred)) === "from Ana");
+      if (which === "former") await here.publishing.stop(id);
+      await here.trashNote(id, true);
+      await here.deleteNotes([id]);
+      await until(() => contentOf(fred).length === 0);
+      expect(textOf(contentOf(await stranger()))).toBe("");
+    },
+  );
+
   it("has not seen what it only carries, and hands it on to another device", async () => {
     const { here, there, id } = await published();
     const bens = await there.openNote(id);

@@ -2,6 +2,7 @@
 import type { SpaceCore } from "@skein/client/runtime/core/space-core.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { type ObjectRef, openObject } from "@skein/shared/crypto/sealed-object.ts";
+import { decodePastIndex } from "@skein/shared/device/handed-past.ts";
 import { openHeld } from "@skein/shared/device/opening.ts";
 import { RegisterBoard } from "@skein/shared/device/register-board.ts";
 import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
@@ -61,10 +62,16 @@ async function decrypted(
     return bytes instanceof Uint8Array ? [bytes] : [];
   };
   const board = new RegisterBoard(keyring);
-  await board.know([{ kind: "snapshot" }]);
+  await board.know([{ kind: "snapshot" }, { kind: "past" }]);
   for (const register of await logs.registers(tag)) await board.take(register);
   for (const { published } of board.notices.values()) {
     if (published !== undefined) manifests.push(...(await open(published.root)));
+  }
+  for (const { index } of board.pasts.values()) {
+    for (const packs of (index ? await open(index) : []).map(decodePastIndex)) {
+      if (isMalformed(packs)) throw packs;
+      for (const { object } of packs) found.push(...(await open(object)));
+    }
   }
   for (const bytes of manifests) {
     const manifest = bytes && decodeManifest(keyring.suite, tag, bytes);

@@ -198,23 +198,40 @@ export async function hollowIn(
   seq: number,
   hash: Uint8Array,
 ): Promise<boolean> {
+  return (await hollowSegment(tx, suite, space, replica, seq, new Map([[seq, hash]]))).length > 0;
+}
+
+/** The same for all of `hashes` that share a segment with entry `seq`. Returns their seqs. */
+export async function hollowSegment(
+  tx: Writing,
+  suite: VerifyingSuite,
+  space: SpaceTag,
+  replica: ReplicaId,
+  seq: number,
+  hashes: ReadonlyMap<number, Uint8Array>,
+): Promise<number[]> {
   const head = await headRow(tx, space, replica);
-  if (head === undefined || seq < head.from || seq > head.to) return false;
+  if (head === undefined || seq < head.from || seq > head.to) return [];
   const read = await readSegmentWith({ tx, suite, space, replica, head }, seq);
-  if ("detail" in read) return false;
+  if ("detail" in read) return [];
   const { begin, segment, runs } = read;
   const signer = signerOf({ replica, ...(head.branch && { branch: head.branch }) });
-  const held = segmentHashes(suite, space, signer, read)[seq - begin];
-  if (held === undefined || !equalBytes(held, hash)) return false;
+  const found = new Set<number>();
+  for (const [at, held] of segmentHashes(suite, space, signer, read).entries()) {
+    const hash = hashes.get(begin + at);
+    if (hash !== undefined && equalBytes(held, hash)) found.add(begin + at);
+  }
+  if (found.size === 0) return [];
   const emptied: StoredRun[] = [];
   for (const run of runs) {
-    const at = seq - run.first;
-    const entry = run.entries[at];
-    if (entry === undefined) {
+    if (!run.entries.some((_, at) => found.has(run.first + at))) {
       emptied.push(run);
       continue;
     }
-    const hollow = { ...run, entries: run.entries.with(at, withoutBody(suite, entry)) };
+    const entries = run.entries.map((entry, at) =>
+      found.has(run.first + at) ? withoutBody(suite, entry) : entry,
+    );
+    const hollow = { ...run, entries };
     emptied.push(hollow);
     // Its second copy, if there is one, says the same, so that nothing brings the words back.
     const spare = await tx.get(stores.spares, [space, signer, run.first]);
@@ -222,7 +239,7 @@ export async function hollowIn(
   }
   const rewritten = segmentAfter(suite, segment.previous, emptied);
   tx.put(stores.segments, [space, replica, begin], rewritten);
-  return true;
+  return [...found];
 }
 
 function withoutBody(suite: VerifyingSuite, entry: Entry): Entry {

@@ -65,7 +65,8 @@ export const stores = {
   /**
    * [space, time, replica, seq] → document of an entry that is gone from then on. [space, "left", time, replica, seq] →
    * hash of one that is gone, and that a relay may have still (expiry-rows.ts). [space, "erase", channel, order key] →
-   * Lamport time of a message to erase (erasure-queue.ts). [space, "erased", order key] → its id, once done. Derived.
+   * Lamport time of a message to erase (erasure-queue.ts). [space, "erased", order key] → its id, once done.
+   * [space, "erased notes"] and [space, "emptied rooms"] → the progress of deleting notes. Derived.
    */
   expiries: "expiries",
   /** [space, document] → where a document's tail begins and ends (tail-rows.ts). Derived. */

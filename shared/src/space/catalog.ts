@@ -280,6 +280,13 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     return this.#flagNote(id, "trashed", trashed, timeMs);
   }
 
+  /** Unlists notes for good: no concurrent or later change brings them back. At most one change's worth. */
+  removeNotes(ids: readonly DocumentId[], timeMs: number): CatalogEdit<Actor> | undefined {
+    return this.#edit(timeMs, (handle) => {
+      for (const id of ids) if (this.#notes.has(id)) handle.delete(noteBucket(id), id);
+    });
+  }
+
   /** What comes back from under a note that stays away is put beside that one, where it is seen. */
   #flagNote(
     id: DocumentId,
@@ -394,6 +401,25 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
       }
     }
     return days;
+  }
+
+  /** Every room in which these notes were ever published, even if they are removed. Reads the whole history. */
+  roomsOf(notes: ReadonlySet<DocumentId>): (Published & { readonly note: DocumentId })[] {
+    const items = new Map<string, { note: DocumentId; fields: Record<string, unknown> }>();
+    const rooms = new Map<string, Published & { readonly note: DocumentId }>();
+    for (const change of this.#document.handle.getChanges([])) {
+      const { ops, startOp, actor } = decodeChange(change);
+      for (const [at, { action, obj, key, value }] of ops.entries()) {
+        if (action === "makeMap" && isDocumentId(key) && notes.has(key))
+          items.set(`${startOp + at}@${actor}`, { note: key, fields: {} });
+        const item = items.get(obj);
+        if (item === undefined || action !== "set") continue;
+        item.fields[key] = value;
+        const { published } = noteOf(item.note, item.fields);
+        if (published !== undefined) rooms.set(published.room, { ...published, note: item.note });
+      }
+    }
+    return [...rooms.values()];
   }
 
   /** Takes back what one change did to notes, as far as it still stands as that left it. */

@@ -45,9 +45,14 @@ export class OwnerTerms {
 
   /** Always false in a conversation, where every participant has the owner's role. */
   isByOwner(membership: Membership, stamp: Stamp): boolean {
+    return membership.founding?.spaceKind === "shared" && this.hadOwnerRole(membership, stamp);
+  }
+
+  /** The same in any kind of space. */
+  hadOwnerRole(membership: Membership, stamp: Stamp): boolean {
     const id = membership.memberByReplica.get(this.#signerOf(stamp.id.replica));
     const member = id && membership.members.get(id);
-    if (member === undefined || membership.founding?.spaceKind !== "shared") return false;
+    if (member === undefined) return false;
     const { events, revokedAfter } = this.#derive(membership);
     if (stamp.id.seq > (revokedAfter.get(this.#signerOf(stamp.id.replica)) ?? Infinity))
       return false;

@@ -49,6 +49,38 @@ const NoteTags = later(async () => (await import("./note-tags.tsx")).NoteTags);
 const EditorView = later(async () => (await import("./editor/editor-view.tsx")).EditorView);
 
 export function NoteView({ id }: { readonly id: DocumentId }) {
+  return useObservable(useSpace().deletedNotes).has(id) ? (
+    <DeletedNote />
+  ) : (
+    <ExistingNote id={id} />
+  );
+}
+
+function DeletedNote() {
+  const { tag, within } = useSpace();
+  const { go, side, setSide } = useWays();
+  useEffect(() => {
+    if (side !== undefined && "note" in side) setSide(undefined);
+  }, [side, setSide]);
+  return (
+    <div className="note-scroll">
+      <div className="note">
+        <h1 className="visually-hidden">Deleted note</h1>
+        <div className="note-news">
+          <span>This note was permanently deleted.</span>
+          <Button
+            size="small"
+            onPress={() => go({ kind: "space", space: within ?? tag, list: "notes" })}
+          >
+            Back to notes
+          </Button>
+        </div>
+      </div>
+    </div>
+  );
+}
+
+function ExistingNote({ id }: { readonly id: DocumentId }) {
   const space = useSpace();
   const { app } = useWays();
   const me = useObservable(app.me);

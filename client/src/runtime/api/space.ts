@@ -141,6 +141,15 @@ export interface Space {
   archiveNote(note: DocumentId, archived: boolean): Promise<void>;
   /** Into the trash and back, with all that is in it. Out of a folder that stays there it comes beside that. */
   trashNote(note: DocumentId, trashed: boolean): Promise<void>;
+  /**
+   * Permanently deletes notes and folders, with everything in them. They are hidden when this resolves, and erased once
+   * an owner's device is in sync, unless restored by then. Rejects unless all are in the trash and `mayDeleteNotes`.
+   */
+  deleteNotes(notes: readonly DocumentId[]): Promise<void>;
+  readonly mayDeleteNotes: Observable<boolean>;
+  readonly deletedNotes: Observable<ReadonlySet<DocumentId>>;
+  /** A member's device has an older version, for which erasure waits up to 30 days. */
+  readonly delaysErasure: Observable<boolean>;
   createChannel(name: string, topic?: string): Promise<DocumentId>;
   /** What is left out stays as it is; an empty topic is none. */
   describeChannel(

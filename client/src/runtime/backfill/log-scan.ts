@@ -4,6 +4,7 @@
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { CoveredEntry } from "@skein/shared/device/covered-rows.ts";
+import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { disappears } from "@skein/shared/device/expiring.ts";
 import { openEntries, type Opening } from "@skein/shared/device/opening.ts";
 import { ifBranch, ownFirst } from "@skein/shared/log/branch.ts";
@@ -30,9 +31,16 @@ interface Progress extends ScanResult {
 export class LogScan {
   readonly #core: SpaceCore;
   readonly head: LogHead;
+  readonly #isWanted: (entry: OpenedEntry) => boolean;
   #progress: Progress | undefined;
 
-  constructor(core: SpaceCore, head: LogHead) {
+  /** @param isWanted selects other entries instead. */
+  constructor(
+    core: SpaceCore,
+    head: LogHead,
+    isWanted: (entry: OpenedEntry) => boolean = disappears,
+  ) {
+    this.#isWanted = isWanted;
     this.#core = core;
     this.head = head;
   }
@@ -80,7 +88,7 @@ export class LogScan {
         { ...run, ...rest, previous: hashBefore(first) },
         new Map(),
       );
-      for (const entry of opened.filter(disappears)) {
+      for (const entry of opened.filter(this.#isWanted)) {
         progress.entries.push({ ...entry, previous: hashBefore(entry.seq) });
       }
       if (unknownEpoch === undefined) break;

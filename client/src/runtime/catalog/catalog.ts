@@ -26,6 +26,8 @@ import { trackTask } from "../core/pending-work.ts";
 
 /** What arrives together is shown and written together. */
 const refreshEveryMs = 100;
+/** As many as fit in one entry, each with its creator's actor. */
+const removedAtOnce = 500;
 
 export type CatalogChannelRow = Pick<
   CatalogChannel,
@@ -41,6 +43,8 @@ export type KeepCatalog = (upTo: number, model: CatalogRow) => Promise<boolean>;
 export class SpaceCatalog {
   readonly tree: Observable<NoteTree>;
   readonly notes: Observable<readonly NoteRow[]>;
+  /** Permanently deleted notes and folders. `tree` and `notes` omit them. */
+  readonly deleted: Observable<ReadonlySet<DocumentId>>;
   readonly channels: Observable<readonly CatalogChannelRow[]>;
   /** For who needs no tree: what is listened to is worked out anew with every change. */
   readonly changed: Observable<unknown>;
@@ -68,7 +72,22 @@ export class SpaceCatalog {
     this.#view = new Cell(emptyCatalogView(core.documents.general));
     this.changed = this.#view;
     const listed = derived([this.#view], ({ notes }) => notes);
-    this.tree = derived([listed], (notes) => new NoteTree(notes));
+    const whole = derived([listed], (notes) => new NoteTree(notes));
+    this.deleted = derived(
+      [whole, core.rules.deletions.byNote],
+      (tree, byNote) => {
+        const isRestored = (id: DocumentId): boolean =>
+          byNote.get(id)?.step === "request" &&
+          tree.get(id) !== undefined &&
+          !tree.is("trashed", id);
+        return new Set([...byNote.keys()].filter((id) => !isRestored(id)));
+      },
+      (a, b) => a.size === b.size && [...a].every((id) => b.has(id)),
+    );
+    this.tree = derived([whole, this.deleted], (tree, deleted) => {
+      const left = tree.notes.filter(({ id }) => !deleted.has(id));
+      return left.length === tree.notes.length ? tree : new NoteTree(left);
+    });
     this.notes = derived([this.tree], (tree) =>
       tree.notes.flatMap(({ id, kind, title, tags, createdMs, createdBy, order, published }) => {
         if (kind === "folder") return [];
@@ -164,6 +183,15 @@ export class SpaceCatalog {
     return this.#edit((catalog, timeMs) => catalog.trashNote(note, trashed, timeMs));
   }
 
+  /** Removes the items of permanently deleted notes, which also hides them from older apps. */
+  async removeNotes(notes: readonly DocumentId[]): Promise<void> {
+    const listed = new Set(this.#view.get().notes.map(({ id }) => id));
+    for (const left = notes.filter((id) => listed.has(id)); left.length > 0;) {
+      const some = left.splice(0, removedAtOnce);
+      await this.#edit((catalog, timeMs) => catalog.removeNotes(some, timeMs));
+    }
+  }
+
   /** In a new room, carried by this device. */
   publishNote(note: DocumentId, token: string | undefined): Promise<void> {
     const { device, replica } = this.#core;
@@ -218,7 +246,11 @@ export class SpaceCatalog {
     const engine = await this.#load();
     await engine.pull();
     const { withAuthors } = await import("./note-activity.ts");
-    return withAuthors(this.#core, engine.history(countMax));
+    const gestures = engine.history(countMax).flatMap((gesture) => {
+      const notes = gesture.notes.filter(({ id }) => !this.deleted.get().has(id));
+      return notes.length === 0 ? [] : [{ ...gesture, notes }];
+    });
+    return withAuthors(this.#core, gestures);
   }
 
   /** False if nothing stands any more as that change left it. */

@@ -41,6 +41,7 @@ import type { LeaderSpaceHost, LeaderSpace } from "./leader-space.ts";
 import { addWorkSource } from "../core/pending-work.ts";
 import { leaderWork } from "../spaces/sync-work.ts";
 import { LeaderModeration } from "../moderation/leader-moderation.ts";
+import { runDeletionTask } from "../erasure/deletion-task.ts";
 
 const noLogs: ReadonlyMap<ReplicaId, EpochId> = new Map();
 
@@ -301,6 +302,7 @@ export class LeaderSpaceServices extends LeaderServices {
       ),
       new LeaderRanks(core, () => this.replica.isAtRest && this.progress.isLevel),
       new LeaderModeration(core, () => this.replica.exchange.sessions),
+      { close: runDeletionTask(core, "erasing notes", (isClosed) => this.#eraseNotes(isClosed)) },
       { close: core.catchUp.lead(this.replica.exchange) },
       this.effects,
       new KeptReceipts(core, leaderEpoch),
@@ -310,6 +312,21 @@ export class LeaderSpaceServices extends LeaderServices {
       { close: device.platform.page.onHide(() => this.replica.beforeLeaving()) },
       { close: core.membership.subscribe(() => this.firstDevices.look()) },
     );
+  }
+
+  async #eraseNotes(isClosed: () => boolean): Promise<boolean> {
+    const { core, files, snapshots, expiry, replica } = this;
+    const { eraseNotes } = await import("../erasure/erase-notes.ts");
+    return eraseNotes({
+      core,
+      files,
+      isClosed,
+      sessions: () => (snapshots.backfill.isPending ? [] : replica.exchange.sessions),
+      onErased() {
+        expiry.connected();
+        snapshots.notesErased();
+      },
+    });
   }
 
   /** A relay or peer has connected, and `present` can be reached through it. */

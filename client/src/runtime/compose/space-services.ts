@@ -13,6 +13,7 @@ import { Conversations, type ListedConversation } from "../conversations/convers
 import type { AttentionDesk } from "../core/attention-desk.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { SpaceDeletion } from "../erasure/space-deletion.ts";
 import { lazyFiles } from "../files/lazy-files.ts";
 import { CommentedNotes } from "../notes/commented-notes.ts";
 import { LeaderDocuments } from "../notes/leader-documents.ts";
@@ -52,6 +53,7 @@ export class SpaceServices {
   readonly notes: OpenNotes;
   readonly publishing: PublishedNotes;
   readonly inner: Conversations;
+  readonly deletion: SpaceDeletion;
   readonly documents: LeaderDocuments;
   readonly preferences: NotePreferences;
   readonly copies: NoteCopies;
@@ -105,6 +107,7 @@ export class SpaceServices {
       new PublishedNotes({ core, link, catalog, notes: this.notes }),
     );
     this.documents = this.#register(new LeaderDocuments(core, catalog, readMark));
+    this.deletion = this.#register(new SpaceDeletion(core, catalog, this.publishing));
     this.preferences = new NotePreferences(tag, settings, settingsByKey);
     this.copies = new NoteCopies(catalog, this.notes);
     this.commented = new CommentedNotes(device.suite, catalog.notes);

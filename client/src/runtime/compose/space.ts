@@ -183,6 +183,7 @@ export class LiveSpace implements Space {
   lead(leading: { readonly epoch: number; readonly onFenced: () => void } | undefined): void {
     this.publishing.lead(leading !== undefined);
     this.#services.documents.lead(leading);
+    this.#services.deletion.lead(leading !== undefined);
   }
 
   close(): void {
@@ -234,6 +235,22 @@ export class LiveSpace implements Space {
 
   trashNote(note: DocumentId, trashed: boolean): Promise<void> {
     return this.catalog.trashNote(note, trashed);
+  }
+
+  deleteNotes(notes: readonly DocumentId[]): Promise<void> {
+    return this.#services.deletion.request(notes);
+  }
+
+  get mayDeleteNotes(): Observable<boolean> {
+    return this.#services.deletion.isAllowed;
+  }
+
+  get deletedNotes(): Observable<ReadonlySet<DocumentId>> {
+    return this.catalog.deleted;
+  }
+
+  get delaysErasure(): Observable<boolean> {
+    return this.#services.deletion.isDelayed;
   }
 
   setFavourite(note: DocumentId, isOne: boolean): Promise<void> {
@@ -363,7 +380,7 @@ export class LiveSpace implements Space {
   }
 
   search(query: TextQuery): Promise<FoundTexts | undefined> {
-    const without = this.#services.commented.trashed();
+    const without = this.#services.commented.trashed(this.catalog.deleted.get());
     const own = this.#services.link.search(this.tag, { ...query, without });
     return this.inner.search(own, (space) => this.#services.link.search(space, query));
   }

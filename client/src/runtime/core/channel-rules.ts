@@ -6,8 +6,10 @@ import {
 } from "@skein/shared/chat/announcements.ts";
 import { keyOfId, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import { noteDeletionOf } from "@skein/shared/space/note-deletion.ts";
 import { OwnerTerms } from "@skein/shared/space/owner-terms.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
+import { NoteDeletions } from "./note-deletions.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 type Operations = readonly (Stamp & RawOperation)[];
@@ -15,6 +17,7 @@ type Operations = readonly (Stamp & RawOperation)[];
 export class ChannelRules {
   /** Changes when an answer may change for a reason other than the membership. */
   readonly version = new Cell(0);
+  readonly deletions: NoteDeletions;
   readonly close: () => void;
   readonly #core: SpaceCore;
   readonly #terms: OwnerTerms;
@@ -23,6 +26,7 @@ export class ChannelRules {
 
   constructor(core: SpaceCore) {
     this.#core = core;
+    this.deletions = new NoteDeletions(core);
     this.#terms = new OwnerTerms((log) => core.signerOf(log));
     core.membership.subscribe(() => this.#evaluate());
     this.close = core.device.privacy.blocks.subscribe(() => this.#changed());
@@ -38,14 +42,14 @@ export class ChannelRules {
   /** @param isAnew everything is being applied again, possibly under other log ids. */
   addSettings(operations: Operations, isAnew = false): void {
     if (isAnew) this.#settings.clear();
-    if (operations.length === 0 || this.#core.record.get().kind !== "shared") return;
+    if (operations.length === 0 || this.#core.record.get().kind === "personal") return;
     for (const each of operations) this.#settings.set(keyOfId(each.id), each);
     this.#evaluate();
   }
 
   async readSettings(): Promise<void> {
     const { device, tag, documents, record } = this.#core;
-    if (record.get().kind !== "shared") return;
+    if (record.get().kind === "personal") return;
     this.addSettings(await device.models.operations(tag, documents.settings));
   }
 
@@ -94,6 +98,10 @@ export class ChannelRules {
   }
 
   #evaluate(): void {
+    this.deletions.evaluate(
+      [...this.#settings.values()].flatMap((each) => noteDeletionOf(each) ?? []),
+      (each) => this.#terms.hadOwnerRole(this.#core.membership.get(), each),
+    );
     const restrictions = restrictionsIn(
       [...this.#settings.values()].filter((each) => this.isByOwner(each)),
     );

@@ -5,7 +5,7 @@ import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import type { Member, MemberReplica } from "@skein/shared/space/membership.ts";
 import type { SpaceCore } from "./space-core.ts";
 
-const ownFeatures = ["revocation", "moderation", "ranks", "mentions"] as const;
+const ownFeatures = ["revocation", "moderation", "ranks", "mentions", "note-deletion"] as const;
 
 type Feature = (typeof ownFeatures)[number];
 

@@ -286,6 +286,14 @@ export class LeaderFiles implements Sleeper {
     await this.#drop(await this.#unnamed(objects, going));
   }
 
+  /** Of notes that are about to be erased, unless another note or a message has them. */
+  async dropPlaced(files: readonly PlacedFile[]): Promise<void> {
+    if (files.length === 0) return;
+    const going = new Set(files.map(({ id }) => `${id.replica}:${id.seq}`));
+    const objects = files.flatMap(({ file }) => objectsOf(file));
+    await this.#drop(await this.#unnamed(objects, going));
+  }
+
   /** Of messages that are gone, as far as they are here. Those that may be said again only stay here. */
   async #dropGone(objects: readonly ObjectRef[]): Promise<void> {
     const kept = await Promise.all(objects.map((object) => this.shelf.kept(nameOfObject(object))));

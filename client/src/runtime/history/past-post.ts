@@ -118,6 +118,12 @@ export class PastPost {
         return onHandedOn();
       }
       const packs = await this.#packsAt(index);
+      if (packs.some(({ notes }) => notes.some(({ note }) => this.#isErased(note)))) {
+        await this.#handOn();
+        // Nothing was left to publish, or the relay had no room.
+        if (desk.handedOn.index === index) desk.setHandedOn({ index: undefined });
+        return onHandedOn();
+      }
       const lacking = await lackingAt(relay, [index, ...packs.map(({ object }) => object)]);
       if (packs.length === 0 || (lacking !== undefined && lacking.size > 0)) await this.#handOn();
     });
@@ -133,6 +139,10 @@ export class PastPost {
     return this.#next(async () => {
       await this.#looked.update(this.#looksName, () => undefined);
     });
+  }
+
+  #isErased(note: DocumentId): boolean {
+    return this.#options.core.rules.deletions.erased.get().has(note);
   }
 
   get #looksName(): string {
@@ -167,7 +177,7 @@ export class PastPost {
     const tails = await core.device.models.tails(core.tag);
     const marks = new Map(
       tails
-        .filter(({ document }) => document !== core.documents.catalog)
+        .filter(({ document }) => document !== core.documents.catalog && !this.#isErased(document))
         // What people had in their hands last comes first, should a relay have no room for all.
         .toSorted((a, b) => (b.changedMs ?? 0) - (a.changedMs ?? 0))
         .map(({ document, upTo }) => [document, upTo] as const),
@@ -303,6 +313,7 @@ export class PastPost {
       for (const past of isMalformed(pasts) ? [] : pasts) {
         await untilIdle();
         if (this.#isClosed) return undefined;
+        if (this.#isErased(past.note)) continue;
         if (lacking.has(past.note) && (await takePast(core, past, by))) onTaken(past.note);
       }
       seen.add(name);

@@ -123,7 +123,10 @@ function isIdle({ space, parent, led }: SummaryOptions): boolean {
     isSettled(core.record.get()) &&
     sameValue(core.record.get().relays, parent.core.record.get().relays) &&
     parent.ending.get() === undefined &&
+    // The sidebar lists its notes.
+    space.tree.get().notes.length === 0 &&
     core.pending === 0 &&
+    core.rules.deletions.unfinished.size === 0 &&
     pendingReadmissions(core).size === 0 &&
     core.sent.get().storedTo >= core.head.get() &&
     core.board.profile(core.replica)?.name === core.identity().name &&

@@ -95,7 +95,7 @@ async function followUp(
 }
 
 /** A relay erases only for the holder of the current admin key. Undefined if it does not answer now. */
-async function isErasedAtRelay(
+export async function isErasedAtRelay(
   sessions: Sessions,
   { replica, seq }: OpId,
 ): Promise<boolean | undefined> {

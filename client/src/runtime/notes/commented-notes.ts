@@ -34,10 +34,10 @@ export class CommentedNotes {
     return note && notes.find(({ id }) => id === note);
   }
 
-  /** Notes in the trash, and the channels of their comments. */
-  trashed(): ReadonlySet<DocumentId> {
-    const notes = this.#notes.get().filter(({ trashed }) => trashed);
-    return new Set(notes.flatMap(({ id }) => [id, this.channelOf(id)]));
+  /** Notes in the trash or `deleted` from it, and the channels of their comments. */
+  trashed(deleted: Iterable<DocumentId> = []): ReadonlySet<DocumentId> {
+    const notes = this.#notes.get().flatMap(({ id, trashed }) => (trashed ? [id] : []));
+    return new Set([...notes, ...deleted].flatMap((id) => [id, this.channelOf(id)]));
   }
 
   /** Without those on notes in the trash. */

@@ -53,6 +53,7 @@ export async function compactLongTails(
     if (!wantsSnapshot) continue;
     await device.typing.longPause();
     if (isOver()) break;
+    if (core.rules.deletions.erased.get().has(document)) continue;
     // What the updates tell of the past goes with them.
     if (document !== documents.catalog) {
       const { keepPast } = await import("./past.ts");

@@ -115,6 +115,7 @@ export class LeaderSnapshots {
         authorOf: (log) => authorsIn(core).memberOf(log),
         isByOwner: (operation) => core.rules.isByOwner(operation),
         erasures: () => readErasures(device.kv, core.tag),
+        erasedDocuments: () => core.rules.deletions.erased.get(),
         onOwnAtStake: options.onOwnAtStake,
         onRebased: (rebased) => {
           device.tabs.post({ kind: "rebased", space: core.tag, rebased });
@@ -168,6 +169,11 @@ export class LeaderSnapshots {
       core.onFilled.on(() => this.keeper.onErased()),
       this.#coming.subscribe(onChanged),
     );
+  }
+
+  /** The history that this device has published may contain them. */
+  notesErased(): void {
+    this.#pasts.kept("renewed");
   }
 
   /** What notes said earlier follows from updates that are about to go. */

@@ -57,7 +57,7 @@ import {
   encodeSessions,
   type SnapshotOperation,
 } from "./contents.ts";
-import { withoutErased } from "./erased-content.ts";
+import { type ErasedDocuments, isErasedWithin, withoutErased } from "./erased-content.ts";
 import {
   appliedStateOf,
   type ChannelPart,
@@ -119,6 +119,7 @@ export interface CheckpointPorts {
   /** Who wrote a log. Without it, only the device that wrote a message can erase it. */
   readonly authorOf?: Authors["memberOf"] | undefined;
   readonly isByOwner?: Authors["isByOwner"] | undefined;
+  readonly erasedDocuments?: ErasedDocuments | undefined;
   /** Others only where tests cut small channels. */
   readonly cutLimits?: CutLimits;
 }
@@ -400,7 +401,13 @@ class Step {
     delivered: readonly DeliveredEntry[],
     heads: ReadonlyMap<ReplicaId, LogHead>,
   ): Promise<Manifest> {
-    const base = this.#base;
+    const { vector, frontier, lamport } = this.#delivery.state;
+    const stays = ({ document }: Pick<Part, "document">): boolean =>
+      !isErasedWithin(this.#ports.erasedDocuments, vector, document);
+    const base =
+      this.#base?.parts.every(stays) === false
+        ? { ...this.#base, parts: this.#base.parts.filter(stays) }
+        : this.#base;
     if (base !== undefined && delivered.length === 0) return base;
     const clocks = new Map<ReplicaId, number>();
     for (const { replica, timeMs } of base?.logs ?? []) {
@@ -409,7 +416,7 @@ class Step {
     // Nobody is shown what is replayed: when it was applied does not matter.
     const entries = delivered.map((each) => readyOf(each, 0));
     const effects = effectsOf(
-      placedIn(entries, clocks, undefined, manifestModelOf),
+      placedIn(entries, clocks, undefined, manifestModelOf).filter(stays),
       manifestModelOf,
     );
     const parts = new Map((base?.parts ?? []).map((part) => [nameOf(part), part]));
@@ -423,7 +430,6 @@ class Step {
     for (const [document, updates] of effects.updates) {
       put(await this.#foldEngine(document, held("engine", document), updates));
     }
-    const { vector, frontier, lamport } = this.#delivery.state;
     for (const kind of ["operations", "parked"] as const) {
       for (const [document, added] of effects[kind]) {
         const all = await this.#mergeOperations(held(kind, document), added);

@@ -5,9 +5,11 @@ import { amendmentOf } from "../../chat/amendment.ts";
 import { fileKind, fileOf } from "../../chat/file.ts";
 import { type OrderKey, orderKey } from "../../chat/order-key.ts";
 import { covers, type VersionVector } from "../../clock/version-vector.ts";
+import type { OpId } from "../../crdt/crdt.ts";
 import { type Authors, signedId } from "../../crdt/op/amendment.ts";
 import { type Erasure, isEditOf, isErasure, stampsOf } from "../../crdt/op/erasure.ts";
 import type { ObjectRef } from "../../crypto/sealed-object.ts";
+import type { DocumentId } from "../../id/id.ts";
 import type { VerifyingSuite } from "../../log/suite.ts";
 import type { DoneErasure } from "../erasing.ts";
 import { decodeOperations, encodeOperations, type SnapshotOperation } from "./contents.ts";
@@ -66,6 +68,20 @@ export function predatesErasure(manifest: Manifest, erasures: readonly DoneErasu
       covers(vector, message.replica, message.seq) && !covers(vector, id.replica, id.seq),
   );
 }
+
+/** Permanently deleted documents, each with the operations that erase it. */
+export type ErasedDocuments = ReadonlyMap<DocumentId, readonly OpId[]>;
+
+/** Whether a snapshot of this vector omits the document. */
+export const isErasedWithin = (
+  erased: ErasedDocuments | undefined,
+  vector: VersionVector,
+  document: DocumentId,
+): boolean =>
+  erased?.get(document)?.some(({ replica, seq }) => covers(vector, replica, seq)) === true;
+
+export const hasErasedPart = ({ parts }: Manifest, erased: ErasedDocuments): boolean =>
+  parts.some(({ document }) => erased.has(document));
 
 /**
  * Whether two snapshots of the same entries have the same content. A hollow entry no longer shows its dependencies

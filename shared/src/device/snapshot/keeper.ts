@@ -32,6 +32,7 @@ import { Arrival, type ArrivalHost } from "./arrival.ts";
 import type { CutLimits } from "./channel-segments.ts";
 import type { CheckpointPorts, SnapshotEngines } from "./checkpoint.ts";
 import { decodeOperations } from "./contents.ts";
+import type { ErasedDocuments } from "./erased-content.ts";
 import { Filling } from "./filling.ts";
 import { essentialsOf, type Installation } from "./install.ts";
 import { blobsOf, decodeManifest, type Manifest, type Stored, vectorOf } from "./manifest.ts";
@@ -69,6 +70,7 @@ export interface KeeperHost {
   readonly isByOwner?: CheckpointPorts["isByOwner"];
   /** The messages that this device has erased. */
   erasures?(): Promise<readonly DoneErasure[]>;
+  erasedDocuments?(): ErasedDocuments;
   /** A snapshot would take the place of own entries that nobody else may have: our log has forked. */
   onOwnAtStake(): void;
   /** Unsent entries were signed again at new positions. Comes before the new state is announced. */
@@ -246,6 +248,10 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     return this.#options.host.erasures?.() ?? Promise.resolve([]);
   }
 
+  get erasedDocuments(): ErasedDocuments | undefined {
+    return this.#options.host.erasedDocuments?.();
+  }
+
   get ownLog(): ReplicaId {
     return this.#options.replica.ownLog ?? this.#options.self;
   }
@@ -336,6 +342,7 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
       random: env.random,
       authorOf: host.authorOf,
       isByOwner: host.isByOwner,
+      erasedDocuments: this.erasedDocuments,
       ...(cutLimits && { cutLimits }),
     };
   }

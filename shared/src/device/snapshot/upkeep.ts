@@ -29,7 +29,12 @@ import type { DoneErasure } from "../erasing.ts";
 import type { RegisterBoard } from "../register-board.ts";
 import type { RegisterDesk } from "../register-desk.ts";
 import { advance, type CheckpointPorts } from "./checkpoint.ts";
-import { hasSameContent, predatesErasure } from "./erased-content.ts";
+import {
+  type ErasedDocuments,
+  hasErasedPart,
+  hasSameContent,
+  predatesErasure,
+} from "./erased-content.ts";
 import {
   blobsOf,
   canonicalDigest,
@@ -73,6 +78,7 @@ export interface UpkeepHost {
   readonly memberOf: MemberOf;
   /** The messages that this device has erased. */
   erasures?(): Promise<readonly DoneErasure[]>;
+  readonly erasedDocuments?: ErasedDocuments | undefined;
   /** Engines, loaded now that they are needed. */
   checkpointPorts(): Promise<CheckpointPorts>;
   /** Signs the order and sends it to every relay that is connected. */
@@ -334,19 +340,22 @@ export class Upkeep {
     const isKnown = manifest !== undefined && !isMalformed(manifest);
     if (isKnown && !(await this.#isOfOurLogs(manifest))) this.withdraw();
     if (!(await this.#replaceErased())) return false;
+    if ((await this.#isEveryOfferStale()) && !(await this.#publish())) return false;
     this.#splitsChecked = splits;
     return true;
   }
 
-  /** Replaces the snapshots that contain erased messages. A new notice takes the old one's key from the relay. */
+  /** Replaces the snapshots that contain erased content. A new notice takes the old one's key from the relay. */
   async #replaceErased(): Promise<boolean> {
     const { desk, shelf, suite, space, host } = this.#options;
     const erasures = (await host.erasures?.()) ?? [];
-    if (erasures.length === 0) return true;
+    if (erasures.length + this.#erased.size === 0) return true;
     const isStale = (bytes: Uint8Array | undefined): boolean => {
       const manifest = bytes && decodeManifest(suite, space, bytes);
       return (
-        manifest !== undefined && !isMalformed(manifest) && predatesErasure(manifest, erasures)
+        manifest !== undefined &&
+        !isMalformed(manifest) &&
+        (predatesErasure(manifest, erasures) || hasErasedPart(manifest, this.#erased))
       );
     };
     if (isStale(await shelf.checkpoint())) {
@@ -359,6 +368,23 @@ export class Upkeep {
     await shelf.hold(undefined);
     await this.#sweep();
     return true;
+  }
+
+  get #erased(): ErasedDocuments {
+    return this.#options.host.erasedDocuments ?? new Map();
+  }
+
+  /** Their publishers may stay away, so an owner gives new members a snapshot without the erased notes. */
+  async #isEveryOfferStale(): Promise<boolean> {
+    const { host, source } = this.#options;
+    let isStale = false;
+    for (const offer of host.isOwner && this.#erased.size > 0 ? this.#offers() : []) {
+      const manifest = await source.manifest(offer);
+      if (manifest === undefined || manifest === "void") continue;
+      isStale = hasErasedPart(manifest, this.#erased);
+      if (!isStale) break;
+    }
+    return isStale;
   }
 
   /** What it has of each log is what the log has here, as far as that can be told. */
@@ -457,7 +483,9 @@ export class Upkeep {
     if (this.#closed) return;
     const newest = await this.#base();
     const isNewest =
-      newest === undefined || entriesWithin(vectorOf(newest)) < entriesWithin(vectorOf(manifest));
+      newest === undefined ||
+      entriesWithin(vectorOf(newest)) < entriesWithin(vectorOf(manifest)) ||
+      (isSameVector(vectorOf(newest), vectorOf(manifest)) && hasErasedPart(newest, this.#erased));
     if (isNewest) await this.#options.shelf.keep(encodeManifest(manifest));
     await this.#sweep(manifest);
   }
@@ -561,8 +589,10 @@ export class Upkeep {
     const { suite, source, host } = this.#options;
     const erasures = (await host.erasures?.()) ?? [];
     if (predatesErasure(theirs, erasures)) return "never known";
+    if ([ours, theirs].some((each) => hasErasedPart(each, this.#erased))) return "never known";
     return (
-      erasures.length > 0 && hasSameContent(suite, ours, theirs, (ref) => source.object(ref, false))
+      erasures.length + this.#erased.size > 0 &&
+      hasSameContent(suite, ours, theirs, (ref) => source.object(ref, false))
     );
   }
 

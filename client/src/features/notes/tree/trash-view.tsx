@@ -1,14 +1,18 @@
-/** What was put in the trash: nothing is gone, each note and folder can come back. */
+/** The trash: editors restore its notes and folders, and owners delete them permanently. */
 import { useState } from "react";
 import { FileText, Folder, RotateCcw, Trash2 } from "lucide-react";
 import { useSpace, useWays } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";
-import { Button } from "../../../ui/button.tsx";
+import { Button, IconButton } from "../../../ui/button.tsx";
 import { useMayWrite } from "../../common/may-write.ts";
 import { useObservable } from "../../../ui/observable.ts";
+import { later, Meanwhile } from "../../../ui/later.tsx";
+import type { Deletion } from "./delete-dialog.tsx";
 import { rowsAway } from "./rows-away.ts";
 import { noteLabel } from "../../../model/note/note-labels.ts";
 import "./trash-view.css";
+
+const DeleteDialog = later(async () => (await import("./delete-dialog.tsx")).DeleteDialog);
 
 const rowsAtOnce = 200;
 
@@ -19,11 +23,28 @@ export function TrashView() {
   const [countMax, setCountMax] = useState(rowsAtOnce);
   const tree = useObservable(space.tree);
   const rows = rowsAway(tree, "trashed");
+  const mayDelete = useObservable(space.mayDeleteNotes);
+  const [deletion, setDeletion] = useState<Deletion>();
+  const all = rows.map(({ note }) => note.id);
   return (
     <>
+      {deletion !== undefined && mayDelete && (
+        <Meanwhile fallback={null}>
+          <DeleteDialog {...deletion} onClose={() => setDeletion(undefined)} />
+        </Meanwhile>
+      )}
       <header className="bar">
         <Trash2 className="bar-icon" aria-hidden />
         <h1 className="bar-title">Trash</h1>
+        <span className="bar-space" />
+        {mayDelete && rows.length > 0 && (
+          <Button
+            size="small"
+            onPress={() => setDeletion({ title: "Empty the trash?", notes: all })}
+          >
+            Empty trash
+          </Button>
+        )}
       </header>
       <div className="trash">
         {rows.length === 0 ? (
@@ -58,6 +79,19 @@ export function TrashView() {
                     >
                       Restore
                     </Button>
+                  )}
+                  {mayDelete && (
+                    <IconButton
+                      label={`Delete ${name} permanently`}
+                      onPress={() =>
+                        setDeletion({
+                          title: `Delete “${name}” permanently?`,
+                          notes: all.filter((each) => space.tree.get().isWithin(each, id)),
+                        })
+                      }
+                    >
+                      <Trash2 aria-hidden />
+                    </IconButton>
                   )}
                 </li>
               );

@@ -1,0 +1,59 @@
+/** Confirms the permanent deletion of notes in the trash. */
+import type { ReactNode } from "react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { Button } from "../../../ui/button.tsx";
+import { Dialog } from "../../../ui/dialog.tsx";
+import { FormError } from "../../../ui/form.tsx";
+import { useObservable } from "../../../ui/observable.ts";
+import { useAction } from "../../../ui/use-action.ts";
+import { useSpace } from "../../common/app-context.ts";
+
+/** Fixed when the dialog opens, so that it never includes what others move to the trash meanwhile. */
+export interface Deletion {
+  readonly title: string;
+  readonly notes: readonly DocumentId[];
+}
+
+export function DeleteDialog({
+  title,
+  notes,
+  onClose,
+}: Deletion & { readonly onClose: () => void }): ReactNode {
+  const space = useSpace();
+  const tree = useObservable(space.tree);
+  const isDelayed = useObservable(space.delaysErasure);
+  const trashed = notes.filter((note) => tree.is("trashed", note));
+  const count = trashed.filter((note) => tree.get(note)?.kind === "page").length;
+  const { busy, failed, run } = useAction(() => space.deleteNotes(trashed).then(onClose));
+  return (
+    <Dialog title={title} onClose={onClose}>
+      <div className="dialog-content">
+        <p>
+          {count > 0 &&
+            `This erases the text, history, comments and files of ${count === 1 ? "1 note" : `${count} notes`} for everyone, as their devices sync. `}
+          You cannot undo this.
+        </p>
+        {isDelayed && (
+          <p>
+            A member’s device has an older version of Skein. Notes are hidden now, but erased only
+            after it updates, or in 30 days.
+          </p>
+        )}
+        <p className="panel-quiet">
+          Earlier exports, backups and copies are not affected. Titles and tags are no longer shown,
+          but stay in the space’s encrypted records. A note that someone restores before this device
+          syncs is kept.
+        </p>
+        {failed && <FormError>That could not be deleted. Please try again.</FormError>}
+        <div className="dialog-actions">
+          <Button startsFocused onPress={onClose}>
+            Cancel
+          </Button>
+          <Button look="danger" isBusy={busy} onPress={run}>
+            Delete permanently
+          </Button>
+        </div>
+      </div>
+    </Dialog>
+  );
+}

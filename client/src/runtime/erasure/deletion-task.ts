@@ -1,0 +1,51 @@
+/** Runs the leader's work on deleted notes. A device that is behind may have missed a restore or a demotion. */
+import { trackTask } from "../core/pending-work.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { RetryingTask } from "../push/retrying-task.ts";
+
+/**
+ * Calls `work` once the space is in sync: at the start, when deletions change, and when a deleted note is written to.
+ * It is retried while it resolves with false. Returns a function that stops it.
+ */
+export function runDeletionTask(
+  core: SpaceCore,
+  name: string,
+  work: (isClosed: () => boolean) => Promise<boolean>,
+): () => void {
+  const { byNote, erased, refused, unfinished } = core.rules.deletions;
+  let isBlocked = false;
+  const task: RetryingTask = new RetryingTask(async () => {
+    unfinished.add(task);
+    isBlocked = true;
+    if (await core.device.store.isPartial(core.tag)) return true;
+    // An own step counts only once somebody else has it.
+    if (!core.catchUp.isInSync.get() || core.sent.get().sentTo < core.head.get()) return true;
+    isBlocked = false;
+    const isDone = await work(() => task.isClosed);
+    if (isDone) unfinished.delete(task);
+    return isDone;
+  });
+  trackTask(core.device, name, task);
+  const request = (): void => {
+    if (byNote.get().size + refused.get().length > 0) task.request();
+  };
+  const resume = (): void => {
+    if (isBlocked) task.request();
+  };
+  const undo = [
+    ...[byNote, refused, core.membership].map((each) => each.subscribe(request)),
+    ...[core.catchUp.isInSync, core.sent].map((each) => each.subscribe(resume)),
+    core.onFilled.on(resume),
+    core.onMissed.on(request),
+    core.onApplied.on((entries) => {
+      const documents = erased.get();
+      if (entries.some(({ document }) => document && documents.has(document))) request();
+    }),
+  ];
+  request();
+  return () => {
+    task.close();
+    unfinished.delete(task);
+    for (const each of undo) each();
+  };
+}

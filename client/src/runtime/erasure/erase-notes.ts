@@ -1,0 +1,191 @@
+/**
+ * Erases deleted notes and their comments from this device and the relay. Compaction forgets which entries a note came
+ * from, so the logs are scanned: completely for a new deletion, and afterwards from where the last scan ended.
+ */
+import { Writer } from "@skein/shared/bytes/writer.ts";
+import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import {
+  deleteDocumentRows,
+  type EntryPosition,
+  eraseEntries,
+  queueRelayErasure,
+} from "@skein/shared/device/erased-documents.ts";
+import { openHeld } from "@skein/shared/device/opening.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import {
+  type DocumentId,
+  prefixOf,
+  type ReplicaId,
+  type ReplicaPrefix,
+} from "@skein/shared/id/id.ts";
+import { clockKind, dependenciesMax } from "@skein/shared/log/plain.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import { hasBase } from "../backfill/backfill-state.ts";
+import { LogScan } from "../backfill/log-scan.ts";
+import { mayOrderDrops } from "../chat/body-drops.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderFiles } from "../files/leader-files.ts";
+import { repeatRefused } from "./refused-erasures.ts";
+import { filesOf, keepSharedFiles } from "./shared-files.ts";
+
+interface EraseOptions {
+  readonly core: SpaceCore;
+  readonly files: LeaderFiles;
+  /** Empty while something else reads the relay's logs. */
+  readonly sessions: () => Iterable<Session>;
+  readonly isClosed: () => boolean;
+  /** The relay has to be told, and snapshots may be out of date. */
+  readonly onErased: () => void;
+}
+
+/** Installing a snapshot deletes this row, so everything is erased again. */
+interface Progress {
+  readonly documents: readonly DocumentId[];
+  readonly scannedTo: VersionVector;
+  /** Logs whose entries below the base were looked up at the relay. */
+  readonly scannedAtRelay: readonly ReplicaId[];
+}
+
+const initial: Progress = { documents: [], scannedTo: new Map(), scannedAtRelay: [] };
+const readBytesMax = 65_536;
+
+/** Resolves with false if it has to be tried again. */
+export async function eraseNotes(options: EraseOptions): Promise<boolean> {
+  const { core, files, sessions, isClosed, onErased } = options;
+  const { kv, store, suite } = core.device;
+  const erased = core.rules.deletions.erased.get();
+  const key = [core.tag, "erased notes"];
+  const stored = await kv.write([stores.expiries], "relaxed", async (tx) => {
+    const row = (await tx.get(stores.expiries, key)) as Progress | undefined;
+    if (row === undefined) tx.put(stores.expiries, key, initial);
+    return row ?? initial;
+  });
+  const done = new Set(stored.documents);
+  const isRepeated = await repeatRefused(core, done, sessions);
+  if (erased.size === 0) return isRepeated;
+
+  const added = [...erased.keys()].filter((document) => !done.has(document));
+  const before = added.length > 0 ? initial : stored;
+  const scan = new Scan(core);
+  const { vector } = await store.applied(core.tag);
+  if (!(await scan.readLocal(before.scannedTo, vector, isClosed))) return false;
+  const documents = [...new Set([...added, ...scan.documents])];
+  const going = await filesOf(core, documents);
+  await keepSharedFiles(core, going);
+  if (isClosed() || core.rules.deletions.erased.get() !== erased) return false;
+  await files.dropPlaced(going);
+  await scan.restateDependencies();
+  if (isClosed()) return false;
+  await deleteDocumentRows(kv, core.tag, documents);
+  await eraseEntries(kv, suite, core.tag, scan.entries, (log) => mayOrderDrops(core, log));
+  for (const document of documents) core.tellFilled(document);
+  if (documents.length > 0) onErased();
+
+  const scannedAtRelay = new Set(before.scannedAtRelay);
+  const isComplete = await eraseBelowBases(options, scannedAtRelay);
+  return kv.write([stores.expiries], "relaxed", async (tx) => {
+    if ((await tx.get(stores.expiries, key)) === undefined) return false;
+    const progress: Progress = {
+      documents: [...done, ...added],
+      scannedTo: vector,
+      scannedAtRelay: [...scannedAtRelay],
+    };
+    tx.put(stores.expiries, key, progress);
+    return isRepeated && isComplete;
+  });
+}
+
+/** A device that loaded a snapshot lacks entries that the relay may still have. Adds finished logs to `scanned`. */
+async function eraseBelowBases(
+  { core, sessions, isClosed, onErased }: EraseOptions,
+  scanned: Set<ReplicaId>,
+): Promise<boolean> {
+  const { kv, store } = core.device;
+  const heads = (await store.heads(core.tag)).filter(
+    (head) => hasBase(head) && mayOrderDrops(core, head.replica) && !scanned.has(head.replica),
+  );
+  for (const head of heads) {
+    const relay = [...sessions()].find(({ withRelay, isFollowing }) => withRelay && isFollowing);
+    if (relay === undefined || relay.reader !== undefined || isClosed()) return false;
+    const scan = new Scan(core);
+    const result = await new LogScan(core, head, (entry) => scan.isErased(entry)).run(relay);
+    if (result === undefined) {
+      // Only a new list says where a pruned log begins.
+      relay.refresh();
+      continue;
+    }
+    for (const entry of result.entries) scan.add(entry);
+    await scan.restateDependencies();
+    await queueRelayErasure(kv, core.tag, scan.entries);
+    if (scan.entries.length > 0) onErased();
+    scanned.add(head.replica);
+  }
+  return heads.every(({ replica }) => scanned.has(replica));
+}
+
+/** Collects the entries of erased documents. */
+class Scan {
+  readonly entries: EntryPosition[] = [];
+  readonly documents = new Set<DocumentId>();
+  readonly #dependencies = new Map<ReplicaPrefix, number>();
+  readonly #core: SpaceCore;
+
+  constructor(core: SpaceCore) {
+    this.#core = core;
+  }
+
+  isErased({ plain }: OpenedEntry): boolean {
+    return plain !== undefined && this.#core.rules.deletions.erased.get().has(plain.document);
+  }
+
+  add(entry: OpenedEntry): void {
+    const { replica, seq, hash, plain } = entry;
+    if (plain === undefined || !this.isErased(entry)) return;
+    this.entries.push({ replica, seq, hash });
+    this.documents.add(plain.document);
+    if (!mayOrderDrops(this.#core, replica)) return;
+    for (const each of plain.deps)
+      this.#dependencies.set(
+        each.replica,
+        Math.max(each.seq, this.#dependencies.get(each.replica) ?? 0),
+      );
+  }
+
+  /** False if it was interrupted or an entry cannot be read. */
+  async readLocal(
+    after: VersionVector,
+    upTo: VersionVector,
+    isClosed: () => boolean,
+  ): Promise<boolean> {
+    const {
+      device: { store },
+      keyring,
+      tag,
+    } = this.#core;
+    for (const { replica, from } of await store.heads(tag)) {
+      const last = upTo.get(replica) ?? 0;
+      for (let seq = Math.max(from, (after.get(replica) ?? 0) + 1); seq <= last;) {
+        const opened = await openHeld({ keyring, store }, replica, seq, readBytesMax);
+        if (opened.length === 0 || isClosed()) return false;
+        for (const entry of opened) if (entry.seq <= last) this.add(entry);
+        seq += opened.length;
+      }
+    }
+    return true;
+  }
+
+  /** Late entries of a removed member are delivered only if something depends on them, which erased entries do not. */
+  async restateDependencies(): Promise<void> {
+    const core = this.#core;
+    this.#dependencies.delete(prefixOf(core.log));
+    const all = Array.from(this.#dependencies, ([replica, seq]) => ({ replica, seq }));
+    while (all.length > 0 && core.mayWrite) {
+      const payload = new Writer().varint(core.device.env.clock.now()).finish();
+      const restates = all.splice(0, dependenciesMax);
+      await core.append(core.documents.settings, () => [{ kind: clockKind, payload }], {
+        restates,
+      });
+    }
+  }
+}

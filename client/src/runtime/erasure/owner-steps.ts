@@ -1,0 +1,131 @@
+/** Writes an owner's steps of a permanent deletion: request, then cancel or confirm, then erase. */
+import { keyOfId } from "@skein/shared/crdt/crdt.ts";
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { type DeletionStep, encodeNoteDeletion } from "@skein/shared/space/note-deletion.ts";
+import { roomServer } from "../../transport/address.ts";
+import type { Publishing } from "../api/notes.ts";
+import type { SpaceCatalog } from "../catalog/catalog.ts";
+import { outdatedDevices } from "../core/features.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { filesOf, keepSharedFiles } from "./shared-files.ts";
+
+/** An abandoned device must not prevent erasure for good. */
+const waitForUpdatesMs = 30 * dayMs;
+const appliedMsMax = 10_000;
+
+export async function appendStep(
+  core: SpaceCore,
+  step: DeletionStep,
+  notes: readonly DocumentId[],
+): Promise<void> {
+  if (notes.length === 0) return;
+  const after = core.membership.get().spokenAt;
+  for (const operation of encodeNoteDeletion(step, notes))
+    await core.append(core.documents.settings, () => [operation], { after });
+  await core.untilApplied(core.head.get(), appliedMsMax);
+  await core.rules.readSettings();
+}
+
+export async function requestDeletion(
+  core: SpaceCore,
+  catalog: SpaceCatalog,
+  roots: readonly DocumentId[],
+): Promise<void> {
+  await core.ready;
+  if (!core.rules.deletions.mayDelete)
+    throw new Error("Only an owner can delete notes permanently.");
+  await catalog.untilCurrent();
+  const tree = catalog.tree.get();
+  const notes = new Set(roots.filter((note) => !catalog.deleted.get().has(note)));
+  for (const note of notes) {
+    if (!tree.is("trashed", note))
+      throw new RangeError("Only notes in the trash can be deleted permanently.");
+    for (const { id } of tree.childrenOf(note)) notes.add(id);
+  }
+  // If this takes several entries, a note whose folder went first would no longer be in the trash.
+  await appendStep(
+    core,
+    "request",
+    [...notes].sort((a, b) => tree.depthOf(b) - tree.depthOf(a)),
+  );
+}
+
+/** Any owner's device takes the next steps. Resolves with false if some have to wait. */
+export async function completeDeletions(
+  core: SpaceCore,
+  catalog: SpaceCatalog,
+  publishing: Publishing,
+): Promise<boolean> {
+  const { deletions } = core.rules;
+  if (!deletions.mayDelete) return true;
+  const requested = deletions.notesAt("request");
+  await catalog.untilCurrent();
+  if (requested.length > 0) {
+    const deleted = catalog.deleted.get();
+    await appendStep(
+      core,
+      "cancel",
+      requested.filter((note) => !deleted.has(note)),
+    );
+    await appendStep(
+      core,
+      "confirm",
+      requested.filter((note) => deleted.has(note)),
+    );
+    // These steps start another run once they are sent.
+    return false;
+  }
+  const confirmed = deletions.notesAt("confirm", "erase");
+  await catalog.removeNotes(confirmed);
+  const due = await dueForErasure(core);
+  await keepSharedFiles(core, await filesOf(core, due));
+  await appendStep(core, "erase", due);
+  return (
+    (await emptyRooms(core, publishing, confirmed)) && deletions.notesAt("confirm").length === 0
+  );
+}
+
+/** Older devices would reject snapshots that lack the notes. */
+async function dueForErasure(core: SpaceCore): Promise<DocumentId[]> {
+  const { device, tag, documents, rules } = core;
+  const confirmed = [...rules.deletions.byNote.get()].filter(([, { step }]) => step === "confirm");
+  if (outdatedDevices(core, "note-deletion").length === 0) return confirmed.map(([note]) => note);
+  const overdue = new Set(
+    (await device.models.operations(tag, documents.settings))
+      .filter(({ appliedAtMs }) => device.env.clock.now() >= appliedAtMs + waitForUpdatesMs)
+      .map(({ id }) => keyOfId(id)),
+  );
+  return confirmed.flatMap(([note, { id }]) => (overdue.has(keyOfId(id)) ? [note] : []));
+}
+
+/** Empties every room in which the notes were ever published. */
+async function emptyRooms(
+  core: SpaceCore,
+  publishing: Publishing,
+  notes: readonly DocumentId[],
+): Promise<boolean> {
+  const { kv, relay } = core.device;
+  const key = [core.tag, "emptied rooms"];
+  const row = await kv.read([stores.expiries], (tx) => tx.get(stores.expiries, key));
+  const done = new Set(row as readonly DocumentId[] | undefined);
+  const due = new Set(notes.filter((note) => !done.has(note)));
+  if (due.size === 0) return true;
+  const { readCatalog } = await import("../catalog/catalog-engine.ts");
+  const { catalog } = await readCatalog(core);
+  const rooms = catalog.roomsOf(due);
+  catalog.close();
+  const failed = new Set<DocumentId>();
+  for (const { note, room, token } of rooms) {
+    if (!(await publishing.empty({ server: roomServer(relay), room, token }))) failed.add(note);
+  }
+  await kv.write([stores.expiries], "relaxed", async (tx) =>
+    tx.put(
+      stores.expiries,
+      key,
+      notes.filter((note) => !failed.has(note)),
+    ),
+  );
+  return failed.size === 0;
+}

@@ -1,0 +1,51 @@
+/** Repeats erasures that were carried out before their author's demotion was known, because the text cannot return. */
+import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import type { Session } from "@skein/shared/sync/session.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { authorsIn } from "../messages/channel-amendments.ts";
+import { isErasedAtRelay } from "../moderation/review-deletions.ts";
+import { appendStep } from "./owner-steps.ts";
+
+type Sessions = () => Iterable<Session>;
+
+/** Resolves with false if the relay has to be asked again. */
+export async function repeatRefused(
+  core: SpaceCore,
+  erasedHere: ReadonlySet<DocumentId>,
+  sessions: Sessions,
+): Promise<boolean> {
+  const { deletions } = core.rules;
+  let isDone = true;
+  for (const { id, notes } of deletions.mayDelete ? deletions.refused.get() : []) {
+    const author = authorsIn(core).memberOf(id.replica);
+    const formerOwner = core.membership.get().owners.find((owner) => owner === author);
+    if (formerOwner === undefined) continue;
+    const due: DocumentId[] = [];
+    for (const note of notes.filter((each) => deletions.byNote.get().get(each)?.step !== "erase")) {
+      const isGone =
+        erasedHere.has(note) || (await isGoneAtRelay(core, note, formerOwner, sessions));
+      if (isGone === true) due.push(note);
+      isDone &&= isGone !== undefined;
+    }
+    await appendStep(core, "erase", due);
+  }
+  return isDone;
+}
+
+async function isGoneAtRelay(
+  core: SpaceCore,
+  note: DocumentId,
+  by: MemberId,
+  sessions: Sessions,
+): Promise<boolean | undefined> {
+  const { snapshot, updates } = await core.device.models.document(core.tag, note);
+  const earliest = new Map(snapshot?.vector);
+  for (const { id } of updates) if (!earliest.has(id.replica)) earliest.set(id.replica, id.seq);
+  // Anyone can erase their own entries, so those prove nothing about a note that others wrote in.
+  const others = [...earliest].filter(([log]) => authorsIn(core).memberOf(log) !== by);
+  for (const [replica, seq] of others.length > 0 ? others : earliest) {
+    const isErased = await isErasedAtRelay(sessions, { replica, seq, index: 0 });
+    if (isErased !== false) return isErased;
+  }
+  return false;
+}

@@ -1,0 +1,65 @@
+/** A copied or pasted file has its key only in the note that it was first added to. This saves it from erasure. */
+import { nameOfObject } from "@skein/shared/chat/file.ts";
+import { type ChannelFile, filesAfter } from "@skein/shared/device/file-rows.ts";
+import { keptVersions, versionText } from "@skein/shared/device/version-rows.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { NoteFiles } from "../files/note-files.ts";
+
+/** IndexedDB takes no greater limit. */
+const rowsMax = 0xffff_ffff;
+const appliedMsMax = 10_000;
+
+export async function filesOf(
+  { device, tag }: SpaceCore,
+  documents: readonly DocumentId[],
+): Promise<ChannelFile[]> {
+  if (documents.length === 0) return [];
+  const wanted = new Set(documents);
+  const all = await device.kv.read([stores.files], (tx) => filesAfter(tx, tag, undefined, rowsMax));
+  return all.filter(({ channel }) => wanted.has(channel));
+}
+
+/** Attaches each file to a remaining note whose text or history has it. Deleting that note passes it on again. */
+export async function keepSharedFiles(
+  core: SpaceCore,
+  going: readonly ChannelFile[],
+): Promise<void> {
+  if (going.length === 0 || !core.mayWrite) return;
+  const deleted = new Set(core.rules.deletions.notesAt("confirm", "erase"));
+  const notes = (await core.device.models.tails(core.tag))
+    .map(({ document }) => document)
+    .filter((note) => note !== core.documents.catalog && !deleted.has(note));
+  const files = new Map(going.map(({ file }) => [nameOfObject(file.object), file]));
+  for (const { file } of await filesOf(core, notes)) files.delete(nameOfObject(file.object));
+  for (const note of notes) {
+    if (files.size === 0) break;
+    const names = await fileNamesIn(core, note);
+    for (const [name, file] of files) {
+      if (!names.includes(name)) continue;
+      await new NoteFiles(core, note).attach([file]);
+      files.delete(name);
+    }
+  }
+  const head = core.head.get();
+  await core.untilApplied(head, appliedMsMax);
+  if ((core.vector.get().get(core.log) ?? 0) < head)
+    throw new Error("Shared files are not saved yet.");
+}
+
+/** Every stored form has a file's name as plain hexadecimal text, so no document needs to be loaded. */
+async function fileNamesIn(
+  { device: { kv, models }, tag }: SpaceCore,
+  note: DocumentId,
+): Promise<string> {
+  const { snapshot, updates } = await models.document(tag, note);
+  const named = await models.operations(tag, note);
+  const decoder = new TextDecoder();
+  const texts = [snapshot?.bytes, ...[...updates, ...named].map(({ payload }) => payload)].map(
+    (bytes) => decoder.decode(bytes),
+  );
+  for (const number of (await keptVersions(kv, tag, note)).versions.keys())
+    texts.push((await versionText(kv, tag, note, number))?.content ?? "");
+  return texts.flatMap((text) => text.match(/[0-9a-f]{64,}/gu) ?? []).join();
+}

@@ -1,0 +1,40 @@
+/** The permanent deletion of a space's notes in this tab. Its steps are loaded on first use. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { derived, type Observable } from "../../platform/observable.ts";
+import type { Publishing } from "../api/notes.ts";
+import type { SpaceCatalog } from "../catalog/catalog.ts";
+import { outdatedDevices } from "../core/features.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { runDeletionTask } from "./deletion-task.ts";
+
+const steps = () => import("./owner-steps.ts");
+
+export class SpaceDeletion {
+  readonly isAllowed: Observable<boolean>;
+  readonly isDelayed: Observable<boolean>;
+  readonly request: (notes: readonly DocumentId[]) => Promise<void>;
+  readonly #start: () => () => void;
+  #stop: (() => void) | undefined;
+
+  constructor(core: SpaceCore, catalog: SpaceCatalog, publishing: Publishing) {
+    this.isAllowed = derived([core.membership, core.record], () => core.rules.deletions.mayDelete);
+    this.isDelayed = derived(
+      [core.membership, core.registersVersion],
+      () => outdatedDevices(core, "note-deletion").length > 0,
+    );
+    this.request = async (notes) => (await steps()).requestDeletion(core, catalog, notes);
+    this.#start = () =>
+      runDeletionTask(core, "deleting notes", async () =>
+        (await steps()).completeDeletions(core, catalog, publishing),
+      );
+  }
+
+  lead(leads: boolean): void {
+    this.#stop?.();
+    this.#stop = leads ? this.#start() : undefined;
+  }
+
+  close(): void {
+    this.lead(false);
+  }
+}

@@ -1,0 +1,351 @@
+/** Permanently deleted notes leave devices, search, snapshots, the relay and exports. */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import * as Y from "yjs";
+import { nameOfObject } from "@skein/shared/chat/file.ts";
+import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import { FileShelf } from "@skein/shared/device/file-shelf.ts";
+import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { draftName } from "@skein/client/runtime/api/comments.ts";
+import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
+import { appendStep } from "@skein/client/runtime/erasure/owner-steps.ts";
+import { NoteFiles } from "@skein/client/runtime/files/note-files.ts";
+import { keepPast } from "@skein/client/runtime/notes/past.ts";
+import {
+  another,
+  compared,
+  eventually,
+  type Talker,
+  talking,
+  untilAlone,
+  untilKept,
+  wordsAlone,
+} from "../support/app-people.ts";
+import { AppWorld, type RelayHost } from "../support/app-world.ts";
+import { conversationOf, idle, newcomer } from "../support/chatting.ts";
+import { asText, recoverableAtRelay, recoverableOnDevice } from "../support/recoverable.ts";
+
+let world: AppWorld;
+let relay: RelayHost;
+beforeEach(() => {
+  world = new AppWorld();
+  relay = world.relay();
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  return world.end();
+});
+
+const secret = "Treasurer 555 0142";
+const eager = { ...snapshotPolicy, idleAfterMs: 100, spreadMs: 0, againAfterMs: 100, witnesses: 5 };
+
+async function write({ space }: Talker, note: DocumentId, text: string) {
+  const open = await space.openNote(note);
+  const paragraph = new Y.XmlElement("paragraph");
+  paragraph.insert(0, [new Y.XmlText(text)]);
+  open.doc.getXmlFragment(open.fragment).push([paragraph]);
+  await open.close();
+}
+
+async function noteOf(person: Talker, title: string, text: string, parent?: DocumentId) {
+  const note = await person.space.createNote(title, parent);
+  await write(person, note, text);
+  return note;
+}
+
+async function attach({ space }: Talker, note: DocumentId) {
+  const files = await space.files();
+  const object = await files.keep(new Blob(["1234"]), () => {}, new AbortController().signal);
+  const file = { name: "safe.txt", object, preview: undefined };
+  await files.say([file]);
+  const open = await space.openNote(note);
+  await open.files.attach([file]);
+  const element = new Y.XmlElement("file");
+  element.setAttribute("file", nameOfObject(object));
+  open.doc.getXmlFragment(open.fragment).push([element]);
+  await open.close();
+  return object;
+}
+
+async function destroy({ space }: Talker, note: DocumentId) {
+  await vi.waitFor(() => expect(space.tree.get().get(note)).toBeDefined(), eventually);
+  await space.trashNote(note, true);
+  await space.deleteNotes([note]);
+}
+
+async function goOffline(person: Talker) {
+  await person.tab.app.setOffline(true);
+  await untilAlone(person);
+}
+
+/** Of `sought`, exactly `expected` can be read on each device and at the relay. */
+const expectReadable = (people: [Talker, ...Talker[]], sought: string[], expected: string[]) =>
+  vi.waitFor(
+    async () => {
+      const stores = await Promise.all([
+        ...people.map(({ space }) => recoverableOnDevice(space.core)),
+        recoverableAtRelay(people[0].space.core, relay.store),
+      ]);
+      const found = stores.map((all) => sought.filter((text) => all.includes(text)));
+      expect(found).toEqual(stores.map(() => expected));
+    },
+    { timeout: 20_000, interval: 200 },
+  );
+
+const expectListed = (people: readonly Talker[], titles: readonly string[]) =>
+  vi.waitFor(() => {
+    for (const { space } of people)
+      expect(
+        space.tree
+          .get()
+          .notes.map(({ title }) => title)
+          .sort(),
+      ).toEqual(titles);
+  }, eventually);
+
+const expectFound = ({ space }: Talker, count: number) =>
+  vi.waitFor(async () => {
+    expect(await space.search(wordsAlone("Treasurer"))).toMatchObject({
+      isReading: false,
+      texts: { length: count },
+    });
+  }, eventually);
+
+async function exported({ space }: Talker) {
+  let all = "";
+  await exportSpace(space, {
+    async write(path, content) {
+      all += `${path} ${typeof content === "string" ? content : ""}`;
+    },
+  });
+  return all;
+}
+
+const shelved = ({ space }: Talker) => new FileShelf(space.core.device.kv, space.tag).all();
+
+it("erases a folder's text, history, comments and files for members, the relay and a new member", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await noteOf(ana, "Plan", "sow beans");
+  const folder = await ben.space.createFolder("Committee");
+  const note = await noteOf(ben, "Contacts", secret, folder);
+  const file = await attach(ben, note);
+  const comments = await ben.space.openComments(note);
+  await comments.add("Ask the Treasurer", undefined);
+  comments.drafts.keep(draftName.note, "unsent remark");
+  comments.close();
+  await idle(ana, ben);
+  const history = await ana.space.openHistory(note);
+  await history.name(history.versions.get()[0]?.key ?? "", "First draft");
+  history.close();
+  await keepPast(ben.space.core, note, undefined);
+  await expectFound(ben, 2);
+  const sought = ["sow beans", secret, "Treasurer", "First draft", "safe.txt", asText(file.key)];
+  await expectReadable([ana, ben], sought, sought);
+  expect(await recoverableOnDevice(ben.space.core)).toContain("unsent remark");
+
+  await destroy(await another(ana), folder);
+  await expectReadable([ana, ben], [...sought, "treasurer", "unsent remark"], ["sow beans"]);
+  await expectFound(ben, 0);
+  expect(await shelved(ben)).toEqual([]);
+  const cleo = await newcomer(world, "Cleo", ana);
+  await expectListed([ana, ben, cleo], ["Plan"]);
+  await expectReadable([cleo], sought, ["sow beans"]);
+  expect(await exported(ana)).toContain("sow beans");
+  expect(await exported(ana)).not.toMatch(/Treasurer|Contacts|Committee|safe/u);
+  expect(JSON.stringify(await cleo.space.noteActivity(100))).not.toMatch(/Contacts|Committee/u);
+  await idle(ana, ben, cleo);
+  expect((await compared(ana.space)).devices).toMatchObject([
+    { verdict: "same" },
+    { verdict: "same" },
+  ]);
+});
+
+it("refuses editors, notes outside the trash and built-in documents", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const note = await noteOf(ana, "Contacts", secret);
+  await ana.channel.post("welcome");
+  await expect(ana.space.deleteNotes([note])).rejects.toThrow("in the trash");
+  await expect(destroy(ben, note)).rejects.toThrow("Only an owner");
+  for (const step of ["request", "confirm", "erase"] as const)
+    await appendStep(ben.space.core, step, [note]);
+  await appendStep(ana.space.core, "erase", Object.values({ ...ana.space.core.documents }));
+  await idle(ana, ben);
+  await expectListed([ana, ben], ["Contacts"]);
+  await expectReadable([ana, ben], [secret, "welcome"], [secret, "welcome"]);
+});
+
+it("erases offline edits and restores that arrive later, and keeps a note added to the folder", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const folder = await ana.space.createFolder("Committee");
+  const note = await noteOf(ana, "Contacts", secret, folder);
+  await ana.space.trashNote(folder, true);
+  await idle(ana, ben);
+  await goOffline(ben);
+  await ben.space.trashNote(folder, false);
+  await write(ben, note, "late edit");
+  await noteOf(ben, "Minutes", "sow beans", folder);
+  await ana.space.deleteNotes([folder]);
+  await expectReadable([ana], [secret], []);
+  await ben.tab.app.setOffline(false);
+  await expectReadable([ana, ben], [secret, "late edit", "sow beans"], ["sow beans"]);
+  await expectListed([ana, ben], ["Minutes"]);
+});
+
+it("spares what was restored or moved out while the owner was offline", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const folder = await ana.space.createFolder("Committee");
+  await noteOf(ana, "Contacts", secret, folder);
+  const restored = await noteOf(ana, "Minutes", "sow beans", folder);
+  const moved = await noteOf(ana, "Plan", "lift leeks", folder);
+  await ana.space.trashNote(folder, true);
+  await idle(ana, ben);
+  await goOffline(ana);
+  await ana.space.deleteNotes([folder]);
+  await expectListed([ana], []);
+  await expectFound(ana, 0);
+  expect(await exported(ana)).not.toContain(secret);
+  expect(await ana.space.noteActivity(100)).toEqual([]);
+  await ben.space.trashNote(restored, false);
+  await ben.space.moveNote(moved, undefined, "last");
+  await idle(ben);
+  await ana.tab.app.setOffline(false);
+  await expectReadable(
+    [ana, ben],
+    [secret, "sow beans", "lift leeks"],
+    ["sow beans", "lift leeks"],
+  );
+  await ben.space.trashNote(restored, true);
+  await idle(ana, ben);
+  await expectListed([ana, ben], ["Minutes", "Plan"]);
+});
+
+it.each(["online", "offline"])("keeps a file until a copy made %s is deleted too", async (how) => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const note = await noteOf(ben, "Contacts", secret);
+  const file = await attach(ben, note);
+  await idle(ana, ben);
+  if (how === "offline") await goOffline(ben);
+  const copy = (await ben.space.duplicateNote(note, "Copy")) ?? note;
+  await write(ana, note, "original only");
+  await idle(ana, ben);
+  await destroy(ana, note);
+  await expectReadable([ana], ["original only"], []);
+  await ben.tab.app.setOffline(false);
+  await untilKept(ben.space, ana.space);
+  await idle(ana, ben);
+  await expectReadable([ana, ben], ["original only", asText(file.key)], [asText(file.key)]);
+  expect(await new NoteFiles(ana.space.core, copy).find(nameOfObject(file))).toMatchObject({
+    object: file,
+  });
+  expect(await shelved(ben)).toHaveLength(1);
+  await destroy(ana, copy);
+  await expectReadable([ana, ben], [asText(file.key)], []);
+  expect(await shelved(ben)).toEqual([]);
+});
+
+it("hides at once, and erases when an older device has had 30 days to update", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  vi.spyOn(ana.space.core.board.features, "get").mockReturnValue(undefined);
+  expect(ana.space.delaysErasure.get()).toBe(true);
+  await destroy(ana, await noteOf(ana, "Contacts", secret));
+  await idle(ana, ben);
+  // This is all that an older app reads.
+  await vi.waitFor(
+    () => expect(ben.space.catalog.changed.get()).toMatchObject({ notes: [] }),
+    eventually,
+  );
+  await expectFound(ben, 0);
+  await expectReadable([ana], [secret], [secret]);
+  await goOffline(ana);
+  world.aheadMs = 31 * dayMs;
+  await ana.tab.app.setOffline(false);
+  await expectReadable([ana, ben], [secret], []);
+});
+
+it.each(["before", "after"])("converges when a demotion arrives %s the erasure", async (when) => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const note = await noteOf(ana, "Contacts", secret);
+  await ana.space.setRole(ben.space.core.me, "owner");
+  await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
+  await idle(ana, ben);
+  const away = when === "before" ? ben : ana;
+  await goOffline(away);
+  await destroy(ben, note);
+  if (when === "after") await expectReadable([ben], [secret], []);
+  await ana.space.setRole(ben.space.core.me, "editor");
+  await idle(ana, ben);
+  await away.tab.app.setOffline(false);
+  await vi.waitFor(() => expect(ben.space.mayDeleteNotes.get()).toBe(false), eventually);
+  await idle(ana, ben);
+  await expectListed([ana, ben], when === "before" ? ["Contacts"] : []);
+  await expectReadable([ana, ben], [secret], when === "before" ? [secret] : []);
+});
+
+it("lets any participant delete a conversation's note", async () => {
+  const [ana, ben] = await conversationOf("private", ...(await talking(world, "Ana", "Ben")));
+  const note = await noteOf(ana, "Contacts", secret);
+  await expectReadable([ana, ben], [secret], [secret]);
+  await destroy(ben, note);
+  await expectReadable([ana, ben], [secret, "hello"], ["hello"]);
+});
+
+/** Ana has published a snapshot and a history with the note. */
+async function withSnapshot() {
+  world.snapshots = { ...eager, publishEntries: 12 };
+  const [ana] = await talking(world, "Ana");
+  const note = await noteOf(ana, "Contacts", secret);
+  world.aheadMs += 600_000;
+  await write(ana, note, "second version");
+  await (await ana.space.openComments(note)).add(secret, undefined);
+  for (let count = 0; count < 12; count++) await ana.channel.post("filler");
+  const { board, replica } = ana.space.core;
+  await vi.waitFor(() => expect(board.pasts.get(replica)?.index).toBeDefined(), eventually);
+  world.snapshots = { ...eager, worthEntries: 5 };
+  const ben = await newcomer(world, "Ben", ana);
+  const heads = await ben.space.core.device.store.heads(ana.space.tag);
+  expect(heads.some(({ from }) => from > 1)).toBe(true);
+  await expectReadable([ana, ben], [secret], [secret]);
+  world.snapshots = eager;
+  return { ana, ben, note };
+}
+
+it("replaces snapshots and published history; a device that never saw the note confirms them", async () => {
+  const { ana, ben, note } = await withSnapshot();
+  await destroy(ana, note);
+  await expectReadable([ana, ben], ["filler", secret], ["filler"]);
+  const cleo = await newcomer(world, "Cleo", ana);
+  const notice = ({ space }: Talker) => ana.space.core.board.notices.get(space.core.replica);
+  await vi.waitFor(() => {
+    const digest = notice(ana)?.published?.digest;
+    expect(notice(cleo)?.verdicts).toContainEqual({ digest, agrees: true });
+  }, eventually);
+  const verdicts = [ben, cleo].flatMap((each) => notice(each)?.verdicts ?? []);
+  expect(verdicts.filter(({ agrees }) => !agrees)).toEqual([]);
+}, 60_000);
+
+it("erases entries that only the relay has, and outdates an absent member's snapshot", async () => {
+  const { ana, ben, note } = await withSnapshot();
+  const { core } = ben.space;
+  await ana.space.setRole(core.me, "owner");
+  await vi.waitFor(() => expect(core.record.get().seeds.role).toBe("owner"), eventually);
+  await goOffline(ana);
+  await destroy(ben, note);
+  await vi.waitFor(
+    () => expect(core.board.notices.get(core.replica)?.published).toBeDefined(),
+    eventually,
+  );
+  // Ana's snapshot and history stay at the relay while she is away.
+  const logsOnly = {
+    heads: relay.store.heads.bind(relay.store),
+    read: relay.store.read.bind(relay.store),
+    hashes: relay.store.hashes.bind(relay.store),
+    registers: async () => [],
+  };
+  await vi.waitFor(
+    async () => {
+      const all = await recoverableAtRelay(core, logsOnly as unknown as typeof relay.store);
+      expect([all.includes("filler"), all.includes(secret)]).toEqual([true, false]);
+    },
+    { ...eventually, interval: 200 },
+  );
+}, 60_000);
