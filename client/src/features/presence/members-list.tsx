@@ -19,6 +19,18 @@ export function MembersList({ heading = false }: { readonly heading?: boolean })
   const nowMs = useNow(30_000);
   const listed = heading ? members : members.slice(0, listedMax);
   const Title = heading ? "h1" : "h2";
+  const programs = listed.filter(({ isProgram }) => isProgram);
+  const row = (member: ShownMember) => (
+    <li key={member.id} className="row">
+      <BareButton className="row-link" onPress={() => setSide({ kind: "members" })}>
+        <Avatar id={member.id} name={member.name} size={24} presence={member.presence} />
+        <bdi className="row-label">{toldApart(member)}</bdi>
+        <span className={heading ? "truncated member-aside" : "visually-hidden"}>
+          {presenceWords(member, nowMs)}
+        </span>
+      </BareButton>
+    </li>
+  );
   return (
     <section aria-label="Members">
       <div className="list-head">
@@ -26,17 +38,15 @@ export function MembersList({ heading = false }: { readonly heading?: boolean })
       </div>
       <ul>
         <AskersRow />
-        {listed.map((member) => (
-          <li key={member.id} className="row">
-            <BareButton className="row-link" onPress={() => setSide({ kind: "members" })}>
-              <Avatar id={member.id} name={member.name} size={24} presence={member.presence} />
-              <bdi className="row-label">{toldApart(member)}</bdi>
-              <span className={heading ? "truncated member-aside" : "visually-hidden"}>
-                {presenceWords(member, nowMs)}
-              </span>
-            </BareButton>
+        {listed.filter(({ isProgram }) => !isProgram).map(row)}
+        {programs.length > 0 && (
+          <li>
+            <div className="list-head" aria-hidden>
+              <span className="list-title">Programs</span>
+            </div>
+            <ul aria-label="Programs">{programs.map(row)}</ul>
           </li>
-        ))}
+        )}
         {members.length > listed.length && (
           <li className="row">
             <BareButton className="row-link" onPress={() => setSide({ kind: "members" })}>
@@ -51,11 +61,12 @@ export function MembersList({ heading = false }: { readonly heading?: boolean })
 
 const rank = { online: 0, away: 1, offline: 2 } as const;
 
-/** Me first, then who is there, then by name. */
+/** Me first, then who is there, then by name. Programs come last. */
 export function inOrder<T extends ShownMember>(members: readonly T[]): T[] {
   return members.toSorted(
     (a, b) =>
       Number(b.isMe) - Number(a.isMe) ||
+      Number(a.isProgram === true) - Number(b.isProgram === true) ||
       rank[a.presence] - rank[b.presence] ||
       a.name.localeCompare(b.name),
   );

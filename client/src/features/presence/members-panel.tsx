@@ -43,6 +43,42 @@ export function MembersPanel() {
     const channel = channels.find(({ id }) => id === where);
     return channel === undefined ? undefined : `#${channel.name}`;
   };
+  const programs = members.filter(({ isProgram }) => isProgram);
+  const row = (member: MemberRow) => {
+    const where = whereWords(member);
+    return (
+      <li key={member.id} className="member">
+        <Avatar id={member.id} name={member.name} size={32} presence={member.presence} />
+        <div className="row-text">
+          <span className="member-line">
+            <bdi className="truncated member-name">{member.name}</bdi>
+            {member.isVerified && (
+              <ShieldCheck className="member-verified" aria-label="Safety number verified" />
+            )}
+            {member.role !== "editor" && conversation === undefined && (
+              <span className="member-role">
+                {member.id === primary ? "Primary owner" : roleWords(member.role)}
+              </span>
+            )}
+          </span>
+          <span className="truncated member-aside">
+            {presenceWords(member, nowMs)}
+            {where !== undefined && (
+              <>
+                {" "}
+                in <bdi>{where}</bdi>
+              </>
+            )}
+            {!member.isMe && withComma(pathWords(member.devices))}
+            {member.devices.length > 1 && `, ${member.devices.length} devices`}
+          </span>
+        </div>
+        {!member.isMe && <TalkButton member={member} />}
+        {!member.isMe && <MemberMenu member={member} />}
+        <Namesake member={member} />
+      </li>
+    );
+  };
   return (
     <>
       <PanelHead title="Members" />
@@ -53,46 +89,13 @@ export function MembersPanel() {
             <Askers />
           </Meanwhile>
         )}
-        <ul className="stack">
-          {members.map((member) => {
-            const where = whereWords(member);
-            return (
-              <li key={member.id} className="member">
-                <Avatar id={member.id} name={member.name} size={32} presence={member.presence} />
-                <div className="row-text">
-                  <span className="member-line">
-                    <bdi className="truncated member-name">{member.name}</bdi>
-                    {member.isVerified && (
-                      <ShieldCheck
-                        className="member-verified"
-                        aria-label="Safety number verified"
-                      />
-                    )}
-                    {member.role !== "editor" && conversation === undefined && (
-                      <span className="member-role">
-                        {member.id === primary ? "Primary owner" : roleWords(member.role)}
-                      </span>
-                    )}
-                  </span>
-                  <span className="truncated member-aside">
-                    {presenceWords(member, nowMs)}
-                    {where !== undefined && (
-                      <>
-                        {" "}
-                        in <bdi>{where}</bdi>
-                      </>
-                    )}
-                    {!member.isMe && withComma(pathWords(member.devices))}
-                    {member.devices.length > 1 && `, ${member.devices.length} devices`}
-                  </span>
-                </div>
-                {!member.isMe && <TalkButton member={member} />}
-                {!member.isMe && <MemberMenu member={member} />}
-                <Namesake member={member} />
-              </li>
-            );
-          })}
-        </ul>
+        <ul className="stack">{members.filter(({ isProgram }) => !isProgram).map(row)}</ul>
+        {programs.length > 0 && (
+          <section className="panel-section" aria-label="Programs">
+            <h3 className="panel-heading">Programs</h3>
+            <ul className="stack">{programs.map(row)}</ul>
+          </section>
+        )}
         {conversation === undefined && <PrimaryOwner />}
         {role === "owner" && conversation === undefined && <RemovedMembers />}
         <ExcludedDevices />

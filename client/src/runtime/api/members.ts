@@ -97,6 +97,8 @@ export interface MemberRow {
   readonly isVerified: boolean;
   /** Somebody else was called like them before, with other keys: they are still here, or not any more. */
   readonly namesake: "here" | "gone" | undefined;
+  /** A bot, command or headless peer, by its own account. */
+  readonly isProgram?: boolean;
 }
 
 /** When somebody gave a sign, by this device's clock. */

@@ -17,6 +17,7 @@ import type { Marks, Page, StoragePort, NotificationPort } from "../../platform/
 import type { Replica } from "@skein/shared/replica.ts";
 import type { CopyCoordinator } from "./copy-coordinator.ts";
 import type { SpaceCore } from "./space-core.ts";
+import type { Trait } from "./programs.ts";
 
 export interface Device {
   /** Of the database; locks and the tabs' channel are named after it. */
@@ -62,6 +63,8 @@ export interface Platform {
   loadAutomerge(): Promise<void>;
   /** Files are fetched before anybody looks: this device is there to have everything. */
   readonly keepsFiles?: boolean;
+  /** What a device without a screen tells other members about itself. */
+  readonly traits?: readonly Trait[];
   readonly storage: StoragePort;
   /** Undefined where nobody looks at a screen. */
   readonly loadNotifications: (() => Promise<NotificationPort>) | undefined;

@@ -12,10 +12,10 @@ type Feature = (typeof ownFeatures)[number];
 const utf8 = new TextEncoder();
 
 /** False if the register says so already. */
-export const advertiseFeatures = (desk: RegisterDesk): boolean =>
+export const advertiseFeatures = (desk: RegisterDesk, traits: readonly string[] = []): boolean =>
   desk.setItems(
     "features",
-    ownFeatures.map((name) => utf8.encode(name)),
+    [...ownFeatures, ...traits].map((name) => utf8.encode(name)),
   );
 
 /** False for versions up to 0.2.0, and until the device's register has arrived. */

@@ -8,6 +8,7 @@ import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { Events } from "../../platform/observable.ts";
 import { foundingOf } from "./founding.ts";
 import type { SpaceCore } from "./space-core.ts";
+import { hasTrait } from "./programs.ts";
 
 export class SpaceMembers {
   readonly rules: MembershipGate;
@@ -116,7 +117,9 @@ export class SpaceMembers {
       self: this.#core.replica,
       signerOf: (log) => this.signerOf(log),
       replicasOf: (member) => this.#everyReplicaOf(member),
-      hasLeft: (member) => members.get(member)?.hasLeft ?? false,
+      // Ticks wait for neither.
+      hasLeft: (member) =>
+        members.get(member)?.hasLeft === true || hasTrait(this.#core, member, "send-only"),
       sharesReads: (member) => this.#core.board.sharesReads(replicasOf(member)),
     };
   }

@@ -110,7 +110,11 @@ export class RevocationDelivery {
   #check(): void {
     const { core, desk, onDue } = this.#options;
     // The participants of a conversation may no longer share its space.
-    if (revokedDevices(core.membership.get()).length > 0 && advertiseFeatures(desk)) onDue();
+    if (
+      revokedDevices(core.membership.get()).length > 0 &&
+      advertiseFeatures(desk, core.device.platform.traits)
+    )
+      onDue();
     if (this.#dueAtMs !== never || this.#unpublished().length === 0) return;
     this.#dueAtMs = core.device.env.clock.now();
     onDue();

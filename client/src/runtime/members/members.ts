@@ -13,6 +13,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus, PresenceFact } from "../core/status.ts";
 import type { Plain } from "@skein/shared/log/plain.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
+import { hasTrait } from "../core/programs.ts";
 
 export const removedMembers = (core: SpaceCore): Observable<readonly RemovedMember[]> =>
   derived(
@@ -116,6 +117,7 @@ export function memberRows(
           devices,
           isVerified: isVerified(set, id),
           namesake: alike.get(id),
+          ...(hasTrait(core, id, "program") && { isProgram: true }),
         };
       });
     },

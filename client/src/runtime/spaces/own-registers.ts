@@ -29,7 +29,8 @@ export class OwnRegisters {
     }
     this.desk.setProfile(core.identity().name);
     // A conversation relies on the register in its space.
-    if (core.record.get().within === undefined) advertiseFeatures(this.desk);
+    if (core.record.get().within === undefined)
+      advertiseFeatures(this.desk, core.device.platform.traits);
   }
 
   /** Call before the first write to a topic. */

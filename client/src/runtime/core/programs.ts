@@ -1,0 +1,23 @@
+/** Tells programs from people, by what their devices list in the `features` register. */
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import type { MemberId } from "@skein/shared/id/id.ts";
+import type { SpaceCore } from "./space-core.ts";
+
+/** A `send-only` device does not stay to receive, so ticks do not wait for it. */
+export type Trait = "program" | "send-only";
+
+const utf8 = new TextEncoder();
+const names = { program: utf8.encode("program"), "send-only": utf8.encode("send-only") };
+
+/** Whether every device of the member has the trait. */
+export function hasTrait(core: SpaceCore, member: MemberId, trait: Trait): boolean {
+  if (member === core.me) return core.device.platform.traits?.includes(trait) === true;
+  const { membership, board } = core.outer?.() ?? core;
+  const replicas = membership.get().members.get(member)?.replicas ?? [];
+  return (
+    replicas.length > 0 &&
+    replicas.every(({ replica }) =>
+      board.features.get(replica)?.items.some((item) => equalBytes(item, names[trait])),
+    )
+  );
+}
