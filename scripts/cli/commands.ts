@@ -34,6 +34,7 @@ export const subcommands: Readonly<Record<string, Subcommand>> = {
   send: onDevice("send", "send a chat message"),
   tail: onDevice("tail", "print chat messages as they arrive"),
   note: onDevice("note", "read or update a note as Markdown"),
+  credential: onDevice("credential", "print a secret that lets CI jobs act as one member"),
 };
 
 function onDevice(name: string, summary: string): Subcommand {

@@ -194,7 +194,7 @@ it("gives a returning device the messages that it had and those that it missed, 
     if (text === "last") break;
     heard.push(text);
   }
-  expect(heard).not.toContain("brief, seen");
+  expect(heard.filter(isBrief)).toEqual(["brief, missed"]);
 });
 
 it("prunes the rest of a snapshot's entries once they have expired", async () => {

@@ -67,7 +67,9 @@ it("send, tail and note work on one folder, online and offline", async () => {
   await space.send("general", "\u009b2J");
   await expect.poll(texts, patience).toEqual(["Build\npassed", "\u009b2J"]);
   expect(tail.output.out).not.toContain("\u009b");
-  expect((await skein(["send", "hello"]).done).err).toContain("in use by a running peer");
+  expect((await skein(["send", "hello", "--timeout", "1"]).done).err).toContain(
+    "in use by a running peer",
+  );
   tail.child.kill();
   expect((await tail.done).code).toBe(0);
 

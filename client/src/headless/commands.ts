@@ -1,32 +1,34 @@
-/** `skein send`, `skein tail` and `skein note`, built on the SDK. */
+/** `skein send`, `skein tail`, `skein note` and `skein credential`, built on the SDK. */
 import { createReadStream, openAsBlob } from "node:fs";
 import { stat, writeFile } from "node:fs/promises";
 import { basename } from "node:path";
-import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
+import { Command, Option } from "commander";
 import { textOfBytes } from "../model/import/text-of-file.ts";
-import {
-  type Message,
-  openSkein,
-  type ReceiptLevel,
-  SkeinError,
-  type SkeinSpace,
-} from "../sdk/index.ts";
+import { type Message, type ReceiptLevel, SkeinError } from "../sdk/index.ts";
 import { markdownBytesMax } from "../sdk/notes.ts";
+import {
+  command,
+  confirm,
+  deadline,
+  type Flags,
+  inSpace,
+  onDevice,
+  printable,
+  refresh,
+  runProgram,
+  wholeNumber,
+} from "./session.ts";
 
-interface Flags {
-  readonly data: string;
-  readonly timeout: number;
-  readonly link?: string;
-  readonly name?: string;
-  readonly space?: string;
-}
-
-type SendFlags = Flags & { channel: string; wait: ReceiptLevel; file?: string[]; replyTo?: string };
-type TailFlags = Flags & { channel?: string; lines: number; json?: true };
+type SendFlags = Flags & {
+  channel: string;
+  wait: ReceiptLevel;
+  file?: string[];
+  replyTo?: string;
+  key?: string;
+};
+type TailFlags = Flags & { channel?: string; lines: number; json?: true; subscription?: string };
 type GetFlags = Flags & { output?: string };
 type PutFlags = Flags & { base?: string; create?: true };
-
-const exitCodes = { failed: 1, usage: 2, unconfirmed: 3 } as const;
 
 /** @param args begin with the subcommand. Failures set `process.exitCode`. */
 export async function deviceCommand(args: readonly string[]): Promise<void> {
@@ -38,6 +40,7 @@ export async function deviceCommand(args: readonly string[]): Promise<void> {
       path,
     ])
     .option("--reply-to <id>", "the message to reply to")
+    .option("--key <key>", "send nothing if this folder has used the key in the channel")
     .addOption(
       new Option("--wait <level>", "receipt to wait for")
         .choices(["sent", "delivered", "read"])
@@ -48,7 +51,22 @@ export async function deviceCommand(args: readonly string[]): Promise<void> {
     .option("--channel <channel>", "name or id (default: all)")
     .option("-n, --lines <count>", "recent messages per channel", wholeNumber, 10)
     .option("--json", "print one JSON object per line")
+    .addOption(
+      new Option(
+        "--subscription <name>",
+        "resume after the last message printed under this name",
+      ).conflicts("lines"),
+    )
     .action(tail);
+  command(
+    program,
+    "credential",
+    "Print the device's keys as one secret, for SKEIN_CREDENTIAL.",
+  ).action((flags: Flags) =>
+    onDevice(flags, false, async (skein) => {
+      process.stdout.write(`${await skein.credential(deadline(flags))}\n`);
+    }),
+  );
   const note = program.command("note").description("Read and write notes as Markdown.");
   command(note, "get <note>", "Print a note, given its title or id.")
     .option("-o, --output <file>", "write it to this file, as UTF-8")
@@ -58,29 +76,8 @@ export async function deviceCommand(args: readonly string[]): Promise<void> {
     .option("--create", "create the note if it does not exist")
     .action(put);
 
-  // The reader of a pipe, such as `head`, has had enough.
-  process.stdout.on("error", ({ code }: NodeJS.ErrnoException) =>
-    process.exit(code === "EPIPE" ? 0 : exitCodes.failed),
-  );
-  try {
-    await program.parseAsync(args, { from: "user" });
-  } catch (error) {
-    if (error instanceof CommanderError) process.exitCode = error.exitCode && exitCodes.usage;
-    else if (isTimeout(error)) warn("The relay did not answer in time.", exitCodes.failed);
-    else if (error instanceof Error && "code" in error) warn(error.message, exitCodes.failed);
-    else throw error;
-  }
+  await runProgram(program, args);
 }
-
-const command = (parent: Command, usage: string, description: string): Command =>
-  parent
-    .command(usage)
-    .description(description)
-    .option("--data <folder>", "the device folder", "peer")
-    .option("--link <link>", "an invite link; it is only used the first time")
-    .option("--name <name>", "the name that others see")
-    .option("--space <space>", "name or id, if the device is in several")
-    .option("--timeout <seconds>", "how long to wait for the relay", wholeNumber, 30);
 
 async function send(words: readonly string[], flags: SendFlags): Promise<void> {
   const files = await Promise.all((flags.file ?? []).map(fileAt));
@@ -89,7 +86,7 @@ async function send(words: readonly string[], flags: SendFlags): Promise<void> {
     given === "-" || words.length + files.length === 0 ? (await readText("-")).trimEnd() : given;
   await inSpace(flags, async (space) => {
     const post = (): Promise<Message> =>
-      space.send(flags.channel, text, { files, replyTo: flags.replyTo });
+      space.send(flags.channel, text, { files, replyTo: flags.replyTo, key: flags.key });
     const message = await post().catch(async (error: unknown) => {
       if (!isNotFound(error)) throw error;
       // The channel or the parent message may be newer than this folder.
@@ -97,41 +94,56 @@ async function send(words: readonly string[], flags: SendFlags): Promise<void> {
       return post();
     });
     process.stdout.write(`${message.id}\n`);
-    await confirm(space.waitFor(message, flags.wait, deadline(flags)), flags.wait);
+    const receipt = space.waitFor(message, flags.wait, deadline(flags)).catch((error: unknown) => {
+      if (flags.key === undefined || !isNotFound(error)) throw error;
+      // The message first sent with this key has been deleted since.
+      return space.sync(deadline(flags));
+    });
+    await confirm(receipt, flags.wait);
   });
 }
 
 function tail(flags: TailFlags): Promise<void> {
-  return inSpace(flags, async (space) => {
-    await refresh(space, flags);
-    const stop = new AbortController();
-    for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => stop.abort());
-    const stream = space.subscribe({ channel: flags.channel, signal: stop.signal });
-    let channels = await space.channels();
-    const print = async (message: Message): Promise<void> => {
-      const { channel, sentAt, author, text, files } = message;
-      if (!channels.some(({ id }) => id === channel)) channels = await space.channels();
-      const channelName = channels.find(({ id }) => id === channel)?.name;
-      const body = [text, ...files.map(({ name }) => `[${name}]`)].join(" ");
-      const line = flags.json
-        ? JSON.stringify({ ...message, channelName })
-        : `${sentAt.toISOString()} #${channelName} ${author.name}: ${body}`.replaceAll(
-            "\n",
-            "\n  ",
-          );
-      process.stdout.write(`${printable(line)}\n`);
-    };
-    const printed = new Set<string>();
-    for (const channel of flags.channel === undefined
-      ? channels.map(({ id }) => id)
-      : [flags.channel]) {
-      for (const message of await space.messages(channel, { limit: flags.lines })) {
-        printed.add(message.id);
-        await print(message);
+  return inSpace(
+    flags,
+    async (space) => {
+      await refresh(space, flags);
+      const stop = new AbortController();
+      for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => stop.abort());
+      const name = flags.subscription;
+      const stream = space.subscribe({ name, channel: flags.channel, signal: stop.signal });
+      let channels = await space.channels();
+      const print = async (message: Message): Promise<void> => {
+        const { channel, sentAt, author, text, files } = message;
+        if (!channels.some(({ id }) => id === channel)) channels = await space.channels();
+        const channelName = channels.find(({ id }) => id === channel)?.name;
+        const body = [text, ...files.map(({ name }) => `[${name}]`)].join(" ");
+        const line = flags.json
+          ? JSON.stringify({ ...message, channelName })
+          : `${sentAt.toISOString()} #${channelName} ${author.name}: ${body}`.replaceAll(
+              "\n",
+              "\n  ",
+            );
+        // A message counts as handled only once it has left this process. A failure ends the process.
+        await new Promise<void>((written) => {
+          process.stdout.write(`${printable(line)}\n`, (error) => error ?? written());
+        });
+      };
+      const printed = new Set<string>();
+      for (const channel of flags.channel === undefined
+        ? channels.map(({ id }) => id)
+        : [flags.channel]) {
+        for (const message of await space.messages(channel, {
+          limit: name === undefined ? flags.lines : 0,
+        })) {
+          printed.add(message.id);
+          await print(message);
+        }
       }
-    }
-    for await (const message of stream) if (!printed.has(message.id)) await print(message);
-  });
+      for await (const message of stream) if (!printed.has(message.id)) await print(message);
+    },
+    { listens: true },
+  );
 }
 
 function get(note: string, flags: GetFlags): Promise<void> {
@@ -161,38 +173,6 @@ async function put(note: string, file: string | undefined, flags: PutFlags): Pro
     await confirm(space.sync(deadline(flags)), "sent");
   });
 }
-
-async function inSpace(flags: Flags, task: (space: SkeinSpace) => Promise<void>): Promise<void> {
-  const { data, name, link } = flags;
-  const skein = await openSkein({ data, name, catchUpMs: flags.timeout * 1_000 });
-  try {
-    if (link === undefined && skein.spaces().length === 0) {
-      throw new SkeinError(
-        "not-found",
-        `${data} is not in a space yet. Pass an invite with --link, or another folder with --data.`,
-      );
-    }
-    const joined = link === undefined ? undefined : await skein.join(link, deadline(flags));
-    await task(skein.space(flags.space ?? joined?.id));
-  } finally {
-    await skein.close();
-  }
-}
-
-const refresh = (space: SkeinSpace, flags: Flags): Promise<void> =>
-  space.sync(deadline(flags)).catch((error: unknown) => {
-    if (!isTimeout(error)) throw error;
-    warn("Not in sync with the relay. Using this device's copy.");
-  });
-
-const confirm = (wait: Promise<void>, level: ReceiptLevel): Promise<void> =>
-  wait.catch((error: unknown) => {
-    if (!isTimeout(error)) throw error;
-    warn(
-      `Saved, but not ${level} yet. Do not repeat it unless you discard this folder: unsent changes sync the next time it is used.`,
-      exitCodes.unconfirmed,
-    );
-  });
 
 /** @param path `-` for standard input. */
 async function readText(path: string): Promise<string> {
@@ -224,27 +204,5 @@ async function fileAt(path: string): Promise<File> {
   return new File([await openAsBlob(path)], basename(path));
 }
 
-function wholeNumber(text: string): number {
-  if (!/^\d{1,6}$/.test(text)) throw new InvalidArgumentError("Use a whole number below 1000000.");
-  return Number(text);
-}
-
-function warn(line: string, exitCode?: number): void {
-  process.stderr.write(`${printable(line)}\n`);
-  process.exitCode ??= exitCode;
-}
-
-/** Escapes control characters, so that members' text cannot drive the terminal. JSON stays valid. */
-const printable = (text: string): string =>
-  text.replaceAll(
-    /[^\P{Cc}\n\t]/gu,
-    (control) => `\\u${control.charCodeAt(0).toString(16).padStart(4, "0")}`,
-  );
-
-const deadline = ({ timeout }: Flags): { signal: AbortSignal } => ({
-  signal: AbortSignal.timeout(timeout * 1_000),
-});
-const isTimeout = (error: unknown): boolean =>
-  error instanceof Error && error.name === "TimeoutError";
 const isNotFound = (error: unknown): boolean =>
   error instanceof SkeinError && error.code === "not-found";

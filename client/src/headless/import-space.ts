@@ -6,6 +6,7 @@ import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { createFromSaved, type ImportOptions } from "../runtime/import/saved-space.ts";
 import type { FoundExport } from "./export-folder.ts";
+import type { Admit } from "../runtime/spaces/space-entry.ts";
 
 /** @public */
 export type { ImportOptions } from "../runtime/import/saved-space.ts";
@@ -15,10 +16,11 @@ export function importSpace(
   app: LiveApp,
   { file, folder }: FoundExport,
   options: ImportOptions,
+  admit?: Admit,
 ): Promise<LiveSpace> {
   // The importing peer goes away, so it must not be the primary owner.
   const host = {
-    createSpace: (name: string) => app.createSpace(name, { ranked: false }),
+    createSpace: (name: string) => app.createSpace(name, { ranked: false, admit }),
     space: app.space.bind(app),
   };
   return createFromSaved(host, file, (path) => sourceOf(folder, path), options);

@@ -17,13 +17,14 @@ import { fileNames } from "../model/export/file-names.ts";
 import { hasConversations, readExports, writeExport } from "./export-folder.ts";
 import { importSpace } from "./import-space.ts";
 import { moveSpaces } from "./move-spaces.ts";
-import { join, UsedLinks } from "../node/joining.ts";
+import { join, joinedBy, UsedLinks } from "../node/joining.ts";
 import { help, machineName, type PeerOptions, type PeerTask, readOptions } from "./options.ts";
 import { FolderRefused, openFolder, type PeerFolder, readFolder } from "../node/peer-folder.ts";
 import { watchDevice, watchSpaces } from "./watch.ts";
 import { ExportRefused } from "../runtime/api/transfer.ts";
 import { SkeinError } from "../sdk/errors.ts";
 import { NodeDevice, ownRelay, spacesOf, untilAccepted } from "../sdk/device.ts";
+import { admitWith, rememberToken } from "../sdk/tokens.ts";
 
 const failed = 1;
 const wronglyCalled = 2;
@@ -102,10 +103,10 @@ async function stay(options: PeerOptions, link: string | undefined): Promise<voi
     if (name !== undefined && known !== undefined && name !== known) await app.rename(name);
     const stopWatching = [watchDevice(app, say), watchSpaces(app, say)];
     const links = new UsedLinks(kv);
-    if (link !== undefined && !(await links.has(link))) {
-      const refusal = await join({ app, link, name: name ?? machineName(), say, signal });
+    if (link !== undefined && !(await links.has(link)) && !(await joinedBy(app, links, link))) {
+      const onJoined = (space: string): Promise<void> => links.add(link, space);
+      const refusal = await join({ app, link, name: name ?? machineName(), say, signal, onJoined });
       if (refusal !== undefined) throw new Refused(refusal);
-      if (!signal.aborted) await links.add(link);
     }
     await stopped;
     for (const stop of stopWatching) stop();
@@ -190,10 +191,11 @@ async function importAll(
     const stopWatching = watchDevice(app, say);
     for (const found of files) {
       const { file } = found;
-      const space = await importSpace(app, found, { namesAuthors });
+      const token = process.env["SKEIN_SPACE_TOKEN"] ?? "";
+      const space = await importSpace(app, found, { namesAuthors }, admitWith(token));
       say(`Imported “${file.name}”; uploading it to the relay`);
       if (hasConversations(found)) say("Its private conversations were not imported.");
-      await untilAccepted(app, space, process.env["SKEIN_SPACE_TOKEN"] ?? "");
+      await untilAccepted(app, space, token);
       await space.core.untilSent(space.core.head.get());
       await untilFilesAreSent(kv, space.tag);
       const expiresMs = Date.now() + inviteLifeMs;
@@ -215,7 +217,7 @@ interface RunningDevice {
 
 /** Opens the device that lives in the folder, and closes it whatever happens. */
 async function withDevice(
-  { data, relayOnly }: PeerOptions,
+  { data, relayOnly, task: { kind } }: PeerOptions,
   open: (folder: string) => PeerFolder,
   origin: string | undefined,
   task: (device: RunningDevice) => Promise<void>,
@@ -234,6 +236,9 @@ async function withDevice(
         `The peer in ${data} has not joined a space yet. Start it with --link and a full invite link.`,
       );
     }
+    // One relay only: the operators of others must not learn the token.
+    if (kind === "stay")
+      await rememberToken(kv, relayOrigin(origin ?? "") ?? relay, process.env["SKEIN_SPACE_TOKEN"]);
     await task({ app: await device.start(relay), kv, isReader });
   } finally {
     const hanging = setTimeout(() => process.exit(failed), endsWithinMs);

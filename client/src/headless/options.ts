@@ -42,7 +42,7 @@ export const help = `A device without a screen: keeps a whole copy of your space
   --move-from ADDRESS  with --move-to: the old address, if this peer uses several relays
   --help            prints this
 
-A relay that takes new spaces only with a token is shown SKEIN_SPACE_TOKEN by --import and --move-to.
+Set SKEIN_SPACE_TOKEN to import into a private relay, move to one, or refill one that lost its data.
 `;
 
 export { machineName } from "../sdk/names.ts";

@@ -120,6 +120,8 @@ function wordsOf(trouble: Trouble, app: LiveApp): string {
       return `A conversation in this folder cannot be opened: ${trouble.detail}`;
     case "relay moved":
       return `An owner has moved a space to ${trouble.relay}. This peer follows once it can connect there`;
+    case "token needed":
+      return `${trouble.relay} does not have one of the spaces: set SKEIN_SPACE_TOKEN to its token to upload it`;
     case "update needed":
       return "This folder was written by a newer version of Skein: update to use it";
     default: {

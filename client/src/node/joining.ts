@@ -8,6 +8,8 @@ import { Records } from "@skein/shared/device/records.ts";
 import type { InviteRefusal } from "../runtime/api/invites.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import { refusalWords } from "../runtime/api/refusal-words.ts";
+import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import { inviteCodeHash, parseInviteLink } from "@skein/shared/space/invite-link.ts";
 
 const tryAgainMsMin = 1_000;
 const tryAgainMsMax = 60_000;
@@ -45,6 +47,26 @@ export class UsedLinks {
   }
 }
 
+/** The space that this folder has joined and that `link` leads to. Needs no relay, so the link may be used up. */
+export async function joinedBy(
+  app: LiveApp | undefined,
+  links: UsedLinks,
+  link: string,
+): Promise<string | undefined> {
+  const recorded = await links.spaceOf(link);
+  const invite = parseInviteLink(link);
+  if (recorded !== undefined || app === undefined || invite.kind === "refusal") return recorded;
+  // Peers up to 0.2.0 did not record the space, and a killed process may have recorded nothing.
+  const cores = app.spaces.get().flatMap(({ tag }) => app.space(tag)?.core ?? []);
+  for (const core of cores) {
+    await core.ready;
+    const hash = inviteCodeHash(core.device.suite, invite.code);
+    if (core.membership.get().invites.some(({ codeHash }) => equalBytes(codeHash, hash)))
+      return core.tag;
+  }
+  return cores.length === 1 && (await links.has(link)) ? cores[0]?.tag : undefined;
+}
+
 /** The link is a secret; what is remembered of it opens nothing. */
 const hashOf = (link: string): string => createHash("sha256").update(link.trim()).digest("hex");
 
@@ -55,6 +77,7 @@ export interface JoiningOptions {
   readonly name: string;
   readonly say: (line: string) => void;
   readonly signal: AbortSignal;
+  readonly onJoined?: (space: string) => Promise<void>;
 }
 
 /** What speaks against it for good; undefined once it is in, or was told to stop. */
@@ -66,6 +89,7 @@ export async function join(options: JoiningOptions): Promise<string | undefined>
     if (found.kind === "invite" && app.me.get() === undefined) await app.introduce(name);
     const joined = found.kind === "invite" ? await app.join(link) : found;
     if (typeof joined === "string") {
+      await options.onJoined?.(joined);
       say(`Joined “${app.space(joined)?.name.get() ?? ""}” as ${app.me.get()?.name ?? ""}`);
       return undefined;
     }

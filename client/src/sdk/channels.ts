@@ -9,6 +9,9 @@ import { nameOfStamp } from "../runtime/messages/message-views.ts";
 import { copiedPosts, lastRebase } from "../runtime/core/rebased.ts";
 import { SkeinError } from "./errors.ts";
 import type { Channel, Message } from "./types.ts";
+import type { TextRefusal } from "@skein/shared/chat/message-text.ts";
+import type { LiveChannel } from "../runtime/chat/channel.ts";
+import { pick } from "./names.ts";
 
 export interface LiveChannelRow extends Channel {
   readonly id: DocumentId;
@@ -23,8 +26,20 @@ export async function channelsOf(
   wanted?: string,
 ): Promise<LiveChannelRow[]> {
   await space.core.ready;
-  const isListed = space.channels.get().some(({ id, name }) => id === wanted || name === wanted);
+  const isListed = listedChannels(app, space).some(
+    ({ id, name, kind }) => id === wanted || (name === wanted && kind === "public"),
+  );
   if (!isListed) await space.catalog.untilCurrent();
+  return listedChannels(app, space);
+}
+
+export const findChannel = async (
+  app: LiveApp,
+  space: LiveSpace,
+  wanted: string,
+): Promise<LiveChannelRow> => pick("channel", await channelsOf(app, space, wanted), wanted);
+
+export function listedChannels(app: LiveApp, space: LiveSpace): LiveChannelRow[] {
   return [
     ...space.channels
       .get()
@@ -45,7 +60,7 @@ function conversationsOf(app: LiveApp, space: LiveSpace): LiveChannelRow[] {
 
 export async function withChannel<Result>(
   { id, home }: LiveChannelRow,
-  task: (open: OpenChannel) => Promise<Result>,
+  task: (open: LiveChannel) => Promise<Result>,
 ): Promise<Result> {
   const open = await home.openChannel(id);
   return task(open).finally(() => open.close());
@@ -69,7 +84,7 @@ export async function requireRow(open: OpenChannel, id: string): Promise<Row> {
   return row;
 }
 
-export const messageOf = (open: OpenChannel, row: Row): Message => ({
+export const messageOf = (open: Pick<OpenChannel, "id" | "nameOf">, row: Row): Message => ({
   id: open.nameOf(row.key) ?? row.key,
   channel: open.id,
   author: { id: row.author, name: row.authorName },
@@ -78,6 +93,14 @@ export const messageOf = (open: OpenChannel, row: Row): Message => ({
   sentAt: new Date(row.atMs),
   replyTo: row.answers?.message,
   files: row.files.map(({ name, object }) => ({ name, size: object.size })),
+  ...(row.earlier.length > 0 && { isEdited: true }),
+  ...(row.reactions.length > 0 && {
+    reactions: row.reactions.map(({ emoji, names, isMine }) => ({
+      emoji,
+      count: names.length,
+      isMine,
+    })),
+  }),
 });
 
 /** Oldest first. */
@@ -100,4 +123,12 @@ export async function newestMessages(open: OpenChannel, limit: number): Promise<
 export function checkWritable({ core, name }: LiveSpace): void {
   if (!core.mayWrite)
     throw new SkeinError("read-only", `This device cannot write in "${name.get()}".`);
+}
+
+export function textError(refusal: TextRefusal): SkeinError {
+  const limit =
+    refusal.reason === "too long"
+      ? ` (${refusal.bytes} bytes; the limit is ${refusal.bytesMax})`
+      : "";
+  return new SkeinError("invalid-input", `The message is ${refusal.reason}${limit}.`);
 }

@@ -5,6 +5,7 @@ import {
   fileNameOf,
   filePiecesMax,
   filesMax,
+  namesOf,
 } from "@skein/shared/chat/file.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { pieceBytes } from "@skein/shared/crypto/sealed-object.ts";
@@ -16,22 +17,25 @@ import {
   channelsOf,
   checkWritable,
   currentId,
+  findChannel,
   messageOf,
   newestMessages,
   requireRow,
+  textError,
   withChannel,
 } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
 import { type Lifetime, when } from "./lifetime.ts";
-import { pick } from "./names.ts";
-import type { SkeinSpace } from "./types.ts";
+import { SendKeys } from "./send-keys.ts";
+import { olderMessages } from "./stored-messages.ts";
+import type { MemberSpace, Message, MessageRef } from "./types.ts";
 import { untilReceipt } from "./receipts.ts";
 import { inTurn } from "./turns.ts";
 import { unlessUnsendable } from "./unsendable.ts";
 
 type Chat = Pick<
-  SkeinSpace,
-  "channels" | "send" | "messages" | "waitFor" | "markRead" | "download"
+  MemberSpace,
+  "channels" | "send" | "messages" | "thread" | "waitFor" | "markRead" | "download"
 >;
 
 export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat {
@@ -39,7 +43,7 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
     wanted: string,
     task: (open: OpenChannel, home: LiveSpace) => Promise<Result>,
   ): Promise<Result> => {
-    const channel = pick("channel", await channelsOf(app, space, wanted), wanted);
+    const channel = await findChannel(app, space, wanted);
     return withChannel(channel, (open) => task(open, channel.home));
   };
   return {
@@ -47,11 +51,19 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
       life.run(async () =>
         (await channelsOf(app, space)).map(({ id, name, kind }) => ({ id, name, kind })),
       ),
-    messages: (channel, { limit = 50 } = {}) =>
-      life.run(() => inChannel(channel, (open) => newestMessages(open, limit))),
-    send: (channel, text, { replyTo, files = [] } = {}) =>
+    messages: (channel, { limit = 50, before } = {}) =>
+      life.run(async () =>
+        before === undefined
+          ? inChannel(channel, (open) => newestMessages(open, limit))
+          : olderMessages(await findChannel(app, space, channel), before, limit),
+      ),
+    thread: (message) => life.run(() => readThread(app, space, message)),
+    send: (channel, text, { replyTo, files = [], key } = {}) =>
       life.write((signal) =>
         inChannel(channel, async (open, home) => {
+          const keys = new SendKeys(home, open.id);
+          const earlier = await keys.find(key);
+          if (earlier !== undefined) return earlier;
           checkWritable(home);
           if (home.core.rules.isAnnouncementOnly(open.id) && !home.core.rules.mayModerate)
             throw new SkeinError("read-only", `Only owners can post in "${channel}".`);
@@ -63,6 +75,11 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
           const message = await inTurn(home, life, async () => {
             checkWritable(home);
             await open.toNewest();
+            if (key !== undefined)
+              await keys.begin(
+                key,
+                text.trim() === "" ? namesOf(attached) : textToStore(home.core, text),
+              );
             const posted = await open.post(
               text,
               replyTo && currentId(home.core, replyTo),
@@ -73,6 +90,8 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
             await when(open.messages, () => open.nameOf(posted.message) !== undefined, signal);
             return messageOf(open, await requireRow(open, posted.message));
           });
+          if (key !== undefined)
+            await keys.finish(key, { id: message.id, atMs: message.sentAt.getTime() });
           await home.core.untilApplied(home.core.head.get());
           return message;
         }),
@@ -110,13 +129,21 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
   };
 }
 
+async function readThread(app: LiveApp, space: LiveSpace, message: MessageRef): Promise<Message[]> {
+  const { id, home } = await findChannel(app, space, message.channel);
+  const thread = await home.openThread(id, currentId(home.core, message.id));
+  if (thread === undefined)
+    throw new SkeinError("not-found", `There is no message ${message.id} in this channel.`);
+  const rows = thread.messages.get().filter(({ isDeleted }) => !isDeleted);
+  thread.close();
+  return rows.map((row) => messageOf({ id, nameOf: (key) => thread.nameOf(key) }, row));
+}
+
 /** Runs before any file is stored, so that a refused message uploads nothing. */
 function checkMessage(text: string, files: readonly File[]): void {
   const draft = draftPost(text, 0);
   if (draft.kind === "refused" && (draft.reason !== "empty" || files.length === 0)) {
-    const limit =
-      draft.reason === "too long" ? ` (${draft.bytes} bytes; the limit is ${draft.bytesMax})` : "";
-    throw new SkeinError("invalid-input", `The message is ${draft.reason}${limit}.`);
+    throw textError(draft);
   }
   const pieces = files.reduce(
     (sum, { size }) => sum + Math.max(1, Math.ceil(size / pieceBytes)),

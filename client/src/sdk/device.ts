@@ -11,25 +11,30 @@ import { DeviceSettingsRecord } from "../runtime/core/device-settings.ts";
 import { SpaceRecords } from "../runtime/core/space-records.ts";
 import { isSendingPushes } from "../runtime/push/sender.ts";
 import type { RelayOrigin } from "../transport/address.ts";
-import { SkeinError } from "./errors.ts";
 import type { SkeinOptions } from "./types.ts";
 import { CopyTurns } from "../node/copy-turns.ts";
+import { Records } from "@skein/shared/device/records.ts";
+import { tokenRefusal } from "./tokens.ts";
 
 /** Time for sockets to close cleanly, so that others see at once that this device is gone. */
 const goodbyeMs = 200;
 const retryMs = 200;
 /** How long closing waits for the relay to take the pushes of the last messages. */
 const pushesWithinMs = 3_000;
+const idleWithinMs = 3_000;
 const pollMs = 20;
 
 export class NodeDevice {
   readonly #folder: PeerFolder;
   readonly #options: SkeinOptions;
+  readonly #isBrief: boolean;
   #platform: NodePlatform | undefined;
   #starting: Promise<LiveApp> | undefined;
   #isClosed = false;
 
-  constructor(folder: PeerFolder, options: SkeinOptions) {
+  /** @param isBrief see `openDevice`. */
+  constructor(folder: PeerFolder, options: SkeinOptions, isBrief = false) {
+    this.#isBrief = isBrief;
     this.#folder = folder;
     this.#options = options;
   }
@@ -45,9 +50,12 @@ export class NodeDevice {
     const newPeerSocket = isReader ? undefined : await nodePeerSockets();
     // Locks and broadcast channels are named after it. Two folders in one process must not share them.
     const replica = randomBytes(8).toString("hex");
+    const isSendOnly = !isReader && (await this.#isSendOnly());
     this.#platform = {
       ...nodePlatform({ kv, relay, newPeerSocket, isReader }),
       replica,
+      traits: isSendOnly ? ["program", "send-only"] : ["program"],
+      ...(isSendOnly && { keepsFiles: false }),
       newCopyCoordinator: (...space) => new CopyTurns(...space),
     };
     if (!isReader && relayOnly !== undefined)
@@ -59,9 +67,27 @@ export class NodeDevice {
     return openApp({ platform: this.#platform, onBug });
   }
 
+  async #isSendOnly(): Promise<boolean> {
+    const records = new Records<"listens", boolean>(this.#folder.kv, "meta");
+    const listened = (await records.get("listens")) ?? false;
+    const listens = this.#isBrief ? listened : this.#options.sendOnly !== true;
+    if (listens !== listened) await records.update("listens", () => listens);
+    return !listens;
+  }
+
+  /** Gives background work, such as handing over keys, a few seconds to reach the relay. */
+  async untilIdle(): Promise<void> {
+    const app = await this.#starting;
+    for (let waitedMs = 0; waitedMs < idleWithinMs; waitedMs += pollMs) {
+      if (app?.network.get().kind !== "connected" || app.workReport().pending.length === 0) return;
+      await pause(pollMs);
+    }
+  }
+
   async close(): Promise<void> {
     const [started] = await Promise.allSettled([this.#starting]);
     const spaces = started.status === "fulfilled" && started.value ? spacesOf(started.value) : [];
+    if (spaces.some(hasNews)) await this.untilIdle();
     for (const { core } of spaces) await CopyTurns.of(core)?.flush();
     for (let waitedMs = 0; waitedMs < pushesWithinMs; waitedMs += pollMs) {
       if (!spaces.some(({ core }) => isSendingPushes(core))) break;
@@ -74,6 +100,18 @@ export class NodeDevice {
     if (!this.#folder.isReader) await pause(goodbyeMs);
   }
 }
+
+/** Whether others may lack something that is in no log: this device's traits, or keys. */
+const hasNews = ({ core, inner }: LiveSpace): boolean =>
+  !core.board.features.has(core.replica) ||
+  (core.record.get().undelivered ?? 0) > 0 ||
+  inner.all.get().some((conversation) => {
+    const { members, founding } = conversation.core.membership.get();
+    return (
+      founding === undefined ||
+      [...members.values()].some(({ hasLeft, replicas }) => !hasLeft && replicas.length === 0)
+    );
+  });
 
 const warn = (error: unknown): void =>
   process.emitWarning(error instanceof Error ? error : String(error));
@@ -95,17 +133,11 @@ export async function untilAccepted(
   signal?: AbortSignal,
 ): Promise<void> {
   while (space.sync.get().network.kind !== "connected") {
-    if (app.troubles.get().some(({ kind }) => kind === "token needed")) {
-      if (token === "") {
-        throw new SkeinError(
-          "refused",
-          "The relay takes new spaces only with its operator's token: set SKEIN_SPACE_TOKEN.",
-        );
-      }
-      if ((await app.enterToken(space.tag, token)) === "wrong token") {
-        throw new SkeinError("refused", "SKEIN_SPACE_TOKEN is not this relay's token.");
-      }
-    }
+    const isAsked = app.troubles
+      .get()
+      .some((each) => each.kind === "token needed" && each.space === space.tag);
+    if (isAsked && (token === "" || (await app.enterToken(space.tag, token)) === "wrong token"))
+      throw tokenRefusal(token);
     await pause(retryMs, undefined, { signal });
   }
 }

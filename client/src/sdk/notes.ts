@@ -13,19 +13,14 @@ import { checkName, pick } from "./names.ts";
 import type { SkeinSpace } from "./types.ts";
 import { editedNote, filesIn, normalizeText, parseNote, printNote, textEdit } from "./note-text.ts";
 import { inTurn } from "./turns.ts";
+import { noteOf, noteRows } from "./note-tree.ts";
 
 type Notes = Pick<SkeinSpace, "notes" | "createNote" | "readNote" | "updateNote">;
 
 export const markdownBytesMax = 2_000_000;
 
 export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
-  const rows = async (): Promise<{ id: DocumentId; name: string }[]> => {
-    await space.core.ready;
-    await space.catalog.untilCurrent();
-    return space.notes
-      .get()
-      .flatMap(({ id, title, trashed }) => (trashed ? [] : [{ id, name: title }]));
-  };
+  const rows = (): ReturnType<typeof noteRows> => noteRows(space, false);
   const withNote = async <Result>(
     id: DocumentId,
     task: (live: LiveContent, isReadOnly: boolean) => Result,
@@ -44,7 +39,7 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
   const write = <Result>(task: () => Promise<Result>): Promise<Result> =>
     life.write(() => inTurn(space, life, task));
   return {
-    notes: () => life.run(async () => (await rows()).map(({ id, name }) => ({ id, title: name }))),
+    notes: () => life.run(async () => (await rows()).map(({ id }) => noteOf(space.tree.get(), id))),
     readNote: (note) =>
       life.run(async () => withNote(await find(note), ({ content }) => markdownOf(content))),
     createNote: (title, markdown = "") =>
@@ -94,7 +89,7 @@ function parse(markdown: string, note: Content): Content {
   if (typeof markdown !== "string" || Buffer.byteLength(markdown) > markdownBytesMax) {
     throw new SkeinError(
       "invalid-input",
-      `A note must be a string of at most ${markdownBytesMax / 1e6} MB.`,
+      `\`markdown\` must be a string of at most ${markdownBytesMax / 1e6} MB.`,
     );
   }
   const files = new Map(

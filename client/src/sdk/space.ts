@@ -1,5 +1,5 @@
-/** One space of the SDK: membership and sync here, chat and notes in their own files. */
-import { derived, sameValue } from "../platform/observable.ts";
+/** One space of the SDK: invites and sync here, the rest in their own files. */
+import { derived } from "../platform/observable.ts";
 import type { SyncState } from "../runtime/api/sync.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
@@ -9,19 +9,35 @@ import { SkeinError } from "./errors.ts";
 import { type Lifetime, when } from "./lifetime.ts";
 import { notesFacade } from "./notes.ts";
 import { subscribe } from "./subscribe.ts";
-import type { SkeinSpace } from "./types.ts";
+import type { MemberSpace, SkeinSpace } from "./types.ts";
 import { unlessUnsendable } from "./unsendable.ts";
+import { amendFacade } from "./amend.ts";
+import { spaceSignatures, withChecks } from "./arguments.ts";
+import { changes } from "./changes.ts";
+import { conversationsFacade } from "./conversations.ts";
+import { membersFacade } from "./members.ts";
+import { noteTreeFacade } from "./note-tree.ts";
+import { search } from "./search.ts";
 
 const inviteLifeMs = 7 * 86_400_000;
 
-export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): SkeinSpace {
+interface SpaceRuntime {
+  readonly app: LiveApp;
+  readonly space: LiveSpace;
+  readonly life: Lifetime;
+}
+
+const runtimes = new WeakMap<SkeinSpace, SpaceRuntime>();
+
+/** For commands that need more than the public API. */
+export function runtimeOf(facade: SkeinSpace): SpaceRuntime {
+  const runtime = runtimes.get(facade);
+  if (runtime === undefined) throw new Error("This space was not opened by the SDK.");
+  return runtime;
+}
+
+export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): MemberSpace {
   const { core } = space;
-  const members = derived(
-    [space.members],
-    (rows) =>
-      rows.map(({ id, name, role, isMe, presence }) => ({ id, name, role, isMe, presence })),
-    sameValue,
-  );
   const untilState = async (
     test: (state: SyncState) => boolean,
     signal: AbortSignal,
@@ -35,15 +51,21 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Ske
     if (network.kind !== "refused") return;
     throw new SkeinError("refused", `${network.relay} refuses this space: ${network.reason}`);
   };
-  return {
+  const facade: MemberSpace = {
     ...chatFacade(app, space, life),
     ...notesFacade(space, life),
+    ...amendFacade(app, space, life),
+    ...conversationsFacade(app, space, life),
+    ...noteTreeFacade(space, life),
+    ...membersFacade(app, space, life),
     id: space.tag,
     get name() {
       return space.name.get();
     },
     subscribe: (options = {}) => subscribe(app, space, life, options),
-    members: () => life.run(() => core.ready.then(() => members.get())),
+    changes: (options = {}) => changes(app, space, life, options),
+    search: (query, { signal } = {}) =>
+      life.run((ended) => search(app, space, query, ended), signal),
     requests: () => life.run(async () => [...new Set(space.requests.senders.get())]),
     acceptRequests: (member) =>
       life.run(async () => {
@@ -52,17 +74,12 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Ske
           throw new SkeinError("not-found", `There is no request from ${member}.`);
         await space.requests.accept(sender);
       }),
-    onPresence: (listener) => members.subscribe(() => listener(members.get())),
     invite: ({ role = "editor", uses, expiresAt, signal } = {}) =>
       life.run(async (ended) => {
         const expiresMs = expiresAt?.getTime() ?? Date.now() + inviteLifeMs;
-        if (!(expiresMs > Date.now()) || !Number.isInteger(uses ?? 1) || (uses ?? 1) < 1) {
-          throw new SkeinError(
-            "invalid-input",
-            "An invite needs a future expiry and at least one use.",
-          );
-        }
         await untilState(({ network }) => network.kind === "connected", ended);
+        // A folder made from a credential must not write before it has its own log.
+        if ("isDone" in core.record.get().admission) await facade.sync({ signal });
         const link = await space.createInvite({ role, uses, expiresMs });
         if (link.kind === "failed") throw new SkeinError("refused", link.detail);
         return link.url;
@@ -84,4 +101,9 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Ske
         await space.catalog.untilCurrent();
       }, signal),
   };
+  runtimes.set(facade, { app, space, life });
+  return withChecks(facade, spaceSignatures, (method) => {
+    if (method !== "leave" && core.record.get().left !== undefined)
+      throw new SkeinError("not-found", "This device has left the space.");
+  });
 }

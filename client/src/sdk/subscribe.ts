@@ -1,92 +1,88 @@
-/**
- * The stream of new messages. It follows applied entries and not a channel's end, because a message
- * written offline can sort far back in the history.
- */
-import { EventEmitter, on } from "node:events";
-import { postKind } from "@skein/shared/chat/post.ts";
-import { isBackfilled } from "../runtime/backfill/backfill-state.ts";
+/** The stream of new messages. It reads them from the database, so a slow consumer needs no queue. */
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
-import { nameOfStamp } from "../runtime/messages/message-views.ts";
-import { channelsOf, findRow, messageOf, withChannel } from "./channels.ts";
+import { Backlog, type Unhandled } from "./backlog.ts";
+import { channelsOf, listedChannels } from "./channels.ts";
+import { type Cursor, readArrival } from "./cursor.ts";
+import { SkeinError } from "./errors.ts";
 import type { Lifetime } from "./lifetime.ts";
 import { pick } from "./names.ts";
-import type { Message, WaitOptions } from "./types.ts";
-import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { Progress } from "./progress.ts";
+import { visibleMessages } from "./stored-messages.ts";
+import { Stream } from "./stream.ts";
+import type { Message, SubscribeOptions } from "./types.ts";
 
-/** Only ids are queued; a message is read when the consumer asks for it. */
-type Arrival = [home: SpaceTag, channel: string, id: string];
+const heldBackPollMs = 250;
+const namesInUse = new WeakMap<LiveSpace, Set<string>>();
 
 export function subscribe(
   app: LiveApp,
   space: LiveSpace,
   life: Lifetime,
-  options: WaitOptions & { readonly channel?: string | undefined },
+  { name, channel: wanted, signal }: SubscribeOptions,
 ): AsyncIterable<Message> {
-  const finished = new AbortController();
-  const signal = AbortSignal.any([life.signal, finished.signal, options.signal ?? life.signal]);
-  // Listening starts now, and not with the first `next()`.
-  const queue = signal.aborted ? [] : arrivals(space, signal);
+  const release = name === undefined ? [] : [reserve(space, name)];
+  const stream = new Stream(space, life, signal);
+  stream.onEnd(...release, space.conversations.subscribe(stream.wake));
+  // It starts now, and not with the first `next()`.
+  const progress = new Progress(space, life, name);
+  const backlogs = new Map<LiveSpace, Backlog>();
 
-  async function read([tag, document, id]: Arrival): Promise<Message | undefined> {
-    const home = app.space(tag);
-    const channel =
-      home && (await channelsOf(app, home, document)).find((each) => each.id === document);
-    // Comments on notes are posts too, but in no listed channel.
-    return (
-      channel &&
-      withChannel(channel, async (open) => {
-        const row = await findRow(open, id);
-        return row && messageOf(open, row);
-      })
-    );
+  function watch(home: LiveSpace): Backlog {
+    const backlog = new Backlog(home, stream.wake);
+    stream.onEnd(backlog.close);
+    return backlog;
   }
 
-  return (async function* () {
-    try {
-      const channels = await life.run(() => channelsOf(app, space), signal);
-      const only =
-        options.channel === undefined ? undefined : pick("channel", channels, options.channel).id;
-      for await (const arrival of queue) {
-        if (only !== undefined && arrival[1] !== only) continue;
-        const message = await life.run(() => read(arrival), signal);
-        if (message !== undefined) yield message;
-      }
-    } catch (error) {
-      if (!signal.aborted && !life.isClosing) throw error;
-    } finally {
-      finished.abort();
+  async function unhandled(only: DocumentId | undefined): Promise<Unhandled[]> {
+    await space.catalog.catchUp();
+    const channels = listedChannels(app, space).filter(({ id }) => id === (only ?? id));
+    const found: Unhandled[][] = [];
+    // Cleared together with listing the channels, so that a new channel makes it stale again.
+    const stale = [...Map.groupBy(channels, ({ home }) => home)].flatMap(([home, rows]) => {
+      const backlog = getOrInsert(backlogs, home, () => watch(home));
+      if (!backlog.isStale) return [];
+      backlog.isStale = false;
+      return [{ home, rows, backlog }];
+    });
+    for (const { home, rows, backlog } of stale) {
+      await home.core.ready;
+      const cursors = new Map<DocumentId, Cursor>();
+      for (const { id } of rows) cursors.set(id, await progress.cursor(home, id));
+      found.push(await backlog.read(cursors));
     }
-  })();
+    return found.flat().sort((a, b) => a.atMs - b.atMs);
+  }
+
+  async function* messages(): AsyncIterable<Message> {
+    const channels = await stream.run(() => channelsOf(app, space, wanted));
+    const only = wanted === undefined ? undefined : pick("channel", channels, wanted).id;
+    for (;;) {
+      for (const next of await stream.run(() => unhandled(only))) {
+        const { home, channel, arrival } = next;
+        const stored = await stream.run(() => readArrival(home.core, channel, arrival));
+        if (stored === undefined) {
+          // A snapshot or fork may be rebuilding the channel, so nothing after it can count as handled.
+          for (const backlog of backlogs.values()) backlog.isStale = true;
+          break;
+        }
+        yield* await stream.run(() => visibleMessages(home, channel, [stored]));
+        await progress.handled(next);
+      }
+      const isHeldBack = listedChannels(app, space).some(({ home }) => backlogs.get(home)?.isStale);
+      await stream.sleep(isHeldBack ? heldBackPollMs : undefined);
+    }
+  }
+
+  return stream.of(messages());
 }
 
-function arrivals(space: LiveSpace, signal: AbortSignal): AsyncIterable<Arrival> {
-  const events = new EventEmitter();
-  const watched = new Map<object, () => void>();
-  const watch = (): void => {
-    for (const home of [space, ...space.inner.all.get()]) {
-      if (watched.has(home)) continue;
-      const stop = home.core.onApplied.on((entries) => {
-        const news = entries.filter((entry) => !isBackfilled(entry));
-        for (const { document, replica, seq, lamport, operations } of news) {
-          for (const [index, { kind }] of operations.entries()) {
-            if (kind !== postKind) continue;
-            const id = { replica: home.core.signerOf(replica), seq, index };
-            events.emit("post", home.tag, document, nameOfStamp({ id, lamport }));
-          }
-        }
-      });
-      watched.set(home, stop);
-    }
-  };
-  const stopWatching = space.inner.all.subscribe(watch);
-  watch();
-  signal.addEventListener(
-    "abort",
-    () => {
-      for (const stop of [stopWatching, ...watched.values()]) stop();
-    },
-    { once: true },
-  );
-  return on(events, "post", { signal }) as AsyncIterable<Arrival>;
+function reserve(space: LiveSpace, name: string): () => void {
+  const names = namesInUse.get(space) ?? new Set<string>();
+  if (names.has(name))
+    throw new SkeinError("invalid-input", `A subscription with the \`name\` "${name}" is running.`);
+  namesInUse.set(space, names.add(name));
+  return () => void names.delete(name);
 }

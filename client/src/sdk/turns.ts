@@ -4,6 +4,8 @@ import { CopyTurns } from "../node/copy-turns.ts";
 import { isReachable } from "../node/relay-sockets.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import type { Lifetime } from "./lifetime.ts";
+import { checkWritable } from "./channels.ts";
+import { SkeinError } from "./errors.ts";
 
 const pollMs = 10;
 
@@ -20,11 +22,32 @@ export async function inTurn<Result>(
 ): Promise<Result> {
   try {
     await untilTurn(space, life);
+    const { mayWrite, isIntroduced, record } = space.core;
+    if (mayWrite && !isIntroduced && "isDone" in record.get().admission)
+      throw new SkeinError(
+        "unreachable",
+        "A folder made from a credential must sync before it writes.",
+      );
     hasWaited.add(space);
     return await write();
   } finally {
     CopyTurns.of(space.core)?.finish();
   }
+}
+
+/** Like `inTurn`, for members who may write. Resolves once reads show the change. */
+export async function change<Result>(
+  space: LiveSpace,
+  life: Lifetime,
+  write: () => Promise<Result>,
+): Promise<Result> {
+  await space.core.ready;
+  const result = await inTurn(space, life, () => {
+    checkWritable(space);
+    return write();
+  });
+  await space.core.untilApplied(space.core.head.get());
+  return result;
 }
 
 async function untilTurn(space: LiveSpace, { signal, catchUpMs }: Lifetime): Promise<void> {

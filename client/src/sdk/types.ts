@@ -14,6 +14,12 @@ export interface SkeinOptions {
    * wait while the relay is unreachable. Default: 10,000.
    */
   readonly catchUpMs?: number | undefined;
+  /** For a program that posts and exits. Other members' ticks do not wait for it. */
+  readonly sendOnly?: boolean | undefined;
+  /** The token of a private `relay`, to create spaces or refill it. Stored in the folder. */
+  readonly token?: string | undefined;
+  /** From `credential()`. Makes a new folder a copy of that device. Call `sync` before using it. */
+  readonly credential?: string | undefined;
   /** Receives errors from background work. Default: `process.emitWarning`. */
   readonly onError?: ((error: unknown) => void) | undefined;
 }
@@ -62,12 +68,13 @@ export interface SkeinSpace {
   /** Joins the conversations that this member is offering. They appear in `channels` once synced. */
   acceptRequests?(member: string): Promise<void>;
   send(channel: string, text: string, options?: SendOptions): Promise<Message>;
-  /** The newest `limit` messages (default 50), oldest first, without deleted ones. */
-  messages(channel: string, options?: { readonly limit?: number }): Promise<readonly Message[]>;
+  /** The newest `limit` messages (default 50), or those `before` a message id. Oldest first, without deleted ones. */
+  messages(
+    channel: string,
+    options?: { readonly limit?: number; readonly before?: string | undefined },
+  ): Promise<readonly Message[]>;
   /** Messages that arrive from now on, own ones included. Ends on abort and on `close`. */
-  subscribe(
-    options?: WaitOptions & { readonly channel?: string | undefined },
-  ): AsyncIterable<Message>;
+  subscribe(options?: SubscribeOptions): AsyncIterable<Message>;
   /** Waits until an own message has reached `level`, as its ticks in the app show it. */
   waitFor(message: MessageRef, level: ReceiptLevel, options?: WaitOptions): Promise<void>;
   /** Sends a read receipt. */
@@ -90,6 +97,78 @@ export interface SkeinSpace {
   ): Promise<void>;
 }
 
+/** What `openSkein` returns. `Skein` stays as released, for programs that implement it. */
+export interface SkeinDevice extends Skein {
+  spaces(): readonly MemberSpace[];
+  space(space?: string): MemberSpace;
+  createSpace(...given: Parameters<Skein["createSpace"]>): Promise<MemberSpace>;
+  join(link: string, options?: WaitOptions): Promise<MemberSpace>;
+  /** Syncs, and returns this device's keys as one secret line of text. */
+  credential(options?: WaitOptions): Promise<string>;
+}
+
+/** A space with all that a member can do. Members are addressed by id or name. */
+export interface MemberSpace extends SkeinSpace {
+  requests(): Promise<readonly string[]>;
+  acceptRequests(member: string): Promise<void>;
+  /** For owners. */
+  setRole(member: string, role: Role): Promise<void>;
+  /** For owners. Changes the space's keys. */
+  removeMember(member: string): Promise<void>;
+  /** Waits until a relay or peer knows, and deletes the space from this folder. */
+  leave(options?: WaitOptions): Promise<void>;
+  /** With `members`, the channel is private to them and this program. The name must be unused. */
+  createChannel(name: string, options?: { readonly members?: readonly string[] }): Promise<Channel>;
+  /** Returns the direct conversation with these members, and creates it if needed. */
+  startConversation(members: readonly string[]): Promise<Channel>;
+  editMessage(message: MessageRef, text: string): Promise<Message>;
+  /** Owners can also delete others' messages in public channels. */
+  deleteMessage(message: MessageRef): Promise<void>;
+  react(message: MessageRef, emoji: string): Promise<void>;
+  unreact(message: MessageRef, emoji: string): Promise<void>;
+  /** The thread that contains the message, oldest first, without deleted messages. */
+  thread(message: MessageRef): Promise<readonly Message[]>;
+  renameNote(note: string, title: string): Promise<void>;
+  /** `folder` is a path of folder names, empty for the top level. Missing folders are created. */
+  moveNote(note: string, folder: readonly string[]): Promise<void>;
+  trashNote(note: string): Promise<void>;
+  restoreNote(note: string): Promise<void>;
+  trashedNotes(): Promise<readonly Note[]>;
+  /** Searches as the app does, with its filters. Notes come first, then messages from the newest. */
+  search(query: string, options?: WaitOptions): Promise<readonly SearchResult[]>;
+  /** Changes from now on, own ones included. New messages are in `subscribe`. Ends on abort and on `close`. */
+  changes(options?: WaitOptions): AsyncIterable<Change>;
+}
+
+export interface SubscribeOptions extends WaitOptions {
+  readonly channel?: string | undefined;
+  /**
+   * Stores the position in the folder, and resumes there. A message counts as handled when the loop asks for
+   * the next one, so the one in hand during a crash, `break` or `close` comes again.
+   */
+  readonly name?: string | undefined;
+}
+
+/** A message is given as it is when the change is read. */
+export type Change =
+  | { readonly kind: "message-edited"; readonly message: Message }
+  | { readonly kind: "message-deleted"; readonly message: MessageRef }
+  | {
+      readonly kind: "reaction-added" | "reaction-removed";
+      readonly message: Message;
+      readonly emoji: string;
+      readonly member: Pick<Member, "id" | "name">;
+    }
+  | {
+      readonly kind: `note-${"created" | "edited" | "renamed" | "moved" | "trashed" | "restored" | "deleted"}`;
+      readonly note: Note;
+    }
+  | { readonly kind: "member-joined" | "member-changed" | "member-left"; readonly member: Member };
+
+export type SearchResult =
+  | { readonly kind: "note"; readonly note: Note; readonly excerpt: string }
+  | { readonly kind: "message"; readonly message: Message; readonly excerpt: string };
+
 export type Role = "owner" | "editor" | "reader";
 export type ReceiptLevel = "sent" | "delivered" | "read";
 
@@ -105,6 +184,8 @@ export interface SendOptions {
   readonly replyTo?: string | undefined;
   /** At most 10 files of 250 MB each, sent byte for byte. */
   readonly files?: readonly File[];
+  /** An idempotency key. If this folder has used it in the channel, `send` returns that message instead. */
+  readonly key?: string | undefined;
 }
 
 export interface Member {
@@ -113,6 +194,8 @@ export interface Member {
   readonly role: Role;
   readonly isMe: boolean;
   readonly presence: "online" | "away" | "offline";
+  /** A bot, command or peer, by its own account. */
+  readonly isProgram?: boolean;
 }
 
 export interface Channel {
@@ -124,6 +207,8 @@ export interface Channel {
 export interface Note {
   readonly id: string;
   readonly title: string;
+  /** The names of its folders, outermost first. Absent at the top level. */
+  readonly folder?: readonly string[];
 }
 
 export interface MessageRef {
@@ -143,4 +228,11 @@ export interface Message extends MessageRef {
   readonly replyTo: string | undefined;
   /** Sizes are in bytes. */
   readonly files: readonly { readonly name: string; readonly size: number }[];
+  readonly isEdited?: boolean;
+  /** Absent without reactions. */
+  readonly reactions?: readonly {
+    readonly emoji: string;
+    readonly count: number;
+    readonly isMine: boolean;
+  }[];
 }

@@ -52,6 +52,7 @@ import { openDevice } from "./open-device.ts";
 import type { LiveSpace } from "./space.ts";
 import { type WorkReport, workReportOf } from "../core/pending-work.ts";
 import { bookmarksIn, type MessagePlace } from "../../model/settings/bookmarks.ts";
+import type { Admit } from "../spaces/space-entry.ts";
 
 const writtenWithinMs = 3_000;
 
@@ -242,12 +243,21 @@ export class LiveApp implements App {
 
   async createSpace(
     name: string,
-    { ranked = true }: { readonly ranked?: boolean } = {},
+    {
+      ranked = true,
+      admit,
+    }: { readonly ranked?: boolean; readonly admit?: Admit | undefined } = {},
   ): Promise<SpaceTag> {
     assertName(name);
-    const core = await this.#services.held.found("shared", name, this.#services.account.current, {
-      admission: { kind: "founder", isRanked: ranked },
-    });
+    const core = await this.#services.held.found(
+      "shared",
+      name,
+      this.#services.account.current,
+      {
+        admission: { kind: "founder", isRanked: ranked },
+      },
+      admit,
+    );
     return core.tag;
   }
 

@@ -1,0 +1,56 @@
+/** Editing, deleting and reacting to messages. */
+import type { Message as Row } from "../runtime/api/chat.ts";
+import type { LiveChannel } from "../runtime/chat/channel.ts";
+import type { LiveApp } from "../runtime/compose/app.ts";
+import type { LiveSpace } from "../runtime/compose/space.ts";
+import {
+  currentId,
+  findChannel,
+  messageOf,
+  requireRow,
+  textError,
+  withChannel,
+} from "./channels.ts";
+import { SkeinError } from "./errors.ts";
+import type { Lifetime } from "./lifetime.ts";
+import { change } from "./turns.ts";
+import type { MemberSpace, MessageRef } from "./types.ts";
+
+type Amending = Pick<MemberSpace, "editMessage" | "deleteMessage" | "react" | "unreact">;
+
+export function amendFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Amending {
+  const amend = <Result>(
+    { id, channel }: MessageRef,
+    task: (open: LiveChannel, row: Row, home: LiveSpace) => Promise<Result>,
+  ): Promise<Result> =>
+    life.write(async () => {
+      const found = await findChannel(app, space, channel);
+      const { home } = found;
+      return change(home, life, () =>
+        withChannel(found, async (open) =>
+          task(open, await requireRow(open, currentId(home.core, id)), home),
+        ),
+      );
+    });
+  return {
+    editMessage: (message, text) =>
+      amend(message, async (open, { key, isMine, text: before }) => {
+        if (!isMine) throw new SkeinError("refused", "Only its author can edit a message.");
+        const result = text === before ? undefined : await open.edit(key, text);
+        if (result?.kind === "refused") throw textError(result);
+        return messageOf(open, await requireRow(open, key));
+      }),
+    deleteMessage: (message) =>
+      amend(message, (open, row, { core }) => {
+        if (!row.isMine && !core.rules.mayModerate)
+          throw new SkeinError(
+            "refused",
+            "Only its author, or an owner in a public channel, can delete a message.",
+          );
+        // Unlike `remove`, this has no undo period.
+        return open.removeLeft(messageOf(open, row).id);
+      }),
+    react: (message, emoji) => amend(message, (open, { key }) => open.react(key, emoji, true)),
+    unreact: (message, emoji) => amend(message, (open, { key }) => open.react(key, emoji, false)),
+  };
+}

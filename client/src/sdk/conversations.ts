@@ -1,0 +1,63 @@
+/** Creating channels and conversations. */
+import { foldedName } from "../model/chat/channel-names.ts";
+import type { LiveApp } from "../runtime/compose/app.ts";
+import type { LiveSpace } from "../runtime/compose/space.ts";
+import { channelsOf, findChannel } from "./channels.ts";
+import { SkeinError } from "./errors.ts";
+import { type Lifetime, when } from "./lifetime.ts";
+import { checkName, pick } from "./names.ts";
+import { change } from "./turns.ts";
+import type { Channel, MemberSpace } from "./types.ts";
+
+type Conversations = Pick<MemberSpace, "createChannel" | "startConversation">;
+
+export function conversationsFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Conversations {
+  async function describe(channel: string): Promise<Channel> {
+    const { id, name, kind } = await findChannel(app, space, channel);
+    return { id, name, kind };
+  }
+
+  async function checkUnused(name: string): Promise<void> {
+    checkName(name);
+    const channels = await channelsOf(app, space);
+    if (
+      channels.some((each) => each.kind !== "direct" && foldedName(each.name) === foldedName(name))
+    )
+      throw new SkeinError(
+        "invalid-input",
+        `A channel with the \`name\` "${name}" exists already.`,
+      );
+  }
+
+  /** @param name makes it a private channel. */
+  async function converse(members: readonly string[], name?: string): Promise<Channel> {
+    await space.core.ready;
+    if (space.isRemoved.get()) throw new SkeinError("read-only", "This member was removed.");
+    const ids = members.map((member) => pick("member", space.members.get(), member).id);
+    const others = [...new Set(ids)].filter((id) => id !== space.core.me);
+    if (name === undefined && others.length === 0)
+      throw new SkeinError("invalid-input", "`members` must include someone else.");
+    const tag = await app.converse(
+      space.tag,
+      name === undefined ? { kind: "direct", others } : { kind: "private", name, others },
+    );
+    const rows = await when(
+      space.conversations,
+      (all) => all.some((row) => row.space === tag),
+      life.signal,
+    );
+    return describe(rows.find((row) => row.space === tag)?.channel ?? tag);
+  }
+
+  return {
+    createChannel: (given, { members } = {}) =>
+      life.write(async () => {
+        const name = given.trim().replace(/^#/, "");
+        if (members !== undefined) return checkUnused(name).then(() => converse(members, name));
+        return describe(
+          await change(space, life, () => checkUnused(name).then(() => space.createChannel(name))),
+        );
+      }),
+    startConversation: (members) => life.write(() => converse(members)),
+  };
+}

@@ -1,0 +1,114 @@
+/**
+ * How far a subscription has read a channel. A message written offline can sort far back in the history,
+ * so there is one position for each log. Positions refer to messages and therefore survive snapshots.
+ */
+import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
+import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import type { Stamp } from "@skein/shared/crdt/crdt.ts";
+import type { Reading } from "@skein/shared/device/kv.ts";
+import {
+  channelCounts,
+  type KeptMessage,
+  messagesBefore,
+} from "@skein/shared/device/message-rows.ts";
+import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { LogHead } from "@skein/shared/log/store.ts";
+import type { SpaceCore } from "../runtime/core/space-core.ts";
+import { pageSize } from "./stored-messages.ts";
+
+/** Without its text, so that a long backlog stays small. */
+export type Arrival = Omit<KeptMessage, "text">;
+
+/** A handled message, or the seq of a wholly handled entry. */
+type Position = Arrival | number;
+
+export interface Cursor {
+  readonly positions: Map<ReplicaId, Position>;
+  /** The branches of forked logs that the positions take into account. */
+  readonly branches: Set<ReplicaId>;
+}
+
+export const cursorAt = (start: VersionVector): Cursor => ({
+  positions: new Map(start),
+  branches: new Set(start.keys()),
+});
+
+const seqAt = (position: Position = 0): number =>
+  typeof position === "number" ? position : position.id.seq;
+
+function isHandled({ id }: Stamp, position: Position = 0): boolean {
+  return typeof position === "number" || id.seq !== position.id.seq
+    ? id.seq <= seqAt(position)
+    : id.index <= position.id.index;
+}
+
+/** Oldest first. Reads back only as far as the oldest of them. */
+export async function messagesAfter(
+  tx: Reading,
+  space: SpaceTag,
+  channel: DocumentId,
+  positionOf: (log: ReplicaId) => Position | undefined,
+): Promise<Arrival[]> {
+  /** At most how many are still to be found in each log. */
+  const left = new Map<ReplicaId, number>();
+  for (const [log, { count, seqs }] of (await channelCounts(tx, space, channel))?.authors ?? []) {
+    const position = positionOf(log) ?? 0;
+    const last = seqAt(position);
+    // One entry can hold several messages.
+    const isPartial = typeof position !== "number" && seqs.indexOf(last) !== seqs.lastIndexOf(last);
+    const newer = seqs.filter((seq) => seq > last || (isPartial && seq === last)).length;
+    const isExact =
+      newer < seqs.length && (typeof position === "number" || seqs[0] !== last || newer === 0);
+    const most = isExact ? newer : count;
+    if (most > 0) left.set(log, most);
+  }
+  const newestFirst: Arrival[] = [];
+  for (let end: OrderKey | undefined; left.size > 0;) {
+    const { messages } = await messagesBefore(tx, space, channel, end, pageSize);
+    if (messages[0] === undefined) break;
+    end = orderKey(messages[0]);
+    for (const { id, lamport, timeMs, appliedAtMs } of messages.toReversed()) {
+      const rest = left.get(id.replica);
+      if (rest === undefined) continue;
+      const isNew = !isHandled({ id, lamport }, positionOf(id.replica));
+      if (isNew) newestFirst.push({ id, lamport, timeMs, appliedAtMs });
+      if (isNew && rest > 1) left.set(id.replica, rest - 1);
+      else left.delete(id.replica);
+    }
+  }
+  return newestFirst.reverse();
+}
+
+/** Undefined if it is gone, or if a fork has put another message in its place. */
+export async function readArrival(
+  { device, tag }: SpaceCore,
+  channel: DocumentId,
+  arrival: Arrival,
+): Promise<KeptMessage | undefined> {
+  const stored = await device.models.message(tag, channel, orderKey(arrival));
+  return stored?.timeMs === arrival.timeMs ? stored : undefined;
+}
+
+/**
+ * A fork may move handled messages to a new branch and give their seqs to unhandled ones. The position then
+ * moves with its message. Where that cannot be found, the log is read again from the fork.
+ */
+export async function followFork(
+  core: SpaceCore,
+  channel: DocumentId,
+  { positions, branches }: Cursor,
+  { replica: branchId, branch }: LogHead,
+): Promise<void> {
+  branches.add(branchId);
+  if (branch === undefined) return;
+  for (const log of core.logsOf(branch.signer).filter((each) => each !== branchId)) {
+    const position = positions.get(log) ?? 0;
+    if (seqAt(position) < branch.seq) continue;
+    if (typeof position !== "number") {
+      if (await readArrival(core, channel, position)) continue;
+      const moved = { ...position, id: { ...position.id, replica: branchId } };
+      if (await readArrival(core, channel, moved)) positions.set(branchId, moved);
+    }
+    positions.set(log, branch.seq - 1);
+  }
+}

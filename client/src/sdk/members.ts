@@ -1,0 +1,66 @@
+/** Listing and managing members, and leaving. */
+import { setTimeout as pause } from "node:timers/promises";
+import type { MemberId } from "@skein/shared/id/id.ts";
+import { outranks } from "@skein/shared/space/membership.ts";
+import { derived, type Observable, sameValue } from "../platform/observable.ts";
+import type { LiveApp } from "../runtime/compose/app.ts";
+import type { LiveSpace } from "../runtime/compose/space.ts";
+import { SkeinError } from "./errors.ts";
+import type { Lifetime } from "./lifetime.ts";
+import { pick } from "./names.ts";
+import { change, inTurn } from "./turns.ts";
+import type { Member, MemberSpace, Role } from "./types.ts";
+
+type Members = Pick<MemberSpace, "members" | "onPresence" | "setRole" | "removeMember" | "leave">;
+
+const pollMs = 50;
+
+export const membersOf = (space: LiveSpace): Observable<readonly Member[]> =>
+  derived(
+    [space.members],
+    (rows) =>
+      rows.map(({ id, name, role, isMe, presence, isProgram = false }) => ({
+        id,
+        name,
+        role,
+        isMe,
+        presence,
+        isProgram,
+      })),
+    sameValue,
+  );
+
+export function membersFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Members {
+  const { core } = space;
+  const members = membersOf(space);
+  const manage = (
+    wanted: string,
+    role: Role | undefined,
+    task: (id: MemberId) => Promise<void>,
+  ): Promise<void> =>
+    life.write(() =>
+      change(space, life, async () => {
+        const member = pick("member", space.members.get(), wanted);
+        if (member.isMe) throw new SkeinError("invalid-input", "`member` must be someone else.");
+        if (space.myRole.get() !== "owner" || core.record.get().seeds.role !== "owner")
+          throw new SkeinError("refused", "Only owners can remove members or change roles.");
+        if (!outranks(core.membership.get(), core.me, member.id, role))
+          throw new SkeinError("refused", "Only the primary owner can appoint or remove owners.");
+        if (member.role !== role) await task(member.id);
+      }),
+    );
+  return {
+    members: () => life.run(() => core.ready.then(() => members.get())),
+    onPresence: (listener) => members.subscribe(() => listener(members.get())),
+    setRole: (member, role) => manage(member, role, (id) => space.setRole(id, role)),
+    removeMember: (member) => manage(member, undefined, (id) => space.removeMember(id)),
+    leave: ({ signal } = {}) =>
+      life.run(async (ended) => {
+        const parts = [space, ...space.inner.all.get()];
+        if (core.record.get().left === undefined)
+          await life.write(() => inTurn(space, life, () => app.leave(space.tag)));
+        while (parts.some((part) => app.space(part.tag) === part))
+          await pause(pollMs, undefined, { signal: ended });
+      }, signal),
+  };
+}

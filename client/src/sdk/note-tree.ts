@@ -1,0 +1,71 @@
+/** Where notes are: their titles, folders and the trash. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import { foldedName } from "../model/chat/channel-names.ts";
+import type { LiveSpace } from "../runtime/compose/space.ts";
+import type { Lifetime } from "./lifetime.ts";
+import { pick } from "./names.ts";
+import { change } from "./turns.ts";
+import type { MemberSpace, Note } from "./types.ts";
+
+type Tree = Pick<
+  MemberSpace,
+  "trashedNotes" | "renameNote" | "moveNote" | "trashNote" | "restoreNote"
+>;
+
+export function noteOf(tree: NoteTree, id: DocumentId): Note {
+  const folder: string[] = [];
+  for (let at = tree.parentOf(id); at !== undefined; at = tree.parentOf(at))
+    folder.unshift(tree.get(at)?.title ?? "");
+  return { id, title: tree.get(id)?.title ?? "", ...(folder.length > 0 && { folder }) };
+}
+
+export async function noteRows(
+  space: LiveSpace,
+  inTrash: boolean,
+): Promise<{ id: DocumentId; name: string }[]> {
+  await space.core.ready;
+  await space.catalog.untilCurrent();
+  return space.notes
+    .get()
+    .flatMap(({ id, title, trashed }) => (trashed === inTrash ? [{ id, name: title }] : []));
+}
+
+export function noteTreeFacade(space: LiveSpace, life: Lifetime): Tree {
+  const edit = (
+    note: string,
+    task: (id: DocumentId) => Promise<void>,
+    inTrash = false,
+  ): Promise<void> =>
+    life.write(() =>
+      change(space, life, async () =>
+        task(pick(inTrash ? "trashed note" : "note", await noteRows(space, inTrash), note).id),
+      ),
+    );
+
+  async function move(note: DocumentId, path: readonly string[]): Promise<void> {
+    let parent: DocumentId | undefined;
+    for (const name of path) {
+      const tree = space.tree.get();
+      const folders = tree
+        .childrenOf(parent)
+        .filter(({ id, kind }) => kind === "folder" && tree.isListed(id));
+      const found =
+        folders.find(({ title }) => title === name) ??
+        folders.find(({ title }) => foldedName(title) === foldedName(name));
+      parent = found?.id ?? (await space.createFolder(name, parent));
+    }
+    if (space.tree.get().parentOf(note) !== parent) await space.moveNote(note, parent, "last");
+  }
+
+  return {
+    trashedNotes: () =>
+      life.run(async () =>
+        (await noteRows(space, true)).map(({ id }) => noteOf(space.tree.get(), id)),
+      ),
+    renameNote: (note, title) => edit(note, (id) => space.renameNote(id, title)),
+    moveNote: (note, folder) => edit(note, (id) => move(id, folder)),
+    trashNote: (note) => edit(note, (id) => space.trashNote(id, true)),
+    restoreNote: (note) => edit(note, (id) => space.trashNote(id, false), true),
+  };
+}

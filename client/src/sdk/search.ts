@@ -1,0 +1,60 @@
+/** Full-text search over notes and messages. */
+import { setTimeout as pause } from "node:timers/promises";
+import { textQuery } from "../model/search/text-query.ts";
+import { termsOf } from "../model/text/words.ts";
+import type { LiveApp } from "../runtime/compose/app.ts";
+import type { LiveSpace } from "../runtime/compose/space.ts";
+import { channelsOf } from "./channels.ts";
+import { SkeinError } from "./errors.ts";
+import { noteOf } from "./note-tree.ts";
+import { messageById } from "./stored-messages.ts";
+import type { SearchResult } from "./types.ts";
+
+const indexingPollMs = 100;
+
+export async function search(
+  app: LiveApp,
+  space: LiveSpace,
+  typed: string,
+  signal: AbortSignal,
+): Promise<SearchResult[]> {
+  const channels = await channelsOf(app, space);
+  const tree = space.tree.get();
+  const notes = space.notes
+    .get()
+    .flatMap(({ id, title, tags, trashed }) => (trashed ? [] : [{ id, name: title, tags }]));
+  const query = textQuery(typed, { members: space.authors(), documents: [...channels, ...notes] });
+  let found = await space.search(query);
+  while (found?.isReading === true)
+    found = await pause(indexingPollMs, undefined, { signal }).then(() => space.search(query));
+  if (found === undefined || (found.failed ?? []).length > 0)
+    throw new SkeinError("storage", "The search index cannot be read.");
+
+  // The index has no titles.
+  const terms = termsOf(typed);
+  const titled = notes.filter(({ name }) => {
+    const words = termsOf(name);
+    return terms.length > 0 && terms.every((term) => words.some((word) => word.startsWith(term)));
+  });
+  const excerpts = new Map(titled.map(({ id, name }) => [id, name]));
+  const messages: SearchResult[] = [];
+  for (const text of found.texts) {
+    const { document, excerpt } = text;
+    if (text.kind === "note") {
+      if (notes.some(({ id }) => id === document)) excerpts.set(document, excerpt);
+      continue;
+    }
+    // Comments on notes are in no listed channel.
+    const home = channels.find(({ id }) => id === document)?.home;
+    const message = home && (await messageById(home, document, text.message));
+    if (message !== undefined) messages.push({ kind: "message", message, excerpt });
+  }
+  return [
+    ...Array.from(excerpts, ([id, excerpt]) => ({
+      kind: "note" as const,
+      note: noteOf(tree, id),
+      excerpt,
+    })),
+    ...messages,
+  ];
+}
