@@ -396,6 +396,10 @@ export class LiveSpace implements Space {
     return exportSpace(this, target, options);
   }
 
+  get notePeers(): SpaceServices["peers"] {
+    return this.#services.peers;
+  }
+
   async importNotes(vault: Vault, options: ImportOptions): Promise<ImportReport> {
     const { importVault } = await import("../import/import-vault.ts");
     const { core, catalog } = this;
