@@ -11,6 +11,8 @@ export interface CommentPlace {
   readonly from: Uint8Array;
   readonly to: Uint8Array;
   readonly quote: string;
+  /** The quote must not be looked up: it also occurs elsewhere, or its text was deleted. */
+  readonly exact?: true;
 }
 
 export interface CommentMark {
@@ -41,9 +43,9 @@ export function commentMarks(doc: Y.Doc): ReadonlyMap<string, CommentMark> {
 }
 
 export function placeComment(doc: Y.Doc, comment: string, place: CommentPlace): void {
-  const { from, to, quote } = place;
+  const { from, to, quote, exact } = place;
   const words = quote.slice(0, quoteUnitsMax).toWellFormed();
-  marksOf(doc).set(comment, { form: placeForm, from, to, quote: words });
+  marksOf(doc).set(comment, { form: placeForm, from, to, quote: words, ...(exact && { exact }) });
 }
 
 export function resolveComment(doc: Y.Doc, comment: string, isResolved: boolean): void {
@@ -67,11 +69,13 @@ export function watchComments(doc: Y.Doc, onChange: () => void): () => void {
 
 function placeIn(value: unknown): CommentPlace | undefined {
   if (typeof value !== "object" || value === null) return undefined;
-  const { form, from, to, quote } = value as Readonly<Record<string, unknown>>;
+  const { form, from, to, quote, exact } = value as Readonly<Record<string, unknown>>;
   const isPlace =
     form === placeForm &&
     from instanceof Uint8Array &&
     to instanceof Uint8Array &&
     typeof quote === "string";
-  return isPlace ? { from, to, quote: quote.slice(0, quoteUnitsMax) } : undefined;
+  return isPlace
+    ? { from, to, quote: quote.slice(0, quoteUnitsMax), ...(exact === true && { exact }) }
+    : undefined;
 }

@@ -92,7 +92,13 @@ function placeOf(content: Y.XmlFragment, quote: string): CommentPlace {
     if (at < 0) continue;
     const place = (index: number, side: number) =>
       encoded(Y.createRelativePositionFromTypeIndex(text, index, side));
-    return { from: place(at, 0), to: place(at + quote.length, -1), quote };
+    const hasTwin = Array.from(textsIn(content), wordsOf).join("\n").split(quote).length > 2;
+    return {
+      from: place(at, 0),
+      to: place(at + quote.length, -1),
+      quote,
+      ...(hasTwin && { exact: true }),
+    };
   }
   const start = encoded(Y.createRelativePositionFromTypeIndex(content, 0));
   return { from: start, to: start, quote };

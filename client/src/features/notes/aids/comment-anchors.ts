@@ -1,0 +1,133 @@
+/** Converts between a comment's stored anchor and its range in the editor. */
+import type { Editor } from "@tiptap/core";
+import type { Node } from "@tiptap/pm/model";
+import {
+  absolutePositionToRelativePosition,
+  relativePositionToAbsolutePosition,
+  ySyncPluginKey,
+} from "@tiptap/y-tiptap";
+import * as Y from "yjs";
+import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
+import { noteCopies } from "@skein/shared/note/note-schema.ts";
+import { Copies, isThere, piecesIn } from "./cuts.ts";
+
+export interface TextRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+interface SyncState {
+  readonly doc: Y.Doc;
+  readonly type: Y.XmlFragment;
+  readonly binding: { readonly mapping: never };
+}
+
+const syncOf = (editor: Editor): SyncState => ySyncPluginKey.getState(editor.state) as SyncState;
+
+export const textIn = (doc: Node, { from, to }: TextRange): string =>
+  from < to ? doc.textBetween(Math.max(0, from), Math.min(to, doc.content.size), "\n", " ") : "";
+
+export function anchorAt(editor: Editor, range: TextRange, quote: string): CommentPlace {
+  const { doc, type, binding } = syncOf(editor);
+  const relative = (at: number): Y.RelativePosition =>
+    absolutePositionToRelativePosition(at, type, binding.mapping) as Y.RelativePosition;
+  // The binding refers to the preceding character, which at the start is outside the range.
+  const start = Y.createAbsolutePositionFromRelativePosition(relative(range.from), doc);
+  const first =
+    start?.type instanceof Y.XmlText
+      ? Y.createRelativePositionFromTypeIndex(start.type, start.index, 0)
+      : relative(range.from);
+  return {
+    from: Y.encodeRelativePosition(first),
+    to: Y.encodeRelativePosition(relative(range.to)),
+    quote,
+    ...(occurrences(editor.state.doc, firstLine(quote)).some(
+      ({ from, to }) => to <= range.from || from >= range.to,
+    ) && { exact: true }),
+  };
+}
+
+/** Where the anchor's own characters are, or their copies after a split. Undefined if they are deleted. */
+export function anchoredRange(editor: Editor, place: CommentPlace): TextRange | undefined {
+  const { doc, type, binding } = syncOf(editor);
+  const [from, to] = [place.from, place.to].map((encoded): unknown => {
+    try {
+      const position = followCopies(doc, Y.decodeRelativePosition(encoded));
+      return relativePositionToAbsolutePosition(doc, type, position, binding.mapping);
+    } catch {
+      // Anchors are unchecked input.
+      return undefined;
+    }
+  });
+  if (typeof from !== "number" || typeof to !== "number" || to > editor.state.doc.content.size)
+    return undefined;
+  return textIn(editor.state.doc, { from, to }).trim() === "" ? undefined : { from, to };
+}
+
+/** Programs and older apps move text without updating anchors, so a quote that had no twin is also looked up. */
+export function rangeOf(editor: Editor, place: CommentPlace): TextRange | undefined {
+  const anchored = anchoredRange(editor, place);
+  if (anchored !== undefined || place.exact === true) return anchored;
+  const found = occurrences(editor.state.doc, firstLine(place.quote));
+  return found.length === 1 ? found[0] : undefined;
+}
+
+const firstLine = (quote: string): string => quote.trim().split("\n", 1).join();
+
+const copiesByDoc = new WeakMap<Y.Doc, Copies>();
+
+function followCopies(doc: Y.Doc, position: Y.RelativePosition): Y.RelativePosition {
+  if (position.item === null || isThere(doc, position.item)) return position;
+  const copies = copiesByDoc.get(doc) ?? readCopies(doc);
+  copies.begin();
+  const all = copies.of(position.item);
+  const { client, clock } = all.find((each) => isThere(doc, each)) ?? all.at(-1) ?? position.item;
+  return new Y.RelativePosition(null, null, Y.createID(client, clock), position.assoc);
+}
+
+function readCopies(doc: Y.Doc): Copies {
+  const [copies, records] = [new Copies(), noteCopies(doc)];
+  const learn = (keys: Iterable<unknown>): void => {
+    for (const key of keys)
+      if (typeof key === "string") copies.learn(piecesIn(key, records.get(key)));
+  };
+  learn(records.keys());
+  records.observe(({ keysChanged }) => learn(keysChanged));
+  copiesByDoc.set(doc, copies);
+  return copies;
+}
+
+interface FlatText {
+  text: string;
+  /** Each text block's start in `text` and in the document. */
+  readonly lines: { readonly offset: number; readonly position: number }[];
+}
+
+const flatTexts = new WeakMap<Node, FlatText>();
+
+function flatten(doc: Node): FlatText {
+  const flat: FlatText = { text: "", lines: [] };
+  doc.descendants((node, position) => {
+    if (!node.isTextblock) return true;
+    flat.lines.push({ offset: flat.text.length, position: position + 1 });
+    flat.text += `${node.textBetween(0, node.content.size, "", " ")}\n`;
+    return false;
+  });
+  flatTexts.set(doc, flat);
+  return flat;
+}
+
+/** Exact matches, which may span lines. */
+export function occurrences(doc: Node, sought: string): TextRange[] {
+  if (sought === "") return [];
+  const { text, lines } = flatTexts.get(doc) ?? flatten(doc);
+  let line = 0;
+  const positionOf = (offset: number): number => {
+    while ((lines[line + 1]?.offset ?? Infinity) <= offset) line++;
+    return (lines[line]?.position ?? 0) + offset - (lines[line]?.offset ?? 0);
+  };
+  const found: TextRange[] = [];
+  for (let at = text.indexOf(sought); at >= 0; at = text.indexOf(sought, at + sought.length))
+    found.push({ from: positionOf(at), to: positionOf(at + sought.length) });
+  return found;
+}
