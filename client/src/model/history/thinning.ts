@@ -22,13 +22,18 @@ export interface Kept {
   readonly bytes: number;
 }
 
-/** The places of those that go. The newest always stays. */
-export function thinned(versions: readonly Kept[], nowMs: number): ReadonlySet<number> {
+/** The places of those that go. The newest always stays, and so does the one at `pinned` unless space runs out. */
+export function thinned(
+  versions: readonly Kept[],
+  nowMs: number,
+  pinned = -1,
+): ReadonlySet<number> {
   const gone = new Set<number>();
   for (const [at, { toMs }] of versions.slice(0, -1).entries()) {
     const next = versions[at + 1];
     if (next !== undefined && slotOf(toMs, nowMs) === slotOf(next.toMs, nowMs)) gone.add(at);
   }
+  gone.delete(pinned);
   let bytes = versions.reduce((sum, each, at) => sum + (gone.has(at) ? 0 : each.bytes), 0);
   for (const [at, each] of versions.slice(0, -1).entries()) {
     if (bytes <= versionBytesMax) break;

@@ -1,6 +1,7 @@
 /** A second note with the text that one has now. Loaded when somebody wants one: Yjs comes with it. */
 import * as Y from "yjs";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import type { OpenNotes } from "./open-notes.ts";
 
 /**
@@ -22,6 +23,7 @@ export async function duplicateNote(
       const parts = from.doc.getXmlFragment(from.fragment).toArray();
       const copies = parts.flatMap((part) => (part instanceof Y.XmlHook ? [] : [part.clone()]));
       to.doc.getXmlFragment(to.fragment).insert(0, copies);
+      markInitialText(to.doc);
     } finally {
       await to.close();
     }

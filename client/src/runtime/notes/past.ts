@@ -18,6 +18,7 @@ import {
   type VersionText,
 } from "@skein/shared/device/version-rows.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import { endsInitialText } from "@skein/shared/note/initial-text.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { type Content, sizeOf } from "../../model/content/content.ts";
@@ -65,6 +66,11 @@ export const sinceEver = 0;
 
 /** Begins the key of a version that a device was given, without the way there. */
 export const givenKey = "came ";
+
+/** Begins the key of the version that a note was imported or copied as. */
+const initialKey = "initial ";
+
+const isInitial = ({ key }: KeptVersion): boolean => key.startsWith(initialKey);
 
 export const wasGiven = ({ key }: Pick<KeptVersion, "key">): boolean => key.startsWith(givenKey);
 
@@ -122,7 +128,11 @@ export async function readPast(
     });
   }
   // What is told already has to be played all the same: it comes first, and makes no version.
-  const sittings = sittingsOf(strokes);
+  const initial = strokes.findIndex(({ update }) => endsInitialText(update.payload)) + 1;
+  const sittings = [
+    ...sittingsOf(strokes.slice(0, initial)),
+    ...sittingsOf(strokes.slice(initial)).map((each) => ({ ...each, at: each.at + initial })),
+  ];
   let at = 0;
   for (const [index, sitting] of sittings.entries()) {
     const end = strokes[sittings[index + 1]?.at ?? strokes.length]?.place ?? state.updates.length;
@@ -134,7 +144,7 @@ export async function readPast(
       vector.set(replica, Math.max(seq, vector.get(replica) ?? 0));
     }
     const first = strokes[sitting.at]?.update.id;
-    const key = `${first?.replica}:${first?.seq}:${first?.index}`;
+    const key = `${sitting.at < initial ? initialKey : ""}${first?.replica}:${first?.seq}:${first?.index}`;
     fresh.push({ sitting, key, vector: new Map(vector), text: player.text() });
   }
   for (; at < state.updates.length; at++) {
@@ -162,11 +172,17 @@ export async function readPast(
     return { versions: [...before, ...made], replaced: undefined, newest, moved: movedNow };
   }
   const [one, other] = [last, next].map((each) => sittingOf(core, each));
-  if (one === undefined || other === undefined || !continues(one, other)) {
+  if (
+    one === undefined ||
+    other === undefined ||
+    isInitial(last.version) ||
+    !continues(one, other)
+  ) {
     return { versions: [...before, ...made], replaced: undefined, newest, moved: movedNow };
   }
   const { fromMs, toMs } = joined(one, other);
-  const version = { ...last.version, ...next.version, key: last.version.key, fromMs, toMs };
+  const { key } = isInitial(next.version) ? next.version : last.version;
+  const version = { ...last.version, ...next.version, key, fromMs, toMs };
   const versions = [...before.slice(0, -1), { ...next, version }, ...made.slice(1)];
   return { versions, replaced: last.number, newest, moved: movedNow };
 }
@@ -217,7 +233,9 @@ export async function keepPast(
   const { versions, replaced, newest, moved } = await readPast(core, note, seen);
   if (versions.every(({ number }) => number !== undefined)) return;
   const all = versions.map(({ version }) => version);
-  const gone = thinned(all, core.device.env.clock.now());
+  // History from another device does not say whether its oldest version was imported.
+  const pinned = all[0]?.from === undefined ? all.findLastIndex(isInitial) : 0;
+  const gone = thinned(all, core.device.env.clock.now(), pinned);
   const told = new Map<number, KeptVersion>();
   const added: (KeptVersion & { readonly text: VersionText })[] = [];
   let absorbed: KeptVersion | undefined;
