@@ -1,7 +1,13 @@
 /** What is copied from a note, for where only plain text can be put: lists, tasks and quotes are still to be seen. */
-import type { Fragment, Node, Slice } from "@tiptap/pm/model";
+import type { Fragment, Node, ResolvedPos, Slice } from "@tiptap/pm/model";
+import { TextSelection } from "@tiptap/pm/state";
+import type { EditorView } from "@tiptap/pm/view";
+import { placeCells } from "@skein/shared/note/table-areas.ts";
 
-export function plainText({ content }: Slice): string {
+/** For a table that the selection starts in: the cells before it, by row. They still decide the columns. */
+const cellsBefore = new WeakMap<Fragment, readonly (readonly Node[])[]>();
+
+export function plainText({ content }: Slice, view?: EditorView): string {
   const lines: Node[] = [];
   content.descendants((node) => {
     if (node.isTextblock) lines.push(node);
@@ -10,7 +16,21 @@ export function plainText({ content }: Slice): string {
   const [only] = lines;
   // Words from a line of a list are no list.
   if (only !== undefined && lines.length === 1) return wordsIn(only);
+  // Selected cells come as rows without their table.
+  if (content.firstChild?.type.name === "tableRow") return tableText(content);
+  const selection = view?.state.selection;
+  if (selection instanceof TextSelection) findCellsBefore(content, selection.$from);
   return blocksIn(content, "\n\n");
+}
+
+function findCellsBefore(content: Fragment, $from: ResolvedPos): void {
+  let copied = content.firstChild;
+  for (let depth = 1; copied && depth < $from.depth; depth++, copied = copied.firstChild) {
+    if (copied.type.name !== "table" || $from.node(depth).type !== copied.type) continue;
+    const above = $from.node(depth).children.slice(0, $from.index(depth));
+    const beside = $from.node(depth + 1).children.slice(0, $from.index(depth + 1));
+    cellsBefore.set(copied.content, [...above.map(({ children }) => children), beside]);
+  }
 }
 
 const blocksIn = (content: Fragment, between: string): string =>
@@ -33,15 +53,31 @@ function textOf(node: Node): string {
     case "footnote":
       return marked(`[^${String(attrs["label"])}]: `, blocksIn(content, "\n\n"));
     case "table":
-      return blocksIn(content, "\n");
-    case "tableRow":
-      return content.content.map((cell) => blocksIn(cell.content, " ")).join("\t");
+      return tableText(content);
     case "horizontalRule":
       return "---";
     default:
       return node.isTextblock || node.isLeaf ? wordsIn(node) : blocksIn(content, "\n\n");
   }
 }
+
+/** One line per row and one field per column. A merged cell's text goes in its first position. */
+function tableText(table: Fragment): string {
+  const rows = table.content.map(({ children }) => children);
+  const before = cellsBefore.get(table) ?? [];
+  const [above, beside = []] = [before.slice(0, -1), before.at(-1)];
+  const whole = [...above, ...rows.map((row, at) => (at === 0 ? [...beside, ...row] : row))];
+  const placed = placeCells(whole, ({ attrs }, name) => attrs[name]);
+  if (placed === undefined) return rows.map((row) => row.map(fieldOf).join("\t")).join("\n");
+  const fields = rows.map(() => Array.from({ length: placed.width }, () => ""));
+  for (const { cell, row, column } of placed.areas.slice(before.flat().length))
+    fields[row - above.length]?.splice(column, 1, fieldOf(cell));
+  return fields.map((row) => row.join("\t")).join("\n");
+}
+
+/** A tab or line break inside a cell would start another field or row. */
+const fieldOf = (cell: Node): string =>
+  blocksIn(cell.content, " ").replaceAll(/[\t\r\n]+ */gu, " ");
 
 /** The lines below the first one stand under its words. */
 const marked = (mark: string, text: string): string =>

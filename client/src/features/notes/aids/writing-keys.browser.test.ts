@@ -1,5 +1,6 @@
 /** What keys do in a note, and what is copied from it as plain text. */
 import { Editor } from "@tiptap/core";
+import { CellSelection } from "@tiptap/pm/tables";
 import { expect, it, onTestFinished } from "vitest";
 import { userEvent } from "vitest/browser";
 import { noteKit } from "../../../model/note/note-kit.ts";
@@ -135,4 +136,50 @@ c\td`);
   // Words from one line are these words.
   editor.commands.setTextSelection({ from: 9, to: 13 });
   expect(copied()).toBe("peas");
+});
+
+const harvest = `<table><tr><th>Bed<th>Crop<th>Sown<th>Kilos
+<tr><td>1<td rowspan=2>Kale<td>April<td>6<tr><td>2<td>June<td>8
+<tr><td colspan=3>All beds<td>14.0</table>`;
+
+const copiedLines = ({ view, state }: Editor): string[] =>
+  view
+    .serializeForClipboard(state.selection.content())
+    .text.replaceAll("\t", "→")
+    .trimEnd()
+    .split("\n");
+
+it.each([
+  [
+    "cells merged down or across",
+    harvest,
+    ["Bed→Crop→Sown→Kilos", "1→Kale→April→6", "2→→June→8", "All beds→→→14.0"],
+  ],
+  [
+    "a cell merged both ways at the edge",
+    "<table><tr><td>a<td rowspan=2 colspan=2>b<tr><td>c<tr><td>d<td>e<td>f</table>",
+    ["a→b→", "c→→", "d→e→f"],
+  ],
+  [
+    "several lines in a cell",
+    "<table><tr><td>a<br>b<td><ul><li>c<li>d</ul><td><pre>e\tf</pre></table>",
+    ["a b→- c - d→e f"],
+  ],
+])("a copied table has one field per column, with %s", (_, html, lines) => {
+  const { editor } = open(html);
+  editor.commands.selectAll();
+  expect(copiedLines(editor)).toEqual(lines);
+});
+
+it("a copied part of a table keeps its columns", () => {
+  const { editor, at } = open(`${harvest}<p>End</p>`);
+  const start = (text: string): number => {
+    at(text, 0);
+    return editor.state.selection.from;
+  };
+  const cells = CellSelection.create(editor.state.doc, start("Crop") - 2, start("June") - 2);
+  editor.view.dispatch(editor.state.tr.setSelection(cells));
+  expect(copiedLines(editor)).toEqual(["Crop→Sown", "Kale→April", "→June"]);
+  editor.commands.setTextSelection({ from: start("June"), to: start("End") + 3 });
+  expect(copiedLines(editor)).toEqual(["→→June→8", "All beds→→→14.0", "", "End"]);
 });
