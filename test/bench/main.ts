@@ -24,6 +24,7 @@ import { roomfulBench } from "./roomful.ts";
 import { searchBench } from "./search.ts";
 import { snapshotBench } from "./snapshot.ts";
 import { syncBench } from "./sync.ts";
+import { tableBench } from "./table.ts";
 import { typingBench } from "./typing.ts";
 import { yjsBench } from "./yjs.ts";
 
@@ -35,6 +36,7 @@ const benches: readonly Bench[] = [
     importBench,
     chatImportBench,
     typingBench,
+    tableBench,
     chatBench,
     searchBench,
     conversationsBench,

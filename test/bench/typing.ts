@@ -268,7 +268,7 @@ function writeOn(writers: number): void {
 }
 
 /** Runs in the page: what lies between a key and its letter, and the frame after it. */
-function watchKeys(): void {
+export function watchKeys(): void {
   const times: { text: number; frame: number }[] = [];
   const afterwards = new MessageChannel();
   const waiting: (() => void)[] = [];
@@ -292,7 +292,7 @@ function watchKeys(): void {
 }
 declare const typedTimes: () => { readonly text: number; readonly frame: number }[];
 
-async function typed(page: Page, keys: number, thread: Thread) {
+export async function typed(page: Page, keys: number, thread: Thread) {
   await page.evaluate(() => typedTimes());
   const before = await thread.taken();
   for (let key = 0; key < keys; key++) {
