@@ -1,5 +1,5 @@
 /** What search keeps on the disk, in whole apps: it saves the next search its work, and is never stale. */
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import * as Y from "yjs";
 import { SpaceSearch } from "@skein/client/runtime/search/space-search.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
@@ -20,6 +20,9 @@ import {
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 import { stampOfName } from "@skein/client/runtime/api/chat.ts";
+import { IdleIndexer } from "@skein/client/runtime/search/idle-indexer.ts";
+import { cacheChannel } from "@skein/client/runtime/search/channel-words.ts";
+import { untilIdle as untilIdleDevices } from "../support/idle.ts";
 
 let world: AppWorld;
 let relay: RelayHost;
@@ -251,3 +254,58 @@ it.each([1, 2, 3, 4])(
     open.close();
   },
 );
+
+it("indexes old and new messages while idle, but not during input or a search", async () => {
+  const [ana] = await talking(world, "Ana");
+  await say(ana, numbered("plum", 12));
+  const idle = Promise.withResolvers<void>();
+  const [untilIdle, isSearching] = [
+    vi.fn<() => Promise<void>>(() => idle.promise),
+    vi.fn<() => boolean>(() => true),
+  ];
+  const options = { untilIdle, isSearching, messagesMin: messagesAtOnce, delayMs: 1 };
+  const indexer = new IdleIndexer(ana.space.core, options);
+  onTestFinished(() => indexer.close());
+  await expect.poll(() => untilIdle, eventually).toHaveBeenCalled();
+  expect(isSearching).not.toHaveBeenCalled();
+  idle.resolve();
+  await expect.poll(() => isSearching.mock.calls.length, eventually).toBeGreaterThan(5);
+  expect(await onDisk(ana)).toBe("[]");
+
+  isSearching.mockReturnValue(false);
+  await expect.poll(() => onDisk(ana), eventually).toContain("plum n0x");
+  await sayAtOnce(ana, numbered("pear", 8));
+  await expect.poll(() => onDisk(ana), eventually).toContain("pear n0x");
+  indexer.close();
+});
+
+it("idle indexing resumes, skips cached batches, and leaves a search nothing to build", async () => {
+  const [ana] = await talking(world, "Ana");
+  const plums = numbered("plum", 30);
+  await say(ana, plums);
+  const { core } = ana.space;
+  await untilIdleDevices(ana.browser);
+  const cache = (steps: number) =>
+    cacheChannel(core, ana.channel.id, messagesAtOnce, async () => steps-- > 0);
+  expect(await cache(1)).toBe(false);
+  expect(await onDisk(ana)).not.toContain("plum n0x");
+  expect(await cache(Infinity)).toBe(true);
+  // One step, to see that nothing is newer.
+  expect(await cache(1)).toBe(true);
+  const pages = vi.spyOn(core.device.models, "messagesBefore");
+  expect(await foundAnew(ana, "plum")).toEqual(plums.toReversed());
+  expect(pages).toHaveBeenCalledTimes(1);
+});
+
+it("reports the share that an unfinished search has covered", async () => {
+  const [ana] = await talking(world, "Ana");
+  await say(ana, numbered("plum", 12));
+  const disk = Promise.withResolvers<boolean>();
+  vi.spyOn(KeptWords.prototype, "keep").mockReturnValue(disk.promise);
+  const search = searchOf(ana);
+  const find = () => search.find(wordsAlone("plum"));
+  await expect.poll(find, eventually).toMatchObject({ texts: { length: 3 }, progress: 0.25 });
+  disk.resolve(false);
+  await expect.poll(find, eventually).not.toHaveProperty("progress");
+  search.close();
+});

@@ -95,6 +95,13 @@ export class KeptWords {
     return rows.map(({ value }) => value as KeptStretch);
   }
 
+  /** The times of all stretches, the newest first, without reading their words. */
+  async spans(channel: DocumentId): Promise<readonly Span[]> {
+    const range = { ...beginningWith(this.#space, "span", channel), reverse: true };
+    const rows = await this.#kv.read([stores.words], (tx) => tx.range(stores.words, range));
+    return rows.map(({ key, value }) => ({ from: value as number, to: partOf<number>(key, 3) }));
+  }
+
   /** Before messages are read for `keep`. It ends any other. @param lease what nobody has used before. */
   async lease(channel: DocumentId, lease: string): Promise<void> {
     await this.#write([stores.words], async (tx) => {

@@ -91,7 +91,12 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
           <code>before:</code>.
         </span>
       )}
-      {found.isReading && <span>Still indexing messages and notes.</span>}
+      {found.isReading && (
+        <span>
+          Still indexing messages and notes.{" "}
+          <progress className="find-progress" aria-label="Indexing" value={found.progress} />
+        </span>
+      )}
       {failed.length > 0 && (
         <span>
           <bdi>{namesInWords(failed)}</bdi> cannot be searched right now. Keep typing to try again.

@@ -47,6 +47,8 @@ const [linkMark, fileMark] = [" <LINK>", " <FILE>"];
 /** With a stroke at its end, so that `garden` finds `garden/beds` and not `gardens`. */
 const tagMark = (tag: string): string => ` #${tag}/`;
 
+export const messageCount = ({ numbers }: MessageWords): number => numbers.length / messageNumbers;
+
 /** @param messages oldest first. */
 export function wordsOf(messages: readonly SaidMessage[]): MessageWords {
   const authors = [...new Set(messages.map(({ id }) => id.replica))];

@@ -268,6 +268,8 @@ export interface FoundTexts {
   readonly isCut: boolean;
   /** Older ones are still being read: whoever asks again may find more. */
   readonly isReading: boolean;
+  /** While `isReading`: the share that has been searched, from 0 to 1. Of several spaces, the smallest. */
+  readonly progress?: number;
   /** Documents of which a part is still to come to this device. */
   readonly partial: readonly DocumentId[];
   /** Channels of conversations that could not be searched this time. */

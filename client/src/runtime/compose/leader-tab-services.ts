@@ -65,7 +65,11 @@ export class LeaderTabServices {
       onStarted: (space) => {
         this.attention.replay(space);
         space.keys.revocations?.start(ownSpaces.personal);
-        const stops = [this.alarm.add(space), this.#maintainSummary(space)];
+        const stops = [
+          this.alarm.add(space),
+          this.#maintainSummary(space),
+          this.searches.indexWhileIdle(space.core),
+        ];
         this.#handing.look();
         return () => stops.forEach((stop) => stop?.());
       },

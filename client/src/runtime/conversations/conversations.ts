@@ -193,6 +193,7 @@ export class Conversations {
     const [first, ...found] = await Promise.all([own, ...inner]);
     if (first === undefined || found.length === 0) return first;
     const all = [first, ...found.filter((one) => one !== undefined)];
+    const shares = all.flatMap(({ progress }) => progress ?? []);
     const texts = all.flatMap((one) => one.texts);
     const messages = texts.filter((text) => text.kind === "message");
     return {
@@ -202,6 +203,7 @@ export class Conversations {
       ],
       isCut: all.some(({ isCut }) => isCut),
       isReading: all.some(({ isReading }) => isReading),
+      ...(shares.length > 0 && { progress: Math.min(...shares) }),
       partial: all.flatMap(({ partial }) => partial),
       failed: rows.flatMap(({ channel }, at) => (found[at] === undefined ? [channel] : [])),
     };

@@ -13,8 +13,13 @@ import { nameOfPending, pendingRow } from "@skein/shared/device/snapshot/pending
 import { stores } from "@skein/shared/device/stores.ts";
 import { KeptWords, type Span } from "@skein/shared/device/word-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { RemoteIndex } from "./index-thread.ts";
-import { type MessageWords, type SaidMessage, wordsForm } from "../../model/search/message-scan.ts";
+import { openIndex, type RemoteIndex } from "./index-thread.ts";
+import {
+  messageCount,
+  type MessageWords,
+  type SaidMessage,
+  wordsForm,
+} from "../../model/search/message-scan.ts";
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { shownMs } from "../core/shown-ms.ts";
@@ -31,6 +36,8 @@ const open = Number.POSITIVE_INFINITY;
 interface Indexed extends Span {
   /** Some of its messages are still on their way to this device. */
   readonly isPartial: boolean;
+  /** How many messages the index has of it. */
+  readonly count?: number;
 }
 
 interface Read extends Indexed {
@@ -59,6 +66,20 @@ export class ChannelWords {
 
   get isPartial(): boolean {
     return this.#lacksAmendments || this.#indexed.some(({ isPartial }) => isPartial);
+  }
+
+  /** How many messages the index has. */
+  get count(): number {
+    return this.#indexed.reduce((sum, { count = 0 }) => sum + count, 0);
+  }
+
+  /** Treats what is cached as indexed, so that `read` only builds what the cache lacks. */
+  async skipCached(): Promise<void> {
+    const spans = await this.#kept.spans(this.#channel);
+    // Outdated batches are replaced newest first, so the oldest one speaks for all.
+    const [oldest] = await this.#kept.stretches(this.#channel, spans.at(-1)?.to ?? 0, 1);
+    if (oldest === undefined || !isOfToday(oldest.words)) return;
+    this.#indexed = spans.map((span) => ({ ...span, isPartial: false }));
   }
 
   /** The newest times that the index lacks; they end with infinity if nothing is newer. */
@@ -216,13 +237,43 @@ export class ChannelWords {
     const members = words.authors.map((log) => authorsIn(this.#core).memberOf(log));
     this.#index.tell("putStretch", { channel: this.#channel, to: indexed.to, words, members });
     const at = this.#indexed.findLastIndex(({ to }) => to > indexed.to) + 1;
-    this.#indexed = this.#indexed.toSpliced(at, 0, indexed);
+    this.#indexed = this.#indexed.toSpliced(at, 0, { ...indexed, count: messageCount(words) });
   }
 
   #drop(isStale: (indexed: Indexed) => boolean): void {
     const stale = new Set(this.#indexed.filter(isStale));
     for (const { to } of stale) this.#index.tell("dropStretch", this.#channel, to);
     this.#indexed = this.#indexed.filter((indexed) => !stale.has(indexed));
+  }
+}
+
+/**
+ * Builds the batches that a channel's cache lacks, without loading them into an index.
+ * False if `mayContinue` stopped it, or if a change to the channel may have discarded batches.
+ */
+export async function cacheChannel(
+  core: SpaceCore,
+  channel: DocumentId,
+  messagesAtOnce: number,
+  mayContinue: () => Promise<boolean>,
+): Promise<boolean> {
+  const index = openIndex();
+  let isChanged = false;
+  const stop = core.onApplied.on((entries) => {
+    isChanged ||= entries.some(({ document }) => document === channel);
+  });
+  try {
+    const words = new ChannelWords(core, index, channel, messagesAtOnce);
+    await words.skipCached();
+    while (words.gap !== undefined) {
+      if (!(await mayContinue())) return false;
+      await words.read();
+      index.clear();
+    }
+    return !isChanged;
+  } finally {
+    stop();
+    index.close();
   }
 }
 

@@ -5,12 +5,16 @@ import type { FoundMentions } from "../api/notes.ts";
 import type { FoundTexts } from "../api/space.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceSearch } from "./space-search.ts";
+import { watchIdle } from "../../platform/user-idle.ts";
+import { IdleIndexer } from "./idle-indexer.ts";
 
 /** An index of a million messages takes about 100 MB. */
 const idleMsMax = 5 * 60_000;
 
 export class Searches {
   readonly #bySpace = new Map<SpaceTag, Promise<SpaceSearch>>();
+  readonly #user = watchIdle();
+  readonly #indexers = new Map<SpaceCore, IdleIndexer>();
   #idle: ReturnType<typeof setTimeout> | undefined;
   #closed = false;
 
@@ -20,6 +24,21 @@ export class Searches {
 
   mentions(core: SpaceCore, note: DocumentId, title: string): Promise<FoundMentions | undefined> {
     return this.#ask(core, (search) => search.mentions(note, title));
+  }
+
+  /** Prepares the cache until the result is called. Programs without a page index only when they search. */
+  indexWhileIdle(core: SpaceCore): (() => void) | undefined {
+    const user = this.#user;
+    if (user === undefined || core.record.get().kind === "personal") return undefined;
+    const indexer = new IdleIndexer(core, {
+      untilIdle: () => user.untilIdle(),
+      isSearching: () => this.#bySpace.has(core.tag),
+    });
+    this.#indexers.set(core, indexer);
+    return () => {
+      indexer.close();
+      this.#indexers.delete(core);
+    };
   }
 
   /** Undefined if it fails; the next question begins anew then. */
@@ -50,6 +69,8 @@ export class Searches {
 
   close(): void {
     this.#closed = true;
+    this.#user?.close();
+    for (const indexer of this.#indexers.values()) indexer.close();
     this.#drop();
   }
 

@@ -45,6 +45,8 @@ export class SpaceSearch {
   readonly #partialNotes = new Set<DocumentId>();
   readonly #undo: readonly (() => void)[];
   #isListed = false;
+  /** In all channels, when they were listed. */
+  #messageCount = 0;
   #reading: Promise<void> | undefined;
   /** Reading and indexing are one step each: what was read before a deletion is not put in after it. */
   #last: Promise<unknown> = Promise.resolve();
@@ -82,7 +84,13 @@ export class SpaceSearch {
     const texts = await Promise.all(ids.map((id) => this.#found(id, query.words)));
     const messages = ids.filter((id) => id.includes(" ")).length;
     const isCut = messages >= foundMax.message || ids.length - messages >= foundMax.note;
-    return { texts: texts.filter((text) => text !== undefined), isCut, isReading, partial };
+    return {
+      texts: texts.filter((text) => text !== undefined),
+      isCut,
+      isReading,
+      partial,
+      ...(isReading && { progress: this.#progress }),
+    };
   }
 
   /** Other notes that link to `note`, and those that only say its title. Fails as `find` does. */
@@ -123,6 +131,15 @@ export class SpaceSearch {
     await soon(this.#reading);
   }
 
+  get #progress(): number {
+    const done = [...this.#channels.values()].reduce(
+      (sum, { count }) => sum + count,
+      this.#notes.size,
+    );
+    const total = this.#messageCount + this.#notes.size + this.#unreadNotes.size;
+    return Math.min(1, done / Math.max(1, total));
+  }
+
   get #isReading(): boolean {
     return this.#nextStep() !== undefined;
   }
@@ -159,6 +176,7 @@ export class SpaceSearch {
     for (const channel of channels.keys()) this.#channel(channel);
     for (const { document } of notes) this.#unreadNotes.add(document);
     this.#unreadNotes.delete(documents.catalog);
+    this.#messageCount = [...channels.values()].reduce((sum, { count }) => sum + count, 0);
     this.#isListed = true;
   }
 
