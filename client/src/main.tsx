@@ -65,7 +65,11 @@ async function start(): Promise<void> {
   try {
     const app = await openApp({
       platform,
-      first: { space: place.kind === "start" ? undefined : place.space, shown: shown.promise },
+      first: {
+        space: place.kind === "start" ? undefined : place.space,
+        isChannel: place.kind === "channel",
+        shown: shown.promise,
+      },
       unlock: askForPassphrase,
       onHide: () => {
         if (!isRestarting) page.conceal();

@@ -15,6 +15,7 @@ import type { Bench, Figure } from "./figure.ts";
 
 interface Measured {
   readonly openMs: number;
+  readonly loadedMs: number;
   readonly listedMs: number;
   readonly settleMs: number;
   readonly ownMs: number;
@@ -38,7 +39,7 @@ export const conversationsBench: Bench = benchOf("conversations", 3, [
 
 export const membersBench: Bench = benchOf("members", 10, [
   { count: 200, goals: { openMs: "<= 1.25 ×" } },
-  { count: 1_000, goals: {} },
+  { count: 1_000, goals: { openMs: "<= 1.5 ×" } },
 ]);
 
 /** Figures of the larger size have it in their name. */
@@ -95,6 +96,7 @@ async function compare(
     });
     return [
       figure("navigation to newest messages painted, warm, p50", "openMs", "ms"),
+      figure("until members are loaded and ticks are drawn", "loadedMs", "ms"),
       figure("until the sidebar lists everything", "listedMs", "ms"),
       figure("processor time until it is connected, and a second more", "settleMs", "ms"),
       figure("key to own message painted", "ownMs", "ms"),
@@ -120,6 +122,10 @@ async function measure(
     while (listed() <= count) await new Promise(requestAnimationFrame);
     return performance.now();
   }, conversations);
+  const loadedMs = await page.evaluate(async () => {
+    while (document.querySelector(".tick") === null) await new Promise(requestAnimationFrame);
+    return performance.now();
+  });
   await tab.syncPill.filter({ hasText: /Up to date|nobody else/ }).waitFor();
   // The pill does not wait for idle conversations. The other two are the space and the personal space.
   await expect
@@ -139,7 +145,7 @@ async function measure(
   }
   const messageMs = ((await thread.taken()) - settleMs) / own.length;
   const ownMs = median(own, "ms");
-  return { openMs, listedMs, settleMs, ownMs, messageMs, heap: await thread.heap() };
+  return { openMs, loadedMs, listedMs, settleMs, ownMs, messageMs, heap: await thread.heap() };
 }
 
 async function roomsAt(metricsPort: number): Promise<number> {

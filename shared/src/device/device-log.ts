@@ -175,9 +175,13 @@ export class DeviceLog implements LogStore, RepairableStore {
     return this.#kv.read([stores.sessions], (tx) => readSessionNonce(tx, space, replica, seq));
   }
 
-  async registers(space: SpaceTag): Promise<readonly StoredRegister[]> {
+  /** Those of all replicas, or of one. */
+  async registers(space: SpaceTag, of?: ReplicaId): Promise<readonly StoredRegister[]> {
     return this.#kv.read([stores.registers], async (tx) => {
-      const rows = await tx.range(stores.registers, beginningWith(space));
+      const rows = await tx.range(
+        stores.registers,
+        of ? beginningWith(space, of) : beginningWith(space),
+      );
       return rows.map(({ key, value }) => ({
         ...(value as RegisterRow),
         replica: partOf<ReplicaId>(key, 1),

@@ -272,6 +272,7 @@ function OnlyHere() {
 function TickButton({ channel, message, isStop }: TickButtonProps) {
   const { setSide } = useWays();
   const receipt = useReceipt(channel, message);
+  if (receipt.isUnknown) return null;
   const { glyph, label, sentence } = tickOf(receipt);
   return (
     <BareButton

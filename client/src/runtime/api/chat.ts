@@ -272,6 +272,8 @@ export interface Receipt {
    * edit or a deletion leaves the level as it is, which never goes back.
    */
   readonly waitsFor?: "file" | "change";
+  /** The space is still loading, so the other fields mean nothing yet. */
+  readonly isUnknown?: true;
 }
 
 /** Nothing that passes by itself: trouble with the network is none. */

@@ -88,15 +88,16 @@ export class LiveChannel implements OpenChannel {
   readonly #writer: ChannelWriter;
   #closed = false;
 
-  static async open(options: ChannelOptions): Promise<LiveChannel> {
+  /** @param isPreview does not wait for the members; see `previewChannel`. */
+  static async open(options: ChannelOptions, isPreview = false): Promise<LiveChannel> {
     const { core, channel } = options;
     const live = new LiveChannel(options);
     // Listens before it reads: what is applied in between comes both ways and counts once.
-    await core.ready;
+    if (!isPreview) await core.ready;
     await core.know([{ kind: "read", document: channel }]);
     await live.#begin();
     // Pinned messages may lie in a segment each: their button comes a moment after the list.
-    void core.device.shown.then(() => setTimeout(() => live.#seek([])));
+    void Promise.all([core.ready, core.device.shown]).then(() => setTimeout(() => live.#seek([])));
     return live;
   }
 
@@ -201,7 +202,7 @@ export class LiveChannel implements OpenChannel {
   }
 
   loadOlder(): Promise<void> {
-    return this.#closed ? Promise.resolve() : this.#pages.older();
+    return this.#whenLoaded(() => (this.#closed ? Promise.resolve() : this.#pages.older()));
   }
 
   loadNewer(): Promise<void> {
@@ -215,6 +216,7 @@ export class LiveChannel implements OpenChannel {
   async reach(message: string): Promise<string | undefined> {
     const here = this.#keyHere(message);
     if (here !== undefined) return here;
+    await this.#options.core.ready;
     const stored = await this.#stored(message);
     if (stored === undefined) {
       this.#options.onWanted();
@@ -254,15 +256,19 @@ export class LiveChannel implements OpenChannel {
   }
 
   post(text: string, answered?: string, files: readonly AttachedFile[] = []): Promise<PostResult> {
-    return this.#writer.post(text, answered, files);
+    return this.#whenLoaded(() => this.#writer.post(text, answered, files));
   }
 
   edit(message: string, text: string): Promise<PostResult> {
-    return this.#writer.edit(message, text);
+    return this.#whenLoaded(() => this.#writer.edit(message, text));
   }
 
   remove(message: string): () => boolean {
-    return this.#writer.remove(message);
+    const { preview, ready } = this.#options.core;
+    if (preview?.outline === undefined) return this.#writer.remove(message);
+    let undo: (() => boolean) | undefined;
+    void ready.then(() => (undo ??= this.#writer.remove(message)));
+    return () => (undo ??= () => true)();
   }
 
   removeLeft(message: string): Promise<void> {
@@ -270,7 +276,7 @@ export class LiveChannel implements OpenChannel {
   }
 
   react(message: string, emoji: string, given: boolean): Promise<void> {
-    return this.#writer.react(message, emoji, given);
+    return this.#whenLoaded(() => this.#writer.react(message, emoji, given));
   }
 
   pin(message: string, pinned: boolean): Promise<void> {
@@ -291,7 +297,8 @@ export class LiveChannel implements OpenChannel {
   markRead(message: string): void {
     const stored = this.#window.message(message);
     if (stored === undefined) return;
-    const kept = this.#options.core.untilKept(stored.id);
+    const { core } = this.#options;
+    const kept = core.preview?.outline ? core.ready : core.untilKept(stored.id);
     // Who hears that it was read takes it for delivered, and until then it can be lost here.
     if (kept !== undefined) return void kept.then(() => this.markRead(message));
     if (!this.#unread.read(stored)) return;
@@ -299,7 +306,7 @@ export class LiveChannel implements OpenChannel {
   }
 
   async markAllRead(): Promise<void> {
-    this.#options.onRead(await this.#unread.readAll());
+    this.#options.onRead(await this.#whenLoaded(() => this.#unread.readAll()));
   }
 
   async markUnread(message: string): Promise<void> {
@@ -322,6 +329,11 @@ export class LiveChannel implements OpenChannel {
     this.#closed = true;
     for (const undo of this.#undo) undo();
     this.#options.onTyping(false);
+  }
+
+  #whenLoaded<T>(action: () => Promise<T>): Promise<T> {
+    const { preview, ready } = this.#options.core;
+    return preview?.outline ? ready.then(action) : action();
   }
 
   async #begin(): Promise<void> {

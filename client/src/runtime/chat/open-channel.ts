@@ -8,7 +8,8 @@ import type { SpaceCore } from "../core/space-core.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { ReadMarks } from "../unread/read-marks.ts";
 import type { ReadReporter } from "../unread/read-reporter.ts";
-import { LiveChannel } from "./channel.ts";
+import { type ChannelOptions, LiveChannel } from "./channel.ts";
+import { previewChannel } from "./preview-channel.ts";
 import type { Removals } from "./removals.ts";
 
 interface ChannelServices {
@@ -29,13 +30,15 @@ export async function openChannel(
 ): Promise<LiveChannel> {
   await Promise.all([
     core.device.privacy.know(space.tag, [channel]),
-    core.ready.then(() => core.know([{ kind: "read", document: channel }])),
+    (core.preview?.found ?? core.ready).then(() =>
+      core.know([{ kind: "read", document: channel }]),
+    ),
     // How long a message stays is known before the first is written.
     catalog.painted,
     // Until then a direct conversation would pass for the channel that everybody reads.
     space.within && marks.lookForMessages(),
   ]);
-  return LiveChannel.open({
+  const options: ChannelOptions = {
     core,
     channel,
     faults,
@@ -66,5 +69,6 @@ export async function openChannel(
       for (const file of taken.files) await (await space.files()).discard(channel, file);
       return true;
     },
-  });
+  };
+  return (await previewChannel(options)) ?? LiveChannel.open(options);
 }

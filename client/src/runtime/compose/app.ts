@@ -60,6 +60,8 @@ const writtenWithinMs = 3_000;
 export interface FirstSight {
   /** As its address has it. Other conversations are listed afterwards, and idle ones open only when needed. */
   readonly space: SpaceTag | undefined;
+  /** A large space then paints its messages before it loads its members. */
+  readonly isChannel?: boolean;
   /** Resolves once the person sees it. */
   readonly shown: Promise<void>;
 }

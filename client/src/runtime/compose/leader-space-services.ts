@@ -42,6 +42,7 @@ import { addWorkSource } from "../core/pending-work.ts";
 import { leaderWork } from "../spaces/sync-work.ts";
 import { LeaderModeration } from "../moderation/leader-moderation.ts";
 import { runDeletionTask } from "../erasure/deletion-task.ts";
+import { maintainOutline } from "../spaces/leader-outline.ts";
 
 const noLogs: ReadonlyMap<ReplicaId, EpochId> = new Map();
 
@@ -294,6 +295,7 @@ export class LeaderSpaceServices extends LeaderServices {
       this.handing,
       this.marks,
       new LeaderSight(core),
+      maintainOutline(core),
       new LeaderTerms(
         core,
         () =>

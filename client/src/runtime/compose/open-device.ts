@@ -67,6 +67,7 @@ export async function openDevice(
     privacy: new ReadPrivacy(),
     relay,
     shown: options.first?.shown ?? Promise.resolve(),
+    previewed: options.first?.isChannel ? options.first.space : undefined,
     typing: new TypingTurns(platform.env.clock),
     onBug,
   };

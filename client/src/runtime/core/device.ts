@@ -18,6 +18,7 @@ import type { Replica } from "@skein/shared/replica.ts";
 import type { CopyCoordinator } from "./copy-coordinator.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { Trait } from "./programs.ts";
+import type { SpaceTag } from "@skein/shared/id/id.ts";
 
 export interface Device {
   /** Of the database; locks and the tabs' channel are named after it. */
@@ -35,6 +36,8 @@ export interface Device {
   readonly relay: RelayOrigin;
   /** Resolves once the person sees what the page was opened for: what can wait waits for it. */
   readonly shown: Promise<void>;
+  /** The space whose channel the page was opened for. */
+  readonly previewed?: SpaceTag | undefined;
   readonly typing: TypingTurns;
   /** A bug: reported, never shown as the person's fault. */
   readonly onBug: (error: unknown) => void;

@@ -46,6 +46,7 @@ import { loadSpace } from "./load-space.ts";
 import { OwnLog } from "./own-log.ts";
 import { keyringOf, updateKeyring } from "./space-keyring.ts";
 import { SpaceMembers } from "./space-members.ts";
+import { SpacePreview } from "./space-preview.ts";
 import { type SpaceRecord, SpaceRecords } from "./space-records.ts";
 import { SpaceRegisters } from "./space-registers.ts";
 import { untilApplied, untilFilled } from "./space-waits.ts";
@@ -89,6 +90,8 @@ export class SpaceCore {
   readonly board: RegisterBoard;
   readonly scope = new ReceiptScope();
   readonly rules: ChannelRules;
+  /** Only in the space whose channel the page was opened for. */
+  readonly preview: SpacePreview | undefined;
   readonly catchUp: CatchUp = new CatchUp(this);
 
   readonly record: Cell<SpaceRecord>;
@@ -194,6 +197,7 @@ export class SpaceCore {
       publicKey: pair.publicKey,
       secret: pair.secret,
     };
+    this.preview = device.previewed === tag ? new SpacePreview(this) : undefined;
     this.#members = new SpaceMembers(this);
     this.membership = new Cell(this.#members.rules.membership);
     this.gate = this.#members.gate;
@@ -207,12 +211,14 @@ export class SpaceCore {
     this.#entries = new AppliedEntries(this, this.#members);
     this.#ownLog = new OwnLog(this, () => this.#entries.arrivals.lamport);
     this.record.subscribe(() => updateKeyring(this));
-    this.ready = this.#ownLog.open(() =>
-      loadSpace(this, this.#members, this.#entries, this.#registers),
-    );
+    const load = (): Promise<LogHead | undefined> =>
+      loadSpace(this, this.#members, this.#entries, this.#registers);
+    this.ready = this.#ownLog.open(() => this.preview?.deferLoad(load) ?? load());
   }
 
   close(): void {
+    // A load that is abandoned also resolves `ready`.
+    if (this.preview) this.preview.outline = undefined;
     this.rules.close();
     this.#entries.close();
     this.#ownLog.close();

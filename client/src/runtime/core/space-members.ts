@@ -105,7 +105,12 @@ export class SpaceMembers {
 
   memberOf(replica: ReplicaId): MemberId | undefined {
     if (replica === this.#core.replica) return this.#core.me;
-    return this.#core.membership.get().memberByReplica.get(replica);
+    const { membership, preview } = this.#core;
+    return (
+      membership.get().memberByReplica.get(replica) ??
+      preview?.outline?.authors.get(replica) ??
+      preview?.miss()
+    );
   }
 
   get roster(): Roster {
@@ -128,6 +133,8 @@ export class SpaceMembers {
     if (member === this.#core.me) return this.#core.identity().name;
     // Nobody takes another's name where that one is not there to be seen beside them.
     if (this.#core.outer !== undefined) return this.#core.outer()?.nameOf(member) || "Somebody";
+    const outlined = this.#core.preview?.outline?.names.get(member);
+    if (outlined !== undefined) return outlined;
     const known = this.#core.membership.get().members.get(member);
     return known === undefined
       ? ""

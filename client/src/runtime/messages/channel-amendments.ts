@@ -40,7 +40,10 @@ export const authorsIn = (core: SpaceCore): Authors => ({
     return core.memberOf(signer) ?? core.membership.get().strangers.get(signer);
   },
   signerOf: (log) => core.signerOf(log),
-  isByOwner: (operation) => core.rules.isByOwner(operation),
+  isByOwner: (operation) => {
+    core.preview?.miss();
+    return core.rules.isByOwner(operation);
+  },
 });
 
 /** Where a message is, as amendments name it. */

@@ -35,7 +35,7 @@ export function textToStore(core: SpaceCore, typed: string): string {
 export const textToShow = (core: SpaceCore, stored: string): MentionedText =>
   resolveMentions(stored, (prefix) => {
     // In the order of joining, so a later member with the same prefix gains nothing.
-    for (const id of core.membership.get().members.keys()) {
+    for (const id of (core.preview?.outline?.names ?? core.membership.get().members).keys()) {
       if (id.startsWith(prefix)) return { id, name: core.nameOf(id) };
     }
     return undefined;

@@ -213,7 +213,8 @@ export function expiresMs(
   if (dueMs === undefined || replica !== core.log) return dueMs;
   const leftByMs = core.ledger.storedByMs(replica, seq);
   if (leftByMs !== undefined) return ownExpiresAtMs(dueMs, leftByMs);
-  return dueMs > core.device.env.clock.now() ? dueMs : undefined;
+  // A preview has no ledger, so it cannot tell whether an overdue message was sent.
+  return dueMs > core.device.env.clock.now() ? dueMs : core.preview?.miss();
 }
 
 /** Of a message that stands in no window. */

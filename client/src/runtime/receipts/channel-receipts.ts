@@ -107,6 +107,16 @@ export class ChannelReceipts {
   #receipt(key: string): Receipt {
     const { core, message, faults } = this.#options;
     const stored = message(key);
+    if (core.preview?.outline !== undefined) {
+      return {
+        level: "saving",
+        ...unseen,
+        delivered: 0,
+        of: 0,
+        reason: undefined,
+        isUnknown: true,
+      };
+    }
     if (stored === undefined) {
       const of = Math.max(0, core.membership.get().members.size - 1);
       return { level: "saving", delivered: 0, read: 0, of, sharing: 0, reason: undefined };

@@ -137,7 +137,8 @@ export class FirstUnread {
 
   /** As it is counted: nothing from before this person came, or that they have read elsewhere. */
   #isNews(message: StoredMessage): boolean {
-    const me = this.#core.membership.get().members.get(this.#core.me);
+    const me =
+      this.#core.preview?.outline ?? this.#core.membership.get().members.get(this.#core.me);
     if (me === undefined || compareStamps(message, me.since) < 0) return false;
     return !this.#isMine(message) && !this.#isRead(message);
   }

@@ -24,11 +24,12 @@ export async function unreadMessages(
   mark: VersionVector,
   { countMax, from }: Looking,
 ): Promise<UnreadHere | undefined> {
-  const me = core.membership.get().members.get(core.me);
+  const outline = core.preview?.outline;
+  const me = outline ?? core.membership.get().members.get(core.me);
   if (me === undefined) return undefined;
   const since = orderKey(me.since);
   const { models } = core.device;
   const bounds = { since, from };
-  const own = core.ownReplicas();
+  const own = outline ? new Set(outline.own) : core.ownReplicas();
   return { since, ...(await models.unread(core.tag, channel, mark, own, countMax, bounds)) };
 }

@@ -1,0 +1,33 @@
+/** Opens the first channel of a large space from its outline, before the members are loaded. */
+import { restrictionsIn } from "@skein/shared/chat/announcements.ts";
+import { mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
+import { RegisterBoard } from "@skein/shared/device/register-board.ts";
+import { type ChannelOptions, LiveChannel } from "./channel.ts";
+
+/** Undefined if there is no outline, or if what the channel shows depends on someone's rights. */
+export async function previewChannel(options: ChannelOptions): Promise<LiveChannel | undefined> {
+  const { core, channel, reading } = options;
+  const { preview, device, tag } = core;
+  await preview?.found;
+  if (preview?.outline === undefined || !preview.isSufficient) return undefined;
+  // A separate board, so that the space's own still sees every register as new.
+  const board = new RegisterBoard(core.keyring);
+  const [settings, registers] = await Promise.all([
+    device.models.operations(tag, core.documents.settings),
+    Promise.all(preview.outline.own.map((own) => device.store.registers(tag, own))),
+    board.know([{ kind: "read", document: channel }]),
+  ]);
+  if (restrictionsIn(settings).has(channel)) return preview.miss();
+  await Promise.all(registers.flat().map((register) => board.take(register)));
+  const mark = (): VersionVector =>
+    [...(preview.outline ? board.readers(channel).values() : [])].reduce(
+      (all, each) => mergeVectors(all, each),
+      reading.mark(),
+    );
+  const live = await LiveChannel.open({ ...options, reading: { ...reading, mark } }, true);
+  // Asks for every author and right that the first paint needs.
+  live.messages.get();
+  if (preview.isSufficient) return live;
+  live.close();
+  return undefined;
+}

@@ -1,0 +1,61 @@
+/**
+ * Lets a large space paint stored messages before its membership is evaluated.
+ * The outline only labels messages. It holds no roles, and every write waits for `core.ready`.
+ */
+import type { Stamp } from "@skein/shared/crdt/crdt.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { SpaceCore } from "./space-core.ts";
+
+export interface Outline {
+  /** When the user joined. Earlier messages are never unread. */
+  readonly since: Stamp;
+  /** The user's replicas. */
+  readonly own: readonly ReplicaId[];
+  /** Without forked logs, whose read marks cannot be interpreted yet. */
+  readonly authors: ReadonlyMap<ReplicaId, MemberId>;
+  /** In the order of joining. */
+  readonly names: ReadonlyMap<MemberId, string>;
+}
+
+export const outlineKey = (space: SpaceTag): readonly string[] => [space, "outline 1"];
+
+export class SpacePreview {
+  /** Undefined in a small space, and once the space is loaded. */
+  outline: Outline | undefined;
+  /** False once something was asked that the outline cannot answer. */
+  isSufficient = true;
+  /** Resolves once `outline` has been looked up. */
+  readonly found: Promise<void>;
+  readonly #core: SpaceCore;
+  readonly #released = Promise.withResolvers<void>();
+
+  constructor(core: SpaceCore) {
+    const { device, tag } = core;
+    this.#core = core;
+    this.found = device.kv
+      .read([stores.receipts], async (tx) => {
+        this.outline = (await tx.get(stores.receipts, outlineKey(tag))) as Outline | undefined;
+      })
+      // Loading the space reports a failing database.
+      .catch(() => {});
+  }
+
+  /** With an outline, `load` starts after the first paint, because both need the main thread. */
+  async deferLoad<T>(load: () => Promise<T>): Promise<T> {
+    await this.found;
+    if (this.outline === undefined) return load();
+    await Promise.race([this.#core.device.shown, this.#released.promise]);
+    const loaded = await load();
+    this.outline = undefined;
+    this.#core.namesChanged();
+    return loaded;
+  }
+
+  /** Records that the real membership is needed, and starts loading it. */
+  miss(): undefined {
+    if (this.outline === undefined) return;
+    this.isSufficient = false;
+    this.#released.resolve();
+  }
+}

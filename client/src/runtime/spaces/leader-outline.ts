@@ -1,0 +1,59 @@
+/** Keeps the stored outline of a large space current, for the next start's first paint. */
+import { stores } from "@skein/shared/device/stores.ts";
+import { sameValue, Soon } from "../../platform/observable.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { type Outline, outlineKey } from "../core/space-preview.ts";
+
+const refreshMs = 2_000;
+
+/** @param membersMin a smaller space loads within a frame or two. */
+export function maintainOutline(core: SpaceCore, membersMin = 32): { close(): void } {
+  let stored: Outline | undefined | "unknown" = "unknown";
+  let isClosed = false;
+  const isLarge = (): boolean =>
+    core.record.get().kind === "shared" && core.membership.get().members.size >= membersMin;
+  const refresh = (): void => {
+    if (isClosed || !isLarge()) return;
+    const outline = outlineOf(core);
+    if (sameValue(outline, stored)) return;
+    stored = outline;
+    // Without it the next start is only slower.
+    storeOutline(core, outline).catch(() => (stored = "unknown"));
+  };
+  const soon = Soon.after(refreshMs, refresh);
+  const stops = [core.membership, core.registersVersion].map((source) =>
+    source.subscribe(() => {
+      if (isLarge()) soon.ask();
+    }),
+  );
+  refresh();
+  return {
+    close: () => {
+      isClosed = true;
+      for (const stop of stops) stop();
+    },
+  };
+}
+
+/** Undefined if the user is not a current member. */
+function outlineOf(core: SpaceCore): Outline | undefined {
+  const { members, memberByReplica, signers = [] } = core.membership.get();
+  const me = members.get(core.me);
+  if (me === undefined || me.hasLeft) return undefined;
+  const forked = new Set([...signers].flat());
+  return {
+    since: { id: me.since.id, lamport: me.since.lamport },
+    own: [...core.ownReplicas()],
+    authors: new Map([...memberByReplica].filter(([log]) => !forked.has(log))),
+    names: new Map(Array.from(members.keys(), (id) => [id, core.nameOf(id)])),
+  };
+}
+
+function storeOutline({ device, tag }: SpaceCore, outline: Outline | undefined): Promise<void> {
+  return device.kv.write([stores.applied, stores.receipts], "relaxed", async (tx) => {
+    // The space may have been deleted meanwhile.
+    if (outline && (await tx.get(stores.applied, tag)))
+      tx.put(stores.receipts, outlineKey(tag), outline);
+    else tx.delete(stores.receipts, outlineKey(tag));
+  });
+}
