@@ -4,6 +4,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { comeBack, death, heal, quantile, quiet, spread, stall } from "./gossip/stories.ts";
+import { Crowd } from "./gossip/crowd.ts";
 
 const loss = 0.2;
 const seeds = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
@@ -32,6 +33,25 @@ it("costs the same for few and for many while nothing happens", () => {
   expect(many).toBeLessThan(1.1 * few);
   expect(many).toBeLessThan(300);
 });
+
+it.each([4, 100])(
+  "%i devices that are away probe about once a minute, and notice a death",
+  (count) => {
+    const crowd = new Crowd({ seed: 1, count, loss: 0 });
+    for (const { gossiper } of crowd.members)
+      gossiper.set({ status: "away", where: undefined, typing: false });
+    crowd.run(300_000);
+    const before = crowd.sent.bytes + crowd.received.bytes;
+    crowd.run(600_000);
+    expect((6 * (crowd.sent.bytes + crowd.received.bytes - before)) / count).toBeLessThan(60_000);
+    const dead = crowd.member(0);
+    dead.isAlive = false;
+    crowd.run(300_000);
+    expect(
+      crowd.alive.filter(({ gossiper }) => gossiper.presence.isHere(dead.replica)),
+    ).toHaveLength(0);
+  },
+);
 
 describe("a device that dies", () => {
   it.each([

@@ -44,6 +44,8 @@ const smallCrowd = 20;
 /** So many hear at once of what this device does, and so many of what it was told. */
 const tellOwn = 4;
 const tellOn = 2;
+/** A device that is away, with nothing to learn or watch, probes in one of so many rounds. */
+const restingRounds = 4;
 /** Between the questions of who learns who is here. */
 const learnGapMs = 50;
 
@@ -68,6 +70,7 @@ export class Gossiper {
   #wasWorthIt = false;
   #awakeAt = Number.POSITIVE_INFINITY;
   #isTurnOfNext = false;
+  #roundsRested = 0;
   readonly #restraint = new Restraint();
 
   constructor(options: PresenceOptions) {
@@ -205,6 +208,11 @@ export class Gossiper {
   // Rounds
 
   #round(now: number): void {
+    // Rounds stay short, because a long pause is taken for sleep.
+    if (this.#mayRest() && ++this.#roundsRested < restingRounds) {
+      return this.#beginRound(now, gossiperTimes.idleRoundMs);
+    }
+    this.#roundsRested = 0;
     const stranger = this.#newcomer.nextStranger(this.presence.hereCount > 0);
     const next = stranger ?? this.#nextToAsk();
     if (next !== undefined) this.#do(this.#prober.ask(next, now), now);
@@ -217,6 +225,15 @@ export class Gossiper {
     const isAlone = next === undefined && gone === undefined;
     const isQuiet = this.#news.isNone && this.#isLevel;
     this.#beginRound(now, isIdle || isAlone ? idleRoundMs : isQuiet ? quietRoundMs : roundMs);
+  }
+
+  /** Not while the next device by id is in use: this one is the first to notice if it disappears. */
+  #mayRest(): boolean {
+    const { presence } = this;
+    if (presence.voice.own.status !== "away" || this.#newcomer.isLearning) return false;
+    if (!this.#isLevel || !this.#news.isNone) return false;
+    const next = presence.after(this.#self);
+    return next !== undefined && presence.rumourOf(next)?.status === "away";
   }
 
   /**
@@ -315,6 +332,8 @@ export class Gossiper {
     const { presence } = this;
     this.#isLevel = joinedPrint(prints) === joinedPrint(presence.prints);
     if (this.#isLevel) this.#newcomer.isLevel();
+    // At the idle pace, repeating what others already know would go on for minutes.
+    if (this.#isLevel && presence.voice.own.status === "away") this.#news.stopMentioning();
 
     let isNews = false;
     const reply = new Reply(presence, this.#self);

@@ -51,6 +51,10 @@ export class News {
     return mentions;
   }
 
+  stopMentioning(): void {
+    this.#left.clear();
+  }
+
   /** All of it. */
   *all(): Iterable<readonly [replica: ReplicaId, isYoung: boolean]> {
     for (const [replica, left] of this.#left) yield [replica, left > this.#probes / 2];
