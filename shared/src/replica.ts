@@ -45,6 +45,8 @@ import { Exchange, type ExchangeHost, type LogsSplit } from "./sync/exchange.ts"
 import type { Listed } from "./sync/comparison.ts";
 import type { Session } from "./sync/session.ts";
 import { ReceiptScope, type ScopeFacts, spansOf } from "./receipt/scope.ts";
+import { inboxNameOf, type ReceiptRoutes } from "./device/addressed-receipts.ts";
+import { InboxSync } from "./device/inbox-sync.ts";
 
 /** Of a run with more people do not see each entry come. */
 const arrivingMax = 8;
@@ -147,6 +149,7 @@ interface Application {
 
 export class Replica implements ExchangeHost {
   readonly exchange: Exchange;
+  readonly inbox: InboxSync;
   readonly #options: ReplicaOptions;
   readonly #effects: Effects;
   /** Another one after every installation. */
@@ -201,6 +204,14 @@ export class Replica implements ExchangeHost {
         putRegisters: (registers) => store.putRegisters(tag, registers),
       },
     });
+    this.inbox = new InboxSync({
+      clock: env.clock,
+      self: options.self,
+      exchange: this.exchange,
+      mayLeave: (register) => options.registers.mayLeave(register),
+      onDue: () => options.host.onChanged(),
+    });
+    this.exchange.inbox = this.inbox;
     this.#opener = this.#newOpener(undefined);
     this.exchange.ownLogs.add(options.self).add(base.ownLog);
     for (const head of base.heads) this.#opener.know(head);
@@ -319,6 +330,15 @@ export class Replica implements ExchangeHost {
     this.#deliver();
   }
 
+  /** Addresses receipts to authors from now on, and fetches this member's. Call whenever routes change. */
+  routeReceipts(routes: ReceiptRoutes): void {
+    const { registers, keyring } = this.#options;
+    registers.route(routes);
+    this.#effects.start(inboxNameOf(keyring, routes.me), (name) =>
+      this.inbox.subscribe(name, routes.ownReplicas),
+    );
+  }
+
   /** Publishes a new value of an own register, once it is committed. */
   publish(register: StoredRegister): void {
     if (this.#deposed) return;
@@ -362,7 +382,12 @@ export class Replica implements ExchangeHost {
 
   wakeAtMs(): number {
     const look = this.#lookedAtMs + ownHeadEveryMs;
-    return Math.min(this.#retryAtMs, look, this.#options.registers.wakeAtMs());
+    return Math.min(
+      this.#retryAtMs,
+      look,
+      this.#options.registers.wakeAtMs(),
+      this.inbox.wakeAtMs(),
+    );
   }
 
   tick(): void {
@@ -375,6 +400,7 @@ export class Replica implements ExchangeHost {
     if (Math.abs(now - this.#lookedAtMs) >= ownHeadEveryMs) this.#look(now);
     this.#publishDue();
     this.#giveHeldBack(false);
+    this.inbox.listIfDue();
   }
 
   /** This device may be gone in a moment: others get what they would have got later. */
@@ -459,6 +485,7 @@ export class Replica implements ExchangeHost {
   }
 
   onCompared(session: Session): void {
+    this.inbox.listIfDue();
     this.#ownStored(session);
     this.#opener.scoutAtRest();
     this.#options.host.onChanged();
@@ -742,6 +769,7 @@ export class Replica implements ExchangeHost {
     for (const register of unpublished) this.publish(register);
     this.#opener.loadAll();
     this.exchange.compare();
+    this.inbox.listAgain();
   }
 
   #worked(): void {

@@ -4,6 +4,7 @@
  */
 import { join } from "node:path";
 import { expect } from "@playwright/test";
+import { UserCommand } from "../support/command.ts";
 import { exportFrom } from "../upgrade/fixture.ts";
 import { buildRelease } from "../upgrade/release.ts";
 import { confirmSnapshot, prune } from "../upgrade/snapshots.ts";
@@ -120,6 +121,17 @@ const otherThan = (version: Version): Version => (version === "current" ? "relea
 for (const relayVersion of versions) {
   // The owner gives the relay its orders, so their versions differ.
   const ownerVersion = otherThan(relayVersion);
+
+  test(`receipts among four devices of both versions on a ${relayVersion} relay`, async () => {
+    await using relay = await startRelayOf(checkouts[relayVersion]);
+    const words = [
+      process.execPath,
+      "test/upgrade/mixed-receipts.ts",
+      checkouts.released,
+      relay.origin,
+    ];
+    expect(await new UserCommand(checkouts.current, words).output()).toContain("current: read");
+  });
 
   test(`a ${ownerVersion} owner and a ${relayVersion} member on a ${relayVersion} relay`, async ({
     browser,

@@ -35,9 +35,11 @@ import { newSegment, unpackSegment } from "@skein/shared/device/log-segments.ts"
 import {
   decodeItems as decodeFeatures,
   decodeProfile,
+  decodeReceipts,
   decodeVectorRegister,
   encodeItems as encodeFeatures,
   encodeProfile,
+  encodeReceipts,
   encodeVectorRegister,
 } from "@skein/shared/device/register-values.ts";
 import {
@@ -394,6 +396,12 @@ export const decoders: readonly TargetEntry[] = [
     seeds: () => [encodeVectorRegister(clock), encodeVectorRegister(new Map())],
     // Padding may follow: what has one form stands before it.
     decode: (bytes) => sameAgain(bytes, decodeVectorRegister, encodeVectorRegister),
+  }),
+  target({
+    name: "addressed-receipts",
+    about: "the receipts inside an addressed register",
+    seeds: () => [encodeReceipts([{ document: undefined, vector: clock }]), encodeReceipts([])],
+    decode: (bytes) => sameAgain(bytes, decodeReceipts, encodeReceipts),
   }),
   target({
     name: "feature-list",

@@ -46,6 +46,8 @@ const threads =
     : Math.max(1, wholeNumber("threads", values.threads));
 const mix: Mix = {
   ...usualMix,
+  // Not in the usual mix, where it would change the pinned seeds.
+  inboxes: 0.25,
   ...(values.docs ? { documents: 1 } : values.opaque ? { documents: 0 } : {}),
 };
 const say = values.json ? (_line: string) => {} : (line: string) => console.log(line);

@@ -51,6 +51,8 @@ export interface Options {
   readonly journey: boolean;
   /** Delivery clocks and read marks are held back for some seconds, as in spaces of many devices. */
   readonly largeSpace: boolean;
+  /** Receipts go to their authors' inboxes. All relays must share one store. */
+  readonly inboxes?: boolean;
   /** Some tabs run an older app, which knows nothing of notes; in the end all are of the newer one. */
   readonly twoVersions: boolean;
   /** How long nobody does anything in the end, and nothing may happen. */
@@ -138,6 +140,8 @@ export interface Mix {
   readonly journeys: number;
   /** In how many clocks are held back, as in large spaces. */
   readonly largeSpace: number;
+  /** In how many of those with one store receipts go to inboxes. */
+  readonly inboxes?: number;
   /** Of the newer faults those that no seed has. */
   readonly without: readonly FaultKind[];
   /** Faults that all seeds have, and often. */
@@ -193,10 +197,10 @@ export const earlyMix: Mix = {
 const haste = 4;
 
 export function optionsOf(seed: number, mix: Mix = usualMix): Options {
-  const options = withCopies(
-    withDisappearing(withJourney(withAmendments(seed, mix), mix), mix),
-    mix,
-  );
+  const drawn = withCopies(withDisappearing(withJourney(withAmendments(seed, mix), mix), mix), mix);
+  const hasOneStore = drawn.relays === 1 || drawn.sharedStore;
+  const inboxes = hasOneStore && new Prng(seed ^ 0x1b0c5).chance(mix.inboxes ?? 0);
+  const options = inboxes ? { ...drawn, inboxes } : drawn;
   return new Prng(seed ^ 0x1a49e).chance(mix.largeSpace)
     ? { ...options, largeSpace: true }
     : options;

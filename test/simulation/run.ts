@@ -25,6 +25,7 @@ import { checkGone, letSomeGo } from "./sim-expiry.ts";
 import { loadEngines, readAnew } from "./sim-documents.ts";
 import { World } from "./world.ts";
 import { startCopies } from "./copies.ts";
+import { rowsFor } from "./sim-inboxes.ts";
 
 export interface Outcome {
   readonly options: Options;
@@ -239,6 +240,8 @@ async function forkedDisagreement(world: World): Promise<string | undefined> {
     const head = replica.exchange.holdings.to(replica.ownLog);
     if (tab.sentTo < head) return `${who} is told that ${tab.sentTo} is stored, not ${head}`;
     for (const other of world.devices) {
+      // A device addresses no receipts to itself.
+      if (tab.desk?.routes !== undefined && other.replica === device.replica) continue;
       const clock = seqOf(tab.board.clock(other.replica), replica.ownLog);
       if (clock < head) return `${who} sees ${other.index}'s clock at ${clock}, not ${head}`;
     }
@@ -287,7 +290,10 @@ function behind(
     const published = other.leader?.tab.board.readMark(channel, other.replica);
     if (
       published !== undefined &&
-      !dominates(tab.board.readMark(channel, other.replica), published)
+      !dominates(
+        tab.board.readMark(channel, other.replica),
+        rowsFor(tab.desk?.routes, other.replica, published),
+      )
     ) {
       return `has not seen what ${other.index} read`;
     }

@@ -197,6 +197,7 @@ export class SimRelay {
         slow(() => disk.read(space, replica, first, bytesMax)),
       hashes: (space, replica, first, last) => slow(() => disk.hashes(space, replica, first, last)),
       registers: (space) => slow(() => disk.registers(space)),
+      addressedRegisters: (space, filter) => slow(() => disk.addressedRegisters(space, filter)),
       putRegisters: (space, registers) =>
         slow(async () => {
           for (const { replica } of registers) this.#books.stores(this.name, replica);

@@ -30,6 +30,7 @@ import { SimDocuments } from "./sim-documents.ts";
 import { signedOrder, snapshotsOf } from "./sim-snapshots.ts";
 import { SimWire } from "./wire.ts";
 import { SimTicks } from "./sim-ticks.ts";
+import { routesOf } from "./sim-inboxes.ts";
 
 const topics: readonly RegisterTopic[] = [{ kind: "clock" }, { kind: "read", document: channel }];
 
@@ -314,6 +315,8 @@ export class SimTab {
       onChange: () => this.look(),
       onBoard: (replica) => {
         this.#books.receipts(this, replica);
+        const [addressed] = tab.replica?.exchange.holdings.addressed ?? [];
+        if (addressed !== undefined) this.#ground.fire("receipt addressed");
         this.ticks?.check();
         const verdicts = tab.board.notices.get(replica)?.verdicts ?? [];
         if (verdicts.some(({ agrees }) => agrees)) this.#ground.fire("snapshot confirmed");
@@ -343,6 +346,8 @@ export class SimTab {
     const replica = await tab.lead(topics);
     if (turn !== this.#turn) return;
     this.#books.leads(this, shown);
+    if (this.#ground.options.inboxes === true)
+      replica.routeReceipts(routesOf(this.device, replica));
     // The last leader may have died between applying and telling.
     this.device.applied(this);
     if (tab.desk !== undefined) this.#ground.mutant?.desk?.(tab.desk);

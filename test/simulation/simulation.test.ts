@@ -94,6 +94,7 @@ describe("devices, tabs and relays under faults", () => {
     ["where snapshots are made and taken in", { snapshots: 1 }],
     ["where devices also speak to each other", { peers: 1 }],
     ["where clocks are held back, as in large spaces", { largeSpace: 1 }],
+    ["where receipts go to inboxes", { inboxes: 1, sharedStores: 1, forks: 0.2 }],
     ["where messages disappear", { disappearing: 1, amendments: 0 }],
   ])(
     "keep every promise in 40 seeds %s",

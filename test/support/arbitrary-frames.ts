@@ -287,6 +287,19 @@ export const arbitraryFrames: { readonly [Type in Frame["type"]]: fc.Arbitrary<F
     space: arbitraryNumber,
     rows: fc.array(versionRow, { maxLength: 8 }),
   }),
+  inbox: fc.record({
+    type: fc.constant("inbox" as const),
+    space: arbitraryNumber,
+    name: arbitraryRegisterName,
+    senders: fc.array(arbitraryBytes(16).map(replicaId), { maxLength: 4 }),
+    hashes: fc.array(arbitraryBytes(8), { maxLength: 8 }),
+  }),
+  missing: fc.record({
+    type: fc.constant("missing" as const),
+    space: arbitraryNumber,
+    listAgain: fc.boolean(),
+    hashes: fc.array(arbitraryBytes(8), { maxLength: 8 }),
+  }),
   news: fc.record({
     type: fc.constant("news" as const),
     space: arbitraryNumber,

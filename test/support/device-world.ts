@@ -169,6 +169,7 @@ export class TestDevice {
   readonly pair: SigningPair;
   /** Bytes that relays have sent it. */
   received = 0;
+  sent = 0;
   link: RelayLink | undefined;
   readonly #world: DeviceWorld;
   #theirs: { tick(): void } | undefined;
@@ -223,7 +224,10 @@ export class TestDevice {
       { send: (frame) => queueMicrotask(() => ends.down?.(frame)), close: () => {} },
       origin,
     );
-    ends.up = (frame) => theirs.receive(frame);
+    ends.up = (frame) => {
+      this.sent += frame.length;
+      theirs.receive(frame);
+    };
     ends.down = (frame) => {
       this.received += frame.length;
       link.connection.receive(frame);

@@ -20,9 +20,15 @@ export async function pendingWork(...devices: readonly TestDevice[]): Promise<st
   const all = reports.flat().flatMap(({ replicas }) => replicas);
   return reports.flatMap((tabs, index) => {
     const names = new Set(tabs.flatMap(({ pending }) => pending));
-    for (const { room, held } of tabs.flatMap(({ replicas }) => replicas)) {
+    for (const { room, held, inbox = [] } of tabs.flatMap(({ replicas }) => replicas)) {
+      const isWanted = ([key]: [string, number]): boolean => inbox.some((id) => key.includes(id));
       const written = all.flatMap((other) =>
-        other.room === room ? Object.entries(other.written) : [],
+        other.room === room
+          ? [
+              ...Object.entries(other.written),
+              ...Object.entries(other.addressed ?? {}).filter(isWanted),
+            ]
+          : [],
       );
       if (written.some(([key, version]) => (held[key] ?? 0) < version)) names.add("receiving");
     }

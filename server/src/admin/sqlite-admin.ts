@@ -23,6 +23,7 @@ import {
   type TableRow,
   tables,
 } from "./tables.ts";
+import { isAddressedSql } from "../store/sqlite-registers.ts";
 
 const batchRowsMax = 1_000;
 const batchBytesMax = 2_097_152;
@@ -221,8 +222,10 @@ const recountUsage = `
   UPDATE spaces SET
     entries = (SELECT coalesce(sum(last - first + 1), 0) FROM logs WHERE space = spaces.id),
     register_bytes = (SELECT coalesce(sum(length(bytes) + ${registerCost(0)}), 0)
-      FROM registers WHERE space = spaces.id),
+      FROM registers WHERE space = spaces.id AND NOT ${isAddressedSql}),
     blob_bytes = (SELECT coalesce(sum(size + ${blobCost(0)}), 0) FROM blobs WHERE space = spaces.id);
-  UPDATE spaces SET bytes = register_bytes + entries * ${entryCost(1, 0)} +
+  UPDATE spaces SET bytes = entries * ${entryCost(1, 0)} +
+    (SELECT coalesce(sum(length(bytes) + ${registerCost(0)}), 0) FROM registers
+     WHERE space = spaces.id) +
     (SELECT coalesce(sum(body_bytes), 0) FROM logs JOIN runs ON log = logs.id
      WHERE space = spaces.id)`;

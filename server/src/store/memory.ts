@@ -48,6 +48,12 @@ import {
   type Usage,
   type Sponsoring,
 } from "./store.ts";
+import {
+  type InboxFilter,
+  inboxLimits,
+  isAddressed,
+  matchesInbox,
+} from "@skein/shared/log/addressed.ts";
 
 interface Space {
   certificate: StoredCertificate | undefined;
@@ -202,7 +208,16 @@ export class MemoryRelayStore implements RelayStore {
 
   async registers(space: SpaceTag): Promise<readonly StoredRegister[]> {
     this.#assertOpen();
-    return this.#logs.registers(space);
+    return this.#logs.registersWhere(space, (register) => !isAddressed(register));
+  }
+
+  async addressedRegisters(
+    space: SpaceTag,
+    filter: InboxFilter,
+  ): Promise<readonly StoredRegister[]> {
+    this.#assertOpen();
+    const found = await this.#logs.registersWhere(space, (each) => matchesInbox(filter, each));
+    return found.slice(0, inboxLimits.registersMax);
   }
 
   putRegisters(space: SpaceTag, registers: readonly StoredRegister[]): Promise<readonly boolean[]> {
@@ -217,10 +232,11 @@ export class MemoryRelayStore implements RelayStore {
         if (!isNewer) continue;
         const before = held === undefined ? 0 : registerCost(held.bytes.length);
         const growth = registerCost(register.bytes.length) - before;
-        if (!mayGrow(this.#bounds, counters, growth, growth)) throw new QuotaExceeded();
+        const inMemory = isAddressed(register) ? 0 : growth;
+        if (!mayGrow(this.#bounds, counters, growth, inMemory)) throw new QuotaExceeded();
         counters.registers.set(key, register);
         counters.bytes += growth;
-        counters.registerBytes += growth;
+        counters.registerBytes += inMemory;
         await this.#logs.putRegisters(space, [register]);
       }
       return outcomes;

@@ -46,6 +46,7 @@ export function pacedStore(
     read: (space, replica, first, bytesMax) => store.read(space, replica, first, bytesMax),
     hashes: (space, replica, first, last) => store.hashes(space, replica, first, last),
     registers: (space) => store.registers(space),
+    ...(store.addressedRegisters && { addressedRegisters: store.addressedRegisters.bind(store) }),
     async putRegisters(space, registers) {
       let bytes = 0;
       for (const register of registers) bytes += registerCost(register.bytes.length);

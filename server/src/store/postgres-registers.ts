@@ -14,10 +14,11 @@ import {
 import { newerRegister } from "@skein/shared/log/register.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import { type Database, type Session, statement } from "./postgres-database.ts";
-import type { Quotas } from "./postgres-usage.ts";
+import { isAddressedSql, type Quotas } from "./postgres-usage.ts";
 import { bigints, byteas, uuids } from "./postgres-values.ts";
 import { registerCost } from "./store.ts";
 import { chainsOf, wavesOf } from "./waves.ts";
+import { type InboxFilter, inboxLimits, isAddressed } from "@skein/shared/log/addressed.ts";
 
 type RegisterColumns = readonly [
   replica: Uint8Array,
@@ -30,10 +31,31 @@ type RegisterColumns = readonly [
 
 const selectRegisters = statement<RegisterColumns>(`
   SELECT replica, public_key, name, number, body_hash, bytes FROM registers
-  WHERE space = $1::uuid`);
+  WHERE space = $1::uuid AND NOT ${isAddressedSql}`);
 
-export async function registers(database: Database, space: SpaceTag): Promise<StoredRegister[]> {
-  const rows = await database.query(selectRegisters, bytesOfId(space));
+const selectAddressed = statement<RegisterColumns>(`
+  SELECT replica, public_key, name, number, body_hash, bytes FROM registers
+  WHERE space = $1::uuid AND name = $2::uuid AND ${isAddressedSql}
+  UNION ALL
+  SELECT replica, public_key, name, number, body_hash, bytes FROM registers
+  WHERE space = $1::uuid AND replica = ANY ($3::uuid[]) AND name <> $2::uuid AND ${isAddressedSql}
+  LIMIT ${inboxLimits.registersMax}`);
+
+/** The addressed registers that match `filter`, or without one all that are not addressed. */
+export async function registers(
+  database: Database,
+  space: SpaceTag,
+  filter?: InboxFilter,
+): Promise<StoredRegister[]> {
+  const tag = bytesOfId(space);
+  const rows = await (filter
+    ? database.query(
+        selectAddressed,
+        tag,
+        bytesOfId(filter.name),
+        uuids(filter.senders.map(bytesOfId)),
+      )
+    : database.query(selectRegisters, tag));
   return rows.map(([replica, publicKey, name, number, bodyHash, bytes]) => ({
     ...{ replica: replicaId(replica), publicKey, name: registerName(name) },
     ...{ number, bodyHash, bytes },
@@ -118,7 +140,7 @@ export class RegistersInHand {
   expect({ space, register }: GivenRegister): () => boolean | undefined {
     const { replica, name, bytes } = register;
     const cost = registerCost(bytes.length);
-    this.#quotas.expect(space, cost, cost);
+    this.#quotas.expect(space, cost, isAddressed(register) ? 0 : cost);
     const key = space + replica + name;
     const hand = this.#registers.get(key) ?? {
       ...{ space, replica, name },
@@ -160,8 +182,8 @@ export class RegistersInHand {
     if (!newerRegister(register, hand.held)) return false;
     const cost = registerCost(register.bytes.length);
     const bytes = cost - hand.cost;
-    if (!this.#quotas.grow(hand.space, { bytes, entries: 0, registerBytes: bytes }))
-      return undefined;
+    const registerBytes = isAddressed(register) ? 0 : bytes;
+    if (!this.#quotas.grow(hand.space, { bytes, entries: 0, registerBytes })) return undefined;
     hand.held = register;
     hand.newest = register;
     hand.cost = cost;

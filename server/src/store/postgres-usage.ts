@@ -17,6 +17,7 @@ import {
   type SpaceBounds,
   type Usage,
 } from "./store.ts";
+import { addressedPrefix } from "@skein/shared/log/addressed.ts";
 
 const trustedMs = 10_000;
 /** Spaces that are added up with one statement. */
@@ -27,12 +28,15 @@ const spacesMax = 16_384;
 type UsageRow = readonly [
   entries: number,
   bodyBytes: number,
-  registers: number,
-  registerBytes: number,
+  registerTotal: number,
+  addressedBytes: number,
 ];
 
+export const isAddressedSql = `(name BETWEEN '${addressedPrefix.padEnd(32, "0")}' AND '${addressedPrefix.padEnd(32, "f")}')`;
+const cost = `octet_length(bytes) + ${registerCost(0)}`;
+
 const addUp = statement<UsageRow>(`
-  SELECT logs.entries, logs.bytes, registers.count, registers.bytes
+  SELECT logs.entries, logs.bytes, registers.bytes, registers.addressed
   FROM unnest($1::uuid[]) WITH ORDINALITY AS wanted (space, n),
   LATERAL (
     SELECT coalesce(sum(last - first + 1), 0)::bigint AS entries,
@@ -40,7 +44,8 @@ const addUp = statement<UsageRow>(`
     FROM logs WHERE space = wanted.space
   ) AS logs,
   LATERAL (
-    SELECT count(*) AS count, coalesce(sum(octet_length(bytes)), 0)::bigint AS bytes
+    SELECT coalesce(sum(${cost}), 0)::bigint AS bytes,
+      coalesce(sum(${cost}) FILTER (WHERE ${isAddressedSql}), 0)::bigint AS addressed
     FROM registers WHERE space = wanted.space
   ) AS registers
   ORDER BY n`);
@@ -57,14 +62,11 @@ async function usagesOf(
   spaces: readonly Uint8Array[],
 ): Promise<Written[]> {
   const rows = await session.query(addUp, uuids(spaces));
-  return rows.map(([entries, bodyBytes, registers, registerBytes]) => {
-    const registerTotal = registerBytes + registers * registerCost(0);
-    return {
-      entries,
-      registerBytes: registerTotal,
-      bytes: entryCost(entries, bodyBytes) + registerTotal,
-    };
-  });
+  return rows.map(([entries, bodyBytes, registerTotal, addressedBytes]) => ({
+    entries,
+    registerBytes: registerTotal - addressedBytes,
+    bytes: entryCost(entries, bodyBytes) + registerTotal,
+  }));
 }
 
 export async function readUsage(database: Database, space: SpaceTag): Promise<Usage> {

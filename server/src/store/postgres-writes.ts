@@ -12,6 +12,7 @@ import type { Database } from "./postgres-database.ts";
 import { type GivenRegister, keepNewer, RegistersInHand } from "./postgres-registers.ts";
 import type { Quotas } from "./postgres-usage.ts";
 import { QuotaExceeded, registerCost } from "./store.ts";
+import { isAddressed } from "@skein/shared/log/addressed.ts";
 
 export type Write =
   | { readonly kind: "runs"; readonly space: SpaceTag; readonly runs: readonly VerifiedRun[] }
@@ -61,7 +62,7 @@ async function writeExpected(
     for (const { row } of runs) quotas.expect(space, costOf(row), 0);
     for (const { register } of registers) {
       const cost = registerCost(register.bytes.length);
-      quotas.expect(space, cost, cost);
+      quotas.expect(space, cost, isAddressed(register) ? 0 : cost);
     }
   }
   const runs: RunToWrite[] = [];
@@ -87,7 +88,8 @@ async function writeExpected(
       register.answer = newer.has(register);
       // One that took the place of another has grown by less: the next sum knows.
       const bytes = register.answer ? registerCost(register.register.bytes.length) : 0;
-      quotas.grow(register.space, { bytes, entries: 0, registerBytes: bytes });
+      const registerBytes = isAddressed(register.register) ? 0 : bytes;
+      quotas.grow(register.space, { bytes, entries: 0, registerBytes });
     }
     quotas.remember();
   } catch (error) {

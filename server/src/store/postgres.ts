@@ -70,6 +70,7 @@ import {
 } from "./store.ts";
 import { Heartbeat } from "./postgres-heartbeat.ts";
 import { clearSponsor, sponsorSpace } from "./postgres-sponsors.ts";
+import type { InboxFilter } from "@skein/shared/log/addressed.ts";
 
 export interface PostgresOptions extends DatabaseOptions {
   readonly random?: Random;
@@ -226,6 +227,10 @@ export class PostgresStore implements RelayStore {
 
   registers(space: SpaceTag): Promise<readonly StoredRegister[]> {
     return this.#admit(0, () => registers(this.#database, space));
+  }
+
+  addressedRegisters(space: SpaceTag, filter: InboxFilter): Promise<readonly StoredRegister[]> {
+    return this.#admit(0, () => registers(this.#database, space, filter));
   }
 
   putRegisters(space: SpaceTag, given: readonly StoredRegister[]): Promise<readonly boolean[]> {

@@ -3,6 +3,13 @@ import { newerRegister } from "@skein/shared/log/register.ts";
 import { blob, integer, type Rows } from "./sqlite-rows.ts";
 import { count, makeSpace, usageOf, overQuota, type OverQuota } from "./sqlite-spaces.ts";
 import { mayGrow, registerCost, type SpaceBounds } from "./store.ts";
+import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
+import {
+  addressedPrefix,
+  type InboxFilter,
+  inboxLimits,
+  isAddressed,
+} from "@skein/shared/log/addressed.ts";
 
 export interface RegisterRow {
   readonly replica: Uint8Array;
@@ -13,21 +20,50 @@ export interface RegisterRow {
   readonly bytes: Uint8Array;
 }
 
-export function readRegisters(rows: Rows, space: Uint8Array): RegisterRow[] {
-  return rows
-    .all(
-      `SELECT registers.* FROM registers JOIN spaces ON spaces.id = registers.space
-     WHERE spaces.tag = ?`,
-      space,
-    )
-    .map((row) => ({
-      replica: blob(row, "replica"),
-      publicKey: blob(row, "public_key"),
-      name: blob(row, "name"),
-      number: integer(row, "number"),
-      bodyHash: blob(row, "body_hash"),
-      bytes: blob(row, "bytes"),
-    }));
+export const isAddressedSql = `substr(name, 1, 8) = x'${addressedPrefix}'`;
+
+const ofSpace = `SELECT registers.* FROM registers JOIN spaces ON spaces.id = registers.space
+  WHERE spaces.tag = ?`;
+
+/** Steps through the index from replica to replica, instead of scanning a row for every pair. */
+const ofInbox = `WITH RECURSIVE senders (space, replica) AS (
+    SELECT id, x'' FROM spaces WHERE tag = ?
+    UNION ALL
+    SELECT space, (SELECT min(replica) FROM registers
+      WHERE space = senders.space AND replica > senders.replica)
+    FROM senders WHERE replica IS NOT NULL)
+  SELECT registers.* FROM senders CROSS JOIN registers USING (space, replica)
+  WHERE name = ? AND ${isAddressedSql} LIMIT ${inboxLimits.registersMax}`;
+
+const ofSender = `${ofSpace} AND replica = ? AND name <> ? AND ${isAddressedSql} LIMIT ?`;
+
+function readAddressed(
+  rows: Rows,
+  space: Uint8Array,
+  filter: InboxFilter,
+): ReturnType<Rows["all"]> {
+  const name = fromHex(filter.name);
+  const found = [...rows.all(ofInbox, space, name)];
+  for (const sender of new Set(filter.senders)) {
+    const room = inboxLimits.registersMax - found.length;
+    found.push(...rows.all(ofSender, space, fromHex(sender), name, room));
+  }
+  return found;
+}
+
+/** The addressed registers that match `filter`, or without one all that are not addressed. */
+export function readRegisters(rows: Rows, space: Uint8Array, filter?: InboxFilter): RegisterRow[] {
+  const found = filter
+    ? readAddressed(rows, space, filter)
+    : rows.all(`${ofSpace} AND NOT ${isAddressedSql}`, space);
+  return found.map((row) => ({
+    replica: blob(row, "replica"),
+    publicKey: blob(row, "public_key"),
+    name: blob(row, "name"),
+    number: integer(row, "number"),
+    bodyHash: blob(row, "body_hash"),
+    bytes: blob(row, "bytes"),
+  }));
 }
 
 /** Stops at a register that would not fit; those before it stay. */
@@ -69,9 +105,10 @@ function putRegister(
   };
   if (!newerRegister(register, before)) return false;
   const growth = registerCost(bytes.length) - (before?.cost ?? 0);
-  if (!mayGrow(bounds, usageOf(rows, space), growth, growth)) return overQuota;
+  const registerBytes = isAddressed({ name: toHex(name) }) ? 0 : growth;
+  if (!mayGrow(bounds, usageOf(rows, space), growth, registerBytes)) return overQuota;
   const spaceId = makeSpace(rows, space);
-  count(rows, spaceId, { bytes: growth, registerBytes: growth });
+  count(rows, spaceId, { bytes: growth, registerBytes });
   if (before === undefined) {
     rows.insert(
       `INSERT INTO registers (space, replica, name, public_key, number, body_hash, bytes)

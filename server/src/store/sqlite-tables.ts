@@ -73,6 +73,7 @@ import type {
   Sponsoring,
 } from "./store.ts";
 import type { StoredRoom, StoredSnapshot, YjsBatch } from "./yjs-store.ts";
+import type { InboxFilter } from "@skein/shared/log/addressed.ts";
 
 /** @public */
 export type { BaseRow, BegunRow, SplitOffRow, SplitRow } from "./sqlite-cuts.ts";
@@ -129,8 +130,8 @@ export class Tables {
 
   // Registers
 
-  registers(space: Uint8Array): RegisterRow[] {
-    return readRegisters(this.#rows, space);
+  registers(space: Uint8Array, filter?: InboxFilter): RegisterRow[] {
+    return readRegisters(this.#rows, space, filter);
   }
 
   putRegisters(space: Uint8Array, registers: readonly RegisterRow[]): boolean[] | OverQuota {

@@ -56,6 +56,7 @@ import {
   type Usage,
   type Sponsoring,
 } from "./store.ts";
+import type { InboxFilter } from "@skein/shared/log/addressed.ts";
 
 export interface SqliteOptions extends ThreadOptions {
   readonly env?: Env;
@@ -169,8 +170,16 @@ export class SqliteStore implements RelayStore {
     return unpackHashes(await this.#thread.call("hashes", [...args]));
   }
 
-  async registers(space: SpaceTag): Promise<readonly StoredRegister[]> {
-    const rows = await this.#thread.call("registers", [bytesOfId(space)]);
+  registers(space: SpaceTag): Promise<readonly StoredRegister[]> {
+    return this.#registers(space);
+  }
+
+  addressedRegisters(space: SpaceTag, filter: InboxFilter): Promise<readonly StoredRegister[]> {
+    return this.#registers(space, filter);
+  }
+
+  async #registers(space: SpaceTag, filter?: InboxFilter): Promise<readonly StoredRegister[]> {
+    const rows = await this.#thread.call("registers", [bytesOfId(space), filter]);
     return rows.map((row) => ({
       ...row,
       replica: replicaId(row.replica),

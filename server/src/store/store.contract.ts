@@ -2,7 +2,7 @@
  * What `store.ts` promises, as tests that every relay store passes; the log store's contract first.
  */
 import { afterEach, describe, expect, test } from "vitest";
-import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import { equalBytes, fromHex } from "@skein/shared/bytes/bytes.ts";
 import {
   type BlobId,
   registerName,
@@ -30,6 +30,7 @@ import {
   type StoredOrder,
   type StoredRotation,
 } from "./store.ts";
+import { addressedPrefix } from "@skein/shared/log/addressed.ts";
 
 export interface RelayStoreUnderTest {
   readonly store: RelayStore;
@@ -59,6 +60,29 @@ export function relayStoreContract(
     test("answers a ping", async () => {
       const store = await freshStore();
       await expect(store.ping()).resolves.toBeUndefined();
+    });
+
+    test("returns addressed registers only by inbox or sender, and counts them only as bytes", async ({
+      skip,
+    }) => {
+      const cost = registerCost(register(ana, clock, 1).bytes.length);
+      const store = await freshStore({ registerBytesMax: cost });
+      if (store.addressedRegisters === undefined) skip();
+      const first = registerName(fromHex(addressedPrefix.padEnd(32, "0")));
+      const last = registerName(fromHex(addressedPrefix.padEnd(32, "f")));
+      await store.putRegisters(spaceA, [register(ana, clock, 1), register(ana, first, 2)]);
+      await store.putRegisters(spaceA, [register(ana, last, 3), register(ben, first, 4)]);
+      await store.putRegisters(spaceA, [register(ben, last, 5)]);
+      await store.putRegisters(spaceB, [register(ben, first, 6)]);
+      const numbersOf = async (name: typeof clock, ...senders: (typeof ana)[]) => {
+        const found = await store.addressedRegisters?.(spaceA, { name, senders });
+        return found?.map(({ number }) => number).toSorted((a, b) => a - b);
+      };
+      expect(await numbersOf(first, ana)).toEqual([2, 3, 4]);
+      expect(await numbersOf(last)).toEqual([3, 5]);
+      expect(await numbersOf(clock)).toEqual([]);
+      expect(await store.registers(spaceA)).toMatchObject([{ number: 1 }]);
+      expect(await store.usage(spaceA)).toMatchObject({ bytes: 5 * cost, registerBytes: cost });
     });
 
     describe("certificates", () => {

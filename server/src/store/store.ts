@@ -6,9 +6,10 @@
  * same rules.
  */
 import type { BlobId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
-import type { LogStore } from "@skein/shared/log/store.ts";
+import type { LogStore, StoredRegister } from "@skein/shared/log/store.ts";
 import type { PutBlob } from "../blobs/blob-bytes.ts";
 import type { ReclaimScope } from "../blobs/leased-blobs.ts";
+import type { InboxFilter } from "@skein/shared/log/addressed.ts";
 
 /** @public */
 export type { PutBlob } from "../blobs/blob-bytes.ts";
@@ -137,6 +138,11 @@ export type FoundInvite =
  * `putRegisters` and `putBlob`, `QuotaExceeded`: the space would have grown beyond its bounds.
  */
 export interface RelayStore extends LogStore {
+  /**
+   * At most `inboxLimits.registersMax`. A store with this method leaves addressed registers out of
+   * `registers` and of `Usage.registerBytes`. Without it, devices broadcast their receipts.
+   */
+  addressedRegisters?(space: SpaceTag, filter: InboxFilter): Promise<readonly StoredRegister[]>;
   certificate(space: SpaceTag): Promise<StoredCertificate | undefined>;
 
   /**

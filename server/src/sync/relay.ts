@@ -136,6 +136,7 @@ export class Relay implements ConnectionHost {
       party: "relay",
       initiator: false,
       durable: true,
+      hasInboxes: this.#options.store.addressedRegisters !== undefined,
     });
     const { helloSignatures: rate, env } = this.#options;
     const helloSignatures = rate && new TokenBucket(rate, env.clock.now());

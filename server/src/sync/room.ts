@@ -40,6 +40,8 @@ import {
 } from "../store/store.ts";
 import { begin, takeOrder, unheldOf } from "./truncation.ts";
 import type { Turns } from "../limits/turns.ts";
+import { isAddressed } from "@skein/shared/log/addressed.ts";
+import { Inboxes } from "./inboxes.ts";
 
 /** Present replicas named to a newcomer, to gossip with. */
 const presentMax = 20;
@@ -96,6 +98,7 @@ type Shown = Pick<StoredCertificate, "n" | "hash">;
 export class Room implements ExchangeHost {
   readonly #options: RoomOptions;
   readonly #exchange: Exchange;
+  readonly #inboxes: Inboxes;
   readonly #catchingUp: CatchingUp;
   readonly #subscription: Subscription;
   /** Who has a relay let go of many entries keeps it busy: each with one order at a time. */
@@ -133,6 +136,8 @@ export class Room implements ExchangeHost {
         putRegisters: (each) => store.putRegisters(tag, each),
       },
     });
+    this.#inboxes = new Inboxes(options, () => this.#emptyPerhaps());
+    if (store.addressedRegisters !== undefined) this.#exchange.inbox = this.#inboxes;
     this.#catchingUp = new CatchingUp({
       ...{ tag, store, exchange: this.#exchange, turns: options.turns },
       // Whoever explains it tells the operator, too.
@@ -158,7 +163,7 @@ export class Room implements ExchangeHost {
 
   /** Nobody is here and nothing is on its way to the disk. */
   get isEmpty(): boolean {
-    return this.#exchange.sessions.size === 0 && this.#exchange.idle;
+    return this.#exchange.sessions.size === 0 && this.#exchange.idle && this.#inboxes.isIdle;
   }
 
   enter({ connection, hello, mode, replicas, certificate }: Entrant): void {
@@ -213,7 +218,7 @@ export class Room implements ExchangeHost {
     const isBehind = this.#catchingUp.isBehind || this.#storeFailed;
     const afterMs = lookAgainMs(relayLimits, this.#options.bus, isBehind, this.#options.tag);
     if (nowMs - this.#lookedAtMs < afterMs) return false;
-    this.#lost();
+    this.#lost(this.#options.bus.health.state !== "down");
     return true;
   }
 
@@ -370,6 +375,7 @@ export class Room implements ExchangeHost {
   }
 
   onSessionClosed(): void {
+    this.#inboxes.onSessionClosed();
     this.#emptyPerhaps();
   }
 
@@ -425,6 +431,7 @@ export class Room implements ExchangeHost {
         return;
       }
       case "register":
+        if (isAddressed(publication.register)) return void this.#inboxes.send(publication.register);
         return this.#exchange.ownRegister(publication.register);
       case "began":
         return this.began(publication.heads);
@@ -451,7 +458,8 @@ export class Room implements ExchangeHost {
   }
 
   /** The store may know more than the bus has told. */
-  #lost(): void {
+  #lost(isRoutine = false): void {
+    this.#inboxes.askForLists(isRoutine);
     this.#lookedAtMs = this.#options.env.clock.now();
     this.#storeFailed = false;
     this.#catchingUp.look();

@@ -21,6 +21,7 @@ import {
   decodeIntroduction,
   decodeItems,
   decodeProfile,
+  decodeReceipts,
   decodeSharing,
   decodeVectorRegister,
   type HandedOn,
@@ -28,6 +29,7 @@ import {
   type Sharing,
 } from "./register-values.ts";
 import { decodeNotice, noNotice, type SnapshotNotice } from "./snapshot/notice.ts";
+import { isAddressed } from "../log/addressed.ts";
 
 /** What a register is about; its name on the wire tells only those who hold the space's keys. */
 export type RegisterTopic =
@@ -59,6 +61,9 @@ export const topicName = (topic: RegisterTopic): string => {
   if (topic.kind === "keys") return `keys/${topic.page}`;
   return topic.kind === "read" ? `read/${topic.document}` : topic.kind;
 };
+
+export const topicOfPart = ({ document }: ReceiptPart): RegisterTopic =>
+  document === undefined ? { kind: "clock" } : { kind: "read", document };
 
 /** Each of them with its name on the wire. */
 export const namesOf = (keyring: Keyring, topics: readonly RegisterTopic[]) =>
@@ -119,7 +124,7 @@ export class RegisterBoard {
     for (const [name, topic] of await namesOf(this.#keyring, topics)) {
       if (this.#topics.has(name)) continue;
       this.#topics.set(name, topic);
-      if (topic.kind === "read") this.#marks.set(topic.document, new Map());
+      if (topic.kind === "read") this.#track(topic.document);
       for (const register of this.#unnamed.get(name)?.values() ?? []) {
         const opened = openRegister(this.#keyring, register.bytes);
         opening.push(opened.then((plain) => ({ register, topic, plain })));
@@ -134,6 +139,7 @@ export class RegisterBoard {
 
   /** Takes in a verified register. False if it says nothing new, or nothing we can read (yet). */
   async take(register: StoredRegister, memo?: Memo): Promise<boolean> {
+    if (isAddressed(register)) return (await this.takeAddressed(register)).length > 0;
     const topic = this.#topics.get(register.name);
     if (topic === undefined) {
       const waiting = this.#unnamed.get(register.name) ?? new Map<ReplicaId, StoredRegister>();
@@ -152,6 +158,19 @@ export class RegisterBoard {
     const plain = await (cache?.get([replica, name, number, toHex(bodyHash)].join(), open) ??
       open());
     return plain !== undefined && this.#read(register, topic, plain);
+  }
+
+  /** Takes in a verified addressed register, and returns the topics that it has changed. */
+  async takeAddressed({ replica, bytes }: StoredRegister): Promise<readonly RegisterTopic[]> {
+    const plain = await openRegister(this.#keyring, bytes);
+    const parts = plain instanceof Uint8Array ? decodeReceipts(plain) : [];
+    if (isMalformed(parts)) return [];
+    for (const { document } of parts) if (document !== undefined) this.#track(document);
+    return parts.filter((part) => this.takePart(replica, part)).map(topicOfPart);
+  }
+
+  #track(document: DocumentId): void {
+    if (!this.#marks.has(document)) this.#marks.set(document, new Map());
   }
 
   /**

@@ -3,7 +3,8 @@
  * profile, whether read marks are told, what it says of snapshots, what it hands on of the past of
  * notes. Values are merged until they are due, so that a burst of messages costs one register; numbers
  * go on above whatever anybody holds of ours, so that a restored device is heard again. What is on the
- * disk goes out at once, or in large spaces later, as register-pace.ts says.
+ * disk goes out at once, or in large spaces later, as register-pace.ts says. With routes, clocks and
+ * marks go to their authors instead (addressed-receipts.ts).
  *
  * Invariants:
  *  1. A number is used once per register.
@@ -22,7 +23,7 @@ import type { Env } from "../env.ts";
 import type { DocumentId } from "../id/id.ts";
 import type { Plain } from "../log/plain.ts";
 import type { StoredRegister } from "../log/store.ts";
-import { type RegisterTopic, topicName } from "./register-board.ts";
+import { type RegisterTopic, topicName, topicOfPart } from "./register-board.ts";
 import { type RegisterPace, registerPace, renewEveryMs } from "./register-pace.ts";
 import {
   alwaysShared,
@@ -50,6 +51,8 @@ import {
   type SnapshotNotice,
   withForgotten,
 } from "./snapshot/notice.ts";
+import { isAddressed } from "../log/addressed.ts";
+import { AddressedReceipts, type ReceiptRoutes } from "./addressed-receipts.ts";
 
 /** Of each register at most one version in so many ms. */
 const everyMs = 1_000;
@@ -89,6 +92,8 @@ interface Desk {
   /** What others were given last, and when. */
   given: VersionVector;
   givenAtMs: number;
+  /** The next version is broadcast at once, whatever the routes and the pace. */
+  isUrgent?: boolean;
 }
 
 /** A delivery clock or read mark, as it is now. */
@@ -108,6 +113,8 @@ export class RegisterDesk {
   /** What stands in registers that were sealed here. */
   readonly #sealed = new WeakMap<StoredRegister, { readonly desk: Desk; readonly value: Value }>();
   readonly #beganAtMs: number;
+  readonly #addressed: AddressedReceipts;
+  #routes: ReceiptRoutes | undefined;
   #sealing = false;
   #tellsReads = true;
   #holdsReads = false;
@@ -119,6 +126,7 @@ export class RegisterDesk {
     this.#env = env;
     this.#sealer = sealer;
     this.#pace = pace;
+    this.#addressed = new AddressedReceipts(env, sealer);
     this.#beganAtMs = env.clock.now();
   }
 
@@ -137,7 +145,11 @@ export class RegisterDesk {
     }
     const vector = value;
     // Others have it, or get it when they compare; not so one that comes back from our own disk.
-    if (!this.#sealed.has(register)) desk.given = mergeVectors(desk.given, vector);
+    if (!this.#sealed.has(register)) {
+      // A copy of this device has replaced rows that addressed registers no longer repeat.
+      if (this.#routes !== undefined && !dominates(vector, desk.given)) desk.isUrgent = true;
+      desk.given = mergeVectors(desk.given, vector);
+    }
     // What was read back says more or less than ours; the union is due if it is more than that.
     const merged = mergeVectors(desk.value, vector);
     desk.dirty ||= this.#isKept(topic) ? vector.size > 0 : !dominates(vector, merged);
@@ -163,10 +175,43 @@ export class RegisterDesk {
 
   /** As `readBack`, for one that is known by its opaque name. */
   async takeBack(register: StoredRegister): Promise<void> {
+    if (isAddressed(register)) return this.readBackAddressed(register);
     for (const { topic } of [...this.#desks.values()]) {
       const name = await this.#sealer.keyring.registerName(topicName(topic));
       if (name === register.name) return this.readBack(topic, register);
     }
+  }
+
+  /** @param prepare reads back a topic's broadcast register, before rows are merged into it. */
+  async readBackAddressed(
+    register: StoredRegister,
+    prepare?: (topic: RegisterTopic) => Promise<void>,
+  ): Promise<void> {
+    const parts = await this.#addressed.readBack(register);
+    if (parts === undefined) return;
+    for (const part of parts) {
+      await prepare?.(topicOfPart(part));
+      this.#merge(topicOfPart(part), part.vector);
+    }
+    // It may have replaced a version that said more.
+    this.#desk({ kind: "clock" }).dirty = true;
+  }
+
+  get routes(): ReceiptRoutes | undefined {
+    return this.#routes;
+  }
+
+  route(routes: ReceiptRoutes): void {
+    this.#routes = routes;
+    for (const own of this.vectors()) {
+      if (!dominates(own.given, own.vector)) this.#desk(topicOfPart(own)).dirty = true;
+    }
+    this.#revision++;
+  }
+
+  /** Whether an own addressed register may be sent. */
+  mayLeave(register: StoredRegister): boolean {
+    return (this.#tellsReads && !this.#holdsReads) || !this.#addressed.mayHoldMarks(register);
   }
 
   clockMoved(vector: VersionVector): void {
@@ -212,6 +257,8 @@ export class RegisterDesk {
     this.#tellsReads = sharing.shares;
     for (const desk of this.#desks.values()) {
       if (desk.topic.kind !== "read" || !isVector(desk.value) || desk.value.size === 0) continue;
+      // The broadcast register is emptied, so addressed ones must not rely on it.
+      desk.given = nothingRead;
       desk.dirty = true;
       desk.heldBack = undefined;
     }
@@ -250,6 +297,11 @@ export class RegisterDesk {
     desk.value = value;
     desk.dirty = true;
     return true;
+  }
+
+  get features(): readonly Uint8Array[] {
+    const items = decodeItems(encodeValue(this.#desk({ kind: "features" }).value));
+    return isMalformed(items) ? [] : items;
   }
 
   setKeyPage(page: number, value: Uint8Array): void {
@@ -337,10 +389,41 @@ export class RegisterDesk {
     if (due.length === 0) return [];
     this.#sealing = true;
     try {
+      const isRouted = this.#routes !== undefined || !this.#addressed.isEmpty;
+      if (isRouted) return await this.#sealRouted(due, now);
       return await Promise.all(due.map((desk) => this.#seal(desk, now)));
     } finally {
       this.#sealing = false;
     }
+  }
+
+  async #sealRouted(due: readonly Desk[], now: number): Promise<readonly StoredRegister[]> {
+    // Cleared before the first await, so that a change during it is due again.
+    for (const desk of due) {
+      desk.dirty = false;
+      desk.sealedAtMs = now;
+    }
+    const routes = this.#routes;
+    // Until held marks are stored elsewhere, the addressed registers may be their only copy.
+    const isAddressing = routes?.isAddressing === true && !this.#holdsReads;
+    const plan = isAddressing ? await this.#addressed.plan([...this.vectors()], routes) : undefined;
+    const broadcast = new Set(
+      due.filter(({ topic, value, isUrgent }) => {
+        if (plan === undefined || !isVector(value) || this.#isKept(topic)) return true;
+        const document = topic.kind === "read" ? topic.document : undefined;
+        return isUrgent === true || plan.broadcast.has(document);
+      }),
+    );
+    for (const document of plan?.oversized ?? []) {
+      const desk = this.#desk(topicOfPart({ document, vector: nothingRead }));
+      desk.isUrgent = true;
+      broadcast.add(desk);
+    }
+    const { sealing, isComplete } = this.#addressed.write(plan?.inboxes, this.#tellsReads);
+    const all = [...[...broadcast].map((desk) => this.#seal(desk, now)), ...sealing];
+    // Any round writes all that is left.
+    if (!isComplete || (plan?.oversized.size ?? 0) > 0) this.#desk({ kind: "clock" }).dirty = true;
+    return Promise.all(all);
   }
 
   /** A register that `takeDue` gave is on the disk. Whether others get it later: `takeHeldBack`. */
@@ -374,13 +457,14 @@ export class RegisterDesk {
   #give(desk: Desk, register: StoredRegister): void {
     const value = this.#sealed.get(register)?.value;
     if (value !== undefined && isVector(value)) desk.given = mergeVectors(desk.given, value);
+    desk.isUrgent = false;
     desk.givenAtMs = this.#env.clock.now();
     desk.heldBack = undefined;
   }
 
   /** Whoever has just begun is still catching up: their first clock would be old at once. */
-  #giveAtMs({ value, givenAtMs }: Desk, isLeaving: boolean): number {
-    if (!isVector(value)) return Number.NEGATIVE_INFINITY;
+  #giveAtMs({ value, givenAtMs, isUrgent }: Desk, isLeaving: boolean): number {
+    if (!isVector(value) || isUrgent === true) return Number.NEGATIVE_INFINITY;
     const since = isLeaving ? givenAtMs : Math.max(givenAtMs, this.#beganAtMs);
     return since + renewEveryMs(this.#pace, this.#logCount, isLeaving);
   }

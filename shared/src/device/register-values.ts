@@ -6,6 +6,12 @@ import { readVector, type VersionVector, writeVector } from "../clock/version-ve
 import { type ObjectRef, readObjectRef, writeObjectRef } from "../crypto/sealed-object.ts";
 import { decodePlain, encodePlain, type Plain } from "../log/plain.ts";
 import { limits } from "../protocol/limits.ts";
+import {
+  readReceiptPart,
+  type ReceiptPart,
+  receiptRowsMax,
+  writeReceiptPart,
+} from "../gossip/receipt-part.ts";
 
 const format = 1;
 /** A register's body holds a clock over so many replicas. */
@@ -24,6 +30,18 @@ export const decodeVectorRegister = (bytes: Uint8Array): VersionVector | Malform
     const vector = readVector(reader, replicasMax);
     readPadding(reader);
     return vector;
+  });
+
+/** The value of an addressed register. */
+export const encodeReceipts = (parts: readonly ReceiptPart[]): Uint8Array<ArrayBuffer> =>
+  new Writer().u8(format).list(parts, writeReceiptPart).finish();
+
+export const decodeReceipts = (bytes: Uint8Array): readonly ReceiptPart[] | Malformed =>
+  decode(bytes, (reader) => {
+    readFormat(reader);
+    const parts = reader.list(receiptRowsMax, readReceiptPart);
+    readPadding(reader);
+    return parts;
   });
 
 export const encodeProfile = (name: string): Uint8Array<ArrayBuffer> =>

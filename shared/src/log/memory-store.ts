@@ -111,8 +111,15 @@ export class MemoryLogStore implements LogStore {
     return length;
   }
 
-  async registers(space: SpaceTag): Promise<readonly StoredRegister[]> {
-    return [...(this.#open(space)?.registers.values() ?? [])];
+  registers(space: SpaceTag): Promise<readonly StoredRegister[]> {
+    return this.registersWhere(space, () => true);
+  }
+
+  async registersWhere(
+    space: SpaceTag,
+    isWanted: (register: StoredRegister) => boolean,
+  ): Promise<readonly StoredRegister[]> {
+    return [...(this.#open(space)?.registers.values() ?? [])].filter(isWanted);
   }
 
   async putRegisters(

@@ -30,6 +30,7 @@ import { assertBodyLength, assertDistance, readDistance, readItems, writeItems }
 import { limits } from "./limits.ts";
 import type { Frame, HeadRow, Party, VersionRow } from "./messages.ts";
 import { whisperHeadBytes } from "./whisper.ts";
+import { inboxLimits } from "../log/addressed.ts";
 
 export type FrameType = Frame["type"];
 export type FrameByType = { readonly [F in Frame as F["type"]]: F };
@@ -317,6 +318,36 @@ export const layouts: { readonly [T in FrameType]: Layout<FrameByType[T]> } = {
       space: reader.varint(),
       heads: reader.list(limits.newsMax, readHead),
       versions: reader.list(limits.newsMax, readVersion),
+    }),
+  },
+
+  inbox: {
+    number: 0x1e,
+    write(writer, frame) {
+      assertList(frame.senders, 0, inboxLimits.sendersMax);
+      writer.varint(frame.space).raw(bytesOfId(frame.name));
+      writer.list(frame.senders, (to, sender) => to.raw(bytesOfId(sender)));
+      writeShortHashes(writer, frame.hashes);
+    },
+    read: (reader) => ({
+      type: "inbox",
+      space: reader.varint(),
+      name: registerName(reader.raw(idBytes.register)),
+      senders: reader.list(inboxLimits.sendersMax, (from) => replicaId(from.raw(idBytes.replica))),
+      hashes: readShortHashes(reader),
+    }),
+  },
+
+  missing: {
+    number: 0x1f,
+    write(writer, frame) {
+      writeShortHashes(writer.varint(frame.space).u8(frame.listAgain ? 1 : 0), frame.hashes);
+    },
+    read: (reader) => ({
+      type: "missing",
+      space: reader.varint(),
+      listAgain: readFlag(reader),
+      hashes: readShortHashes(reader),
     }),
   },
 
@@ -673,4 +704,13 @@ function assertList(items: readonly unknown[], least: number, most: number): voi
 function assertSealed(length: number, headBytes: number, bodyBytesMax: number): void {
   assertOrder(headBytes, length);
   assertMost(length - headBytes, bodyBytesMax);
+}
+
+function writeShortHashes(writer: Writer, hashes: readonly Uint8Array[]): void {
+  assertList(hashes, 0, inboxLimits.registersMax);
+  writer.list(hashes, (to, hash) => to.fixed(hash, shortHashBytes));
+}
+
+function readShortHashes(reader: Reader): readonly Uint8Array[] {
+  return reader.list(inboxLimits.registersMax, (from) => from.raw(shortHashBytes));
 }

@@ -101,6 +101,21 @@ export type Frame =
       readonly versions: readonly VersionRow[];
     }
   | {
+      /** Subscribes to addressed registers, and lists those that the device holds. */
+      readonly type: "inbox";
+      readonly space: number;
+      readonly name: RegisterName;
+      readonly senders: readonly ReplicaId[];
+      readonly hashes: readonly Uint8Array[];
+    }
+  | {
+      /** Answers `inbox` with the listed hashes that the relay lacks. */
+      readonly type: "missing";
+      readonly space: number;
+      readonly hashes: readonly Uint8Array[];
+      readonly listAgain: boolean;
+    }
+  | {
       readonly type: "register";
       readonly space: number;
       readonly publicKey: Uint8Array;
@@ -222,6 +237,8 @@ export const capabilities = {
   rotations: 4,
   /** Listens for a relay's beats (8.1). Who does not is given none. */
   beats: 8,
+  /** A relay that stores addressed registers and understands `inbox`. */
+  inboxes: 16,
 } as const;
 
 export interface Hello {

@@ -34,6 +34,7 @@ import type { NewSpace } from "../space/new-space.ts";
 import { type BlobShelf, noShelf } from "../sync/blob-line.ts";
 import type { Listed } from "../sync/comparison.ts";
 import type { Session } from "../sync/session.ts";
+import { isAddressed } from "../log/addressed.ts";
 
 /** Lets everybody in: for tests that are not about members. */
 const openGate: Gate = {
@@ -172,6 +173,9 @@ export class Tab implements ReplicaHost {
       );
       if (own !== undefined) await desk.readBack(topic, own);
     }
+    for (const register of base.registers.filter(isAddressed)) {
+      if (register.replica === this.replicaId) await desk.takeBack(register);
+    }
     for (const register of base.registers) await this.board.take(register);
     if (snapshots !== undefined) this.shelf = lendingShelf(new SnapshotShelf(kv, space.tag));
     const replica = new Replica(
@@ -298,6 +302,10 @@ export class Tab implements ReplicaHost {
         this.keeper?.onNotice();
         // Ours, from a time this device forgot: what it says counts, and its number is used.
         if (topic !== undefined) await desk?.readBack(topic, register);
+        if (register.replica === this.replicaId && isAddressed(register)) {
+          await desk?.takeBack(register);
+          this.onChange();
+        }
       })
       .catch(this.#options.onBug);
   }

@@ -123,6 +123,8 @@ export interface ConnectionOptions {
   readonly initiator: boolean;
   /** Whether what this side stores survives a restart: a private window's does not. */
   readonly durable: boolean;
+  /** This side is a relay that stores addressed registers. */
+  readonly hasInboxes?: boolean;
 }
 
 /** What the other side calls a log. */
@@ -182,6 +184,7 @@ export class Connection {
         capabilities.branches |
         capabilities.checksHeads |
         capabilities.rotations |
+        (options.hasInboxes === true ? capabilities.inboxes : 0) |
         (options.wire.hearsBeats === true ? capabilities.beats : 0),
     });
   }

@@ -53,7 +53,8 @@ import type { BlobShelf } from "./blob-line.ts";
 import type { Listed } from "./comparison.ts";
 import type { RunSource } from "./run-source.ts";
 import { Parcel } from "./sending.ts";
-import { Session, type SessionOwner } from "./session.ts";
+import { type InboxEnd, Session, type SessionOwner } from "./session.ts";
+import { isAddressed } from "../log/addressed.ts";
 
 /** The store as one space sees it. */
 export interface SpaceStore {
@@ -131,6 +132,7 @@ export class Exchange implements SessionOwner, IntakeHost {
   readonly ownLogs = new Set<ReplicaId>();
   /** Whether an own log may be about to be replaced. Meanwhile it is neither lent nor split. */
   isWithheld: ((replica: ReplicaId) => boolean) | undefined;
+  inbox: InboxEnd | undefined;
   readonly #splitting = new SparseSet<ReplicaId>();
   #holdsBack = false;
   /** What was taken back here though others have it: up to where it is asked for, by log. */
@@ -303,6 +305,7 @@ export class Exchange implements SessionOwner, IntakeHost {
   ownRegister(register: StoredRegister): void {
     if (!newerRegister(register, this.holdings.register(register.replica, register.name))) return;
     this.holdings.setRegister(register);
+    if (isAddressed(register)) return void this.inbox?.send(register);
     for (const session of this.sessions) {
       if (session.hearsRegisters) session.sendRegister(register);
     }
@@ -429,6 +432,10 @@ export class Exchange implements SessionOwner, IntakeHost {
     const { suite, tag, effects } = this.#options;
     const parts = parseRegister(bytes);
     if (isMalformed(parts)) return session.connection.end(codeOfFault(parts.fault), parts.message);
+    if (isAddressed(parts) && !session.withRelay) {
+      if (session.proven.has(parts.replica)) this.inbox?.onRegister?.(session, publicKey, bytes);
+      return;
+    }
     // Who may only read speaks for themselves at a relay, and fills nobody's room with made-up replicas.
     if (this.#options.forwards === "verified" && !session.mayBring(parts.replica)) return;
     if (!this.#isNewRegister(parts, session)) return;
@@ -827,6 +834,7 @@ export class Exchange implements SessionOwner, IntakeHost {
   #registerHeld(register: StoredRegister, source: Session): void {
     this.holdings.setRegister(register);
     this.#options.host.onRegister(register);
+    if (isAddressed(register)) return;
     for (const session of this.sessions) {
       if (session === source) continue;
       if (this.#options.forwards === "held") session.renewed(register);

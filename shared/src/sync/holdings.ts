@@ -8,12 +8,15 @@ import { digestedHead, LogDigest, RegisterDigest } from "../log/digest.ts";
 import { signerOf } from "../log/branch.ts";
 import type { Run } from "../log/entry.ts";
 import type { LogHead, StoredRegister } from "../log/store.ts";
+import { isAddressed } from "../log/addressed.ts";
 
 export class Holdings {
   readonly #logs = new Map<ReplicaId, LogHead>();
   /** Branches by their signer. */
   readonly #branches = new SparseMap<ReplicaId, Set<ReplicaId>>();
   readonly #registers = new Map<string, StoredRegister>();
+  /** Outside the digest, since every party holds different ones. */
+  readonly #addressed = new Map<string, StoredRegister>();
   readonly #registersOf = new SparseMap<ReplicaId, number>();
   readonly #logDigest = new LogDigest();
   readonly #registerDigest = new RegisterDigest();
@@ -29,6 +32,10 @@ export class Holdings {
 
   get registers(): IterableIterator<StoredRegister> {
     return this.#registers.values();
+  }
+
+  get addressed(): IterableIterator<StoredRegister> {
+    return this.#addressed.values();
   }
 
   get registerCount(): number {
@@ -50,7 +57,7 @@ export class Holdings {
   }
 
   register(replica: ReplicaId, name: RegisterName): StoredRegister | undefined {
-    return this.#registers.get(`${replica}/${name}`);
+    return (isAddressed({ name }) ? this.#addressed : this.#registers).get(`${replica}/${name}`);
   }
 
   /** Other logs of the same key. Costs as much as there are. */
@@ -85,6 +92,7 @@ export class Holdings {
 
   setRegister(register: StoredRegister): void {
     const key = `${register.replica}/${register.name}`;
+    if (isAddressed(register)) return void this.#addressed.set(key, register);
     const before = this.#registers.get(key);
     this.#registerDigest.replace(before?.bodyHash, register.bodyHash);
     if (before === undefined) {

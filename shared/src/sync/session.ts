@@ -55,10 +55,23 @@ export type SpaceFrame = Exclude<
   { type: "hello" } | { type: "alias" }
 >;
 
+export type InboxFrame = Of<"inbox"> | Of<"missing">;
+
+/** One party's handling of addressed registers (log/addressed.ts). */
+export interface InboxEnd {
+  onFrame(session: Session, frame: InboxFrame): void;
+  /** Passes on a stored register. */
+  send(register: StoredRegister): unknown;
+  /** A relay verifies and stores them itself, and keeps them out of its holdings. */
+  onRegister?(session: Session, publicKey: Uint8Array, register: Uint8Array): void;
+  tick?(session: Session, nowMs: number): void;
+}
+
 /** The party this session belongs to: a relay's room or a device's replica. */
 export interface SessionOwner {
   readonly holdings: Holdings;
   readonly effects: Effects;
+  readonly inbox?: InboxEnd | undefined;
   isReplicaKey(replica: ReplicaId, publicKey: Uint8Array): boolean;
   publicKeyOf(replica: ReplicaId): Uint8Array | undefined;
   /** What this party writes itself. */
@@ -598,6 +611,7 @@ export class Session implements RunSource, Suspect {
     if (unanswered.wants > 0 || silent || now >= this.#comparison.dueAtMs) this.compare();
     this.#sending.tick(now);
     this.#news?.tick(now);
+    this.#owner.inbox?.tick?.(this, now);
   }
 
   // What their lists and what goes out need of the session
@@ -853,6 +867,10 @@ export class Session implements RunSource, Suspect {
       case "news":
         if (this.#news !== undefined && !this.withRelay) return this.#news.hear(frame);
         return this.connection.end(codes.outOfTurn, "news are for devices");
+      case "inbox":
+      case "missing":
+        if (this.#owner.inbox !== undefined) return this.#owner.inbox.onFrame(this, frame);
+        return this.connection.end(codes.outOfTurn, "there are no inboxes here");
       case "want":
         return this.#onWant(frame);
       case "hashes":

@@ -43,6 +43,7 @@ import { leaderWork } from "../spaces/sync-work.ts";
 import { LeaderModeration } from "../moderation/leader-moderation.ts";
 import { runDeletionTask } from "../erasure/deletion-task.ts";
 import { maintainOutline } from "../spaces/leader-outline.ts";
+import { ReceiptRouting } from "../receipts/receipt-routing.ts";
 
 const noLogs: ReadonlyMap<ReplicaId, EpochId> = new Map();
 
@@ -273,6 +274,7 @@ export class LeaderSpaceServices extends LeaderServices {
     this.firstDevices.look();
     const { keeper } = this.snapshots;
     this.register(
+      new ReceiptRouting(this, () => host.onDue()),
       this.replica,
       this.presence,
       this.snapshots,

@@ -252,7 +252,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
       if (register.name === noticeName) snapshots.keeper.onNotice();
       if (this.core.hasLeft) comingIn.tick();
     });
-    effects.start(registers.received(register), () => {});
+    effects.start(registers.received(register, this.replica), () => this.#host.onDue());
   }
 
   onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void {

@@ -5,18 +5,36 @@ import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import type { Member, MemberReplica } from "@skein/shared/space/membership.ts";
 import type { SpaceCore } from "./space-core.ts";
 
-const ownFeatures = ["revocation", "moderation", "ranks", "mentions", "note-deletion"] as const;
+const ownFeatures = [
+  "revocation",
+  "moderation",
+  "ranks",
+  "mentions",
+  "note-deletion",
+  "inbox",
+] as const;
 
 type Feature = (typeof ownFeatures)[number];
 
 const utf8 = new TextEncoder();
 
+const noInbox = utf8.encode("no-inbox");
+
+/** Whether a device says that it syncs without a relay that has inboxes. */
+export const lacksInbox = (features: readonly Uint8Array[]): boolean =>
+  features.some((item) => equalBytes(item, noInbox));
+
 /** False if the register says so already. */
 export const advertiseFeatures = (desk: RegisterDesk, traits: readonly string[] = []): boolean =>
-  desk.setItems(
-    "features",
-    [...ownFeatures, ...traits].map((name) => utf8.encode(name)),
-  );
+  desk.setItems("features", [
+    ...[...ownFeatures, ...traits].map((name) => utf8.encode(name)),
+    ...(lacksInbox(desk.features) ? [noInbox] : []),
+  ]);
+
+export function advertiseInbox(desk: RegisterDesk, hasInbox: boolean): void {
+  const others = desk.features.filter((item) => !equalBytes(item, noInbox));
+  desk.setItems("features", hasInbox ? others : [...others, noInbox]);
+}
 
 /** False for versions up to 0.2.0, and until the device's register has arrived. */
 export function supports(

@@ -16,6 +16,9 @@ export interface ReplicaReport {
   readonly room: string;
   readonly written: Readonly<Record<string, number>>;
   readonly held: Readonly<Record<string, number>>;
+  /** Own addressed registers, which reach only the devices whose `inbox` lists their sender or name. */
+  readonly addressed?: Readonly<Record<string, number>>;
+  readonly inbox?: readonly string[];
 }
 
 type Source = () => Partial<WorkReport>;

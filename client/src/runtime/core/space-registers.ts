@@ -9,6 +9,7 @@ import { Soon } from "../../platform/observable.ts";
 import { SpaceReceipts } from "./space-receipts.ts";
 import type { SpaceCore } from "./space-core.ts";
 import { trackTask } from "./pending-work.ts";
+import { isAddressed } from "@skein/shared/log/addressed.ts";
 
 const drawnAfterMs = 50;
 
@@ -52,6 +53,7 @@ export class SpaceRegisters {
   }
 
   async registered(register: StoredRegister): Promise<void> {
+    if (isAddressed(register)) return this.#addressed(register);
     if (!(await this.#core.board.take(register))) return;
     const topic = this.#topics.get(register.name);
     if (topic?.kind === "introduction") await this.#meetReaders();
@@ -61,6 +63,13 @@ export class SpaceRegisters {
     if (isReceipt && this.#core.memberOf(register.replica) !== this.#core.me)
       this.#receiptsHeard.ask();
     else this.changed();
+  }
+
+  async #addressed(register: StoredRegister): Promise<void> {
+    const topics = await this.#core.board.takeAddressed(register);
+    if (topics.length === 0) return;
+    for (const topic of topics) this.receipts.note(topic, register.replica);
+    this.#receiptsHeard.ask();
   }
 
   /** Another device tells ahead of its registers how far it has, or has read, what was written here. */

@@ -14,6 +14,7 @@ import type { LeaderStatus, PresenceFact } from "../core/status.ts";
 import type { Plain } from "@skein/shared/log/plain.ts";
 import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import { hasTrait } from "../core/programs.ts";
+import { usesInboxes } from "../core/inbox-use.ts";
 
 export const removedMembers = (core: SpaceCore): Observable<readonly RemovedMember[]> =>
   derived(
@@ -142,7 +143,7 @@ function behindOf(
   // The ledger also remembers what was whispered ahead of the clock, before this tab was opened.
   const ofMine = Math.max(seqOf(clock, core.log), core.ledger.deliveredTo(replica, core.log));
   const lacksMine = Math.max(0, head - ofMine);
-  if (whole === undefined || !isTold(core, clock)) {
+  if (whole === undefined || usesInboxes(core) || !isTold(core, clock)) {
     return ofMine === 0 ? undefined : { count: lacksMine, of: "this device" };
   }
   if (clock.size === 0) return undefined;

@@ -1,9 +1,9 @@
 /**
  * Receipts of one large space in the leading tab, ahead of the registers: what others are told of this
  * device's clock and read marks (shared/device/receipt-post.ts), what they tell, and the question to be told
- * again where something was lost. In small spaces all of it is silent.
+ * again where something was lost. It is silent in small spaces, and between members who both have an inbox.
  */
-import { ReceiptPost } from "@skein/shared/device/receipt-post.ts";
+import { type Addressee, ReceiptPost } from "@skein/shared/device/receipt-post.ts";
 import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
@@ -64,6 +64,8 @@ export class LeaderReceipts {
   met(present: readonly ReplicaId[], wasCutOff: boolean): void {
     this.#post.tellAgain(present);
     if (!wasCutOff || !this.#desk.isInLargeSpace) return;
+    const { routes } = this.#desk;
+    if (routes?.isAddressing === true && routes.withoutInbox.size === 0) return;
     if (this.#core.head.get() > this.#headBefore) return this.#presence.tellReceipts(undefined, []);
     this.#askOwn();
   }
@@ -90,7 +92,7 @@ export class LeaderReceipts {
     if (!this.#desk.isInLargeSpace) return;
     const core = this.#core;
     const letters = this.#post.take(() => ({
-      here: this.#presence.here(),
+      here: this.#withoutInbox(),
       me: core.me,
       memberOf: (log) => {
         const signer = core.signerOf(core.scope.logOf(log));
@@ -121,7 +123,17 @@ export class LeaderReceipts {
   }
 
   #here(): readonly ReplicaId[] {
-    return this.#presence.here().map(({ replica }) => replica);
+    return this.#withoutInbox().map(({ replica }) => replica);
+  }
+
+  /** The present devices that addressed registers may not reach. */
+  #withoutInbox(): readonly Addressee[] {
+    const { routes } = this.#desk;
+    if (routes?.isAddressing !== true) return this.#presence.here();
+    return this.#presence.here().filter(({ replica }) => {
+      const member = routes.memberOf(replica);
+      return member !== undefined && routes.withoutInbox.has(member);
+    });
   }
 
   #now(): number {

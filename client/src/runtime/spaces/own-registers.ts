@@ -6,6 +6,7 @@ import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { Replica, ReplicaBase } from "@skein/shared/replica.ts";
 import { advertiseFeatures } from "../core/features.ts";
 import { deviceTopics, type SpaceCore } from "../core/space-core.ts";
+import { isAddressed } from "@skein/shared/log/addressed.ts";
 
 export class OwnRegisters {
   readonly desk: RegisterDesk;
@@ -21,12 +22,13 @@ export class OwnRegisters {
 
   async load(stored: ReplicaBase["registers"]): Promise<void> {
     const core = this.#core;
-    for (const topic of deviceTopics) {
-      const name = await this.#nameOf(topic);
-      this.#topics.set(name, topic);
-      const held = stored.find((each) => each.replica === core.replica && each.name === name);
-      if (held !== undefined) await this.desk.readBack(topic, held);
-    }
+    const own = stored.filter(({ replica }) => replica === core.replica);
+    const readBack = (topic: RegisterTopic): Promise<void> =>
+      this.#readBack(topic, (name) => own.find((each) => each.name === name));
+    for (const topic of deviceTopics) await readBack(topic);
+    await Promise.all(
+      own.filter(isAddressed).map((each) => this.desk.readBackAddressed(each, readBack)),
+    );
     this.desk.setProfile(core.identity().name);
     // A conversation relies on the register in its space.
     if (core.record.get().within === undefined)
@@ -34,17 +36,30 @@ export class OwnRegisters {
   }
 
   /** Call before the first write to a topic. */
-  async readBack(topic: RegisterTopic, { exchange }: Replica): Promise<void> {
+  readBack(topic: RegisterTopic, { exchange }: Replica): Promise<void> {
+    return this.#readBack(topic, (name) => exchange.holdings.register(this.#core.replica, name));
+  }
+
+  async #readBack(
+    topic: RegisterTopic,
+    find: (name: RegisterName) => StoredRegister | undefined,
+  ): Promise<void> {
     const name = await this.#nameOf(topic);
     if (this.#topics.has(name)) return;
     this.#topics.set(name, topic);
-    const held = exchange.holdings.register(this.#core.replica, name);
+    const held = find(name);
     if (held !== undefined) await this.desk.readBack(topic, held);
   }
 
   /** Another party may return a register that this device wrote and has since lost. */
-  async received(register: StoredRegister): Promise<void> {
+  async received(register: StoredRegister, replica?: Replica): Promise<void> {
     if (register.replica !== this.#core.replica) return;
+    if (isAddressed(register)) {
+      return this.desk.readBackAddressed(
+        register,
+        replica && ((topic) => this.readBack(topic, replica)),
+      );
+    }
     const topic = this.#topics.get(register.name);
     if (topic !== undefined) await this.desk.readBack(topic, register);
   }

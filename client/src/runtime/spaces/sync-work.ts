@@ -49,7 +49,10 @@ export function leaderWork({ core, replica, desk, effects }: LedSpace): WorkRepo
   };
 }
 
-function versionsOf(core: SpaceCore, { exchange: { holdings } }: Replica): ReplicaReport {
+function versionsOf(
+  core: SpaceCore,
+  { exchange: { holdings }, inbox: { filter } }: Replica,
+): ReplicaReport {
   const written: Record<string, number> = { [core.log]: core.head.get() };
   const held: Record<string, number> = {};
   for (const [log, { to }] of holdings.logs) held[log] = to;
@@ -57,5 +60,17 @@ function versionsOf(core: SpaceCore, { exchange: { holdings } }: Replica): Repli
     held[`${replica}/${name}`] = number;
     if (replica === core.replica) written[`${replica}/${name}`] = number;
   }
-  return { room: `${core.tag} ${core.record.get().relays.join()}`, written, held };
+  const addressed: Record<string, number> = {};
+  for (const { replica, name, number } of holdings.addressed) {
+    held[`${replica}/${name}`] = number;
+    if (replica === core.replica) addressed[`${replica}/${name}`] = number;
+  }
+  const inbox = filter === undefined ? [] : [filter.name, ...filter.senders];
+  return {
+    room: `${core.tag} ${core.record.get().relays.join()}`,
+    written,
+    held,
+    addressed,
+    inbox,
+  };
 }

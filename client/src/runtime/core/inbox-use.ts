@@ -1,0 +1,12 @@
+/** Which spaces address receipts to authors instead of broadcasting them. */
+import type { SpaceCore } from "./space-core.ts";
+
+/** Among so few devices a broadcast costs about the same. */
+const broadcastDevicesMax = 3;
+
+/** Not conversations: an idle one notices new read marks only through its digest. */
+export function usesInboxes({ record, membership }: SpaceCore): boolean {
+  const { kind, within } = record.get();
+  const isLarge = membership.get().memberByReplica.size > broadcastDevicesMax;
+  return isLarge && kind !== "personal" && within === undefined;
+}

@@ -1,0 +1,123 @@
+/** Decides which members get receipts through their inbox at the relay, and which need a broadcast. */
+import { hasInboxes } from "@skein/shared/device/inbox-sync.ts";
+import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { Replica } from "@skein/shared/replica.ts";
+import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
+import { advertiseInbox, lacksInbox, supports } from "../core/features.ts";
+import { usesInboxes } from "../core/inbox-use.ts";
+import type { LeaderService } from "../core/leader-service.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { LeaderPresence } from "../peers/leader-presence.ts";
+
+/** A relay reconnects, and a new device's features follow its first entry, within this time. */
+const graceMs = 2_000;
+
+interface LedSpace {
+  readonly core: SpaceCore;
+  readonly desk: RegisterDesk;
+  readonly replica: Replica;
+  readonly presence: Pick<LeaderPresence, "here">;
+}
+
+export class ReceiptRouting implements LeaderService {
+  readonly #space: LedSpace;
+  readonly #undo: readonly (() => void)[];
+  /** From when each device without the feature counts as an older version. */
+  #outdatedAtMs = new Map<ReplicaId, number>();
+  #withoutInbox: ReadonlySet<MemberId> = new Set();
+  #reviewAtMs = Infinity;
+  /** Set while only other devices are connected. */
+  #relayLostAtMs: number | undefined;
+  #routed = "";
+
+  constructor(space: LedSpace, onDue: () => void) {
+    this.#space = space;
+    const { core } = space;
+    const review = (): void => {
+      if (!usesInboxes(core)) return;
+      this.#reviewAtMs = this.#nowMs;
+      onDue();
+    };
+    this.#undo = [core.membership.subscribe(review), core.registersVersion.subscribe(review)];
+    this.#reviewDevices(0);
+    this.tick();
+  }
+
+  wakeAtMs(): number {
+    return usesInboxes(this.#space.core)
+      ? Math.min(this.#reviewAtMs, this.#switchAtMs())
+      : Infinity;
+  }
+
+  tick(): void {
+    const { core, desk, replica, presence } = this.#space;
+    const isUsed = usesInboxes(core);
+    if (!isUsed && desk.routes === undefined) return;
+    if (this.#reviewAtMs <= this.#nowMs) this.#reviewDevices(graceMs);
+    if (this.#switchAtMs() <= this.#nowMs) {
+      advertiseInbox(desk, [...replica.exchange.sessions].some(hasInboxes));
+    }
+    // In a small space, older versions show how far behind each device is, from its whole clock.
+    const isWatched =
+      !desk.isInLargeSpace && presence.here().some(({ replica }) => this.#isOutdated(replica));
+    const isAddressing = isUsed && !isWatched && !lacksInbox(desk.features);
+    const withoutInbox = this.#withoutInbox;
+    const { size } = core.membership.get().memberByReplica;
+    const routed = [isAddressing, size, core.scope.branchCount, ...withoutInbox].join();
+    if (routed === this.#routed) return;
+    this.#routed = routed;
+    replica.routeReceipts({
+      me: core.me,
+      ownReplicas: [...core.ownReplicas()],
+      isAddressing,
+      withoutInbox,
+      memberOf: (row) => core.memberOf(core.signerOf(core.scope.logOf(row))),
+    });
+  }
+
+  close(): void {
+    for (const undo of this.#undo) undo();
+  }
+
+  /** When to announce that this device has lost or regained its inbox. Being offline changes nothing. */
+  #switchAtMs(): number {
+    const { desk, replica } = this.#space;
+    const sessions = [...replica.exchange.sessions];
+    const hasOnlyPeers = sessions.length > 0 && !sessions.some(({ withRelay }) => withRelay);
+    this.#relayLostAtMs = hasOnlyPeers ? (this.#relayLostAtMs ?? this.#nowMs + graceMs) : undefined;
+    const isAnnounced = sessions.some(hasInboxes) !== lacksInbox(desk.features);
+    return sessions.length === 0 || isAnnounced ? Infinity : (this.#relayLostAtMs ?? this.#nowMs);
+  }
+
+  #reviewDevices(waitMs: number): void {
+    const { core } = this.#space;
+    const membership = core.membership.get();
+    const nowMs = this.#nowMs;
+    const outdatedAtMs = new Map<ReplicaId, number>();
+    const withoutInbox = new Set<MemberId>();
+    this.#reviewAtMs = Infinity;
+    for (const { id, hasLeft, replicas } of membership.members.values()) {
+      for (const device of hasLeft ? [] : replicas) {
+        const { replica } = device;
+        if (isRevokedLog(membership, replica)) continue;
+        if (lacksInbox(core.board.features.get(replica)?.items ?? [])) withoutInbox.add(id);
+        if (supports(core, device, "inbox")) continue;
+        const atMs = this.#outdatedAtMs.get(replica) ?? nowMs + waitMs;
+        outdatedAtMs.set(replica, atMs);
+        if (atMs <= nowMs) withoutInbox.add(id);
+        else this.#reviewAtMs = Math.min(this.#reviewAtMs, atMs);
+      }
+    }
+    this.#outdatedAtMs = outdatedAtMs;
+    this.#withoutInbox = withoutInbox;
+  }
+
+  #isOutdated(replica: ReplicaId): boolean {
+    return (this.#outdatedAtMs.get(replica) ?? Infinity) <= this.#nowMs;
+  }
+
+  get #nowMs(): number {
+    return this.#space.core.device.env.clock.now();
+  }
+}

@@ -1,0 +1,111 @@
+/** Syncs a device's addressed registers with relays: it lists what it holds, and both send the rest. */
+import { fromHex, toHex } from "../bytes/bytes.ts";
+import type { Clock } from "../env.ts";
+import type { ReplicaId } from "../id/id.ts";
+import { type InboxFilter, inboxLimits, matchesInbox, shortHashOf } from "../log/addressed.ts";
+import type { StoredRegister } from "../log/store.ts";
+import { codes } from "../protocol/codes.ts";
+import { capabilities } from "../protocol/messages.ts";
+import type { Exchange } from "../sync/exchange.ts";
+import type { InboxEnd, InboxFrame, Session } from "../sync/session.ts";
+
+const listEveryMs = 1_000;
+/** Per answer, to stay within a relay's rate limit. */
+const resentMax = 128;
+
+interface InboxSyncOptions {
+  readonly clock: Clock;
+  readonly self: ReplicaId;
+  readonly exchange: Exchange;
+  /** False while an own register may hold read marks that are being withdrawn. */
+  readonly mayLeave: (register: StoredRegister) => boolean;
+  readonly onDue: () => void;
+}
+
+export const hasInboxes = (session: Session): boolean =>
+  session.withRelay && session.connection.theyCan(capabilities.inboxes);
+
+export class InboxSync implements InboxEnd {
+  readonly #options: InboxSyncOptions;
+  #filter: InboxFilter | undefined;
+  /** When the next list is due. A session without a time gets one at once. */
+  #dueAtMs = new WeakMap<Session, number>();
+
+  constructor(options: InboxSyncOptions) {
+    this.#options = options;
+  }
+
+  /** Undefined unless a connected relay is asked for it. */
+  get filter(): InboxFilter | undefined {
+    return this.#sessions().length > 0 ? this.#filter : undefined;
+  }
+
+  subscribe(name: InboxFilter["name"], ownReplicas: readonly ReplicaId[]): void {
+    const newestFirst = new Set([this.#options.self, ...ownReplicas.toReversed()]);
+    const senders = [...newestFirst].slice(0, inboxLimits.sendersMax);
+    if (this.#filter?.name === name && this.#filter.senders.join() === senders.join()) return;
+    this.#filter = { name, senders };
+    this.listAgain();
+  }
+
+  listAgain(): void {
+    this.#dueAtMs = new WeakMap();
+    this.listIfDue();
+  }
+
+  wakeAtMs(): number {
+    const nowMs = this.#options.clock.now();
+    return Math.min(...this.#sessions().map((session) => this.#dueAtMs.get(session) ?? nowMs));
+  }
+
+  listIfDue(): void {
+    const filter = this.#filter;
+    if (filter === undefined) return;
+    const { clock, exchange } = this.#options;
+    for (const session of this.#sessions()) {
+      if ((this.#dueAtMs.get(session) ?? -Infinity) > clock.now()) continue;
+      this.#dueAtMs.set(session, Infinity);
+      const hashes = [...exchange.holdings.addressed]
+        .filter((register) => matchesInbox(filter, register))
+        .slice(0, inboxLimits.registersMax)
+        .map((register) => fromHex(shortHashOf(register)));
+      session.connection.send({ type: "inbox", space: session.mySpace, ...filter, hashes });
+    }
+  }
+
+  onFrame(session: Session, frame: InboxFrame): void {
+    if (frame.type !== "missing" || !hasInboxes(session)) {
+      return session.connection.end(codes.outOfTurn, "only relays keep inboxes");
+    }
+    const { exchange, self } = this.#options;
+    const missing = new Set(frame.hashes.map((hash) => toHex(hash)));
+    const own = [...exchange.holdings.addressed].filter(
+      (register) => register.replica === self && missing.has(shortHashOf(register)),
+    );
+    for (const register of own.slice(0, resentMax)) this.#sendTo(session, register);
+    if (frame.listAgain || own.length > resentMax) this.#listSoon(session);
+  }
+
+  send(register: StoredRegister): void {
+    for (const session of this.#options.exchange.sessions) {
+      if (hasInboxes(session)) this.#sendTo(session, register);
+    }
+  }
+
+  #sendTo(session: Session, register: StoredRegister): void {
+    if (this.#options.mayLeave(register)) session.sendRegister(register);
+    else this.#listSoon(session);
+  }
+
+  #listSoon(session: Session): void {
+    if (this.#dueAtMs.get(session) !== Infinity) return;
+    this.#dueAtMs.set(session, this.#options.clock.now() + listEveryMs);
+    this.#options.onDue();
+  }
+
+  #sessions(): readonly Session[] {
+    return this.#filter === undefined
+      ? []
+      : [...this.#options.exchange.sessions].filter(hasInboxes);
+  }
+}

@@ -1,0 +1,35 @@
+/**
+ * An addressed register is named after a member's inbox. A relay stores it like any other register,
+ * but leaves it out of digests and sends it only to devices that ask for that inbox or its sender.
+ */
+import { toHex } from "../bytes/bytes.ts";
+import type { RegisterName, ReplicaId } from "../id/id.ts";
+import type { StoredRegister } from "./store.ts";
+
+/** The first eight bytes of the name, "skein-to", in hexadecimal. */
+export const addressedPrefix = "736b65696e2d746f";
+
+export const inboxLimits = {
+  /** One addressed register, with its header. */
+  registerBytesMax: 4_096,
+  /** The replicas of one member. */
+  sendersMax: 256,
+  /** In one `inbox` frame, and in one read of a relay's store. */
+  registersMax: 16_000,
+} as const;
+
+/** Selects the registers addressed to `name`, and all addressed registers of `senders`. */
+export interface InboxFilter {
+  readonly name: RegisterName;
+  readonly senders: readonly ReplicaId[];
+}
+
+export const isAddressed = ({ name }: { readonly name: string }): boolean =>
+  name.startsWith(addressedPrefix);
+
+export const matchesInbox = (filter: InboxFilter, register: StoredRegister): boolean =>
+  isAddressed(register) &&
+  (register.name === filter.name || filter.senders.includes(register.replica));
+
+/** Identifies one version in `inbox` frames. */
+export const shortHashOf = ({ bodyHash }: StoredRegister): string => toHex(bodyHash.subarray(0, 8));
