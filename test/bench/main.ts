@@ -27,6 +27,7 @@ import { syncBench } from "./sync.ts";
 import { tableBench } from "./table.ts";
 import { typingBench } from "./typing.ts";
 import { yjsBench } from "./yjs.ts";
+import { teamBench } from "./team.ts";
 
 const benches: readonly Bench[] = [
   ...[
@@ -42,6 +43,7 @@ const benches: readonly Bench[] = [
     conversationsBench,
     membersBench,
     roomfulBench,
+    teamBench,
     crdtBench,
     gossipBench,
     meshBench,

@@ -1,0 +1,61 @@
+/**
+ * What a message and an idle hour cost each member of a group, beside the last release.
+ * `SKEIN_BENCH_RELEASE` names a built checkout to use instead of building it from git history.
+ */
+import { join } from "node:path";
+import { buildRelease } from "../upgrade/release.ts";
+import type { Bench, Figure } from "./figure.ts";
+import { measureTeam } from "./team/real.ts";
+import { simulateTeam } from "./team/simulated.ts";
+
+const repository = join(import.meta.dirname, "../..");
+const parts = ["4", "12", "40", "400"];
+
+export const teamBench: Bench = {
+  name: "team",
+  about: "bytes, relay CPU and stored writes per message, and idle traffic, by group size",
+  parts,
+  async run(say, isShort, part) {
+    const figures: Figure[] = [];
+    for (const size of part === undefined ? parts : [part]) {
+      say(`${size} members`);
+      const rows =
+        size === "400" ? await simulated(isShort ? 40 : 400) : await real(Number(size), isShort);
+      for (const [name, value, unit, reference, goal] of rows) {
+        figures.push({ figure: `${size} members: ${name}`, value, unit, reference, goal });
+      }
+    }
+    return figures;
+  },
+};
+
+type Row = readonly [
+  name: string,
+  value: number,
+  unit: string,
+  reference: number | null,
+  goal: string | null,
+];
+
+async function real(count: number, isShort: boolean): Promise<readonly Row[]> {
+  const release =
+    process.env["SKEIN_BENCH_RELEASE"] ?? (await buildRelease(repository, "cf74387b"));
+  const before = await measureTeam(release, count, isShort);
+  const now = await measureTeam(repository, count, isShort);
+  return [
+    ["per message and member", now.bytes, "B", before.bytes, "<= 2000"],
+    ["per idle hour and member", now.idleKb, "KB", before.idleKb, "<= 80"],
+    ["relay CPU per message", now.cpuMs, "ms", before.cpuMs, count === 12 ? "<= 0.4 ×" : null],
+    ["relay CPU in as much idle time", now.idleCpuMs, "ms", before.idleCpuMs, null],
+    ["stored writes per message", now.writes, "", before.writes, null],
+  ];
+}
+
+async function simulated(count: number): Promise<readonly Row[]> {
+  const { bytes, idleKb, activeKb } = await simulateTeam(count);
+  return [
+    ["per message and member, simulated", bytes, "B", null, "<= 2000"],
+    ["per idle hour and member, simulated", idleKb, "KB", null, "<= 80"],
+    ["per hour and member with everyone at the app, simulated", activeKb, "KB", null, null],
+  ];
+}
