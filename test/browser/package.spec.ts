@@ -25,6 +25,8 @@ import {
 import { YjsEditor } from "../support/yjs-editor.ts";
 import { shareChatAndNote } from "./harness/journey.ts";
 import { test } from "./harness/test.ts";
+import type { Installed } from "./package/installed.ts";
+import { scriptCases } from "./package/script-cases.ts";
 
 test.describe.configure({ mode: "default" });
 
@@ -258,7 +260,8 @@ for (const node of [20, 24] as const) {
     const origin = await relay.address();
     const { ana, ben, link } = await shareChatAndNote(browser, origin);
     skein(node, "peer", "--link", link, "--name", "Shed");
-    await expect(ana.tab.members).toContainText("Shed");
+    const programs = ana.tab.members.getByRole("list", { name: "Programs" });
+    await expect(programs.getByRole("listitem")).toHaveText([/Shed/]);
 
     const page = readFileSync(join(import.meta.dirname, "../../docs/sdk.md"), "utf8");
     const [, program = ""] = /```js\n(.*?)```/s.exec(page) ?? [];
@@ -290,3 +293,12 @@ for (const node of [20, 24] as const) {
     expect(existsSync(join(folder, "data/skein.db"))).toBe(true);
   });
 }
+
+const installed: Installed = {
+  get folder() {
+    return folder;
+  },
+  run,
+  skein,
+};
+scriptCases(installed);

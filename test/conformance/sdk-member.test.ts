@@ -77,12 +77,12 @@ it("renames, moves, trashes and restores notes", async () => {
   await expect.poll(() => changes.at(-1), patience).toEqual({ kind: "note-trashed", note });
   await bot.restoreNote("Beds");
   await expect.poll(() => ana.notes(), patience).toEqual([note]);
-  expect(changes.slice(-4).map(({ kind }) => kind)).toEqual([
-    "note-renamed",
-    "note-moved",
-    "note-trashed",
-    "note-restored",
-  ]);
+  expect(
+    changes
+      .slice(1)
+      .map(({ kind }) => kind)
+      .filter((kind) => kind !== "note-edited"),
+  ).toEqual(["note-renamed", "note-moved", "note-trashed", "note-restored"]);
 });
 
 it("conversations reach a member after the program that started them has exited", async () => {
