@@ -34,13 +34,24 @@ const forms: readonly (readonly [SourceSpan["kind"], RegExp, RegExp?])[] = [
   ["comment", /%%(.*?)%%/suy],
 ];
 
+/** Whether the `$` that would close a formula starts an amount instead. @param after the text that follows it. */
+export function endsInPrice(formula: string, after: string): boolean {
+  if (!/^\$[^$`\s]/u.test(formula)) return false;
+  if (/^\p{Nd}/u.test(after)) return true;
+  // After a first price, "$.50", "$-4" and "CA$ 17" are prices too.
+  const amount = /[\s(~/][A-Z]{1,3}\$$/u.test(formula) ? /^[\s.−-]\d/u : /^[.−-]\d/u;
+  return /^\$[.−-]?\d/u.test(formula) && amount.test(after);
+}
+
 /** The span that starts exactly at `at`. */
 export function sourceAt(text: string, at: number): SourceSpan | undefined {
   if (!"$\\[^%".includes(text.charAt(at))) return undefined;
   for (const [kind, form, required] of forms) {
     form.lastIndex = at;
     const [whole, body = ""] = form.exec(text) ?? [];
-    if (whole !== undefined && required?.test(body) !== false) return { kind, text: whole, body };
+    if (whole === undefined || required?.test(body) === false) continue;
+    if (!endsInPrice(whole, text.slice(form.lastIndex, form.lastIndex + 2)))
+      return { kind, text: whole, body };
   }
   return undefined;
 }
@@ -51,7 +62,7 @@ export const stringOf = (value: unknown): string => (typeof value === "string" ?
 /** `[[name#anchor|label]]` in properties or source text, with the groups name and anchor. */
 export const wikiLinks = /\[\[([^[\]\n|#]+)(?:#([^[\]\n|]*))?(?:\|[^[\]\n]*)?\]\]/gu;
 
-/** Reads the `targets` attribute: one `<note id> <name>` line for each link that an import resolved. */
+/** Reads the `targets` attribute: one `<note id> <name>` line for each link whose note is known. */
 export const targetsOf = (attribute: unknown): ReadonlyMap<string, string> =>
   new Map(
     Array.from(stringOf(attribute).matchAll(/^(\w+) (.+)$/gmu), ([, id = "", name = ""]) => [

@@ -24,6 +24,7 @@ import {
 import { placeSaid, sayComments } from "./saved-comments.ts";
 import { sayMessages, timeOf } from "./saved-messages.ts";
 import { requireModeration } from "../api/moderation.ts";
+import { stringOf } from "../../model/note/source-syntax.ts";
 
 type NewSpace = Space & { readonly core: SpaceCore; readonly catalog: SpaceCatalog };
 
@@ -149,8 +150,10 @@ function leadingTo(names: ReadonlyMap<string, string>, node: SavedNode): SavedNo
   const { type, attrs, content } = node;
   const field = { noteLink: "note", file: "file" }[type];
   const moved = field && names.get(String(attrs?.[field]));
+  const targets = stringOf(attrs?.["targets"]).replaceAll(/^\w+/gmu, (id) => names.get(id) ?? id);
   return {
     ...node,
+    ...(targets !== "" && { attrs: { ...attrs, targets } }),
     ...(field && moved !== undefined && { attrs: { ...attrs, [field]: moved } }),
     ...(content !== undefined && { content: content.map((each) => leadingTo(names, each)) }),
   };

@@ -35,6 +35,7 @@ function decorate({ doc, selection }: EditorState, hasCaret: boolean): Decoratio
       [selection.from, selection.to].some((at) => from <= at && at <= to);
     switch (kind) {
       case "definition":
+      case "prices":
       case "comment":
       case "inline footnote":
         return [];

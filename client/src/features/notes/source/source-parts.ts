@@ -1,7 +1,8 @@
 /** Finds the parts of a note's source text that are drawn, styled or followed. */
-import type { Node } from "@tiptap/pm/model";
+import { Mark, type Node } from "@tiptap/pm/model";
 import { isLinkAddress } from "../../../model/note/links.ts";
 import {
+  endsInPrice,
   propertiesLanguage,
   sourceAt,
   sourceLanguage,
@@ -15,6 +16,8 @@ import { segmentsOf } from "../../../model/text/linkify.ts";
 export interface Part {
   readonly kind:
     | SourceSpan["kind"]
+    /** Text between two prices that was marked as a formula. */
+    | "prices"
     | "diagram"
     | "properties"
     | "key"
@@ -105,7 +108,15 @@ function codeParts(node: Node): Part[] {
   }
 }
 
-function inlineParts({ children }: Node): Part[] {
+/** The text that directly follows source text, unless other formatting separates the two. */
+function textAfter(line: Node, at: number): string {
+  const { nodeBefore, nodeAfter } = line.resolve(at);
+  const marks = nodeBefore?.marks.filter(({ type }) => type.name !== "source") ?? [];
+  return (nodeAfter && Mark.sameSet(marks, nodeAfter.marks) && nodeAfter.text) || "";
+}
+
+function inlineParts(line: Node): Part[] {
+  const { children } = line;
   const isSource = ({ marks }: Node) => marks.some(({ type }) => type.name === "source");
   if (!children.some(isSource)) return [];
   // A formula may go on after a line break.
@@ -118,8 +129,9 @@ function inlineParts({ children }: Node): Part[] {
       const span = sourceAt(run, at);
       const from = index + at;
       at += span?.text.length ?? 1;
-      if (span !== undefined)
-        parts.push({ kind: span.kind, body: span.body, from, to: index + at });
+      if (span === undefined) continue;
+      const kind = endsInPrice(span.text, textAfter(line, index + at)) ? "prices" : span.kind;
+      parts.push({ kind, body: span.body, from, to: index + at });
     }
     return parts.some(({ kind }) => kind.endsWith("math"))
       ? parts

@@ -3,6 +3,7 @@ import type { Editor } from "@tiptap/core";
 import { TextSelection, type Transaction } from "@tiptap/pm/state";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import { sourceLanguage } from "../../../model/note/source-syntax.ts";
+import { partsIn } from "./source-parts.ts";
 
 /** Not a second price or variable, as in `$5-$` and `$HOME/$`. */
 const inline =
@@ -35,9 +36,14 @@ export function markTypedSource(editor: Editor): () => void {
     const { selection, tr, schema } = editor.state;
     const { parent, parentOffset, pos } = selection.$from;
     const isKey = transaction.doc.content.size === transaction.before.content.size + 1;
-    if (!isKey || transaction.getMeta(ySyncPluginKey) !== undefined || editor.view.composing)
-      return;
+    if (transaction.getMeta(ySyncPluginKey) !== undefined || editor.view.composing) return;
     if (!parent.isTextblock || parent.type.spec.code) return;
+    // Only the characters after a `$` show that it started an amount.
+    const start = pos - parentOffset;
+    for (const { kind, from, to } of partsIn(parent))
+      if (kind === "prices") tr.removeMark(start + from, start + to, schema.marks["source"]);
+    if (tr.docChanged) return editor.view.dispatch(tr);
+    if (!isKey) return;
     const before = parent.textBetween(
       Math.max(0, parentOffset - lookBehindChars),
       parentOffset,

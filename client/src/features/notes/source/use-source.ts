@@ -7,7 +7,7 @@ import type { Space } from "../../../runtime/api/space.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import { tell } from "../../../ui/notices.tsx";
 import { useWays } from "../../common/app-context.ts";
-import { findAliases } from "./aliases.ts";
+import { noteNamed, storeLinkTargets } from "./named-links.ts";
 import { revealAnchors, wantedAnchor } from "./anchors.ts";
 import { showPreviews } from "./previews.ts";
 import { skipProperties, wouldJoinProperties } from "./source-commands.ts";
@@ -17,12 +17,7 @@ import { markTypedSource, startFormula } from "./source-rules.ts";
 export function useSource(editor: Editor, space: Space, openNote: string): void {
   const { go } = useWays();
   const openNamed = useEffectEvent(async ({ body, anchor = "", note: stored }: Part) => {
-    const isCalled = (name: string) =>
-      `/${body.toLowerCase()}`.endsWith(`/${name.trim().toLowerCase()}`);
-    const notes = space.notes.get().filter(({ trashed }) => !trashed);
-    const note =
-      (notes.find(({ id }) => id === stored) ?? notes.find(({ title }) => isCalled(title)))?.id ??
-      (await findAliases(space, body)).find(({ alias }) => isCalled(alias))?.note;
+    const note = await noteNamed(space, body, stored);
     if (note === undefined) return tell(`No note is called “${body}”.`);
     wantedAnchor.set({ note, anchor });
     go({ kind: "note", space: space.tag, note });
@@ -32,13 +27,14 @@ export function useSource(editor: Editor, space: Space, openNote: string): void 
     const ends = [
       showPreviews(editor),
       markTypedSource(editor),
+      storeLinkTargets(editor, space),
       revealAnchors(editor, openNote),
       listen(editor, (part) => attempt(openNamed(part), "The note could not be opened.")),
     ];
     return () => {
       for (const end of ends) end();
     };
-  }, [editor, openNote]);
+  }, [editor, space, openNote]);
 }
 
 /** A click or Alt+Enter follows a link, or goes between a footnote and its text. Returns its own end. */
