@@ -152,7 +152,7 @@ export async function importFigures(
 }
 
 /** `SKEIN_APP` selects another build of the app, for comparison. */
-async function inImportDialog<T>(
+export async function inImportDialog<T>(
   measure: (page: Page, browser: Browser) => Promise<T>,
 ): Promise<T> {
   // The relay serves what was built last.

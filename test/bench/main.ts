@@ -25,6 +25,7 @@ import { searchBench } from "./search.ts";
 import { snapshotBench } from "./snapshot.ts";
 import { syncBench } from "./sync.ts";
 import { tableBench } from "./table.ts";
+import { tasksBench } from "./tasks.ts";
 import { typingBench } from "./typing.ts";
 import { yjsBench } from "./yjs.ts";
 import { teamBench } from "./team.ts";
@@ -36,6 +37,7 @@ const benches: readonly Bench[] = [
     notesBench,
     importBench,
     chatImportBench,
+    tasksBench,
     typingBench,
     tableBench,
     chatBench,

@@ -41,6 +41,24 @@ const features: Record<string, Feature> = {
       await expect(tab.message(`Hello from ${writer} 🌱`)).toBeVisible();
     },
   },
+  tasks: {
+    async write(tab, writer) {
+      await tab.newNote(`Jobs of ${writer}`);
+      await tab.type(`[ ] Prune for ${writer} 📅 2020-03-05`);
+    },
+    async check(tab, writer, reader) {
+      const { page } = tab;
+      if (reader === "current") {
+        await page.getByRole("link", { name: "Tasks", exact: true }).click();
+        await page.getByRole("button", { name: "Everyone’s" }).click();
+        await expect(page.getByRole("list", { name: "Overdue" })).toContainText(
+          `Prune for ${writer}`,
+        );
+      }
+      await tab.openNote(`Jobs of ${writer}`);
+      await expect(tab.editor).toContainText("📅 2020-03-05");
+    },
+  },
   "polls and forwarding": {
     async write(tab, writer) {
       await tab.openChannel();

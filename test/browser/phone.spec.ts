@@ -114,6 +114,10 @@ for (const [name, orientation] of Object.entries(orientations)) {
     await expect(page.getByLabel("Forward to")).toBeVisible();
     await checkDialog("forward");
     await tab.message("Quinces").tap();
+    await press("More actions");
+    await page.getByRole("menuitem", { name: "Create task" }).click();
+    await checkDialog("task");
+    await tab.message("Quinces").tap();
     await press("Other reactions");
     await dialog.getByRole("searchbox").focus();
     await checkDialog("emoji");

@@ -9,18 +9,18 @@ const order: readonly string[] = [
   ...within("client/src", "platform storage transport"),
   ...within(
     "client/src/model",
-    "text places settings files chat note content search mentions history export import backup",
+    "text places settings files chat note content search mentions tasks history export import backup",
   ),
   ...within(
     "client/src/runtime",
     `api crypto core messages search catalog backfill invites relays devices members outbox peers files receipts
-     bridge notes comments history mentions unread push chat moderation erasure conversations keys lock backup export
+     bridge notes comments history mentions tasks unread push chat moderation erasure conversations keys lock backup export
      import spaces leader compose`,
   ),
   ...within("client/src", "node sdk ui"),
   ...within(
     "client/src/features",
-    `common unread channels files safety chat invites notes comments history mentions devices
+    `common unread channels files safety chat invites notes comments history mentions tasks devices
      presence lock import export sync settings spaces find`,
   ),
   ...within("client/src", "lab worker headless app main.tsx"),

@@ -28,6 +28,7 @@ import {
   NewSpaceDialog,
   ShortcutsDialog,
 } from "../features/spaces/small-dialogs.tsx";
+import { MessageTaskDialog } from "../features/tasks/message-task-dialog.tsx";
 import { ForwardDialog } from "../features/chat/forward-dialog.tsx";
 
 const StorageDialog = later(
@@ -95,6 +96,8 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
       return <InviteDialog onClose={onClose} />;
     case "forward":
       return <ForwardDialog place={overlay} onClose={onClose} />;
+    case "message task":
+      return <MessageTaskDialog place={overlay} onClose={onClose} />;
     case "member history":
       return <MemberHistoryDialog onClose={onClose} />;
     case "settings":

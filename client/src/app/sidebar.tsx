@@ -15,6 +15,7 @@ import { InviteButton } from "../features/invites/invite-button.tsx";
 import { NotesList } from "../features/notes/tree/notes-list.tsx";
 import type { Place } from "../model/places/place.ts";
 import { SpaceSwitcher } from "../features/spaces/space-switcher.tsx";
+import { TasksLink } from "../features/tasks/tasks-link.tsx";
 import { UnreadLink } from "../features/unread/unread-link.tsx";
 import { SavedLink } from "../features/chat/saved-link.tsx";
 import "./sidebar.css";
@@ -37,6 +38,7 @@ export function SidebarContent({ place }: { readonly place: Place }) {
       <div className="sidebar-lists">
         <div>
           <UnreadLink place={place} />
+          <TasksLink place={place} />
           <SavedLink place={place} />
         </div>
         <NotesList place={place} />

@@ -25,6 +25,7 @@ import { FindButton, Sidebar, SidebarContent } from "./sidebar.tsx";
 import { SideBeside } from "./side-beside.tsx";
 import { SpaceSwitcher } from "../features/spaces/space-switcher.tsx";
 import { TroublesBar } from "../features/spaces/troubles-bar.tsx";
+import { TasksLink } from "../features/tasks/tasks-link.tsx";
 import { UnreadLink } from "../features/unread/unread-link.tsx";
 import { Unread } from "../features/unread/unread.tsx";
 import { SavedLink } from "../features/chat/saved-link.tsx";
@@ -40,6 +41,7 @@ const TrashView = later(
   async () => (await import("../features/notes/tree/trash-view.tsx")).TrashView,
 );
 const SavedView = later(async () => (await import("../features/chat/saved-view.tsx")).SavedView);
+const TasksView = later(async () => (await import("../features/tasks/tasks-view.tsx")).TasksView);
 const UnreadView = later(
   async () => (await import("../features/unread/unread-view.tsx")).UnreadView,
 );
@@ -132,6 +134,7 @@ function Content({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
             {place.list === "archive" && <ArchiveView />}
             {place.list === "unread" && <UnreadView />}
             {place.list === "saved" && <SavedView />}
+            {place.list === "tasks" && <TasksView />}
           </Meanwhile>
         </Failure>
       );
@@ -140,7 +143,11 @@ function Content({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
 
 /** What is a page of its own, on phones too. */
 const isPage = (list: List | undefined): boolean =>
-  list === "trash" || list === "archive" || list === "unread" || list === "saved";
+  list === "trash" ||
+  list === "archive" ||
+  list === "unread" ||
+  list === "saved" ||
+  list === "tasks";
 
 function SidePart({
   side,
@@ -189,6 +196,7 @@ function PhoneList({ place }: { readonly place: Extract<Place, { kind: "space" }
   const list = place.list ?? "notes";
   return (
     <div className="phone-list">
+      {list === "notes" && <TasksLink place={place} />}
       {list === "notes" && <NotesList place={place} heading />}
       {list === "channels" && <UnreadLink place={place} />}
       {list === "channels" && <SavedLink place={place} />}
@@ -235,7 +243,7 @@ function PhoneTabs({ place }: Pick<SpaceViewProps, "place">) {
         ? "channels"
         : place.list === "archive" || place.list === "unread" || place.list === "saved"
           ? "channels"
-          : place.list === undefined || place.list === "trash"
+          : place.list === undefined || place.list === "trash" || place.list === "tasks"
             ? "notes"
             : place.list;
   return (

@@ -1,51 +1,23 @@
 /** Chooses where to forward a message. A private or disappearing message needs a separate confirmation. */
-import { type ReactNode, useCallback, useEffect, useRef, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import { plainName } from "../../model/files/file-words.ts";
-import type { MessagePlace } from "../../model/settings/bookmarks.ts";
-import type { Message, OpenThread } from "../../runtime/api/chat.ts";
 import { forward } from "../../runtime/api/forward.ts";
-import type { Space } from "../../runtime/api/space.ts";
 import { Button } from "../../ui/button.tsx";
-import { Dialog } from "../../ui/dialog.tsx";
 import { Choice, Switch } from "../../ui/field.tsx";
 import { Form, FormError } from "../../ui/form.tsx";
 import { tell } from "../../ui/notices.tsx";
-import { useMaybeObservable } from "../../ui/observable.ts";
-import { useOpen } from "../../ui/use-open.ts";
 import { useWays } from "../common/app-context.ts";
 import { type Destination, destinationsIn } from "./destinations.ts";
 import { excerpt } from "./message-quote.tsx";
+import {
+  MessageDialog,
+  type MessageDialogProps,
+  type MessageFormProps,
+} from "./message-dialog.tsx";
 import "./share-dialog.css";
 
-interface ForwardDialogProps {
-  readonly place: MessagePlace;
-  readonly onClose: () => void;
-}
-
-const close = (thread: OpenThread | undefined): void => thread?.close();
-
-export function ForwardDialog({ place, onClose }: ForwardDialogProps): ReactNode {
-  const from = useWays().app.space(place.space);
-  // The thread is live, so a message that is deleted or expires meanwhile is not forwarded.
-  const open = useCallback(
-    async () => from?.openThread(place.channel, place.message),
-    [from, place],
-  );
-  const opening = useOpen(open, close);
-  const thread = opening.kind === "open" ? opening.value : undefined;
-  const message = useMaybeObservable(thread?.messages)?.find(
-    ({ key, isDeleted }) => !isDeleted && thread?.nameOf(key) === place.message,
-  );
-  if (opening.kind === "opening") return null;
-  return (
-    <Dialog title="Forward message" onClose={onClose}>
-      {from && message ? (
-        <ForwardForm place={place} from={from} message={message} onClose={onClose} />
-      ) : (
-        <p className="dialog-content">This message is no longer available.</p>
-      )}
-    </Dialog>
-  );
+export function ForwardDialog(props: MessageDialogProps): ReactNode {
+  return <MessageDialog {...props} title="Forward message" form={ForwardForm} />;
 }
 
 const problems = {
@@ -55,12 +27,7 @@ const problems = {
   failed: "The message could not be forwarded. Try again.",
 } as const;
 
-interface ForwardFormProps extends ForwardDialogProps {
-  readonly from: Space;
-  readonly message: Message;
-}
-
-function ForwardForm({ place, from, message, onClose }: ForwardFormProps): ReactNode {
+function ForwardForm({ place, from, message, onClose }: MessageFormProps): ReactNode {
   const { app, go } = useWays();
   const [destinations] = useState(() => destinationsIn(app));
   const [chosen, setChosen] = useState<Destination>();

@@ -1,6 +1,6 @@
-/** The menu entries that link to, forward and save a message. */
+/** The menu entries that link to, forward and save a message, or make it a task. */
 import { useMemo } from "react";
-import { Bookmark, BookmarkX, Forward, Link } from "lucide-react";
+import { Bookmark, BookmarkX, Forward, Link, ListChecks } from "lucide-react";
 import { pathOf } from "../../model/places/place.ts";
 import { bookmarkKey, bookmarkValue } from "../../model/settings/bookmarks.ts";
 import { clock } from "../../platform/clock.ts";
@@ -38,6 +38,12 @@ export function useSharingActions(channel: OpenChannel, { key }: Message): MenuE
       label: "Forward",
       icon: <Forward aria-hidden />,
       onAction: () => show({ kind: "forward", ...place }),
+    },
+    {
+      id: "task",
+      label: "Create task",
+      icon: <ListChecks aria-hidden />,
+      onAction: () => show({ kind: "message task", ...place }),
     },
     {
       id: "save",

@@ -13,7 +13,7 @@ export type SettingsSection = "profile" | "devices" | "notifications" | "privacy
 export type Overlay =
   | { readonly kind: "invite" }
   | { readonly kind: "member history" }
-  | ({ readonly kind: "forward" } & MessagePlace)
+  | ({ readonly kind: "forward" | "message task" } & MessagePlace)
   | { readonly kind: "settings"; readonly section?: SettingsSection }
   | { readonly kind: "storage" }
   /** `space`: that of the conversation, if one is open. */

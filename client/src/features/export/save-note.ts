@@ -21,6 +21,7 @@ import {
 import { nodesOf, type SavedNode } from "../../model/export/space-file.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
 import { withPlainMentions } from "../../model/export/plain-mentions.ts";
+import { rosterOf } from "../../runtime/api/roster.ts";
 
 export interface SavedAs {
   readonly name: string;
@@ -41,9 +42,11 @@ async function read(space: Space, id: DocumentId): Promise<Read> {
   const note = await space.openNote(id);
   try {
     const live = new LiveContent(note.doc.getXmlFragment(note.fragment));
+    const roster = rosterOf(space);
     const content = withPlainMentions(
       live.content,
-      (member) => space.authors().find((each) => each.id === member)?.name,
+      (member) => roster.get(member)?.name,
+      (member) => roster.get(member)?.label,
     );
     live.close();
     const files = new Map<string, AttachedFile>();

@@ -13,6 +13,7 @@ import {
   Hash,
   History,
   Inbox,
+  ListChecks,
   MessageSquare,
   Plus,
   RefreshCw,
@@ -310,6 +311,12 @@ function useEntries(): Entry[] {
       Inbox,
       () => go({ kind: "space", space: space.tag, list: "unread" }),
       "inbox new while you were away",
+    ),
+    command(
+      "Tasks",
+      ListChecks,
+      () => go({ kind: "space", space: space.tag, list: "tasks" }),
+      "todo due assigned",
     ),
     ...(mayWrite
       ? [

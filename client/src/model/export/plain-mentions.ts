@@ -1,10 +1,14 @@
 import { type Content, Element, type Run, Text, textOf } from "../content/content.ts";
 import { isMentionAddress, mentionOf, renamedMention } from "../note/mention-address.ts";
 
-/** Turns a note's mentions into plain text with the members' current names. */
+/**
+ * Turns a note's mentions into plain text with the members' current names.
+ * @param assigneeOf the name to write in a task, where it must tell namesakes apart.
+ */
 export function withPlainMentions(
   content: Content,
   nameOf: (member: string) => string | undefined,
+  assigneeOf = nameOf,
 ): Content {
   const plain = (run: Run): Run => {
     const { link, ...marks } = run.marks as { readonly link?: { readonly href?: unknown } };
@@ -15,6 +19,14 @@ export function withPlainMentions(
   return content.map((piece) =>
     piece instanceof Text
       ? (textOf(piece.runs.map(plain)) ?? piece)
-      : new Element(piece.name, piece.attributes, withPlainMentions(piece.children, nameOf)),
+      : new Element(
+          piece.name,
+          piece.attributes,
+          withPlainMentions(
+            piece.children,
+            piece.name === "taskItem" ? assigneeOf : nameOf,
+            assigneeOf,
+          ),
+        ),
   );
 }

@@ -22,6 +22,8 @@ export function isLinkAddress(address: string | null | undefined): boolean {
 /** Not by `window.open`, during which Firefox lets no transaction of the database go on (storage/idb-kv.ts). */
 export function openLink(href: string): void {
   if (!isLinkAddress(href)) return;
+  const app = `${location.origin}${location.pathname}`;
+  if (href.startsWith(`${app}#/s/`)) return location.assign(href.slice(app.length));
   const how = { href, target: "_blank", rel: "noopener noreferrer" };
   Object.assign(document.createElement("a"), how).click();
 }

@@ -4,7 +4,15 @@
  */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 
-export type List = "notes" | "channels" | "members" | "trash" | "archive" | "unread" | "saved";
+export type List =
+  | "notes"
+  | "channels"
+  | "members"
+  | "trash"
+  | "archive"
+  | "unread"
+  | "saved"
+  | "tasks";
 
 export type Place =
   | { readonly kind: "start" }
@@ -25,7 +33,7 @@ export type Place =
     };
 
 const pattern =
-  /^\/s\/([0-9a-f]{32})(?:\/(?:(notes|channels|members|trash|archive|unread|saved)|(?:n\/([0-9a-f]{16})|c\/([0-9a-f]{16}))(?:\/m\/([0-9a-f@:]+))?))?\/?$/;
+  /^\/s\/([0-9a-f]{32})(?:\/(?:(notes|channels|members|trash|archive|unread|saved|tasks)|(?:n\/([0-9a-f]{16})|c\/([0-9a-f]{16}))(?:\/m\/([0-9a-f@:]+))?))?\/?$/;
 
 /** Anything that is not an address of ours is the start. */
 export function placeOf(path: string): Place {

@@ -27,6 +27,7 @@ import type {
   TakenBack,
 } from "./sync.ts";
 import type { NoteComments } from "./comments.ts";
+import type { SpaceTasks } from "./tasks.ts";
 import type { SpaceFiles } from "./files.ts";
 import type {
   ImportOptions,
@@ -174,6 +175,8 @@ export interface Space {
   openAuthors(note: OpenNote): Promise<LiveAuthors>;
   /** Which other notes speak of it. */
   openMentions(note: DocumentId): Promise<NoteMentions>;
+  /** The same object each time. */
+  tasks?(): Promise<SpaceTasks>;
   openChannel(channel: DocumentId): Promise<OpenChannel>;
   /** What people say about a note, and about words in it. */
   openComments(note: DocumentId): Promise<NoteComments>;

@@ -27,6 +27,7 @@ import { SpaceOutbox } from "../outbox/space-outbox.ts";
 import { SpaceConnections } from "../peers/space-connections.ts";
 import { Ending } from "../spaces/ending.ts";
 import { spaceNameOf, storeName } from "../spaces/space-summary.ts";
+import { lazyTasks } from "../tasks/lazy-tasks.ts";
 import { ReadMarks } from "../unread/read-marks.ts";
 import { ReadReporter } from "../unread/read-reporter.ts";
 import type { Settings } from "../unread/unread-flags.ts";
@@ -66,6 +67,7 @@ export class SpaceServices {
   readonly ending: Ending;
   readonly name: Observable<string>;
   readonly files: () => Promise<SpaceFiles>;
+  readonly tasks: ReturnType<typeof lazyTasks>;
   readonly removals = new Removals();
   /** Asks the leader to fetch a document's snapshot parts first. */
   readonly want: (document: DocumentId) => void;
@@ -103,6 +105,7 @@ export class SpaceServices {
         onWanted: this.want,
       }),
     );
+    this.tasks = lazyTasks(core, catalog.tree, this.notes);
     this.publishing = this.#register(
       new PublishedNotes({ core, link, catalog, notes: this.notes }),
     );

@@ -10,6 +10,7 @@ import { type Cell, derived, type Observable } from "../../platform/observable.t
 import type { SpaceSummary } from "../api/app.ts";
 import type { ChannelNews, ChannelRow, ConversationRow, OpenThread } from "../api/chat.ts";
 import type { NoteComments } from "../api/comments.ts";
+import type { SpaceTasks } from "../api/tasks.ts";
 import type { SpaceFiles } from "../api/files.ts";
 import type { LiveAuthors, NoteHistory } from "../api/history.ts";
 import type { AskerRow, InviteLink, InviteOptions, InviteRow } from "../api/invites.ts";
@@ -296,6 +297,10 @@ export class LiveSpace implements Space {
       rows: this.notes,
       note,
     });
+  }
+
+  tasks(): Promise<SpaceTasks> {
+    return this.#services.tasks();
   }
 
   async openComments(note: DocumentId): Promise<NoteComments> {

@@ -51,6 +51,7 @@ export {
   ExportRefused,
 } from "../api/transfer.ts";
 import { withPlainMentions } from "../../model/export/plain-mentions.ts";
+import { rosterOf } from "../messages/member-roster.ts";
 
 /** A full disk or a read-only folder may never apply the newest own entries. */
 const appliedWithinMs = 5_000;
@@ -96,6 +97,7 @@ async function exportNotes(
 ): Promise<Pick<SpaceFile, "notes" | "folders">> {
   const notes: SpaceFile["notes"][number][] = [];
   const tree = space.tree.get();
+  const roster = rosterOf(space.core);
   const paths = pathsOf(tree);
   const wikiName = wikiNames(paths.values());
   const names = [...space.core.membership.get().members.keys()].map((member) =>
@@ -108,7 +110,11 @@ async function exportNotes(
     const createdMs = shownMs(note.createdMs);
     const read = await readNote(space.core, id);
     const content = nodesOf(
-      withPlainMentions(read.content, (member) => space.core.nameOf(member as MemberId)),
+      withPlainMentions(
+        read.content,
+        (member) => space.core.nameOf(member as MemberId),
+        (member) => roster.get(member)?.label,
+      ),
     );
     const comments = await readComments(space.core, id, read.marks);
     const files = await exportNoteFiles(space, id, content, writer);

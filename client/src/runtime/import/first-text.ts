@@ -12,6 +12,8 @@ import { placeSaid, type SaidComment } from "./saved-comments.ts";
 import { noteEntries } from "../notes/note-entries.ts";
 import type { NotePeer, NotePeers } from "../notes/note-peers.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { rosterOf } from "../messages/member-roster.ts";
+import { bindAssignees } from "../../model/tasks/bind-assignees.ts";
 
 export interface FirstText {
   readonly content: Content;
@@ -42,7 +44,7 @@ export async function writeFirstText(
     },
   });
   const live = new LiveContent(noteContent(session.doc));
-  live.put(content, undefined);
+  live.put(bindAssignees(content, rosterOf(core)), undefined);
   live.close();
   placeSaid(session.doc, said);
   session.flush();

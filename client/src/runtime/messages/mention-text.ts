@@ -5,19 +5,9 @@ import {
   type MentionedText,
   resolveMentions,
 } from "../../model/chat/member-mentions.ts";
-import { Roster } from "../../model/chat/roster.ts";
 import { supports } from "../core/features.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-
-const rosterOf = (core: SpaceCore): Roster =>
-  new Roster(
-    Array.from(core.membership.get().members.values(), ({ id, hasLeft }) => ({
-      id,
-      name: core.nameOf(id),
-      hasLeft,
-      isMe: id === core.me,
-    })),
-  );
+import { rosterOf } from "./member-roster.ts";
 
 export function textToStore(core: SpaceCore, typed: string): string {
   if (!typed.includes("@")) return typed;

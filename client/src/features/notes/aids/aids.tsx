@@ -32,6 +32,7 @@ import { setRoster } from "../editor/member-mentions.ts";
 import "./aids.css";
 
 const AuthorsBar = later(async () => (await import("./authors-bar.tsx")).AuthorsBar);
+const DueAtCaret = later(async () => (await import("./due-at-caret.tsx")).DueAtCaret);
 
 export interface AidsProps {
   readonly editor: Editor;
@@ -69,6 +70,7 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
   const hasMouse = matchMedia("(pointer: fine)").matches;
   const islands = <Islands {...{ editor, attached: note.files, readOnly }} />;
   const [asked, setAsked] = useState(0);
+  const [asksDue, setAsksDue] = useState(false);
   const onFind = () => {
     onFinding(true);
     setAsked(asked + 1);
@@ -98,11 +100,21 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
         editor={editor}
         names={roster.offered}
         roster={roster}
+        onDue={() => setAsksDue(true)}
         notes={notes}
         space={ofNotes}
         createNote={(title) => ofNotes.createNote(title)}
       />
       <BlockTools editor={editor} />
+      {asksDue && (
+        <Meanwhile>
+          <DueAtCaret
+            editor={editor}
+            content={note.doc.getXmlFragment(note.fragment)}
+            onClose={() => setAsksDue(false)}
+          />
+        </Meanwhile>
+      )}
       <LinkTools {...{ editor, onLink }} />
       {hasMouse && <SelectionTools {...{ editor, onLink, onComment }} />}
       {hasMouse && <BlockHandle editor={editor} />}

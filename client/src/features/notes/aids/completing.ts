@@ -16,12 +16,13 @@ const lettersMax = 80;
 
 const begun: readonly (readonly [Completing["of"], RegExp])[] = [
   ["note", /\[\[([^\][\n\uFFFC]{0,60})$/u],
-  // Behind a space somebody goes on with the sentence.
-  ["member", /(?<![\p{L}\p{N}])@((?:[^@\s\uFFFC][^@\n\uFFFC]{0,59})?)$/u],
   // Behind the mark alone a heading may come.
   ["tag", /(?<![\p{L}\p{M}\p{N}_/&#])#([\p{L}\p{M}\p{N}\p{Extended_Pictographic}_/-]{1,64})$/u],
   ["block", /(?<!\S)\/((?:[\p{L}\p{N}][\p{L}\p{N} ]{0,23})?)$/u],
   ["emoji", /(?<![\p{L}\p{N}:]):([\p{L}\p{N}_+-]{2,30})$/u],
+  // Last, because a name can have spaces and would swallow the command in "@Ana /due".
+  // Behind a space somebody goes on with the sentence.
+  ["member", /(?<![\p{L}\p{N}])@((?:[^@\s\uFFFC][^@\n\uFFFC]{0,59})?)$/u],
 ];
 
 /** Undefined where nothing of the kind stands before the caret, and in code. */

@@ -7,13 +7,13 @@ import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } f
 import type { Editor } from "@tiptap/core";
 import type { Transaction } from "@tiptap/pm/state";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
-import { FilePlus, FileText } from "lucide-react";
+import { CalendarDays, FilePlus, FileText } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainTitle } from "../../../runtime/api/note-links.ts";
 import type { NoteRow } from "../../../runtime/api/notes.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import { isComposing } from "../../../ui/keys.ts";
-import { blockKinds } from "./block-kinds.tsx";
+import { type BlockKind, blockKinds } from "./block-kinds.tsx";
 import { type Completing, completingIn, fitting } from "./completing.ts";
 import { emojiCalled } from "./emoji-names.ts";
 import { Floating } from "./floating.tsx";
@@ -45,6 +45,8 @@ export interface CompletionsProps {
   /** Where aliases are looked up. */
   readonly space?: Space;
   readonly createNote: (title: string) => Promise<DocumentId>;
+  /** Asks for the due date of the task with the caret. */
+  readonly onDue?: () => void;
 }
 
 const shownMax = 8;
@@ -52,7 +54,7 @@ const shownMax = 8;
 export function Completions({ editor, ...known }: CompletionsProps) {
   const list = useId();
   const [completing, stop] = useCompleting(editor);
-  const entries = useEntries(completing, known, editor.isActive("table"));
+  const entries = useEntries(completing, known, editor);
   // Whoever types on begins at the top again.
   const [choice, setChoice] = useState({ typed: "", index: 0 });
   const typed = completing?.typed ?? "";
@@ -178,8 +180,8 @@ function useCompleting(editor: Editor): readonly [Completing | undefined, stop: 
 
 function useEntries(
   completing: Completing | undefined,
-  { names, roster, notes, space, createNote }: Omit<CompletionsProps, "editor">,
-  isInTable: boolean,
+  { names, roster, notes, space, createNote, onDue }: Omit<CompletionsProps, "editor">,
+  editor: Editor,
 ): readonly Entry[] {
   const [emoji, setEmoji] = useState<readonly Entry[]>([]);
   const { of, typed = "" } = completing ?? {};
@@ -212,10 +214,21 @@ function useEntries(
     case "emoji":
       return emoji;
     case "block": {
-      const kinds = isInTable
+      const kinds = editor.isActive("table")
         ? [...tableActions.flat(), ...blockKinds.filter(({ name }) => name !== "Table")]
         : blockKinds;
-      return fitting(kinds, typed, ({ name, words }) => `${name} ${words}`).map(
+      const due: BlockKind[] =
+        onDue && editor.isActive("taskItem")
+          ? [
+              {
+                name: "Due date",
+                words: "deadline",
+                icon: <CalendarDays aria-hidden />,
+                put: onDue,
+              },
+            ]
+          : [];
+      return fitting([...due, ...kinds], typed, ({ name, words }) => `${name} ${words}`).map(
         ({ name, icon, typed: aside, put }) => ({ key: name, name, icon, aside, put }),
       );
     }

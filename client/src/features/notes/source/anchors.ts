@@ -1,10 +1,10 @@
-/** Takes a link to its heading or `^block` once the note is open. */
+/** Takes a link to its heading, `^block` or task once the note is open. */
 import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
 import { Cell } from "../../../platform/observable.ts";
 
 export const wantedAnchor = new Cell<
-  { readonly note: string; readonly anchor: string } | undefined
+  { readonly note: string; readonly anchor: string; readonly task?: number } | undefined
 >(undefined);
 
 /** Returns its own end. */
@@ -13,7 +13,9 @@ export function revealAnchors(editor: Editor, note: string): () => void {
     const wanted = wantedAnchor.get();
     if (wanted?.note !== note || editor.isDestroyed) return;
     wantedAnchor.set(undefined);
-    const at = positionOf(editor.state.doc, wanted.anchor);
+    const { doc } = editor.state;
+    const task = wanted.task === undefined ? undefined : taskPositions(doc)[wanted.task];
+    const at = task === undefined ? positionOf(doc, wanted.anchor) : task + 1;
     const block = at === undefined ? undefined : editor.view.nodeDOM(at);
     if (at === undefined || !(block instanceof Element)) return;
     editor.commands.setTextSelection(at + 1);
@@ -21,6 +23,16 @@ export function revealAnchors(editor: Editor, note: string): () => void {
   };
   reveal();
   return wantedAnchor.subscribe(reveal);
+}
+
+/** Where each task starts, in document order. */
+export function taskPositions(doc: Node): number[] {
+  const positions: number[] = [];
+  doc.descendants((node, at) => {
+    if (node.type.name === "taskItem") positions.push(at);
+    return !node.isTextblock;
+  });
+  return positions;
 }
 
 /** Makes "Winter jobs!" equal to GitHub's `winter-jobs`. */

@@ -1,0 +1,50 @@
+/** A dialog whose form copies a message somewhere else. */
+import { type ComponentType, type ReactNode, useCallback } from "react";
+import type { MessagePlace } from "../../model/settings/bookmarks.ts";
+import type { Message, OpenThread } from "../../runtime/api/chat.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { Dialog } from "../../ui/dialog.tsx";
+import { useMaybeObservable } from "../../ui/observable.ts";
+import { useOpen } from "../../ui/use-open.ts";
+import { useWays } from "../common/app-context.ts";
+
+export interface MessageDialogProps {
+  readonly place: MessagePlace;
+  readonly onClose: () => void;
+}
+
+export interface MessageFormProps extends MessageDialogProps {
+  readonly from: Space;
+  readonly message: Message;
+}
+
+interface Props extends MessageDialogProps {
+  readonly title: string;
+  readonly form: ComponentType<MessageFormProps>;
+}
+
+const close = (thread: OpenThread | undefined): void => thread?.close();
+
+export function MessageDialog({ place, onClose, title, form: MessageForm }: Props): ReactNode {
+  const from = useWays().app.space(place.space);
+  // The thread is live, so a message that is deleted or expires meanwhile is not copied.
+  const open = useCallback(
+    async () => from?.openThread(place.channel, place.message),
+    [from, place],
+  );
+  const opening = useOpen(open, close);
+  const thread = opening.kind === "open" ? opening.value : undefined;
+  const message = useMaybeObservable(thread?.messages)?.find(
+    ({ key, isDeleted }) => !isDeleted && thread?.nameOf(key) === place.message,
+  );
+  if (opening.kind === "opening") return null;
+  return (
+    <Dialog title={title} onClose={onClose}>
+      {from && message ? (
+        <MessageForm place={place} from={from} message={message} onClose={onClose} />
+      ) : (
+        <p className="dialog-content">This message is no longer available.</p>
+      )}
+    </Dialog>
+  );
+}

@@ -1,0 +1,37 @@
+/** Sets the due date of the task that has the caret. */
+import { type ReactNode, useState } from "react";
+import { type Editor, findParentNode } from "@tiptap/core";
+import { ySyncPluginKey } from "@tiptap/y-tiptap";
+import type * as Y from "yjs";
+import { readTask, setDueDate, taskElements } from "../../../model/tasks/task-elements.ts";
+import { tell } from "../../../ui/notices.tsx";
+import { taskPositions } from "../source/anchors.ts";
+import { DueDialog } from "./due-dialog.tsx";
+
+interface DueAtCaretProps {
+  readonly editor: Editor;
+  readonly content: Y.XmlFragment;
+  readonly onClose: () => void;
+}
+
+export function DueAtCaret({ editor, content, onClose }: DueAtCaretProps): ReactNode {
+  const [task] = useState(() => {
+    const { doc, selection } = editor.state;
+    const at = findParentNode(({ type }) => type.name === "taskItem")(selection)?.pos ?? -1;
+    return taskElements(content)[taskPositions(doc).indexOf(at)];
+  });
+  const choose = (day: string | undefined): void => {
+    if (task === undefined || !taskElements(content).includes(task))
+      return tell("This task is no longer in the note.");
+    // The editor's origin makes it undoable.
+    content.doc?.transact((transaction) => setDueDate(transaction, task, day), ySyncPluginKey);
+  };
+  const close = (): void => {
+    const { doc } = editor.state;
+    const at = task && taskPositions(doc)[taskElements(content).indexOf(task)];
+    // After the date, which Enter would otherwise carry into the next task.
+    editor.commands.focus(at === undefined ? null : doc.resolve(at + 2).end());
+    onClose();
+  };
+  return <DueDialog due={task && readTask(task).due} onChoose={choose} onClose={close} />;
+}

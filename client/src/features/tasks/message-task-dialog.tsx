@@ -1,0 +1,126 @@
+/** Creates a task from a message. Copying it to a wider audience needs a separate confirmation. */
+import { type ReactNode, useMemo, useRef, useState } from "react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { plainWords } from "../../model/chat/markdown.ts";
+import { editableText } from "../../model/chat/member-mentions.ts";
+import { pathOf } from "../../model/places/place.ts";
+import { Button } from "../../ui/button.tsx";
+import { Choice, Switch, TextField } from "../../ui/field.tsx";
+import { Form, FormError } from "../../ui/form.tsx";
+import { tell } from "../../ui/notices.tsx";
+import {
+  MessageDialog,
+  type MessageDialogProps,
+  type MessageFormProps,
+} from "../chat/message-dialog.tsx";
+import { wordsOrFiles } from "../chat/message-quote.tsx";
+import { useWays } from "../common/app-context.ts";
+import { rosterOf } from "../../runtime/api/roster.ts";
+import { DueField } from "../notes/aids/due-dialog.tsx";
+import { newNoteTitle, taskLine, taskTargets } from "./message-task.ts";
+import "../chat/share-dialog.css";
+
+export function MessageTaskDialog(props: MessageDialogProps): ReactNode {
+  return <MessageDialog {...props} title="Create task" form={TaskForm} />;
+}
+
+function TaskForm({ place, from, message, onClose }: MessageFormProps): ReactNode {
+  const { app, go } = useWays();
+  const roster = useMemo(() => rosterOf(from), [from]);
+  const [targets, setTargets] = useState(() => taskTargets(app, from));
+  const [chosen, setChosen] = useState(targets[0]?.value ?? "");
+  const [text, setText] = useState(() =>
+    (plainWords(editableText(message, roster)) || wordsOrFiles(message)).replaceAll(/\s+/gu, " "),
+  );
+  const [assignee, setAssignee] = useState("");
+  const [due, setDue] = useState("");
+  const [isConfirmed, setConfirmed] = useState(false);
+  const [isBusy, setBusy] = useState(false);
+  const [problem, setProblem] = useState<string>();
+  /** By target, so that a second attempt does not create a second note. */
+  const created = useRef(new Map<string, DocumentId>());
+  const target = targets.find(({ value }) => value === chosen);
+  const channel = from.channels.get().find(({ id }) => id === place.channel);
+  const warning = [
+    target?.isWider && "People who cannot read this message can read that note.",
+    (message.expiresMs !== undefined || Boolean(channel?.stays?.days)) &&
+      "The task does not disappear with the message.",
+  ]
+    .filter(Boolean)
+    .join(" ");
+  const isReady = target !== undefined && text.trim() !== "" && (warning === "" || isConfirmed);
+
+  const create = async (): Promise<void> => {
+    if (!isReady) return;
+    const now = taskTargets(app, from);
+    // The note may have been published while the dialog was open.
+    if (!target.isWider && now.some(({ value, isWider }) => value === chosen && isWider)) {
+      setConfirmed(false);
+      return setTargets(now);
+    }
+    const tag = target.space?.tag ?? (await app.onlyMe?.(from.within ?? from.tag));
+    const space = tag && app.space(tag);
+    if (space === undefined) return setProblem("That note is no longer available. Choose another.");
+    const note =
+      target.note ?? created.current.get(chosen) ?? (await space.createNote(newNoteTitle));
+    created.current.set(chosen, note);
+    const href = `${location.origin}${location.pathname}#${pathOf({ ...place, kind: "channel" })}`;
+    const line = taskLine(`${text.trim()} ${assignee}`, href, due, roster);
+    if ((await (await space.tasks?.())?.add(note, line)) !== "saved")
+      return setProblem("That note is read-only or was deleted. Choose another.");
+    onClose();
+    tell("Task created.", {
+      label: "View",
+      run: () => go({ kind: "note", space: space.tag, note }),
+    });
+  };
+  const submit = (): void => {
+    if (isBusy) return;
+    setBusy(true);
+    create()
+      .catch(() => setProblem("The task could not be saved. Please try again."))
+      .finally(() => setBusy(false));
+  };
+
+  return (
+    <Form className="dialog-content" onSubmit={submit}>
+      <TextField label="Task" value={text} onChange={setText} spellCheck startsFocused />
+      <Choice
+        label="Assign to"
+        value={assignee}
+        options={[
+          { value: "", label: "Whoever the task mentions" },
+          ...roster.offered.map((label) => ({ value: `@${label}`, label })),
+        ]}
+        onChange={setAssignee}
+      />
+      <DueField value={due} onChange={setDue} />
+      <Choice
+        label="Add to note"
+        value={chosen}
+        options={targets}
+        onChange={(value) => {
+          setChosen(value);
+          setConfirmed(false);
+        }}
+      />
+      {warning !== "" && (
+        <>
+          <p className="shared-warning">{warning}</p>
+          <Switch isOn={isConfirmed} onChange={setConfirmed}>
+            Add it anyway
+          </Switch>
+        </>
+      )}
+      <FormError>{problem}</FormError>
+      <div className="dialog-actions">
+        <Button look="quiet" onPress={onClose}>
+          Cancel
+        </Button>
+        <Button submits look="primary" isBusy={isBusy} isDisabled={!isReady}>
+          Create task
+        </Button>
+      </div>
+    </Form>
+  );
+}

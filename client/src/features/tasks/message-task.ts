@@ -1,0 +1,73 @@
+/** Turns a chat message into a task: where it can go, and who would then read it. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { Roster } from "../../model/chat/roster.ts";
+import { type Content, Text } from "../../model/content/content.ts";
+import { noteLabel } from "../../model/note/note-labels.ts";
+import { bindAssignees } from "../../model/tasks/bind-assignees.ts";
+import { dueText } from "../../model/tasks/due-date.ts";
+import type { App } from "../../runtime/api/app.ts";
+import { noteAudiences } from "../../runtime/api/audiences.ts";
+import type { Space } from "../../runtime/api/space.ts";
+
+export const newNoteTitle = "To do";
+
+export interface TaskTarget {
+  readonly value: string;
+  readonly label: string;
+  /** Undefined for this user's private notes, whose space may not exist yet. */
+  readonly space: Space | undefined;
+  /** Undefined for a new note. */
+  readonly note: DocumentId | undefined;
+  /** People who cannot read the message could read the task. */
+  readonly isWider: boolean;
+}
+
+/** The first is the default. It never has a wider audience than the message. */
+export function taskTargets(app: App, from: Space): TaskTarget[] {
+  const outer = (from.within && app.space(from.within)) ?? from;
+  const isWritable = (space: Space): boolean => space.myRole.get() !== "reader";
+  const notes = noteAudiences(outer)
+    .get()
+    .flatMap(({ kind, name, space }) => {
+      const tree = space.tree.get();
+      const isInside =
+        kind === "me" ||
+        space.tag === from.tag ||
+        (outer === from && (kind === "private" || kind === "direct"));
+      return (isWritable(space) ? space.notes.get() : [])
+        .filter(({ id }) => tree.isListed(id) && !tree.get(id)?.template)
+        .map(({ id, title, published }) => ({
+          value: id,
+          label: noteLabel(tree, id) + (kind === "space" ? "" : ` · ${name}`),
+          space,
+          note: id,
+          isWider: !isInside || published !== undefined,
+          kind,
+          title,
+        }));
+    });
+  const lists = notes.filter(({ title, isWider }) => title === newNoteTitle && !isWider);
+  const fresh = (space: Space | undefined, readers: string): TaskTarget => ({
+    value: readers,
+    label: `New note “${newNoteTitle}” · ${readers}`,
+    space,
+    note: undefined,
+    isWider: false,
+  });
+  const shared =
+    lists.find(({ space }) => space.tag === from.tag) ??
+    fresh(from, outer === from ? "Whole space" : "This conversation");
+  const own = lists.find(({ kind }) => kind === "me") ?? fresh(undefined, "Only me");
+  notes.sort((a, b) => a.label.localeCompare(b.label));
+  return [...new Set([...(isWritable(from) ? [shared] : []), own, ...notes])];
+}
+
+/** @param href the message's address. @param due empty for none. */
+export function taskLine(text: string, href: string, due: string, roster: Roster): Content {
+  const runs = [
+    { text: `${text.trim().toWellFormed()} (`, marks: {} },
+    { text: "message", marks: { link: { href } } },
+    { text: due === "" ? ")" : `) ${dueText(due)}`, marks: {} },
+  ];
+  return bindAssignees([new Text(runs)], roster, true);
+}

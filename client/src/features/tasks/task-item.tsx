@@ -1,0 +1,95 @@
+/** One row of the Tasks view. */
+import { type ReactNode, useId, useState } from "react";
+import type { Roster } from "../../model/chat/roster.ts";
+import { noteLabel } from "../../model/note/note-labels.ts";
+import { pathOf, placeOf } from "../../model/places/place.ts";
+import type { TaskPart } from "../../model/tasks/task.ts";
+import { safeAddress } from "../../model/text/linkify.ts";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { wantedAnchor } from "../notes/source/anchors.ts";
+import type { TaskRow } from "./task-rows.ts";
+
+interface TaskItemProps {
+  readonly row: TaskRow;
+  readonly roster: Roster;
+  readonly isDone: boolean;
+  readonly onTick: (isDone: boolean) => Promise<void>;
+  readonly onDate: () => void;
+}
+
+const dayFormat = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeZone: "UTC" });
+
+export function TaskItem({ row, roster, isDone, onTick, onDate }: TaskItemProps): ReactNode {
+  const { audience, note, task } = row;
+  const { space } = audience;
+  const textId = useId();
+  const isReader = useObservable(space.myRole) === "reader";
+  const [saving, setSaving] = useState<boolean>();
+  const date = task.due
+    ? dayFormat.format(new Date(task.due))
+    : task.hasInvalidDate && "Unclear date";
+  return (
+    <li className="task">
+      <label className="task-box">
+        <input
+          type="checkbox"
+          aria-labelledby={textId}
+          checked={saving ?? isDone}
+          disabled={isReader}
+          onChange={({ target: { checked } }) => {
+            setSaving(checked);
+            void onTick(checked).then(() =>
+              setSaving((now) => (now === checked ? undefined : now)),
+            );
+          }}
+        />
+      </label>
+      <div className="task-body">
+        <p id={textId} className="task-text" dir="auto">
+          {task.parts.map((part, at) => (
+            <Part key={at} part={part} roster={roster} />
+          ))}
+          {task.parts.length === 0 && "Untitled task"}
+        </p>
+        <a
+          className="task-note"
+          href={`#${pathOf({ kind: "note", space: space.tag, note })}`}
+          onClick={() => wantedAnchor.set({ note, anchor: "", task: task.position })}
+        >
+          <bdi>{noteLabel(space.tree.get(), note)}</bdi>
+          {audience.kind !== "space" && (
+            <>
+              {" "}
+              · <bdi>{audience.name}</bdi>
+            </>
+          )}
+        </a>
+      </div>
+      {isReader || isDone ? (
+        <span className="task-date">{date}</span>
+      ) : (
+        <BareButton className="task-date" aria-describedby={textId} onPress={onDate}>
+          {date ?? "Add date"}
+        </BareButton>
+      )}
+    </li>
+  );
+}
+
+function Part({ part, roster }: { readonly part: TaskPart; readonly roster: Roster }): ReactNode {
+  const { text, member, href } = part;
+  const name = member && roster.get(member)?.label;
+  if (name) return <bdi className="mention">@{name}</bdi>;
+  const address = href && safeAddress(href);
+  if (!address) return text;
+  // Only the fragment counts: the app may have had another address when the link was made.
+  const place = placeOf(address.split("#")[1] ?? "");
+  return place.kind === "start" ? (
+    <a href={address} target="_blank" rel="noopener noreferrer">
+      {text}
+    </a>
+  ) : (
+    <a href={`#${pathOf(place)}`}>{text}</a>
+  );
+}

@@ -1,0 +1,133 @@
+/** The page of open tasks from all notes that this user can read. */
+import { Fragment, type ReactNode, useCallback, useMemo, useState } from "react";
+import { ListChecks } from "lucide-react";
+import { Cell } from "../../platform/observable.ts";
+import { noteAudiences } from "../../runtime/api/audiences.ts";
+import type { TaskChange } from "../../runtime/api/tasks.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { BareButton } from "../../ui/bare-button.tsx";
+import { Button } from "../../ui/button.tsx";
+import { later, Meanwhile } from "../../ui/later.tsx";
+import { tell } from "../../ui/notices.tsx";
+import { useLate, useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
+import { useOpen } from "../../ui/use-open.ts";
+import { useSpace } from "../common/app-context.ts";
+import { useRoster } from "../common/use-roster.ts";
+import { TaskItem } from "./task-item.tsx";
+import { byDate, headingOf, isMine, type TaskRow, taskRows } from "./task-rows.ts";
+import "./tasks-view.css";
+
+const DueDialog = later(async () => (await import("../notes/aids/due-dialog.tsx")).DueDialog);
+
+const firstRows = 30;
+const moreRows = 200;
+const showsMine = new Cell(true);
+const leaveOpen = (): void => {};
+const failed = "The task could not be changed. Please try again.";
+const stateWords = {
+  reading: "Checking notes for tasks…",
+  syncing: "Some notes are still syncing, so tasks may be missing.",
+  failed: "Some notes could not be read. Open this page again to retry.",
+  current: "",
+} as const;
+
+/** False if it was not saved. */
+async function save({ audience, note, task }: TaskRow, change: TaskChange): Promise<boolean> {
+  const result = await (await audience.space.tasks?.())?.change(note, task, change);
+  if (result === "gone") tell("This task was just edited or deleted, so nothing was changed.");
+  if (result === "refused") tell("This note is read-only on this device.");
+  return result === "saved";
+}
+
+export function TasksView(): ReactNode {
+  const audiences = useObservable(noteAudiences(useSpace()));
+  const opening = useOpen(
+    useCallback(() => taskRows(audiences), [audiences]),
+    leaveOpen,
+  );
+  const { rows: open, state = "reading" } =
+    useMaybeObservable(opening.kind === "open" ? opening.value : undefined) ?? {};
+  const roster = useRoster();
+  const onlyMine = useObservable(showsMine);
+  const nowMs = useNow(60_000);
+  const isLate = useLate();
+  const [countMax, setCountMax] = useState(firstRows);
+  const [dated, setDated] = useState<TaskRow>();
+  /** Tasks that were ticked here stay on the page, so that a slip can be undone. */
+  const [ticked, setTicked] = useState<readonly TaskRow[]>([]);
+  const { rows, done } = useMemo(() => {
+    const finished = ticked.filter(({ key, audience, note }) => {
+      const tree = audience.space.tree.get();
+      return tree.get(note) && tree.isListed(note) && !open?.some((row) => row.key === key);
+    });
+    const all = [...(open ?? []), ...finished].filter((row) => !onlyMine || isMine(row, roster));
+    return { rows: all.sort(byDate), done: finished };
+  }, [open, ticked, onlyMine, roster]);
+  if (opening.kind === "failed") throw opening.error;
+
+  const tick = async (row: TaskRow, isDone: boolean): Promise<void> => {
+    const others = (all: readonly TaskRow[]): TaskRow[] => all.filter(({ key }) => key !== row.key);
+    setTicked((all) => [...others(all), row]);
+    if (!(await save(row, { isDone }))) setTicked(others);
+  };
+  const groups = Map.groupBy(rows.slice(0, countMax), ({ task }) => headingOf(task.due, nowMs));
+  return (
+    <>
+      <header className="bar">
+        <ListChecks className="bar-icon" aria-hidden />
+        <h1 className="bar-title">Tasks</h1>
+        <div className="tasks-filter">
+          {[true, false].map((mine) => (
+            <BareButton
+              key={String(mine)}
+              aria-pressed={mine === onlyMine}
+              onPress={() => showsMine.set(mine)}
+            >
+              {mine ? "Mine" : "Everyone’s"}
+            </BareButton>
+          ))}
+        </div>
+      </header>
+      <div className="tasks" data-state={state}>
+        <output className="text-caption">{isLate && stateWords[state]}</output>
+        {rows.length === 0 && state === "current" && (
+          <p className="panel-quiet">
+            {onlyMine ? "No open tasks are assigned to you." : "No open tasks."} In a note, type [ ]
+            to start a task, @ to assign it and /due to give it a date.
+          </p>
+        )}
+        {Array.from(groups, ([heading, group]) => (
+          <Fragment key={heading}>
+            <h2 className="tasks-heading">{heading}</h2>
+            <ul aria-label={heading}>
+              {group.map((row) => (
+                <TaskItem
+                  key={row.key}
+                  row={row}
+                  roster={roster}
+                  isDone={done.includes(row)}
+                  onTick={(isDone) => tick(row, isDone).catch(() => tell(failed))}
+                  onDate={() => setDated(row)}
+                />
+              ))}
+            </ul>
+          </Fragment>
+        ))}
+        {rows.length > countMax && (
+          <Button look="quiet" onPress={() => setCountMax(countMax + moreRows)}>
+            Show more ({rows.length - countMax})
+          </Button>
+        )}
+      </div>
+      {dated && (
+        <Meanwhile>
+          <DueDialog
+            due={dated.task.due}
+            onChoose={(due) => attempt(save(dated, { due }), failed)}
+            onClose={() => setDated(undefined)}
+          />
+        </Meanwhile>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,37 @@
+import { namesAfterAt } from "../chat/inlines.ts";
+import type { Roster } from "../chat/roster.ts";
+import { type Content, Element, type Run, Text, textOf } from "../content/content.ts";
+import { linklessBlocks, linklessMarks } from "../mentions/linkless.ts";
+import { mentionAddress } from "../note/mention-address.ts";
+
+/** Binds each `@Name` in a task to its member, so that the task stays theirs after a rename. */
+export function bindAssignees(content: Content, roster: Roster, isInTask = false): Content {
+  return content.map((piece) => {
+    if (piece instanceof Text)
+      return (isInTask && textOf(piece.runs.flatMap((run) => bound(run, roster)))) || piece;
+    const { name, attributes, children } = piece;
+    if (linklessBlocks.has(name)) return piece;
+    return new Element(
+      name,
+      attributes,
+      bindAssignees(children, roster, isInTask || name === "taskItem"),
+    );
+  });
+}
+
+function bound({ text, marks }: Run, roster: Roster): Run[] {
+  const isLiteral = linklessMarks.some((mark) => mark in marks);
+  const runs: Run[] = [];
+  let end = 0;
+  for (const { from, to, name } of isLiteral ? [] : namesAfterAt(text, roster.names)) {
+    const [member, namesake] = roster.called(name);
+    if (member === undefined || namesake !== undefined) continue;
+    const link = { href: mentionAddress({ member: member.id, name: text.slice(from + 1, to) }) };
+    runs.push(
+      { text: text.slice(end, from), marks },
+      { text: text.slice(from, to), marks: { ...marks, link } },
+    );
+    end = to;
+  }
+  return [...runs, { text: text.slice(end), marks }];
+}

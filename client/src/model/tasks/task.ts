@@ -1,0 +1,38 @@
+/** A task as lists show it. */
+import { namesAfterAt } from "../chat/inlines.ts";
+import type { Roster } from "../chat/roster.ts";
+
+export interface TaskPart {
+  readonly text: string;
+  /** The member, if this is a bound mention. */
+  readonly member?: string;
+  readonly href?: string;
+  /** Code or a link, in which `@Name` mentions nobody. */
+  readonly isLiteral?: true;
+}
+
+export interface Task {
+  /** The Yjs id of its element. */
+  readonly id: string;
+  /** Among all tasks of its note, including finished ones. */
+  readonly position: number;
+  readonly parts: readonly TaskPart[];
+  /** `YYYY-MM-DD`. */
+  readonly due?: string;
+  /** Its only date is ambiguous or does not exist. */
+  readonly hasInvalidDate?: true;
+}
+
+export const taskText = ({ parts }: Pick<Task, "parts">): string =>
+  parts
+    .map(({ text }) => text)
+    .join("")
+    .trim();
+
+/** Member ids. An unbound `@Name`, as older apps and scripts write it, means everyone with that name. */
+export const assigneesOf = ({ parts }: Task, roster: Roster): string[] =>
+  parts.flatMap(({ text, member, isLiteral }) => {
+    if (member !== undefined) return member;
+    const names = isLiteral ? [] : namesAfterAt(text, roster.names);
+    return names.flatMap(({ name }) => roster.called(name).map(({ id }) => id));
+  });

@@ -1,0 +1,28 @@
+/** The open tasks in the notes of one space. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { Content } from "../../model/content/content.ts";
+import type { Task } from "../../model/tasks/task.ts";
+import type { Observable } from "../../platform/observable.ts";
+
+export interface TaskList {
+  /** Without templates, and notes that are archived or in the trash. */
+  readonly byNote: ReadonlyMap<DocumentId, readonly Task[]>;
+  /** `reading`: the list may be out of date. `syncing`: some notes have not arrived yet. */
+  readonly state: "reading" | "syncing" | "current" | "failed";
+}
+
+export type TaskChange = { readonly isDone: boolean } | { readonly due: string | undefined };
+
+/** `gone`: the task or note was deleted or reworded. `refused`: the note is read-only here. */
+export type TaskResult = "saved" | "gone" | "refused";
+
+export interface SpaceTasks {
+  /** Kept current while it has a subscriber. */
+  readonly list: Observable<TaskList>;
+  /** Indexes a backlog of changed notes, so that the list opens quickly later. */
+  prepare(): Promise<void>;
+  /** Resolves once `list` shows the change. */
+  change(note: DocumentId, task: Task, change: TaskChange): Promise<TaskResult>;
+  /** Adds a task at the end of a note. */
+  add(note: DocumentId, line: Content): Promise<TaskResult>;
+}

@@ -1,0 +1,12 @@
+import { Roster } from "../../model/chat/roster.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+export const rosterOf = (core: SpaceCore): Roster =>
+  new Roster(
+    Array.from(core.membership.get().members.values(), ({ id, hasLeft }) => ({
+      id,
+      name: core.nameOf(id),
+      hasLeft,
+      isMe: id === core.me,
+    })),
+  );

@@ -1,0 +1,33 @@
+/** Reads a note's open tasks from the database. Loads Yjs. */
+import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { noteContent } from "@skein/shared/note/note-schema.ts";
+import { NoteSession } from "@skein/shared/note/note-session.ts";
+import { openTasksIn } from "../../model/tasks/task-elements.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { IndexedNote } from "./stored-tasks.ts";
+
+const decoder = new TextDecoder();
+/** An update that creates an element contains its name. */
+const createsTask = (update: Uint8Array): boolean => decoder.decode(update).includes("taskItem");
+
+/** Undefined while part of the note has not arrived. */
+export async function readTasks(
+  { device, tag }: SpaceCore,
+  note: DocumentId,
+): Promise<IndexedNote | undefined> {
+  const { snapshot, updates, upTo, pending } = await device.models.document(tag, note);
+  if (pending) return undefined;
+  if (snapshot === undefined && !updates.some(({ payload }) => createsTask(payload)))
+    return [upTo, []];
+  const session = new NoteSession({
+    clock: device.env.clock,
+    // Damage is reported when the note is opened.
+    emit: () => {},
+    snapshot: snapshot?.bytes,
+    tail: new NoteAuthors(device.suite, note).authored(updates),
+  });
+  const tasks = openTasksIn(noteContent(session.doc));
+  session.close();
+  return [upTo, tasks];
+}

@@ -1,0 +1,47 @@
+/** Changes and adds tasks without an editor. Loads Yjs. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { setAttribute } from "@skein/shared/note/elements.ts";
+import { type Content, Element, type Piece } from "../../model/content/content.ts";
+import { findTask, setDueDate } from "../../model/tasks/task-elements.ts";
+import type { Task } from "../../model/tasks/task.ts";
+import type { TaskChange, TaskResult } from "../api/tasks.ts";
+import { changeNote, type NoteToChange } from "../notes/change-note.ts";
+import type { OpenNotes } from "../notes/open-notes.ts";
+
+const origin = "task list";
+
+export async function changeTask(
+  notes: OpenNotes,
+  note: DocumentId,
+  task: Task,
+  change: TaskChange,
+): Promise<TaskResult> {
+  const { doc, fragment, readOnly, close } = await notes.carry(note);
+  try {
+    if (readOnly.get()) return "refused";
+    const element = findTask(doc.getXmlFragment(fragment), task);
+    if (element === undefined) return "gone";
+    doc.transact((transaction) => {
+      if ("due" in change) setDueDate(transaction, element, change.due);
+      else setAttribute(element, "checked", change.isDone);
+    }, origin);
+    return "saved";
+  } finally {
+    await close();
+  }
+}
+
+const isEmptyLine = (piece: Piece): boolean =>
+  piece instanceof Element && piece.name === "paragraph" && piece.children.length === 0;
+
+export async function addTask(place: NoteToChange, line: Content): Promise<TaskResult> {
+  const task = new Element("taskItem", { checked: false }, [new Element("paragraph", {}, line)]);
+  const { kind } = await changeNote(place, origin, (blocks) => {
+    const at = blocks.findLastIndex((block) => !isEmptyLine(block));
+    const last = blocks[at];
+    return last instanceof Element && last.name === "taskList"
+      ? blocks.with(at, new Element(last.name, last.attributes, [...last.children, task]))
+      : blocks.toSpliced(at + 1, 0, new Element("taskList", {}, [task]));
+  });
+  return kind === "refused" ? kind : "saved";
+}

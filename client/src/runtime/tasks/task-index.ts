@@ -1,0 +1,173 @@
+/** Lists a space's open tasks from a stored index, and reads only the notes that changed since. */
+import { stores } from "@skein/shared/device/stores.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { Content } from "../../model/content/content.ts";
+import type { Task } from "../../model/tasks/task.ts";
+import { Cell, derived, type Observable, sameValue, Soon } from "../../platform/observable.ts";
+import type { SpaceTasks, TaskChange, TaskList, TaskResult } from "../api/tasks.ts";
+import { updateKind } from "../core/operation-kinds.ts";
+import { trackTask, trackWork } from "../core/pending-work.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import type { OpenNotes } from "../notes/open-notes.ts";
+import { type IndexedNote, lastUpdates, loadTasks, saveTasks } from "./stored-tasks.ts";
+
+/** Fewer changed notes than this wait until the list is opened. */
+const batchNotes = 25;
+const showEveryNotes = 250;
+const refreshEveryMs = 300;
+const appliedWithinMs = 5_000;
+
+export class TaskIndex implements SpaceTasks {
+  readonly list: Observable<TaskList>;
+  readonly #core: SpaceCore;
+  readonly #tree: Observable<NoteTree>;
+  readonly #open: OpenNotes;
+  readonly #indexed: Map<DocumentId, IndexedNote>;
+  readonly #stale = new Set<DocumentId>();
+  readonly #incomplete = new Set<DocumentId>();
+  readonly #status = new Cell<Pick<TaskList, "state">>({ state: "reading" });
+  /** Whether `#stale` is known to have every changed note. */
+  #isCompared = false;
+  #unsavedNotes = 0;
+  #watchers = 0;
+  #queue: Promise<void> = Promise.resolve();
+
+  static async open(
+    core: SpaceCore,
+    tree: Observable<NoteTree>,
+    open: OpenNotes,
+  ): Promise<TaskIndex> {
+    return new TaskIndex(core, tree, open, await loadTasks(core));
+  }
+
+  private constructor(
+    core: SpaceCore,
+    tree: Observable<NoteTree>,
+    open: OpenNotes,
+    indexed: Map<DocumentId, IndexedNote>,
+  ) {
+    this.#core = core;
+    this.#tree = tree;
+    this.#open = open;
+    this.#indexed = indexed;
+    const soon = Soon.serial(refreshEveryMs, async () => {
+      if (this.#watchers > 0) await this.#refresh();
+    });
+    trackTask(core.device, "task list", soon);
+    const changed = (note?: DocumentId): void => {
+      if (note === undefined) this.#isCompared = false;
+      else this.#stale.add(note);
+      if (this.#watchers > 0) soon.ask();
+      else this.#status.set({ state: "reading" });
+    };
+    // The index lives as long as the core, so these listeners need no removal.
+    core.onApplied.on((entries) => {
+      for (const { document, operations } of entries)
+        if (operations.some(({ kind }) => kind === updateKind)) changed(document);
+    });
+    core.onFilled.on((document) => {
+      if (this.#tree.get().get(document) || this.#incomplete.has(document)) changed(document);
+    });
+    core.onMissed.on(() => changed());
+    core.onAnew.on(() => changed());
+    const list = derived([tree, this.#status], (notes, { state }): TaskList => {
+      const byNote = new Map<DocumentId, readonly Task[]>();
+      for (const [id, [, tasks]] of indexed) {
+        if (tasks.length > 0 && notes.get(id)?.template === false && notes.isListed(id))
+          byNote.set(id, tasks);
+      }
+      return { byNote, state };
+    });
+    this.list = {
+      get: () => list.get(),
+      subscribe: (listener) => {
+        const stop = list.subscribe(listener);
+        if (this.#watchers++ === 0) void this.#refresh();
+        return () => {
+          this.#watchers--;
+          stop();
+        };
+      },
+    };
+  }
+
+  prepare(): Promise<void> {
+    return this.#refresh(batchNotes);
+  }
+
+  async change(note: DocumentId, task: Task, change: TaskChange): Promise<TaskResult> {
+    const { changeTask } = await import("./task-edits.ts");
+    return this.#edit(note, () => changeTask(this.#open, note, task, change));
+  }
+
+  async add(note: DocumentId, line: Content): Promise<TaskResult> {
+    const { addTask } = await import("./task-edits.ts");
+    return this.#edit(note, () => addTask({ core: this.#core, notes: this.#open, note }, line));
+  }
+
+  async #edit(note: DocumentId, edit: () => Promise<TaskResult>): Promise<TaskResult> {
+    const [core, tree] = [this.#core, this.#tree.get()];
+    if (!core.mayWrite) return "refused";
+    if (tree.get(note) === undefined || tree.is("trashed", note)) return "gone";
+    const result = await edit();
+    await core.untilApplied(core.head.get(), appliedWithinMs);
+    this.#stale.add(note);
+    if (this.#watchers > 0) await this.#refresh();
+    return result;
+  }
+
+  #refresh(backlogMin = 0): Promise<void> {
+    this.#queue = this.#queue
+      .then(() => this.#readStale(backlogMin))
+      .catch(() => {
+        this.#isCompared = false;
+        this.#status.set({ state: "failed" });
+      });
+    return trackWork(this.#core.device, "task list", this.#queue);
+  }
+
+  async #compare(): Promise<void> {
+    const { device, tag, documents } = this.#core;
+    this.#isCompared = true;
+    const last = await device.kv.read([stores.documents], (tx) => lastUpdates(tx, tag));
+    last.delete(documents.catalog);
+    for (const [note, update] of last)
+      if (this.#indexed.get(note)?.[0] !== update) this.#stale.add(note);
+  }
+
+  async #readStale(backlogMin: number): Promise<void> {
+    if (!this.#isCompared) await this.#compare();
+    const stale = [...this.#stale];
+    if (stale.length > 0 && stale.length < backlogMin) return;
+    let isChanged = false;
+    for (let at = 0; at < stale.length; at += batchNotes) {
+      if (this.#watchers === 0) await this.#core.device.typing.longPause();
+      const batch = stale.slice(at, at + batchNotes).map((note) => this.#read(note));
+      isChanged = (await Promise.all(batch)).includes(true) || isChanged;
+      if (stale.length > batchNotes && at % showEveryNotes === 0)
+        this.#status.set({ state: "reading" });
+    }
+    const state = this.#incomplete.size > 0 ? "syncing" : "current";
+    if (isChanged || state !== this.#status.get().state) this.#status.set({ state });
+    this.#unsavedNotes += stale.length;
+    if (!isChanged && this.#unsavedNotes < batchNotes) return;
+    this.#unsavedNotes = 0;
+    await saveTasks(this.#core, this.#indexed);
+  }
+
+  /** True if its tasks have changed. */
+  async #read(note: DocumentId): Promise<boolean> {
+    const { readTasks } = await import("./read-tasks.ts");
+    this.#stale.delete(note);
+    const now = await readTasks(this.#core, note);
+    if (now === undefined) {
+      this.#incomplete.add(note);
+      return false;
+    }
+    const before = this.#indexed.get(note)?.[1] ?? [];
+    this.#incomplete.delete(note);
+    this.#indexed.set(note, now);
+    return !sameValue(before, now[1]);
+  }
+}
