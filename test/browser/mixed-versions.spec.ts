@@ -15,6 +15,7 @@ import { openDeviceOf, serveApp, startRelayOf } from "./harness/versions.ts";
 import { chooseInChannelMenu, deleteMessage } from "./harness/menus.ts";
 import { postPoll, prepareForward } from "./harness/group-chat.ts";
 import { directList, startDirect } from "./harness/conversations.ts";
+import { createEditLink, moveNote } from "./harness/audiences.ts";
 
 const lastRelease = "cf74387b";
 const versions = ["released", "current"] as const;
@@ -342,6 +343,38 @@ test("a revocation is pending until a released device is excluded, which returns
   await expect(ana.message("Unsent")).toBeVisible();
   await expect(excluded).toBeHidden();
   await expect(phone.message("After")).toHaveCount(0);
+});
+
+test("a released member's offline edit follows a moved note, and a released guest edits it", async ({
+  browser,
+}) => {
+  await using relay = await startRelayOf(checkouts.released);
+  const host = await openDeviceOf(checkouts.current, browser, relay, "Ana");
+  const member = await openDeviceOf(checkouts.released, browser, relay, "Ben");
+  await host.createSpace("Garden");
+  await host.newNote("Plan");
+  await host.type("Dig");
+  await member.join(await host.invite());
+  await member.openNote("Plan");
+  await expect(member.editor).toContainText("Dig");
+  const run = async (command: string): Promise<void> => {
+    await member.page.getByRole("button", { name: "Find", exact: true }).click();
+    await member.page.getByRole("option", { name: command }).click();
+  };
+  await run("Work offline");
+  await expect(member.syncPill).toContainText(/offline/i);
+  await member.type(" deep");
+  await moveNote(host, "Only me", /remains visible to all/);
+  await run("Work online");
+  await host.page.getByRole("button", { name: "Add the changes" }).click();
+
+  const guest = await openDeviceOf(checkouts.released, browser, relay, "Gus");
+  await guest.join(await createEditLink(host));
+  await guest.openNote("Plan");
+  await expect(guest.editor).toContainText("Dig deep");
+  await guest.type(" today");
+  await expect.poll(() => host.lines()).toEqual(["Dig deep today"]);
+  expect(await member.lines()).toEqual(["Dig deep"]);
 });
 
 /** One message in each direction. */

@@ -37,6 +37,8 @@ import { later, Meanwhile } from "../ui/later.tsx";
 import { Notices } from "../ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "../ui/observable.ts";
 import { showTheme, themeOf, themeSetting } from "../ui/theme.ts";
+import { audienceWith } from "../runtime/api/audiences.ts";
+import type { Space } from "../runtime/api/space.ts";
 
 const FirstMinute = later(async () => (await import("./first-minute.tsx")).FirstMinute);
 const Lab = later(async () => (await import("../lab/lab-view.tsx")).LabView);
@@ -88,7 +90,7 @@ export function AppView({ app, invite, shared }: AppViewProps) {
     [beginning],
   );
   const [path, navigate] = usePathWithoutInvites(onInvite);
-  const place = placeOf(path);
+  const place = useGuestPlace(app, placeOf(path));
   const isStart = place.kind === "start";
   const isLab = path.startsWith("/lab");
 
@@ -124,6 +126,14 @@ export function AppView({ app, invite, shared }: AppViewProps) {
   useSoughtMessage(app, place, go, setSide);
   useLastPlace(place, space !== undefined, go);
   useDocumentTitle(app, place);
+  const spaceOf = (shown: Overlay): Space | undefined => {
+    if (isOfChannel(shown)) return app.space(shown.space);
+    if ("audience" in shown && shown.audience) return app.space(shown.audience);
+    if (!("note" in shown) || space === undefined) return space;
+    return shown.note === documentOf(place)
+      ? open
+      : (audienceWith(space, shown.note)?.space ?? space);
+  };
 
   return (
     <WaysContext value={ways}>
@@ -145,7 +155,7 @@ export function AppView({ app, invite, shared }: AppViewProps) {
         )}
       </Failure>
       {overlay !== undefined && !beginning && (
-        <SpaceContext value={isOfChannel(overlay) ? app.space(overlay.space) : space}>
+        <SpaceContext value={spaceOf(overlay)}>
           <Failure key={overlay.kind} what="This dialog" onClose={() => setOverlay(undefined)}>
             <Meanwhile
               fallback={
@@ -181,6 +191,15 @@ export function AppView({ app, invite, shared }: AppViewProps) {
       )}
     </WaysContext>
   );
+}
+
+/** Every address in a guest space leads to its note. */
+function useGuestPlace(app: App, place: Place): Place {
+  const space = place.kind === "start" ? undefined : app.space(place.space);
+  const note = useMaybeObservable(space?.guestNote);
+  return space && note && documentOf(place) !== note
+    ? { kind: "note", space: space.tag, note }
+    : place;
 }
 
 const overlayOf = (link: string): Overlay => ({

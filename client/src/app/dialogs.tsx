@@ -83,6 +83,10 @@ const RelayDialog = later(
   async () => (await import("../features/sync/relay-dialog.tsx")).RelayDialog,
 );
 
+const ShareNoteDialog = later(
+  async () => (await import("../features/notes/sharing/share-note-dialog.tsx")).ShareNoteDialog,
+);
+
 export interface DialogsProps {
   readonly overlay: Overlay;
   readonly onClose: () => void;
@@ -152,6 +156,8 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
       return <NewChannelDialog onClose={onClose} />;
     case "new folder":
       return <NewFolderDialog parent={overlay.parent} onClose={onClose} />;
+    case "share note":
+      return <ShareNoteDialog note={overlay.note} onClose={onClose} />;
     case "move note":
       return <MoveNoteDialog note={overlay.note} onClose={onClose} />;
     case "note icon":

@@ -18,6 +18,7 @@ import { SpaceSwitcher } from "../features/spaces/space-switcher.tsx";
 import { TasksLink } from "../features/tasks/tasks-link.tsx";
 import { UnreadLink } from "../features/unread/unread-link.tsx";
 import { SavedLink } from "../features/chat/saved-link.tsx";
+import { useIsGuestSpace } from "../features/common/is-guest-space.ts";
 import "./sidebar.css";
 
 export function Sidebar({ children }: { readonly children: ReactNode }) {
@@ -29,21 +30,26 @@ export function Sidebar({ children }: { readonly children: ReactNode }) {
 }
 
 export function SidebarContent({ place }: { readonly place: Place }) {
+  const isGuest = useIsGuestSpace();
   return (
     <>
       <div className="sidebar-head">
         <SpaceSwitcher />
-        <FindButton />
+        {!isGuest && <FindButton />}
       </div>
       <div className="sidebar-lists">
-        <div>
-          <UnreadLink place={place} />
-          <TasksLink place={place} />
-          <SavedLink place={place} />
-        </div>
-        <NotesList place={place} />
-        <ChannelsList place={place} />
-        <DirectList place={place} />
+        {!isGuest && (
+          <>
+            <div>
+              <UnreadLink place={place} />
+              <TasksLink place={place} />
+              <SavedLink place={place} />
+            </div>
+            <NotesList place={place} />
+            <ChannelsList place={place} />
+            <DirectList place={place} />
+          </>
+        )}
         <MembersList />
         <InviteButton />
       </div>

@@ -13,7 +13,7 @@ import { BareButton } from "../ui/bare-button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
 import { useNarrow, usePhone } from "../ui/media.ts";
-import { useObservable } from "../ui/observable.ts";
+import { useMaybeObservable, useObservable } from "../ui/observable.ts";
 import { loadPopovers } from "../ui/menu.tsx";
 import { ChannelsList } from "../features/channels/channels-list.tsx";
 import { DirectList } from "../features/channels/direct-list.tsx";
@@ -29,6 +29,7 @@ import { TasksLink } from "../features/tasks/tasks-link.tsx";
 import { UnreadLink } from "../features/unread/unread-link.tsx";
 import { Unread } from "../features/unread/unread.tsx";
 import { SavedLink } from "../features/chat/saved-link.tsx";
+import { audienceWith } from "../runtime/api/audiences.ts";
 import "./space-view.css";
 
 const loadSide = () => import("./side-content.tsx");
@@ -59,6 +60,7 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
   const phone = usePhone();
   const narrow = useNarrow();
   const { app, side, setSide } = useWays();
+  const isGuest = useMaybeObservable(space.guestNote) !== undefined;
   useFocusOf(open, place);
   useEffect(() => {
     // Before somebody wants it: the network may be gone by then. Who opens it is told if it fails.
@@ -69,7 +71,7 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
       {/* One tree for both, so that what is open stays as it is when a phone is turned. */}
       <div className={phone ? "phone" : "frame"}>
         {phone ? (
-          <PhoneBar slim={documentOf(place) !== undefined} />
+          <PhoneBar slim={!isGuest && documentOf(place) !== undefined} />
         ) : (
           <Sidebar>{!isAlone && <SidebarContent place={place} />}</Sidebar>
         )}
@@ -81,7 +83,7 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
             <Content open={open} place={place} />
           )}
         </main>
-        {phone && <PhoneTabs place={place} />}
+        {phone && !isGuest && <PhoneTabs place={place} />}
         {!narrow && side !== undefined && (
           <SideBeside side={side}>
             <SidePart side={side} open={open}>
@@ -113,8 +115,10 @@ function Content({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
   switch (place.kind) {
     case "note":
       return (
-        <Failure key={place.note} what="This note">
-          <NoteView id={place.note} />
+        <Failure key={open.tag + place.note} what="This note">
+          <SpaceContext value={open}>
+            <NoteView id={place.note} />
+          </SpaceContext>
         </Failure>
       );
     case "channel":
@@ -128,10 +132,12 @@ function Content({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
     case "space":
       if (!isPage(place.list)) return <Home />;
       return (
-        <Failure key={place.list} what="This page">
+        <Failure key={open.tag + place.list} what="This page">
           <Meanwhile>
-            {place.list === "trash" && <TrashView />}
-            {place.list === "archive" && <ArchiveView />}
+            <SpaceContext value={open}>
+              {place.list === "trash" && <TrashView />}
+              {place.list === "archive" && <ArchiveView />}
+            </SpaceContext>
             {place.list === "unread" && <UnreadView />}
             {place.list === "saved" && <SavedView />}
             {place.list === "tasks" && <TasksView />}
@@ -164,8 +170,10 @@ function SidePart({
   const space = useSpace();
   const conversations = useObservable(space.conversations);
   const spaceOfSide = (): Space => {
-    // How far everything has come is told of the whole space, and notes are the space's.
-    if (side.kind === "sync" || "note" in side) return space;
+    // How far everything has come is told of the whole space.
+    if (side.kind === "sync") return space;
+    if ("note" in side && !open.tree.get().get(side.note))
+      return audienceWith(space, side.note)?.space ?? space;
     if (!("channel" in side)) return open;
     // It stays while somebody looks at a note.
     const row = conversations.find(({ channel }) => channel === side.channel);
@@ -252,7 +260,7 @@ function PhoneTabs({ place }: Pick<SpaceViewProps, "place">) {
         <a
           key={list}
           className="phone-tab"
-          href={`#${pathOf({ kind: "space", space: place.space, list })}`}
+          href={`#${pathOf({ kind: "space", space: space.tag, list })}`}
           {...(current === list && { "aria-current": "page" as const })}
         >
           {icon}

@@ -5,6 +5,7 @@ import {
   Archive,
   ArchiveRestore,
   Download,
+  FilePlus2,
   LogOut,
   MessageSquareDot,
   Paperclip,
@@ -26,6 +27,7 @@ import { type ChannelTarget, mayMoveIn, useChannelGestures } from "./channel-ges
 import { useNotifyEntries } from "./channel-notify.tsx";
 import { useAnnouncementEntries } from "./announcement-entries.tsx";
 import { useParts } from "../common/use-parts.ts";
+import { newNoteFor } from "../common/fresh-note.ts";
 
 interface PopoverProps extends Opened {
   readonly label: string;
@@ -48,7 +50,8 @@ function Entries({
   ...popover
 }: PopoverProps & { readonly channel: ChannelRow }): ReactNode {
   const space = useSpace();
-  const { go, show, setSide } = useWays();
+  const ways = useWays();
+  const { go, show, setSide } = ways;
   const conversation = useObservable(space.conversation);
   const { id, unread, pinned, archived } = channel;
   const { describe, pin, archive, bringBack, leave } = useChannelGestures(channel, isCurrent);
@@ -89,6 +92,13 @@ function Entries({
                 show({ kind: "stays", space: space.tag, channel: id }),
               ),
               ...announcements,
+              ...(conversation === undefined
+                ? []
+                : [
+                    entry("New note for these members", <FilePlus2 aria-hidden />, () =>
+                      newNoteFor(ways, space.tag),
+                    ),
+                  ]),
               ...(conversation?.kind === "private"
                 ? [
                     entry("Add members", <UserPlus aria-hidden />, () =>

@@ -12,6 +12,7 @@ import { Form } from "../../ui/form.tsx";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
 import { useAction } from "../../ui/use-action.ts";
 import { useBlocked } from "../common/moderating.tsx";
+import { counted, namesInWords } from "../../model/text/list-words.ts";
 
 interface Closes {
   readonly onClose: () => void;
@@ -27,6 +28,10 @@ export function ConverseDialog({
   const [chosen, setChosen] = useState<ReadonlySet<MemberId>>(new Set());
   const known = useObservable(space.conversations).find((row) => row.space === conversation);
   const removed = useMaybeObservable(known && app.space(known.space)?.removedMembers) ?? [];
+  const notes = useMaybeObservable(known && app.space(known.space)?.notes) ?? [];
+  const titles = notes.map(
+    ({ title, trashed }) => `“${title.trim() || "Untitled"}”${trashed ? " (in the trash)" : ""}`,
+  );
   const former = [...(known?.gone ?? []), ...removed.map(({ id }) => id)];
   const blocked = useBlocked(space);
   const isBlocked =
@@ -72,6 +77,12 @@ export function ConverseDialog({
           {former.some((id) => chosen.has(id)) &&
             " Former members rejoin when they next open an up-to-date Skein."}
         </p>
+        {notes.length > 0 && (
+          <p>
+            They will also see {counted(notes.length, "note")}, with history and comments:{" "}
+            <bdi>{namesInWords(titles, 20)}</bdi>.
+          </p>
+        )}
         {failed && (
           <p className="field-problem">That could not be saved on this device. Please try again.</p>
         )}
@@ -99,6 +110,9 @@ export function LeaveDialog({
     space.conversations.get().find((each) => each.space === conversation),
   );
   const name = row?.name ?? "this conversation";
+  const noteCount = (row?.parts ?? [{ space: conversation }]).flatMap(
+    (part) => app.space(part.space)?.notes.get() ?? [],
+  ).length;
   const awaited = awaitedWords(row ? [row] : [], useObservable(space.members));
   const { busy, failed, run } = useAction(async () => {
     for (const part of row?.parts ?? [{ space: conversation }]) await app.leave(part.space);
@@ -124,6 +138,7 @@ export function LeaveDialog({
             devices will be lost. A remaining member can add you again.
           </p>
         )}
+        {noteCount > 0 && <p>You will also lose its {counted(noteCount, "note")}.</p>}
         {awaited !== undefined && <p className="field-problem">{awaited}</p>}
         {failed && (
           <p className="field-problem">That could not be saved on this device. Please try again.</p>

@@ -39,6 +39,7 @@ import { mayEdit, useConversing } from "../common/writing.ts";
 import { useStrayKeys } from "./stray-keys.ts";
 import { WritingAbout } from "./writing-about.tsx";
 import { editableText } from "../../model/chat/member-mentions.ts";
+import { linkableNotes } from "../../runtime/api/audiences.ts";
 import "./composer.css";
 
 const ChosenList = later(async () => (await import("../files/chosen-list.tsx")).ChosenList);
@@ -72,7 +73,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const about = useObservable(channel.draftAbout);
   const { edit: edited, answers: answered } = draft;
   const isAbout = edited !== undefined || answered !== undefined;
-  const { notes, tree } = spaceOfNotes(app, space);
+  const { notes, tree } = linkableNotes(space, spaceOfNotes(app, space));
   const [before, setBefore] = useState<string>();
   // An edit that another tab has begun is here before its message is.
   if (before === undefined && edited && about)

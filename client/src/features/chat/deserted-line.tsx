@@ -14,6 +14,7 @@ export function DesertedLine({ channel }: { readonly channel: DocumentId }): Rea
   const members = useMaybeObservable(space.within && app.space(space.within)?.members) ?? [];
   const former = new Set(space.authors().map(({ id }) => id));
   const returning = members.filter(({ id, isMe }) => !isMe && former.has(id));
+  const hasNotes = parts.some((part) => part.space.notes.get().length > 0);
   const add = (): void => {
     const ids = returning.map(({ id }) => id);
     attempt(
@@ -27,7 +28,7 @@ export function DesertedLine({ channel }: { readonly channel: DocumentId }): Rea
         Everyone else has left this conversation.{" "}
         {returning.length === 0
           ? "You can continue it if they rejoin the space."
-          : "Anyone you add again sees its history."}
+          : `Anyone you add again sees its history${hasNotes ? " and all its notes" : ""}.`}
       </p>
       {returning.length > 0 && (
         <Button size="small" onPress={add}>

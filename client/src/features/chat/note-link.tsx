@@ -2,9 +2,7 @@
 import { FileText } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { pathOf } from "../../model/places/place.ts";
-import { useApp, useSpace } from "../common/app-context.ts";
-import { useObservable } from "../../ui/observable.ts";
-import { spaceOfNotes } from "../../runtime/api/note-links.ts";
+import { useLinkTarget } from "../common/use-link-target.ts";
 
 export interface NoteLinkProps {
   readonly note: DocumentId;
@@ -17,14 +15,14 @@ export interface NoteLinkProps {
 }
 
 export function NoteLink({ note, text, label, anchor, onFollow }: NoteLinkProps) {
-  const space = spaceOfNotes(useApp(), useSpace());
-  const row = useObservable(space.notes).find(({ id }) => id === note);
-  if (row === undefined) return <bdi>{label || text}</bdi>;
+  const target = useLinkTarget(note);
+  if (target === undefined) return <bdi>{label || text}</bdi>;
+  const { space, row } = target;
   return (
     <a
       className="note-link"
       onClick={onFollow}
-      href={`#${pathOf({ kind: "note", space: space.tag, note })}`}
+      href={`#${pathOf({ kind: "note", space, note: row.id })}`}
     >
       <FileText aria-hidden />
       <bdi>{label || row.title.trim() || "Untitled"}</bdi>

@@ -23,7 +23,8 @@ export type Overlay =
   /** The space itself. */
   | { readonly kind: "part" }
   | { readonly kind: "import" }
-  | { readonly kind: "activity" }
+  | { readonly kind: "activity"; readonly audience?: SpaceTag }
+  | { readonly kind: "share note"; readonly note: DocumentId }
   | { readonly kind: "save note"; readonly note: DocumentId; readonly isShown: boolean }
   /** `typed`: what is looked for already. */
   | { readonly kind: "find"; readonly typed?: string }
@@ -44,7 +45,11 @@ export type Overlay =
   | { readonly kind: "relay"; readonly space: SpaceTag; readonly relay?: string }
   | { readonly kind: "passphrase" }
   | { readonly kind: "new channel" }
-  | { readonly kind: "new folder"; readonly parent: DocumentId | undefined }
+  | {
+      readonly kind: "new folder";
+      readonly parent: DocumentId | undefined;
+      readonly audience?: SpaceTag;
+    }
   | { readonly kind: "move note"; readonly note: DocumentId }
   | { readonly kind: "note icon"; readonly note: DocumentId }
   /** Name and topic of a channel. `space`: that of the conversation, if it is one. */

@@ -2,19 +2,21 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { useObservable } from "../../ui/observable.ts";
+import { audienceWith } from "../../runtime/api/audiences.ts";
 
 export function useTitles(space: Space, other = "This space"): (document: DocumentId) => string {
   const channels = useObservable(space.channels);
-  const notes = useObservable(space.notes);
+  useObservable(space.notes);
   const conversations = useObservable(space.conversations);
   return (document) => {
     const conversation = conversations.find((each) => each.channel === document);
     if (conversation !== undefined) return conversation.name;
     const channel = channels.find(({ id }) => id === document);
     if (channel !== undefined) return `#${channel.name}`;
-    const commented = space.noteCommentedIn(document);
+    const holder = audienceWith(space, document)?.space ?? space;
+    const commented = holder.noteCommentedIn(document);
     if (commented !== undefined) return `Comments on ${commented.title || "Untitled"}`;
-    const note = notes.find(({ id }) => id === document);
+    const note = holder.notes.get().find(({ id }) => id === document);
     return note === undefined ? other : note.title || "Untitled";
   };
 }

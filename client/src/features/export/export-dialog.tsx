@@ -90,15 +90,16 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
           </output>
         ) : (
           <p>
-            Download {isConversation ? "this conversation" : "all notes and open channels"} as
-            Markdown, with attachments, and as JSON for other programs. The archive is not
+            Download{" "}
+            {isConversation ? "this conversation" : "the notes and channels that all members see"}{" "}
+            as Markdown, with attachments, and as JSON for other programs. The archive is not
             encrypted.
           </p>
         )}
         {state.kind === "done" && afterwards}
         {state.kind === "asking" && !isConversation && (
           <Switch isOn={withPrivate} onChange={setWithPrivate}>
-            Include my private channels and direct conversations
+            Include my private channels, direct conversations and private notes
           </Switch>
         )}
         {state.kind === "writing" && (

@@ -14,6 +14,7 @@ import { useObservable } from "../../ui/observable.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import { type SpaceFiles, type ListedFile, roomOf } from "../../runtime/api/files.ts";
 import { placeOfFile } from "./file-place.ts";
+import { hiddenSpacesOf } from "../../runtime/api/audiences.ts";
 import "./storage-dialog.css";
 
 /** The largest: who wants room begins there. */
@@ -30,8 +31,10 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
   const app = useApp();
   const space = useSpace();
   const name = useObservable(space.name);
-  const conversations = useObservable(space.conversations);
-  const tags = conversations.map((row) => row.space).join(" ");
+  useObservable(space.conversations);
+  const tags = hiddenSpacesOf(space)
+    .map((row) => row.space)
+    .join(" ");
   const lists = useMemo(() => {
     const within = tags.split(" ").flatMap((tag) => app.space(tag as SpaceTag) ?? []);
     return Promise.all([space, ...within].map(listOf));

@@ -3,7 +3,7 @@
  * messages that have the words.
  */
 import { tagOf } from "@skein/shared/space/catalog-view.ts";
-import { useId, useState, type ReactNode } from "react";
+import { useId, useMemo, useState, type ReactNode } from "react";
 import {
   type LucideIcon,
   Download,
@@ -42,6 +42,9 @@ import { ConversationIcon } from "../channels/channel-item.tsx";
 import { useNewNote } from "../notes/tree/new-note.ts";
 import { type Findable, foundApart } from "../../model/search/palette-search.ts";
 import { noteLabel } from "../../model/note/note-labels.ts";
+import { audienceWith, everyNote, noteAudiences } from "../../runtime/api/audiences.ts";
+import { useIsGuestSpace } from "../common/is-guest-space.ts";
+import { newNoteFor } from "../common/fresh-note.ts";
 import "./find-dialog.css";
 
 interface Row {
@@ -167,7 +170,6 @@ function intoView(option: HTMLElement | null): void {
 function useTextRows(answer: Answer | undefined): Row[] {
   const { go, setSide } = useWays();
   const space = useSpace();
-  const notes = useObservable(space.notes);
   const channels = useObservable(space.channels);
   const conversations = useObservable(space.conversations);
   const members = useObservable(space.members);
@@ -176,6 +178,7 @@ function useTextRows(answer: Answer | undefined): Row[] {
   const { words, found } = answer;
   return found.texts.flatMap((text): Row[] => {
     const { document, excerpt } = text;
+    const holder = audienceWith(space, document)?.space ?? space;
     const row = (id: string, where: string, who: string, atMs: number) => ({
       id: `text ${id}`,
       words: (
@@ -188,9 +191,9 @@ function useTextRows(answer: Answer | undefined): Row[] {
       ),
     });
     if (text.kind === "message") {
-      const note = space.noteCommentedIn(document);
+      const note = holder.noteCommentedIn(document);
       if (note !== undefined && !note.trashed) {
-        const where = `Comments on ${noteLabel(space.tree.get(), note.id)}`;
+        const where = `Comments on ${noteLabel(holder.tree.get(), note.id)}`;
         return [
           {
             ...row(`${document} ${text.message}`, where, text.authorName, text.atMs),
@@ -198,7 +201,7 @@ function useTextRows(answer: Answer | undefined): Row[] {
             icon: <MessageSquare aria-hidden />,
             run: () => {
               threadInList.set({ note: note.id, name: text.message });
-              go({ kind: "note", space: space.tag, note: note.id });
+              go({ kind: "note", space: holder.tag, note: note.id });
               setSide({ kind: "comments", note: note.id });
             },
           },
@@ -221,24 +224,26 @@ function useTextRows(answer: Answer | undefined): Row[] {
         },
       ];
     }
-    const note = notes.find(({ id, trashed }) => id === document && !trashed);
+    const note = holder.notes.get().find(({ id, trashed }) => id === document && !trashed);
     if (note === undefined) return [];
     const author = members.find(({ id }) => id === note.createdBy)?.name ?? "";
     return [
       {
-        ...row(document, noteLabel(space.tree.get(), note.id), author, note.createdMs),
+        ...row(document, noteLabel(holder.tree.get(), note.id), author, note.createdMs),
         kind: "In a note",
         icon: <FileText aria-hidden />,
-        run: () => go({ kind: "note", space: space.tag, note: document }),
+        run: () => go({ kind: "note", space: holder.tag, note: document }),
       },
     ];
   });
 }
 
 function useEntries(): Entry[] {
-  const { app, go, show, setSide } = useWays();
+  const ways = useWays();
+  const { app, go, show, setSide } = ways;
   const space = useSpace();
-  const notes = useObservable(space.notes);
+  const audiences = useObservable(noteAudiences(space));
+  useObservable(useMemo(() => everyNote(space), [space]));
   const channels = useObservable(space.channels);
   const conversations = useObservable(space.conversations);
   const members = useObservable(space.members);
@@ -247,6 +252,7 @@ function useEntries(): Entry[] {
   const network = useObservable(app.network);
   const { make } = useNewNote();
   const mayWrite = useMayWrite();
+  const isGuest = useIsGuestSpace();
   const role = useObservable(space.myRole);
   const offline = network.kind === "off";
   const command = (
@@ -263,15 +269,18 @@ function useEntries(): Entry[] {
     run: typeof action === "function" ? action : () => show(action),
   });
   return [
-    ...notes
-      .filter(({ trashed }) => !trashed)
-      .map(({ id, tags }): Entry => ({
-        ...{ id, tags },
-        label: noteLabel(space.tree.get(), id),
-        kind: "Note",
-        icon: <FileText aria-hidden />,
-        run: () => go({ kind: "note", space: space.tag, note: id }),
-      })),
+    ...audiences.flatMap(({ kind, name, space: holder }) =>
+      holder.notes
+        .get()
+        .filter(({ trashed }) => !trashed)
+        .map(({ id, tags }): Entry => ({
+          ...{ id, tags },
+          label: noteLabel(holder.tree.get(), id),
+          kind: kind === "space" ? "Note" : `Note · ${name}`,
+          icon: <FileText aria-hidden />,
+          run: () => go({ kind: "note", space: holder.tag, note: id }),
+        })),
+    ),
     ...channels.map(({ id, name, topic = "", archived }): Entry => ({
       id,
       label: name,
@@ -318,7 +327,7 @@ function useEntries(): Entry[] {
       () => go({ kind: "space", space: space.tag, list: "tasks" }),
       "todo due assigned",
     ),
-    ...(mayWrite
+    ...(mayWrite && !isGuest
       ? [
           command("New note", Plus, make, "create write"),
           command("New folder", Plus, { kind: "new folder", parent: undefined }, "create notes"),
@@ -338,12 +347,22 @@ function useEntries(): Entry[] {
       { kind: "activity" },
       "what was changed history undo restore moved renamed",
     ),
-    command(
-      "New conversation",
-      Plus,
-      { kind: "converse", conversation: undefined },
-      "direct private message talk",
-    ),
+    ...(isGuest
+      ? []
+      : [
+          command(
+            "New private note",
+            Lock,
+            () => newNoteFor(ways, space.tag, "me"),
+            "only me draft",
+          ),
+          command(
+            "New conversation",
+            Plus,
+            { kind: "converse", conversation: undefined },
+            "direct private message talk",
+          ),
+        ]),
     command("New space", Plus, { kind: "new space" }, "create group"),
     command("Join with a link", UserPlus, { kind: "join", link: undefined }),
     command(

@@ -7,6 +7,7 @@ import { marked } from "../../model/text/words.ts";
 import { useSpace } from "../common/app-context.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { namesInWords } from "../../model/text/list-words.ts";
+import { noteAudiences } from "../../runtime/api/audiences.ts";
 
 /** Whoever types fast is asked for once. */
 const askAfterMs = 60;
@@ -48,7 +49,10 @@ const namesIn = (space: Space): Names => ({
   documents: [
     ...space.channels.get(),
     ...space.conversations.get().map(({ channel, name }) => ({ id: channel, name })),
-    ...space.notes.get().map(({ id, title, tags }) => ({ id, name: title, tags })),
+    ...noteAudiences(space)
+      .get()
+      .flatMap((one) => one.space.notes.get())
+      .map(({ id, title, tags }) => ({ id, name: title, tags })),
   ],
 });
 

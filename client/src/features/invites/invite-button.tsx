@@ -5,12 +5,15 @@ import { Button } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { useMembers } from "../common/members.ts";
+import { useIsGuestSpace } from "../common/is-guest-space.ts";
 
 export function InviteButton() {
   const { show } = useWays();
   const members = useMembers();
   const { invitableRole } = useObservable(useSpace().ownership);
-  if (!useMayWrite() || invitableRole === undefined) return null;
+  const { within } = useSpace();
+  const isGuest = useIsGuestSpace();
+  if (!useMayWrite() || within !== undefined || isGuest || invitableRole === undefined) return null;
   const alone = members.length <= 1;
   return (
     <Button

@@ -1,19 +1,21 @@
 /** Other notes that speak of this one: with a link, or only by its name, which can become one. */
-import { useCallback, useState } from "react";
+import { type ReactNode, useCallback, useState } from "react";
 import { FileText, Link2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteMention, NoteMentions } from "../../runtime/api/notes.ts";
 import { naming } from "../../model/text/words.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { SpaceContext, useSpace, useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { tell } from "../../ui/notices.tsx";
-import { useLate, useObservable } from "../../ui/observable.ts";
+import { useLate, useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import { PanelHead } from "../common/panel-head.tsx";
 import { noteLabel } from "../../model/note/note-labels.ts";
+import { noteAudiences } from "../../runtime/api/audiences.ts";
+import { spaceOfNotes } from "../../runtime/api/note-links.ts";
 import "./mentions-panel.css";
 
 const close = (mentions: NoteMentions) => mentions.close();
@@ -22,14 +24,53 @@ export function MentionsPanel({ note }: { readonly note: DocumentId }) {
   const space = useSpace();
   const open = useCallback(() => space.openMentions(note), [space, note]);
   const mentions = useOpen(open, close);
+  const others = useObservable(noteAudiences(spaceOfNotes(useWays().app, space))).filter(
+    (audience) => audience.space !== space,
+  );
   return (
     <>
       <PanelHead title="Links to this note" />
       <div className="panel-body">
         {mentions.kind === "failed" && <Failed />}
-        {mentions.kind === "open" && <Found note={note} mentions={mentions.value} />}
+        {mentions.kind === "open" && (
+          <Found note={note} mentions={mentions.value} hasOthers={others.length > 0} />
+        )}
+        {others.map((audience) => (
+          <SpaceContext key={audience.space.tag} value={audience.space}>
+            <FromAudience note={note} name={audience.name} />
+          </SpaceContext>
+        ))}
       </div>
     </>
+  );
+}
+
+/** Found in this device's index of that audience, so nobody outside it sees them. */
+function FromAudience({
+  note,
+  name,
+}: {
+  readonly note: DocumentId;
+  readonly name: string;
+}): ReactNode {
+  const space = useSpace();
+  const tree = useObservable(space.tree);
+  const opening = useOpen(
+    useCallback(() => space.openMentions(note), [space, note]),
+    close,
+  );
+  const answer = useMaybeObservable(opening.kind === "open" ? opening.value.mentions : undefined);
+  const linked = (answer?.kind === "found" ? answer.found.linked : [])
+    .filter((mention) => tree.get(mention.note) && !tree.is("trashed", mention.note))
+    .map((mention) => ({ ...mention, name: noteLabel(tree, mention.note) }));
+  if (linked.length === 0) return null;
+  return (
+    <section className="panel-section">
+      <h3 className="panel-heading">
+        <bdi>{name}</bdi>
+      </h3>
+      <List mentions={linked} title="" label={`Links from ${name}`} />
+    </section>
   );
 }
 
@@ -40,12 +81,13 @@ const Failed = () => (
 interface FoundProps {
   readonly note: DocumentId;
   readonly mentions: NoteMentions;
+  readonly hasOthers: boolean;
 }
 
 /** With the label of the note that it is in. */
 type Shown = NoteMention & { readonly name: string };
 
-function Found({ note, mentions }: FoundProps) {
+function Found({ note, mentions, hasOthers }: FoundProps) {
   const answer = useObservable(mentions.mentions);
   const rows = useObservable(useSpace().notes);
   const tree = useObservable(useSpace().tree);
@@ -71,8 +113,8 @@ function Found({ note, mentions }: FoundProps) {
     <>
       {linked.length === 0 ? (
         <p className="panel-quiet">
-          No other note links to this one{isReading ? " so far" : ""}. Type [[ in a note to link to
-          another.
+          No other note {hasOthers && "with the same audience "}links to this one
+          {isReading ? " so far" : ""}. Type [[ in a note to link to another.
         </p>
       ) : (
         <List mentions={linked} title={title} made={made} label="Notes that link here" />

@@ -42,10 +42,14 @@ import { until } from "../../platform/observable.ts";
 import { publishingWords, trashedWords } from "./publish-words.ts";
 import { authorsShownIn, justRead, readOnlyHere } from "./reading.ts";
 import { Title, unsavedTitle } from "./note-title.tsx";
+import { useIsGuestSpace } from "../common/is-guest-space.ts";
 import "./note-view.css";
 import "./print.css";
 
 const NoteTags = later(async () => (await import("./note-tags.tsx")).NoteTags);
+const loadSharing = () => import("./sharing/sharing-status.tsx");
+const AudienceButton = later(async () => (await loadSharing()).AudienceButton);
+const MoveNews = later(async () => (await loadSharing()).MoveNews);
 const EditorView = later(async () => (await import("./editor/editor-view.tsx")).EditorView);
 
 export function NoteView({ id }: { readonly id: DocumentId }) {
@@ -146,6 +150,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
   const { go, show, side, setSide } = useWays();
   const phone = usePhone();
   const mayWrite = useMayWrite();
+  const isGuest = useIsGuestSpace();
   const members = useMembers();
   const here = members.filter(
     ({ where, isMe, presence }) => where === id && !isMe && presence !== "offline",
@@ -192,7 +197,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
         isDangerous: true,
         onAction: () => {
           attempt(space.trashNote(id, true), trashFailed);
-          go({ kind: "space", space: space.tag, list: "notes" });
+          go({ kind: "space", space: space.within ?? space.tag, list: "notes" });
           tell(trashedWords(`“${name}”`, row?.published), {
             label: "Undo",
             run: () => attempt(space.trashNote(id, false), trashFailed),
@@ -203,11 +208,11 @@ function NoteBar({ id, row, note }: NoteBarProps) {
   ];
   return (
     <header className="bar">
-      {phone && (
+      {phone && !isGuest && (
         <BareButton
           className="icon-button bar-back"
           aria-label="Back to notes"
-          onPress={() => go({ kind: "space", space: space.tag, list: "notes" })}
+          onPress={() => go({ kind: "space", space: space.within ?? space.tag, list: "notes" })}
         >
           <ChevronLeft aria-hidden />
         </BareButton>
@@ -217,6 +222,11 @@ function NoteBar({ id, row, note }: NoteBarProps) {
       <span className="bar-space" />
       {isJustRead && mayWrite && <WriteAgain note={id} />}
       {row?.published !== undefined && <OpenToOthers note={id} published={row.published} />}
+      {note !== undefined && (
+        <Meanwhile>
+          <AudienceButton note={id} />
+        </Meanwhile>
+      )}
       {here.length > 0 && (
         <span className="note-here">
           <span className="visually-hidden">
@@ -280,7 +290,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
               onAction: () => show({ kind: "save note", note: id, isShown: true }),
             },
           ],
-          ...(mayWrite ? changes : []),
+          ...(mayWrite && !isGuest ? changes : []),
         ]}
       >
         <BareButton className="icon-button" aria-label="Note options">
@@ -373,9 +383,12 @@ function Opened({ note, row, me }: OpenedProps) {
   const focusTitle = useRef<() => void>(undefined);
   /** Enter was pressed in the title before the editor was there. */
   const wantsText = useRef(false);
+  const isGuest = useIsGuestSpace();
   const trashed = row?.trashed === true;
   const isJustRead = useObservable(justRead).has(note.id);
-  const readOnly = newer || strange || trashed || !mayWrite || isJustRead;
+  // A host edits the original, which overwrites the guests' copy.
+  const isHost = isGuest && space.within !== undefined;
+  const readOnly = isHost || newer || strange || trashed || !mayWrite || isJustRead;
   const onStranger = useCallback(() => setStrange(true), []);
   const onReady = useCallback((focus: () => void) => {
     focusText.current = focus;
@@ -406,6 +419,9 @@ function Opened({ note, row, me }: OpenedProps) {
           lost.
         </p>
       )}
+      <Meanwhile>
+        <MoveNews note={note.id} />
+      </Meanwhile>
       <Away note={note} />
       {trouble !== undefined && (
         <p className="note-news note-news-serious" role="alert">
@@ -419,7 +435,7 @@ function Opened({ note, row, me }: OpenedProps) {
         onReady={onTitle}
         note={note.id}
         title={row?.title ?? ""}
-        readOnly={readOnly}
+        readOnly={readOnly || isGuest}
         onEnter={() => {
           if (focusText.current === undefined) wantsText.current = true;
           else focusText.current();
@@ -429,7 +445,7 @@ function Opened({ note, row, me }: OpenedProps) {
         }}
       />
       <Meanwhile fallback={<Skeleton />}>
-        <NoteTags note={note.id} readOnly={readOnly} />
+        <NoteTags note={note.id} readOnly={readOnly || isGuest} />
         <EditorView
           key={note.id}
           note={note}

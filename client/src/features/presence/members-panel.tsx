@@ -21,6 +21,7 @@ import { PanelHead } from "../common/panel-head.tsx";
 import { BlockedMembers } from "./blocking.tsx";
 import { ExcludedDevices } from "./excluded-devices.tsx";
 import { useBlocked } from "../common/moderating.tsx";
+import { useIsGuestSpace } from "../common/is-guest-space.ts";
 import "./members-panel.css";
 
 const Askers = later(async () => (await import("./askers.tsx")).Askers);
@@ -35,6 +36,7 @@ export function MembersPanel() {
   const conversation = useObservable(space.conversation);
   const { primary } = useObservable(space.ownership);
   const askers = useObservable(space.askers);
+  const isGuest = useIsGuestSpace();
   const nowMs = useNow(15_000);
   const whereWords = ({ where, isMe, presence }: MemberRow): string | undefined => {
     if (where === undefined || isMe || presence === "offline") return undefined;
@@ -96,7 +98,7 @@ export function MembersPanel() {
             <ul className="stack">{programs.map(row)}</ul>
           </section>
         )}
-        {conversation === undefined && <PrimaryOwner />}
+        {space.within === undefined && !isGuest && <PrimaryOwner />}
         {role === "owner" && conversation === undefined && <RemovedMembers />}
         <ExcludedDevices />
         <BlockedMembers />
@@ -149,7 +151,7 @@ function TalkButton({ member: { id, name } }: { readonly member: MemberRow }) {
   const space = useSpace();
   const isRemoved = useMaybeObservable(app.space(space.within ?? space.tag)?.isRemoved);
   const isBlocked = useBlocked(space).has(id);
-  if (isRemoved === true || isBlocked) return null;
+  if (useIsGuestSpace() || isRemoved === true || isBlocked) return null;
   const talk = async () => {
     const others = [id];
     const tag = await app.converse(space.within ?? space.tag, { kind: "direct", others });

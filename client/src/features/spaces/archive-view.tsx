@@ -19,7 +19,8 @@ import "../notes/tree/trash-view.css";
 const notesAtOnce = 200;
 
 export function ArchiveView() {
-  const channels = useObservable(useSpace().channels).filter(isAway);
+  const { within } = useSpace();
+  const channels = useObservable(useSpace().channels).filter((row) => !within && isAway(row));
   const notes = rowsAway(useObservable(useSpace().tree), "archived");
   const [countMax, setCountMax] = useState(notesAtOnce);
   const conversations = useObservable(useSpace().conversations).filter(

@@ -9,6 +9,7 @@ import { useObservable } from "../../ui/observable.ts";
 import { awaitedWords } from "../channels/awaited-words.ts";
 import { unsendable } from "./unsendable.ts";
 import { FormError } from "../../ui/form.tsx";
+import { noteAudiences } from "../../runtime/api/audiences.ts";
 import "./leave-space.css";
 
 export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) {
@@ -19,6 +20,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   const members = useObservable(space.members);
   const role = useObservable(space.myRole);
   const awaited = awaitedWords(useObservable(space.conversations), members);
+  const hasPrivate = useObservable(noteAudiences(space)).length > 1;
   const ending = useObservable(space.ending);
   const { mayOnlyRead } = useObservable(space.sync);
   const isReader = role === "reader" || mayOnlyRead;
@@ -90,6 +92,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
               {others.length === 0
                 ? "You are the only member, so no one will be able to open this space again. It will be deleted from all your devices. The relay keeps only unreadable encrypted data."
                 : "The space and its private conversations will be deleted from all your devices. Others will see that you left and keep what you wrote. Changes the relay rejects and unsent changes on your other devices will be lost. You will need an invite to rejoin."}
+              {hasPrivate && " Your private notes will be deleted too."}
               {others.length > 0 &&
                 isLastOwner &&
                 !mustHandOver &&
@@ -112,10 +115,10 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
             <div>
               <h3>Delete for everybody</h3>
               <p className="parting-words">
-                Members are notified now, and their devices delete the space in seven days. Until
-                then, any owner can cancel and members can export it. The relay deletes its
-                encrypted copy a few weeks later. This cannot delete copies people made, or data on
-                devices that stay offline for more than five weeks.
+                Members are notified now, and their devices delete the space in seven days, with
+                everyone’s private notes. Until then, any owner can cancel and members can export
+                it. The relay deletes its encrypted copy a few weeks later. This cannot delete
+                copies people made, or data on devices that stay offline for more than five weeks.
               </p>
             </div>
             <Button look="danger" isDisabled={busy !== undefined} onPress={end}>

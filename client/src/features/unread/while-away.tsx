@@ -25,6 +25,7 @@ type Place = Pick<ChannelNews, "channel" | "conversation" | "note">;
 
 export function WhileAway() {
   const space = useSpace();
+  const { app } = useWays();
   const news = useObservable(space.news);
   const channels = useObservable(space.channels);
   const members = useObservable(space.members);
@@ -36,7 +37,7 @@ export function WhileAway() {
   const channelName = (place: Place) => {
     const { channel, conversation, note } = place;
     if (note !== undefined)
-      return `comments on ${space.noteCommentedIn(channel)?.title || "Untitled"}`;
+      return `comments on ${(app.space(conversation ?? space.tag) ?? space).noteCommentedIn(channel)?.title || "Untitled"}`;
     return conversation === undefined
       ? `#${channels.find(({ id }) => id === channel)?.name ?? ""}`
       : (conversationOf(place)?.name ?? "");
@@ -61,8 +62,8 @@ export function WhileAway() {
               >
                 <span className="text-aside">
                   <bdi className="away-name">{memberName(author)}</bdi>{" "}
-                  <bdi>{whereWords(channelName(of), conversationOf(of))}</bdi>,{" "}
-                  {agoWords(atMs, nowMs)}
+                  <bdi>{whereWords(channelName(of), of.note ? undefined : conversationOf(of))}</bdi>
+                  , {agoWords(atMs, nowMs)}
                 </span>
                 <bdi className="away-excerpt">{excerpt}</bdi>
               </Line>
@@ -130,7 +131,7 @@ function Line({ sign, of, message, children }: LineProps) {
         onPress={() => {
           if (note !== undefined) {
             threadInList.set(message === undefined ? undefined : { note, name: message });
-            go({ kind: "note", space: space.tag, note });
+            go({ kind: "note", space: conversation ?? space.tag, note });
             return setSide({ kind: "comments", note });
           }
           if (message !== undefined) soughtMessage.set({ channel, message });

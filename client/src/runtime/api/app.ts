@@ -3,7 +3,7 @@
  * folder have its spaces and what is in them. Views hold no other state of the world; everything behind these pages
  * runs and is tested without React. Words shown to people belong to the views: here are facts only.
  */
-import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { DeviceId, DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { NewConversation, SavedList } from "./chat.ts";
 import type { AskedRow, InvitePreview, InviteRefusal } from "./invites.ts";
@@ -23,6 +23,7 @@ import type {
 import type { WorkJournal } from "./work.ts";
 import type { MessagePlace } from "../../model/settings/bookmarks.ts";
 import type { Revocations } from "./revocation.ts";
+import type { NoteSharing } from "./note-sharing.ts";
 
 /** The tab's whole app. Made once, before the first paint, from what IndexedDB holds. */
 export interface App {
@@ -89,6 +90,8 @@ export interface App {
   converse(within: SpaceTag, conversation: NewConversation): Promise<SpaceTag>;
   /** The hidden space for this user's private notes in a space. Created on first use, also offline. */
   onlyMe?(within: SpaceTag): Promise<SpaceTag>;
+  /** @param space the audience that holds the note. */
+  openSharing?(space: SpaceTag, note: DocumentId): Promise<NoteSharing>;
   /**
    * A space with its conversations, or one conversation, on all devices of this person. What this device holds of it
    * is taken away as soon as the others can know.

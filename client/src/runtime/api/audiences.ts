@@ -1,6 +1,10 @@
 /** Who can read a note. Each audience is a space with its own keys, catalog and search index. */
-import { Cell, type Observable } from "../../platform/observable.ts";
+import { Cell, derived, each, type Observable } from "../../platform/observable.ts";
 import type { Space } from "./space.ts";
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { NoteTree } from "@skein/shared/space/note-tree.ts";
+import { lineageOf } from "../../model/note/derived-ids.ts";
+import type { NoteRow } from "./notes.ts";
 
 export interface NoteAudience {
   /** The whole space, only this user, a private channel, or a direct conversation. */
@@ -18,3 +22,55 @@ const none = new Cell<readonly NoteAudience[]>([]);
  */
 export const noteAudiences = (space: Space): Observable<readonly NoteAudience[]> =>
   space.audiences ?? none;
+
+/** The audience that has this note or folder, or whose note has this channel of comments. */
+export const audienceWith = (space: Space, id: DocumentId): NoteAudience | undefined => {
+  const all = noteAudiences(space).get();
+  return (
+    all.find((one) => one.space.tree.get().get(id)) ??
+    all.find((one) => one.space.noteCommentedIn(id))
+  );
+};
+
+/** The user's conversations and private notes. */
+export const hiddenSpacesOf = (
+  space: Space,
+): readonly { readonly space: SpaceTag; readonly name: string }[] => [
+  ...space.conversations.get(),
+  ...noteAudiences(space)
+    .get()
+    .flatMap((one) => (one.kind === "me" ? [{ ...one, space: one.space.tag }] : [])),
+];
+
+/** Where a link leads for this user. A note that has moved is found in its new audience. */
+export function linkTarget(
+  space: Space,
+  id: DocumentId,
+): { readonly space: SpaceTag; readonly row: NoteRow } | undefined {
+  const lineage = lineageOf(id);
+  const spaces = space.audiences?.get().map((one) => one.space) ?? [space];
+  const found = spaces.flatMap(({ tag, notes }) =>
+    notes
+      .get()
+      .filter((row) => row.id.startsWith(lineage))
+      .map((row) => ({ space: tag, row })),
+  );
+  const exact = found.find(({ row }) => row.id === id);
+  return exact?.row.trashed === false ? exact : (found.find(({ row }) => !row.trashed) ?? exact);
+}
+
+/** Changes with the notes of any audience. */
+export const everyNote = (space: Space): Observable<unknown> =>
+  space.audiences === undefined ? space.notes : each(space.audiences, (one) => one.space.notes);
+
+/** The notes whose titles may be written in a space: its own, and those of the space around it. */
+export function linkableNotes(space: Space, outer: Space): Pick<Space, "notes" | "tree"> {
+  if (space === outer || space.guestNote?.get() !== undefined) return space;
+  return {
+    notes: derived([space.notes, outer.notes], (own, rest) => [...own, ...rest]),
+    tree: derived(
+      [space.tree, outer.tree],
+      (own, rest) => new NoteTree([...own.notes, ...rest.notes]),
+    ),
+  };
+}

@@ -7,13 +7,14 @@ import type { App } from "./app.ts";
 import type { Space } from "./space.ts";
 import { type Exported, type ExportOptions, ExportRefused, type ExportTarget } from "./transfer.ts";
 import type { ConversationRow } from "./chat.ts";
+import { hiddenSpacesOf } from "./audiences.ts";
 
 export interface ExportedWithPrivate extends Exported {
   /** The names of conversations that have not finished syncing, and were left out. */
   readonly skipped?: readonly string[];
 }
 
-/** The space, and the conversations that this member has in it. */
+/** The space, and the conversations and private notes that this member has in it. */
 export async function exportWithPrivate(
   app: App,
   space: Space,
@@ -25,13 +26,7 @@ export async function exportWithPrivate(
   if (space.tree.get().notes.every(({ kind }) => kind === "folder"))
     await target.write("notes/.keep", "");
   await until(app.isWhole, () => app.isWhole.get());
-  const rest = await exportEach(
-    app,
-    space.conversations.get(),
-    `${privateFolder}/`,
-    target,
-    options,
-  );
+  const rest = await exportEach(app, hiddenSpacesOf(space), `${privateFolder}/`, target, options);
   return {
     ...rest,
     name: own.name,

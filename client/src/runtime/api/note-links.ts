@@ -12,7 +12,7 @@ import { notesIn } from "../../model/chat/markdown.ts";
 import { folderPath, labelSuffix } from "../../model/note/note-labels.ts";
 import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 
-/** Conversations have none of their own: those of the space that they belong to are meant. */
+/** The space itself, or the one that a conversation belongs to. */
 export const spaceOfNotes = (app: App, space: Space): Space =>
   (space.within && app.space(space.within)) ?? space;
 
@@ -110,7 +110,10 @@ export const movedNotes = (text: string, ids: ReadonlyMap<string, DocumentId>): 
   );
 
 /** Of an address that was copied from the app: the note of this space that it leads to. */
-export function noteAt(href: string, { tag }: Space): DocumentId | undefined {
+export function noteAt(href: string, { tag, audiences }: Space): DocumentId | undefined {
   const place = placeOf(parseUrl(href)?.hash.slice(1) ?? "");
-  return place.kind === "note" && place.space === tag ? place.note : undefined;
+  return place.kind === "note" &&
+    (place.space === tag || audiences?.get().some(({ space }) => space.tag === place.space))
+    ? place.note
+    : undefined;
 }

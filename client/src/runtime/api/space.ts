@@ -68,6 +68,8 @@ export interface Space {
   readonly conversations: Observable<readonly ConversationRow[]>;
   /** See `noteAudiences`. */
   readonly audiences?: Observable<readonly NoteAudience[]>;
+  /** Set in the space behind a guest link, which holds only this note. */
+  readonly guestNote?: Observable<DocumentId | undefined>;
   readonly requests?: ConversationRequests;
   /** Of a conversation, which is a space of its own: where people find it. */
   readonly within: SpaceTag | undefined;

@@ -1,6 +1,6 @@
 /** Implements the `App` interface by forwarding each member to the service that provides it. */
 import type { Kv } from "@skein/shared/device/kv.ts";
-import type { SpaceTag } from "@skein/shared/id/id.ts";
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import {
   type Cell,
   derived,
@@ -53,6 +53,7 @@ import type { LiveSpace } from "./space.ts";
 import { type WorkReport, workReportOf } from "../core/pending-work.ts";
 import { bookmarksIn, type MessagePlace } from "../../model/settings/bookmarks.ts";
 import type { Admit } from "../spaces/space-entry.ts";
+import type { NoteSharing } from "../api/note-sharing.ts";
 
 const writtenWithinMs = 3_000;
 
@@ -271,8 +272,14 @@ export class LiveApp implements App {
     return (await import("../conversations/only-me.ts")).onlyMe(this.#services.held, within);
   }
 
+  async openSharing(space: SpaceTag, note: DocumentId): Promise<NoteSharing> {
+    const { LiveNoteSharing } = await import("../audiences/note-sharing.ts");
+    return LiveNoteSharing.open(this.#services.held, space, note);
+  }
+
   async leave(space: SpaceTag): Promise<void> {
     await this.space(space)?.prepareToLeave();
+    await (await import("./leader.ts")).dismissGuestsOf(this.#services.held, space);
     return this.#services.held.part(space, "leave");
   }
 

@@ -20,6 +20,8 @@ export type { SpaceAwareness } from "../core/leader-link.ts";
 
 // Loaded together with the leader, so that it sees the first message that is sent.
 export { LeaderPush } from "../push/leader-push.ts";
+export { LeaderCopies } from "../audiences/leader-copies.ts";
+export { dismissGuestsOf } from "../audiences/guest-links.ts";
 // Every tab loads this file after the first paint.
 export { IdleConversations } from "../conversations/idle-conversations.ts";
 

@@ -68,7 +68,8 @@ import type { Moderation } from "../api/moderation.ts";
 import type { ConversationRequests } from "../api/conversations.ts";
 import { conversationRequests } from "../conversations/requests.ts";
 import type { NoteAudience } from "../api/audiences.ts";
-import { audiencesOf } from "../conversations/note-audiences.ts";
+import type { OpenNotes } from "../notes/open-notes.ts";
+import { audiencesOf, guestNoteOf } from "../conversations/note-audiences.ts";
 
 export class LiveSpace implements Space {
   readonly tag: SpaceTag;
@@ -90,6 +91,8 @@ export class LiveSpace implements Space {
   readonly within: SpaceTag | undefined;
   readonly inner: Conversations;
   readonly audiences: Observable<readonly NoteAudience[]>;
+  readonly guestNote: Observable<DocumentId | undefined>;
+  readonly openNotes: OpenNotes;
   readonly requests: ConversationRequests;
   readonly removals: Removals;
   readonly members: Observable<readonly MemberRow[]>;
@@ -160,6 +163,8 @@ export class LiveSpace implements Space {
     this.comparison = services.network.comparison;
     this.ending = services.ending.state;
     this.audiences = audiencesOf(this, this.inner.all);
+    this.guestNote = guestNoteOf(this);
+    this.openNotes = services.notes;
     this.requests = conversationRequests(core);
     this.noteTimes = noteTimes(core);
     this.news = this.inner.news(services.channels.news);
@@ -387,7 +392,10 @@ export class LiveSpace implements Space {
   search(query: TextQuery): Promise<FoundTexts | undefined> {
     const without = this.#services.commented.trashed(this.catalog.deleted.get());
     const own = this.#services.link.search(this.tag, { ...query, without });
-    return this.inner.search(own, (space) => this.#services.link.search(space, query));
+    return this.inner.search(
+      own,
+      (space, open) => open?.search(query) ?? this.#services.link.search(space, query),
+    );
   }
 
   // Files, import and export

@@ -5,7 +5,7 @@ import type { DeviceSettingsRecord } from "../core/device-settings.ts";
 import type { Device } from "../core/device.ts";
 import type { HeldSpaces } from "./held-spaces.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
-import type { Leader, LeaderPush } from "./leader.ts";
+import type { Leader, LeaderCopies, LeaderPush } from "./leader.ts";
 import { Leadership } from "../core/leadership.ts";
 import type { Notifier } from "../unread/notifier.ts";
 import { deviceKey, quietKey } from "../../model/settings/notify-settings.ts";
@@ -36,6 +36,7 @@ export class TabRole {
   #leader: Leader | undefined;
   #notifier: Notifier | undefined;
   #push: LeaderPush | undefined;
+  #copies: LeaderCopies | undefined;
   #epoch: number | undefined;
   #stopWatching: (() => void) | undefined;
   #closed = false;
@@ -110,7 +111,7 @@ export class TabRole {
 
   async #beginToLead(epoch: number, durable: boolean): Promise<void> {
     const { link, attention, offline, relayOnly, person } = this.#options;
-    const { Leader: LeadingTab, LeaderPush: Push } = await loadLeader();
+    const { Leader: LeadingTab, LeaderPush: Push, LeaderCopies: Copies } = await loadLeader();
     // Another tab may have changed them before this one listened, or died before it could tell.
     const settings = await this.#options.settings.read();
     if (this.#epoch !== epoch || this.#closed) return;
@@ -148,6 +149,7 @@ export class TabRole {
       status: link.status,
       publish: (space, register) => this.#leader?.setPush(space, register),
     });
+    this.#copies = new Copies(this.#device, this.#spaces, link.status);
     this.#notify(epoch, this.#leader.onlookers);
   }
 
@@ -180,6 +182,8 @@ export class TabRole {
   #follow(): void {
     this.#epoch = undefined;
     this.#spaces.lead(undefined);
+    this.#copies?.close();
+    this.#copies = undefined;
     this.#push?.close();
     this.#push = undefined;
     this.#notifier?.close();

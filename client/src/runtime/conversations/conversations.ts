@@ -164,7 +164,12 @@ export class Conversations {
         ...idle.flatMap((its) => its.news.map((one) => ({ ...one, conversation: its.row.space }))),
         ...inner
           .flat()
-          .filter(({ conversation }) => rows.some(({ space }) => space === conversation)),
+          .filter(
+            ({ conversation, note }) =>
+              rows.some(({ space }) => space === conversation) ||
+              (note !== undefined &&
+                this.#all.get().some(({ tag, core }) => tag === conversation && hostsGuests(core))),
+          ),
       ],
       sameValue,
     );
@@ -186,10 +191,19 @@ export class Conversations {
 
   async search(
     own: Promise<FoundTexts | undefined>,
-    find: (space: SpaceTag) => Promise<FoundTexts | undefined>,
+    find: (space: SpaceTag, open?: OpenSpace) => Promise<FoundTexts | undefined>,
   ): Promise<FoundTexts | undefined> {
     const rows = this.rows.get();
-    const inner = rows.map(({ space }) => find(space));
+    const open = this.#all.get();
+    const inner = [
+      ...rows.map(({ space }) =>
+        find(
+          space,
+          open.find(({ tag }) => tag === space),
+        ),
+      ),
+      ...open.filter(({ core }) => isOnlyMe(core)).map((space) => find(space.tag, space)),
+    ];
     const [first, ...found] = await Promise.all([own, ...inner]);
     if (first === undefined || found.length === 0) return first;
     const all = [first, ...found.filter((one) => one !== undefined)];

@@ -1,6 +1,7 @@
 /** Who is not in a space any more has no part in its conversations, but for those with one other person. */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { hostsGuests } from "../core/hidden-spaces.ts";
 
 /** Who leaves a space leaves its conversations by themselves, once their files have gone out there. */
 const leavesWithinMs = 10 * 60_000;
@@ -22,7 +23,8 @@ export class GoneOutside {
   due(nowMs: number): readonly MemberId[] {
     const { membership, record, me } = this.#conversation;
     const outside = this.#space?.membership.get().members;
-    if (outside === undefined) return [];
+    // A former member can be a guest like anyone else.
+    if (outside === undefined || hostsGuests(this.#conversation)) return [];
     const here = [...membership.get().members.values()].filter(({ hasLeft }) => !hasLeft);
     const isOfTwo = record.get().kind === "direct" && here.length < 3;
     const gone = here

@@ -32,6 +32,7 @@ import { pendingReadmissions, readmissionId } from "./readmissions.ts";
 import { WaitingOffers } from "./waiting-offers.ts";
 import { loggedEpochs } from "../devices/personal-keys.ts";
 import { outdatedDevices } from "../core/features.ts";
+import { hostsGuests } from "../core/hidden-spaces.ts";
 
 export interface HandingOverHost {
   readonly device: Device;
@@ -142,6 +143,8 @@ export class HandingOver {
   #isSeen(core: SpaceCore, from: ReplicaId, { number }: HeldHandovers): boolean {
     // Nothing new is entered in a space that is going; it may come back.
     if (core.record.get().left !== undefined) return true;
+    // Guests cannot start conversations with their host.
+    if (hostsGuests(core)) return true;
     // Who is no member here is nobody's friend; they may become one.
     if (from === core.replica || core.memberOf(from) === undefined) return true;
     if (isRevokedLog(core.membership.get(), from)) return true;

@@ -1,8 +1,10 @@
 /** Lists the audiences whose notes a user can read in a space. */
 import { derived, each, type Observable } from "../../platform/observable.ts";
 import type { NoteAudience } from "../api/audiences.ts";
-import { isOnlyMe, onlyMeName } from "../core/hidden-spaces.ts";
+import { isGuestSpace, isOnlyMe, onlyMeName } from "../core/hidden-spaces.ts";
 import type { OpenSpace } from "../core/open-space.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { guestNoteId } from "../../model/note/derived-ids.ts";
 
 /** Conversations with notes are never idle, so `inner` has them all. */
 export const audiencesOf = (
@@ -13,6 +15,9 @@ export const audiencesOf = (
     { kind: "space", name, space },
     ...others.filter((other) => other !== undefined).sort(compare),
   ]);
+
+export const guestNoteOf = ({ core, tag }: OpenSpace): Observable<DocumentId | undefined> =>
+  derived([core.membership], () => (isGuestSpace(core) ? guestNoteId(tag) : undefined));
 
 const audienceOf = (space: OpenSpace): Observable<NoteAudience | undefined> =>
   derived(

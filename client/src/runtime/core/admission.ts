@@ -13,6 +13,7 @@ import {
   grantsPerEpochMax,
 } from "@skein/shared/space/epoch-operation.ts";
 import type { SpaceCore } from "./space-core.ts";
+import { hostsGuests } from "./hidden-spaces.ts";
 
 export async function admissionOperations(core: SpaceCore): Promise<readonly RawOperation[]> {
   const { device, tag: space, replica } = core;
@@ -36,7 +37,10 @@ export async function admissionOperations(core: SpaceCore): Promise<readonly Raw
     if (seeds.role !== "owner") return [encodeMembershipOperation(introduce)];
     const { secret } = await suite.signingPairFromSeed(seeds.admin);
     const signature = await signAdmission(suite, secret, "skein/genesis", admission);
-    const { kind: spaceKind, name: spaceName } = record;
+    const [spaceKind, spaceName] = [
+      hostsGuests(core) ? "private" : record.kind,
+      record.name,
+    ] as const;
     comes = { kind: "genesis", spaceKind, spaceName, name, signature };
   }
   const others = record.admission.kind === "founder" ? (record.admission.others ?? []) : [];
@@ -51,6 +55,7 @@ export async function admissionOperations(core: SpaceCore): Promise<readonly Raw
 function firstDenials(core: SpaceCore): readonly RawOperation[] {
   const [certificate] = core.record.get().certificates;
   const grants = (core.outer?.()?.membership.get().revoked ?? [])
+    .filter(({ member }) => member === core.me || !hostsGuests(core))
     .slice(0, grantsPerEpochMax)
     .map(({ device }) => denialGrant({ device, reason: "revoked" }));
   if (certificate === undefined || grants.length === 0 || core.isIntroduced) return [];

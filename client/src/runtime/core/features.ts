@@ -9,6 +9,7 @@ const ownFeatures = [
   "revocation",
   "moderation",
   "ranks",
+  "audiences",
   "mentions",
   "note-deletion",
   "inbox",

@@ -14,6 +14,10 @@ export function isOnlyMe(core: SpaceCore): boolean {
     : founding.founder === core.me && members.size === 1;
 }
 
+/** Invites lead to no other space whose genesis has this kind. */
+export const isGuestSpace = ({ record, membership }: SpaceCore): boolean =>
+  record.get().kind === "shared" && membership.get().founding?.spaceKind === "private";
+
 /** Whether this user created the space to share a note with guests. */
 export function hostsGuests(core: SpaceCore): boolean {
   const { kind, within } = core.record.get();

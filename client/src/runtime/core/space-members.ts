@@ -9,6 +9,7 @@ import { Events } from "../../platform/observable.ts";
 import { foundingOf } from "./founding.ts";
 import type { SpaceCore } from "./space-core.ts";
 import { hasTrait } from "./programs.ts";
+import { hostsGuests } from "./hidden-spaces.ts";
 
 export class SpaceMembers {
   readonly rules: MembershipGate;
@@ -132,7 +133,8 @@ export class SpaceMembers {
   nameOf(member: MemberId): string {
     if (member === this.#core.me) return this.#core.identity().name;
     // Nobody takes another's name where that one is not there to be seen beside them.
-    if (this.#core.outer !== undefined) return this.#core.outer()?.nameOf(member) || "Somebody";
+    if (this.#core.outer !== undefined && !hostsGuests(this.#core))
+      return this.#core.outer()?.nameOf(member) || "Somebody";
     const outlined = this.#core.preview?.outline?.names.get(member);
     if (outlined !== undefined) return outlined;
     const known = this.#core.membership.get().members.get(member);

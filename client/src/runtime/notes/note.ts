@@ -217,13 +217,17 @@ export class LiveNote {
 
   /** Resolves once everything that stands in it now is stored by a relay, too. */
   async untilSent(): Promise<void> {
-    const { core } = this.#options;
+    await this.commit();
+    await this.#options.core.untilSent(this.#ownSeq.get());
+  }
+
+  /** Unlike `flush`, also waits while the database refuses writes. */
+  async commit(): Promise<void> {
     // What is being written when this is called is one entry, what came since the next.
     for (const _ of ["being written", "typed since"]) {
       this.#session.flush();
       await this.#persisting;
     }
-    await core.untilSent(this.#ownSeq.get());
   }
 
   /** Resolves once everything typed so far is committed, or cannot be for now. */

@@ -72,11 +72,23 @@ export class OpenNotes {
   }
 
   /** For the carrier of a published note: nobody has seen it for that. */
-  async carry(note: DocumentId): Promise<CarriedNote & { readonly close: () => Promise<void> }> {
+  async carry(
+    note: DocumentId,
+  ): Promise<
+    CarriedNote & { readonly close: () => Promise<void>; readonly commit?: () => Promise<void> }
+  > {
     const { live, leave } = await this.#join(note);
     const { doc, fragment, readOnly } = live;
     const [isHeld, untilSafe] = [() => live.isHeld, () => live.untilSent()];
-    return { doc, fragment, readOnly, isHeld, untilSafe, close: leave };
+    return {
+      doc,
+      fragment,
+      readOnly,
+      isHeld,
+      untilSafe,
+      commit: () => live.commit(),
+      close: leave,
+    };
   }
 
   async #join(

@@ -31,7 +31,7 @@ export function planPushes(
   const row = space.channels.get().find(({ id }) => id === channel);
   const note = row === undefined ? space.noteCommentedIn(channel) : undefined;
   if (note?.trashed === true) return [];
-  const isDirect = core.record.get().kind === "direct";
+  const isDirect = note === undefined && core.record.get().kind === "direct";
   const members = [...core.membership.get().members.keys()];
   const names = members.map((member) => core.nameOf(member));
   const author = core.nameOf(core.me);

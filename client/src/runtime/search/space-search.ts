@@ -26,6 +26,7 @@ import { updateKind } from "../core/operation-kinds.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { textToShow } from "../messages/mention-text.ts";
+import { lineageOf } from "../../model/note/derived-ids.ts";
 
 /** At a step. */
 const notesAtOnce = 32;
@@ -99,7 +100,10 @@ export class SpaceSearch {
     const isReading = this.#isReading;
     const linked: NoteMention[] = [];
     for (const [from, { text, taken }] of this.#notes) {
-      const link = from === note ? undefined : taken.find((each) => each.note === note);
+      const link =
+        from === note
+          ? undefined
+          : taken.find((each) => lineageOf(each.note ?? "") === lineageOf(note));
       if (link !== undefined) linked.push({ note: from, excerpt: excerptAt(text, link.from) });
     }
     const said = naming(title);

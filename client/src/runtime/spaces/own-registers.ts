@@ -7,6 +7,7 @@ import type { Replica, ReplicaBase } from "@skein/shared/replica.ts";
 import { advertiseFeatures } from "../core/features.ts";
 import { deviceTopics, type SpaceCore } from "../core/space-core.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
+import { hostsGuests } from "../core/hidden-spaces.ts";
 
 export class OwnRegisters {
   readonly desk: RegisterDesk;
@@ -31,7 +32,7 @@ export class OwnRegisters {
     );
     this.desk.setProfile(core.identity().name);
     // A conversation relies on the register in its space.
-    if (core.record.get().within === undefined)
+    if (core.record.get().within === undefined || hostsGuests(core))
       advertiseFeatures(this.desk, core.device.platform.traits);
   }
 

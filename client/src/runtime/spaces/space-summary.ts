@@ -32,7 +32,11 @@ export function summaryOf(
       name,
       unread:
         channels.reduce((sum, { wanted }) => sum + wanted, inner) +
-        news.reduce((sum, { note, mentions }) => sum + (note ? mentions.length : 0), 0),
+        news.reduce(
+          (sum, { note, conversation, mentions }) =>
+            sum + (note && !conversation ? mentions.length : 0),
+          0,
+        ),
     }),
     sameValue,
   );

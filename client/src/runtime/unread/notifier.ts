@@ -313,7 +313,7 @@ export class Notifier {
     const note = row === undefined ? space.noteCommentedIn(channel) : undefined;
     if (note?.trashed === true) return undefined;
     if (row?.notify === "none" || row?.notify === "left") return undefined;
-    const isNowhere = row === undefined || space.conversation.get() === undefined;
+    const isNowhere = (row ?? note) === undefined || space.conversation.get() === undefined;
     if (space.within !== undefined && isNowhere) return undefined;
     const mark = mergeVectors(space.readMark(channel), now.seen);
     const news = await newsIn(core, channel, mark, { countMax });

@@ -29,6 +29,7 @@ import { addWritingKeys } from "./writing-keys.ts";
 import { useSource } from "../source/use-source.ts";
 import { useRoster } from "../../common/use-roster.ts";
 import { setRoster } from "../editor/member-mentions.ts";
+import { linkableNotes } from "../../../runtime/api/audiences.ts";
 import "./aids.css";
 
 const AuthorsBar = later(async () => (await import("./authors-bar.tsx")).AuthorsBar);
@@ -53,9 +54,9 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
     setSide({ kind: "comments", note: note.id });
   };
   const members = useMembers();
-  // Conversations have no notes of their own.
-  const ofNotes = spaceOfNotes(useApp(), space);
-  const notes = useObservable(ofNotes.notes);
+  const outer = spaceOfNotes(useApp(), space);
+  const linkable = useMemo(() => linkableNotes(space, outer), [space, outer]);
+  const notes = useObservable(linkable.notes);
   const names = useMemo(() => members.map(({ name }) => name), [members]);
   const roster = useRoster();
   useEffect(() => setRoster(editor, roster), [editor, roster]);
@@ -64,7 +65,7 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
   useCuts(editor, note, readOnly);
   useEffect(() => holdWhileComposing(editor.view.dom, note), [editor, note]);
   useColouredCode(editor);
-  useSource(editor, ofNotes, note.id);
+  useSource(editor, space, note.id);
   useEffect(() => markComments(editor, note), [editor, note]);
   const showsAuthors = useObservable(authorsShownIn) === note.id;
   const hasMouse = matchMedia("(pointer: fine)").matches;
@@ -102,8 +103,8 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
         roster={roster}
         onDue={() => setAsksDue(true)}
         notes={notes}
-        space={ofNotes}
-        createNote={(title) => ofNotes.createNote(title)}
+        space={space}
+        createNote={(title) => space.createNote(title)}
       />
       <BlockTools editor={editor} />
       {asksDue && (

@@ -3,15 +3,9 @@ import { useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { useSpace, useWays } from "../../common/app-context.ts";
 import { tell } from "../../../ui/notices.tsx";
+import { openFresh } from "../../common/fresh-note.ts";
 
-/** The note that was just made here: its title takes the caret once. */
-let fresh: DocumentId | undefined;
-
-export function takeFresh(note: DocumentId): boolean {
-  if (fresh !== note) return false;
-  fresh = undefined;
-  return true;
-}
+export { takeFresh } from "../../common/fresh-note.ts";
 
 export interface NewNote {
   readonly make: () => void;
@@ -29,8 +23,7 @@ export function useNewNote(): NewNote {
     space
       .createNote("", folder)
       .then((note) => {
-        fresh = note;
-        go({ kind: "note", space: space.tag, note });
+        openFresh(go, space.tag, note);
       })
       .catch(() => tell("The note could not be created. Please try again."))
       .finally(() => setBusy(false));
@@ -43,8 +36,7 @@ export function useNewNote(): NewNote {
         if (note === undefined) {
           return tell("A newer version of Skein wrote this template. Update this app to use it.");
         }
-        fresh = note;
-        return go({ kind: "note", space: space.tag, note });
+        return openFresh(go, space.tag, note);
       })
       .catch(() => tell("The note could not be created. Please try again."))
       .finally(() => setBusy(false));

@@ -7,6 +7,7 @@ import {
   FilePlus2,
   FolderInput,
   FolderPlus,
+  Lock,
   MoreHorizontal,
   Pencil,
   Plus,
@@ -60,12 +61,15 @@ export function useNoteGestures({ id, title, kind }: CatalogNote): NoteGestures 
     },
     archive() {
       archive(true);
-      tell(`“${name}” was archived for everyone.`, { label: "Undo", run: () => archive(false) });
+      tell(`“${name}” was archived${space.within ? "" : " for everyone"}.`, {
+        label: "Undo",
+        run: () => archive(false),
+      });
     },
     trash() {
       const read = documentOf(placeOf(location.hash.slice(1)));
       if (read !== undefined && space.tree.get().isWithin(read, id)) {
-        go({ kind: "space", space: space.tag, list: "notes" });
+        go({ kind: "space", space: space.within ?? space.tag, list: "notes" });
       }
       put(true);
       const published = space.notes.get().find((note) => note.id === id)?.published;
@@ -133,7 +137,7 @@ export function NoteMenu({
                     [
                       entry("New note inside", <Plus aria-hidden />, () => makeIn(id)),
                       entry("New folder inside", <FolderPlus aria-hidden />, () =>
-                        show({ kind: "new folder", parent: id }),
+                        show({ kind: "new folder", parent: id, audience: space.tag }),
                       ),
                     ],
                   ]
@@ -147,6 +151,9 @@ export function NoteMenu({
                       favourite,
                       entry("Duplicate", <Copy aria-hidden />, duplicate),
                       asTemplate,
+                      entry("Who can see it", <Lock aria-hidden />, () =>
+                        show({ kind: "share note", note: id }),
+                      ),
                       save,
                     ]),
                 entry("Move to a folder", <FolderInput aria-hidden />, () =>

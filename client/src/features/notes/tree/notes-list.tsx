@@ -1,12 +1,21 @@
 /** The notes of a space in their folders: open, make, and what the menu of each offers. */
 import { memo, useEffect, useRef, useState, type ReactNode, type RefObject } from "react";
-import { Archive, FileText, Folder, FolderOpen, FolderPlus, Plus, Trash2 } from "lucide-react";
+import {
+  Archive,
+  FileText,
+  Folder,
+  FolderOpen,
+  FolderPlus,
+  Lock,
+  Plus,
+  Trash2,
+} from "lucide-react";
 import { isEmoji } from "@skein/shared/chat/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
 import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { Cell } from "../../../platform/observable.ts";
-import { useSpace, useWays } from "../../common/app-context.ts";
+import { SpaceContext, useSpace, useWays } from "../../common/app-context.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { focusWhenFree } from "../../../ui/focus-when-free.ts";
@@ -20,6 +29,8 @@ import { openFolders, setOpen } from "./open-folders.ts";
 import { pathOf, type Place } from "../../../model/places/place.ts";
 import type { ListProps } from "../../common/list-props.ts";
 import { labelSuffix } from "../../../model/note/note-labels.ts";
+import { noteAudiences } from "../../../runtime/api/audiences.ts";
+import { newNoteFor } from "../../common/fresh-note.ts";
 
 /** @public */
 export type { ListProps } from "../../common/list-props.ts";
@@ -35,9 +46,31 @@ interface Shown {
   readonly changed: ReadonlyMap<DocumentId, number>;
 }
 
-export function NotesList({ place, heading = false }: ListProps) {
+/** The space's notes, then those of each smaller audience. */
+export function NotesList(props: ListProps) {
+  const [, ...others] = useObservable(noteAudiences(useSpace()));
+  return (
+    <>
+      <Section {...props} />
+      {others.map(({ kind, name, space }, at) => (
+        <SpaceContext key={space.tag} value={space}>
+          <Section place={props.place} audience={name} continues={kind === "me" && at > 0} />
+        </SpaceContext>
+      ))}
+    </>
+  );
+}
+
+interface SectionProps extends ListProps {
+  readonly audience?: string;
+  /** Private notes that two devices began apart share one heading. */
+  readonly continues?: boolean;
+}
+
+function Section({ place, heading = false, audience, continues = false }: SectionProps) {
   const space = useSpace();
-  const { show } = useWays();
+  const ways = useWays();
+  const where = audience === undefined ? "" : ` for ${audience}`;
   const tree = useObservable(space.tree);
   const { make, busy } = useNewNote();
   const current = place.kind === "note" ? place.note : undefined;
@@ -62,7 +95,7 @@ export function NotesList({ place, heading = false }: ListProps) {
   const isEmpty = !tree.notes.some(({ id }) => tree.isListed(id));
   const Title = heading ? "h1" : "h2";
   return (
-    <section aria-label="Notes">
+    <section aria-label={`Notes${where}`}>
       {favourites.length > 0 && (
         <>
           <div className="list-head">
@@ -80,26 +113,41 @@ export function NotesList({ place, heading = false }: ListProps) {
           </ul>
         </>
       )}
-      <div className="list-head">
-        <Title className="list-title">Notes</Title>
-        <span>
-          <NotesMore />
-          {mayWrite && (
-            <>
+      {!continues && (
+        <div className="list-head">
+          <Title className="list-title truncated">
+            {audience !== undefined && <Lock size={12} aria-hidden />}{" "}
+            <bdi>{audience ?? "Notes"}</bdi>
+          </Title>
+          <span>
+            <NotesMore />
+            {audience === undefined && (
               <IconButton
-                label="New folder"
-                onPress={() => show({ kind: "new folder", parent: undefined })}
+                label="New private note"
+                onPress={() => newNoteFor(ways, space.tag, "me")}
               >
-                <FolderPlus aria-hidden />
+                <Lock aria-hidden />
               </IconButton>
-              <IconButton label="New note" onPress={make} isDisabled={busy}>
-                <Plus aria-hidden />
-              </IconButton>
-            </>
-          )}
-        </span>
-      </div>
-      {isEmpty && (
+            )}
+            {mayWrite && (
+              <>
+                <IconButton
+                  label={`New folder${where}`}
+                  onPress={() =>
+                    ways.show({ kind: "new folder", parent: undefined, audience: space.tag })
+                  }
+                >
+                  <FolderPlus aria-hidden />
+                </IconButton>
+                <IconButton label={`New note${where}`} onPress={make} isDisabled={busy}>
+                  <Plus aria-hidden />
+                </IconButton>
+              </>
+            )}
+          </span>
+        </div>
+      )}
+      {isEmpty && audience === undefined && (
         <p className="list-empty">No notes yet.{mayWrite && " Press + to create one."}</p>
       )}
       <ul ref={list}>
@@ -124,7 +172,7 @@ interface PageLinkProps {
 
 function PageLink({ place, list, icon, label }: PageLinkProps) {
   const { tag } = useSpace();
-  const isCurrent = place.kind === "space" && place.list === list;
+  const isCurrent = place.kind === "space" && place.space === tag && place.list === list;
   return (
     <li className="row">
       <a

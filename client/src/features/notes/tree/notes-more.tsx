@@ -30,10 +30,10 @@ export function NotesMore() {
       id: "activity",
       label: "Note activity",
       icon: <History aria-hidden />,
-      onAction: () => show({ kind: "activity" }),
+      onAction: () => show({ kind: "activity", audience: space.tag }),
     },
   ];
-  if (mayWrite) {
+  if (mayWrite && space.within === undefined) {
     others.push({
       id: "import",
       label: "Import notes",

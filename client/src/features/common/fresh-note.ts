@@ -1,0 +1,28 @@
+/** Opens a new note with the caret in its title. */
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { tell } from "../../ui/notices.tsx";
+import type { Ways } from "./app-context.ts";
+
+/** The note that was just made here: its title takes the caret once. */
+let fresh: DocumentId | undefined;
+
+export function takeFresh(note: DocumentId): boolean {
+  if (fresh !== note) return false;
+  fresh = undefined;
+  return true;
+}
+
+/** In a conversation, or (`me`) among the user's private notes of that space. */
+export function newNoteFor({ app, go }: Ways, tag: SpaceTag, audience?: "me"): void {
+  const create = async (): Promise<void> => {
+    const space = audience === "me" ? await app.onlyMe?.(tag) : tag;
+    const note = space && (await app.space(space)?.createNote(""));
+    if (space && note) openFresh(go, space, note);
+  };
+  create().catch(() => tell("The note could not be created. Please try again."));
+}
+
+export function openFresh(go: Ways["go"], space: SpaceTag, note: DocumentId): void {
+  fresh = note;
+  go({ kind: "note", space, note });
+}

@@ -1,0 +1,123 @@
+/** Creates, lists and revokes a note's guest links. */
+import { type ReactNode, useState } from "react";
+import { namesInWords } from "../../../model/text/list-words.ts";
+import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
+import type { GuestLink, GuestRole, NoteSharing } from "../../../runtime/api/note-sharing.ts";
+import { Button } from "../../../ui/button.tsx";
+import { copyShown } from "../../../ui/clipboard.ts";
+import { TextField } from "../../../ui/field.tsx";
+import { FormError } from "../../../ui/form.tsx";
+import { tell } from "../../../ui/notices.tsx";
+import { useMaybeObservable, useObservable } from "../../../ui/observable.ts";
+import { useApp, useSpace, useWays } from "../../common/app-context.ts";
+import { useMayWrite } from "../../common/may-write.ts";
+import { problemOf } from "./use-sharing.ts";
+
+const verbs = { reader: "read", editor: "edit" } as const;
+
+export function GuestLinks({ sharing }: { readonly sharing: NoteSharing }): ReactNode {
+  const links = useObservable(sharing.links);
+  const { invitableRole } = useObservable(spaceOfNotes(useApp(), useSpace()).ownership);
+  const mayCreate = useMayWrite() && invitableRole !== undefined;
+  const [busy, setBusy] = useState<GuestRole>();
+  const [problem, setProblem] = useState<string>();
+  const create = (role: GuestRole): void => {
+    setBusy(role);
+    setProblem(undefined);
+    sharing
+      .createLink(role)
+      .catch((error: unknown) => setProblem(problemOf(error)))
+      .finally(() => setBusy(undefined));
+  };
+  return (
+    <section className="stack-loose" aria-label="Guests">
+      <h3 className="panel-heading">Guests</h3>
+      <p className="field-hint">
+        {mayCreate
+          ? "Anyone with a link sees your name and this note’s title, text and files, now and as they change. They see no earlier history, comments, other notes, member list or chat. Changes sync while one of your devices is online."
+          : "Only members who can invite to this space can create guest links."}
+      </p>
+      {links.map((link) => (
+        <LinkRow key={link.space} link={link} sharing={sharing} />
+      ))}
+      <FormError>{problem}</FormError>
+      {mayCreate && (
+        <div className="button-row">
+          {(["reader", "editor"] as const).map((role) => (
+            <Button
+              key={role}
+              isBusy={busy === role}
+              isDisabled={busy !== undefined && busy !== role}
+              onPress={() => create(role)}
+            >
+              Create {verbs[role]} link
+            </Button>
+          ))}
+        </div>
+      )}
+    </section>
+  );
+}
+
+function LinkRow({
+  link,
+  sharing,
+}: {
+  readonly link: GuestLink;
+  readonly sharing: NoteSharing;
+}): ReactNode {
+  const { app, go, show } = useWays();
+  const mayWrite = useMayWrite();
+  const held = app.space(link.space);
+  const own = held?.within === undefined ? undefined : held;
+  const url = useMaybeObservable(own?.invites)?.find((invite) => invite.url)?.url;
+  const guests = useMaybeObservable(own?.members)?.flatMap(({ name, isMe }) =>
+    isMe ? [] : [name],
+  );
+  const label = `Link to ${verbs[link.role]}`;
+  const hint =
+    guests && (guests.length === 0 ? "No guests yet." : `Used by ${namesInWords(guests, 10)}.`);
+  const revoke = (): void => {
+    sharing.revokeLink(link.space).then(
+      () =>
+        tell(
+          `The link stops working when ${own ? "this device" : link.creator} is online. Guests keep what they have received.`,
+        ),
+      (error: unknown) => tell(problemOf(error)),
+    );
+  };
+  return (
+    <div className="stack">
+      {url === undefined ? (
+        <p>
+          {label}, created by <bdi>{link.creator}</bdi>. {hint}
+        </p>
+      ) : (
+        <TextField label={label} value={url} hint={hint} isReadOnly />
+      )}
+      <div className="button-row">
+        {url !== undefined && (
+          <Button size="small" onPress={() => copyShown(url, "Link copied.")}>
+            Copy link
+          </Button>
+        )}
+        {own && (
+          <Button
+            size="small"
+            onPress={() => {
+              show(undefined);
+              go({ kind: "space", space: own.tag, list: undefined });
+            }}
+          >
+            Open guest copy
+          </Button>
+        )}
+        {mayWrite && (
+          <Button size="small" look="danger" onPress={revoke}>
+            Revoke
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,92 @@
+/** What an open note shows about its audience and its moves. */
+import type { ReactNode } from "react";
+import { Lock, Share2 } from "lucide-react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { Button, IconButton } from "../../../ui/button.tsx";
+import { usePhone } from "../../../ui/media.ts";
+import { tell } from "../../../ui/notices.tsx";
+import { useMaybeObservable, useObservable } from "../../../ui/observable.ts";
+import { useSpace, useWays } from "../../common/app-context.ts";
+import { useIsGuestSpace } from "../../common/is-guest-space.ts";
+import { useLinkTarget } from "../../common/use-link-target.ts";
+import { problemOf, useSharing } from "./use-sharing.ts";
+
+interface NoteProps {
+  readonly note: DocumentId;
+}
+
+export function AudienceButton({ note }: NoteProps): ReactNode {
+  const space = useSpace();
+  const { show } = useWays();
+  const phone = usePhone();
+  const conversation = useObservable(space.conversation);
+  const hasGuests = Boolean(useMaybeObservable(useSharing(note)?.links)?.length);
+  if (useIsGuestSpace()) return null;
+  const isPrivate = space.within !== undefined;
+  const audience = !isPrivate ? "Everyone" : conversation ? "Private" : "Only me";
+  const text = hasGuests ? `${audience} + guests` : audience;
+  const icon = isPrivate && !hasGuests ? <Lock aria-hidden /> : <Share2 aria-hidden />;
+  const props = {
+    label: `Who can see it: ${text}`,
+    onPress: () => show({ kind: "share note", note }),
+  };
+  if (phone && !hasGuests) return <IconButton {...props}>{icon}</IconButton>;
+  return (
+    <Button size="small" look="quiet" icon={icon} {...props}>
+      {phone ? "Guests" : text}
+    </Button>
+  );
+}
+
+export function MoveNews({ note }: NoteProps): ReactNode {
+  const { go } = useWays();
+  const { within, isRemoved } = useSpace();
+  const isRevoked = useObservable(isRemoved);
+  const sharing = useSharing(note);
+  const original = useMaybeObservable(sharing?.editedOriginal);
+  const target = useLinkTarget(note);
+  const settle = (answer: "merge" | "ignore"): void => {
+    sharing?.settle(answer).catch((error: unknown) => tell(problemOf(error)));
+  };
+  if (useIsGuestSpace()) {
+    if (isRevoked) return null;
+    return (
+      <p className="note-news">
+        {within === undefined
+          ? "You are a guest. This copy syncs with the original while the person who shared it has Skein open."
+          : "This is the copy that guests see. They can read its comments."}
+      </p>
+    );
+  }
+  if (target !== undefined && target.row.id !== note) {
+    return (
+      <div className="note-news">
+        <span>This note has moved to another audience.</span>
+        <Button
+          size="small"
+          onPress={() => go({ kind: "note", space: target.space, note: target.row.id })}
+        >
+          Open it
+        </Button>
+      </div>
+    );
+  }
+  return (
+    original && (
+      <div className="note-news">
+        <span>The original was edited after this note moved.</span>
+        <span className="button-row">
+          <Button size="small" onPress={() => go({ kind: "note", ...original })}>
+            View
+          </Button>
+          <Button size="small" onPress={() => settle("merge")}>
+            Add the changes
+          </Button>
+          <Button size="small" look="quiet" onPress={() => settle("ignore")}>
+            Ignore
+          </Button>
+        </span>
+      </div>
+    )
+  );
+}

@@ -1,0 +1,37 @@
+/** Moving a note to another audience, and sharing it with guests. */
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { Observable } from "../../platform/observable.ts";
+
+export type GuestRole = "reader" | "editor";
+
+export interface GuestLink {
+  /** Holds the guests' copy. Only the member who created the link can open it. */
+  readonly space: SpaceTag;
+  readonly role: GuestRole;
+  readonly creator: string;
+}
+
+export interface NotePlace {
+  readonly space: SpaceTag;
+  readonly note: DocumentId;
+}
+
+/** Nothing was moved or shared. The message is written for the user. */
+export class SharingRefused extends Error {}
+
+export interface NoteSharing {
+  readonly links: Observable<readonly GuestLink[]>;
+  /** An original that was edited after this note was moved from it, and whose changes are not merged. */
+  readonly editedOriginal: Observable<NotePlace | undefined>;
+  /** Names of the members of an audience who use a version that does not list its notes. */
+  outdatedIn(audience: SpaceTag): readonly string[];
+  /** Copies the note and trashes the original. Resolves with the new id. Can reject with `SharingRefused`. */
+  move(audience: SpaceTag): Promise<DocumentId>;
+  /** Answers `editedOriginal`. */
+  settle(answer: "merge" | "ignore"): Promise<void>;
+  /** Needs the relay. Resolves with the link. Can reject with `SharingRefused`. */
+  createLink(role: GuestRole): Promise<string>;
+  /** Any editor can. It takes effect when a device of the link's creator learns of it. */
+  revokeLink(link: SpaceTag): Promise<void>;
+  close(): void;
+}

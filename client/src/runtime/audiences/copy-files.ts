@@ -1,0 +1,60 @@
+/** Copies a note's files to another space. They keep their keys, so the text names them alike in both. */
+import { nameOfObject, objectsOf } from "@skein/shared/chat/file.ts";
+import type { Blob as Piece, ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
+import { filesBefore } from "@skein/shared/device/file-rows.ts";
+import { FileShelf, partPieces } from "@skein/shared/device/file-shelf.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import { type Content, Element } from "../../model/content/content.ts";
+import { bringer } from "../api/bring-file.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { NoteFiles } from "../files/note-files.ts";
+import type { NoteRef } from "./note-ref.ts";
+import { untilReadable } from "./records.ts";
+
+const downloadPatienceMs = 3_000;
+
+export const fileNamesIn = (content: Content): string[] =>
+  content.flatMap((piece) => {
+    if (!(piece instanceof Element)) return [];
+    return piece.name === "file" ? [String(piece.attributes["file"])] : fileNamesIn(piece.children);
+  });
+
+/** Copies those that `to` lacks. False if some cannot be downloaded now. */
+export async function copyFiles(from: NoteRef, to: NoteRef, content: Content): Promise<boolean> {
+  const { core } = to.space;
+  const wanted = new Set(fileNamesIn(content));
+  if (wanted.size === 0) return true;
+  const attached = await core.device.kv.read([stores.files], (tx) =>
+    filesBefore(tx, core.tag, to.note, undefined, Number.MAX_SAFE_INTEGER),
+  );
+  for (const { file } of attached) wanted.delete(nameOfObject(file.object));
+  const [source, target] = await Promise.all([from.space.files(), to.space.files()]);
+  const known = new NoteFiles(from.space.core, from.note);
+  const bring = bringer(downloadPatienceMs);
+  let isComplete = true;
+  for (const name of wanted) {
+    const file = await known.find(name);
+    if (file === undefined) continue;
+    for (const object of objectsOf(file)) {
+      if (await bring(source, object)) await copyPieces(from.space.core, core, object);
+    }
+    if ((await target.say([file])).length > 0) isComplete = false;
+    else await new NoteFiles(core, to.note).attach([file]);
+  }
+  await untilReadable(core);
+  return isComplete;
+}
+
+async function copyPieces(from: SpaceCore, to: SpaceCore, object: ObjectRef): Promise<void> {
+  const { kv, env } = to.device;
+  const [source, target] = [new FileShelf(kv, from.tag), new FileShelf(kv, to.tag)];
+  if ((await target.lacking(object.chunks)).length === 0) return;
+  const pieces: Piece[] = [];
+  for (const id of object.chunks) {
+    const bytes = await source.piece(id);
+    if (bytes === undefined) return;
+    pieces.push({ id, bytes: bytes.slice() });
+    if (pieces.length === partPieces) await target.putPart(pieces.splice(0), env.clock.now());
+  }
+  await target.keepChosen(object, pieces, env.clock.now());
+}

@@ -1,0 +1,74 @@
+/** Runs a task after either of two notes changes, on one of the user's connected devices. */
+import { type Observable, Soon } from "../../platform/observable.ts";
+import { SharingRefused } from "../api/note-sharing.ts";
+import { supports } from "../core/features.ts";
+import { trackTask } from "../core/pending-work.ts";
+import type { LeaderStatus } from "../core/status.ts";
+import type { NoteSpace } from "./note-ref.ts";
+
+/** Batches typing, and lets the presence of the user's other devices arrive. */
+const runAfterMs = 400;
+const retryMs = { first: 2_000, max: 300_000 };
+
+interface JobOptions {
+  readonly status: Observable<LeaderStatus>;
+  readonly source: NoteSpace;
+  readonly target: NoteSpace;
+  /** Subscribes to all that the task depends on. Returns the functions that unsubscribe. */
+  readonly watch: (onChange: () => void) => readonly (() => void)[];
+  /** False to be run again later. */
+  readonly run: () => Promise<boolean>;
+}
+
+/** Returns a function that stops it. */
+export function startCopyJob({ status, source, target, watch, run }: JobOptions): () => void {
+  const { device } = target.core;
+  const subject = `copying notes ${target.tag}`;
+  let [isDue, isStopped, waitMs] = [true, false, retryMs.first];
+  let retry: ReturnType<typeof setTimeout> | undefined;
+  const mayRun = (): boolean =>
+    isDue &&
+    !isStopped &&
+    // A removed member never catches up, but still has links to close.
+    (source.isRemoved.get() || isCurrent(status.get(), source)) &&
+    isCurrent(status.get(), target) &&
+    isElected(status.get(), target);
+  const task = Soon.serial(runAfterMs, async () => {
+    if (!mayRun()) return;
+    isDue = false;
+    clearTimeout(retry);
+    const isDone = await run().catch((error: unknown) => {
+      if (!isStopped && !(error instanceof SharingRefused)) device.troubles.storage(subject, error);
+      return false;
+    });
+    if (isDone) device.troubles.storage(subject, undefined);
+    else if (!isStopped) retry = setTimeout(onChange, waitMs);
+    waitMs = isDone ? retryMs.first : Math.min(2 * waitMs, retryMs.max);
+  });
+  function onChange(): void {
+    isDue = true;
+    task.ask();
+  }
+  trackTask(device, "copying notes", task);
+  const stops = [...watch(onChange), status.subscribe(() => mayRun() && task.ask())];
+  task.ask();
+  return () => {
+    isStopped = true;
+    clearTimeout(retry);
+    for (const stop of stops) stop();
+  };
+}
+
+const isCurrent = ({ spaces }: LeaderStatus, { tag }: NoteSpace): boolean =>
+  spaces.get(tag)?.equal === true;
+
+/** Two devices that merged the same edit would each insert it. The present one with the lowest id does it. */
+function isElected({ spaces }: LeaderStatus, { core, tag }: NoteSpace): boolean {
+  const present = spaces.get(tag)?.presence.filter(({ presence }) => presence !== "offline") ?? [];
+  return !(core.membership.get().members.get(core.me)?.replicas ?? []).some(
+    (own) =>
+      own.replica < core.replica &&
+      present.some(({ replica }) => replica === own.replica) &&
+      supports(core, own, "audiences"),
+  );
+}

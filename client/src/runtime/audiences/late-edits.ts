@@ -1,0 +1,46 @@
+/** Decides whether edits to a moved note's original can be merged without asking. */
+import { dominates } from "@skein/shared/clock/version-vector.ts";
+import type { ReplicaId } from "@skein/shared/id/id.ts";
+import { canEdit, type NoteRef, type NoteSpace, type NoteSpaces } from "./note-ref.ts";
+import { type MoveRecord, recordMove } from "./records.ts";
+
+/** The newest entry of each log that changed the note. */
+export async function editsOf({ space, note }: NoteRef): Promise<Map<ReplicaId, number>> {
+  const { snapshot, updates } = await space.core.device.models.document(space.tag, note);
+  const vector = new Map(snapshot?.vector);
+  for (const { id } of updates)
+    vector.set(id.replica, Math.max(id.seq, vector.get(id.replica) ?? 0));
+  return vector;
+}
+
+export async function forwardLateEdits(
+  held: NoteSpaces,
+  from: NoteRef,
+  space: NoteSpace,
+  move: MoveRecord,
+): Promise<void> {
+  const { core, catalog } = from.space;
+  // The vector includes the entry that trashed the original.
+  if (!core.mayWrite || !space.core.mayWrite || !dominates(core.vector.get(), move.copied)) return;
+  await catalog.catchUp();
+  // A restored original is a note of its own from now on.
+  if (!catalog.tree.get().is("trashed", from.note))
+    return recordMove(space.core, { ...move, copied: new Map() });
+  const isAllowed = async (): Promise<boolean> => {
+    const late = [...(await editsOf(from))].filter(
+      ([log, seq]) => seq > (move.copied.get(log) ?? 0),
+    );
+    const readers = [...space.core.membership.get().members.values()];
+    const { members } = core.membership.get();
+    return (
+      late.length > 0 &&
+      space.tree.get().get(move.note) !== undefined &&
+      // Nobody may write into an audience from outside, or have their text shown to new readers unasked.
+      late.every(([log]) => canEdit(space, core.memberOf(log))) &&
+      readers.every(({ id, hasLeft }) => hasLeft || members.get(id)?.hasLeft === false)
+    );
+  };
+  if (!(await isAllowed())) return;
+  const { mergeLateText } = await import("./move-note.ts");
+  await mergeLateText(held, from, { space, note: move.note }, move.note, isAllowed);
+}

@@ -1,0 +1,175 @@
+/** In the leader tab, keeps a job running for each of the user's guest links and moved notes. */
+import { guestNoteId } from "../../model/note/derived-ids.ts";
+import { derived, type Observable, Soon } from "../../platform/observable.ts";
+import type { Device } from "../core/device.ts";
+import { hostsGuests } from "../core/hidden-spaces.ts";
+import { trackTask } from "../core/pending-work.ts";
+import type { LeaderStatus } from "../core/status.ts";
+import { startCopyJob } from "./copy-job.ts";
+import { dismissGuests } from "./guest-links.ts";
+import { forwardLateEdits } from "./late-edits.ts";
+import {
+  findOriginal,
+  type NoteRef,
+  type NoteSpace,
+  type NoteSpaces,
+  parentOf,
+} from "./note-ref.ts";
+import {
+  type LinkRecord,
+  type MoveRecord,
+  readRecords,
+  recordLink,
+  type Records,
+  watchDocument,
+} from "./records.ts";
+
+type Stop = () => void;
+
+const updateAfterMs = 50;
+
+export class LeaderCopies {
+  readonly #held: NoteSpaces;
+  readonly #status: Observable<LeaderStatus>;
+  readonly #update: Soon;
+  readonly #records = new WeakMap<NoteSpace, Promise<Records>>();
+  readonly #running = new Map<string, Stop>();
+  readonly #stop: Stop;
+  #hasMoves = false;
+  #isClosed = false;
+
+  constructor(device: Device, held: NoteSpaces, status: Observable<LeaderStatus>) {
+    this.#held = held;
+    this.#status = status;
+    const report = (error?: unknown): void => {
+      if (!this.#isClosed) device.troubles.storage("shared notes", error);
+    };
+    this.#update = Soon.serial(updateAfterMs, () => this.#reconcile().then(report, report));
+    trackTask(device, "copying notes", this.#update);
+    this.#stop = held.all.subscribe(() => this.#update.ask());
+    this.#update.ask();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#stop();
+    for (const stop of this.#running.values()) stop();
+  }
+
+  async #reconcile(): Promise<void> {
+    const wanted = new Set<string>();
+    const ensure = (key: string, start: () => Stop): void => {
+      wanted.add(key);
+      if (!this.#isClosed && !this.#running.has(key)) this.#running.set(key, start());
+    };
+    const spaces = this.#held.all.get();
+    // Every move and link involves a hidden space.
+    for (const space of spaces.some(({ within }) => within) ? spaces : []) {
+      const { core } = space;
+      if (this.#isClosed || hostsGuests(core)) continue;
+      ensure(core.replica, () => this.#watch(space));
+      const { moves, links } = await this.#recordsOf(space);
+      for (const move of moves.filter(({ by, copied }) => by === core.me && copied.size > 0)) {
+        this.#hasMoves = true;
+        const from = findOriginal(this.#held, space, move.original);
+        if (from === undefined) continue;
+        ensure([core.replica, from.space.core.replica, move.note].join(), () =>
+          this.#forward(from, space, move),
+        );
+      }
+      for (const link of links) {
+        const target = spaces.find(({ tag }) => tag === link.space);
+        if (!target || !hostsGuests(target.core) || target.within !== (space.within ?? space.tag))
+          continue;
+        // Nobody else can choose what this user's guests receive.
+        const grant = link.by === core.me ? link.grant : undefined;
+        ensure([core.replica, target.core.replica, grant?.note].join(), () =>
+          this.#serve(space, target, grant),
+        );
+      }
+    }
+    for (const [key, stop] of this.#running) {
+      if (!wanted.has(key) && this.#running.delete(key)) stop();
+    }
+  }
+
+  #recordsOf(space: NoteSpace): Promise<Records> {
+    const reading = this.#records.get(space) ?? readRecords(space.core);
+    this.#records.set(space, reading);
+    reading.catch(() => this.#records.delete(space));
+    return reading;
+  }
+
+  #watch(space: NoteSpace): Stop {
+    this.#records.delete(space);
+    const stops = [
+      watchDocument(space.core, space.core.documents.settings, () => {
+        this.#records.delete(space);
+        this.#update.ask();
+      }),
+      space.catalog.changed.subscribe(() => this.#hasMoves && this.#update.ask()),
+    ];
+    return () => stops.forEach((stop) => stop());
+  }
+
+  #forward(from: NoteRef, target: NoteSpace, move: MoveRecord): Stop {
+    return startCopyJob({
+      ...{ status: this.#status, source: from.space, target },
+      watch: (onChange) => [
+        watchDocument(from.space.core, from.note, onChange),
+        listingOf(from).subscribe(onChange),
+        listingOf({ space: target, note: move.note }).subscribe(onChange),
+      ],
+      run: () => forwardLateEdits(this.#held, from, target, move).then(() => true),
+    });
+  }
+
+  #serve(space: NoteSpace, target: NoteSpace, grant: LinkRecord["grant"]): Stop {
+    const parent = parentOf(this.#held, space);
+    return startCopyJob({
+      ...{ status: this.#status, source: space, target },
+      watch: (onChange) => [
+        ...[space, parent, target].map(({ core }) => core.record.subscribe(onChange)),
+        ...(grant === undefined
+          ? []
+          : [
+              watchDocument(space.core, grant.note, onChange),
+              watchDocument(target.core, guestNoteId(target.tag), onChange),
+              listingOf({ space, note: grant.note }).subscribe(onChange),
+            ]),
+      ],
+      run: async () => {
+        if (target.core.record.get().left !== undefined || !target.core.mayWrite) return true;
+        if (grant === undefined || !space.core.mayWrite) return this.#close(target);
+        await space.catalog.catchUp();
+        const tree = space.tree.get();
+        if (
+          tree.is("trashed", grant.note) ||
+          space.deletedNotes.get().has(grant.note) ||
+          parent.isRemoved.get()
+        ) {
+          await recordLink(space.core, target.tag, undefined);
+          return true;
+        }
+        const { syncGuestCopy } = await import("./guest-copy.ts");
+        // A revocation can have arrived together with the edit.
+        const { links } = await this.#recordsOf(space);
+        const isLive = links.some((link) => link.space === target.tag && link.grant !== undefined);
+        if (!isLive || tree.get(grant.note) === undefined) return true;
+        return syncGuestCopy({ space, note: grant.note }, target, grant.role);
+      },
+    });
+  }
+
+  async #close(target: NoteSpace): Promise<boolean> {
+    await dismissGuests(target);
+    const { ahead, undelivered } = target.core.record.get();
+    // The record changes when the relay has the new keys, which runs the job again.
+    if ((ahead ?? undelivered) === undefined) await this.#held.part(target.tag, "leave");
+    return true;
+  }
+}
+
+/** Changes when the note is listed, renamed, trashed, restored or deleted. */
+const listingOf = ({ space, note }: NoteRef): Observable<string> =>
+  derived([space.tree], (tree) => `${tree.is("trashed", note)} ${tree.get(note)?.title}`);

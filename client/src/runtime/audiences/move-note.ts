@@ -1,0 +1,149 @@
+/** Moves a note to another audience, and merges edits that reach the original afterwards. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { type Content, isSame } from "../../model/content/content.ts";
+import { merge } from "../../model/content/merge.ts";
+import { NoteForm } from "../../model/content/note-form.ts";
+import { withoutTitles } from "../../model/content/redact.ts";
+import { lineageOf } from "../../model/note/derived-ids.ts";
+import { SharingRefused } from "../api/note-sharing.ts";
+import { isOnlyMe } from "../core/hidden-spaces.ts";
+import { copyFiles } from "./copy-files.ts";
+import { editsOf } from "./late-edits.ts";
+import { basesOf, copyOrigin, type PairedNote, withNote, withPair } from "./note-pair.ts";
+import { type NoteRef, type NoteSpace, type NoteSpaces, parentOf, siblingsOf } from "./note-ref.ts";
+import { recordMove, untilReadable } from "./records.ts";
+import { markInitialText } from "@skein/shared/note/initial-text.ts";
+
+const fileMissing =
+  "A file in this note could not be downloaded. Connect and try again, or remove the file.";
+
+export async function moveNote(
+  held: NoteSpaces,
+  from: NoteRef,
+  space: NoteSpace,
+): Promise<DocumentId> {
+  const { core, tree } = from.space;
+  await space.core.ready;
+  if (!core.mayWrite || !space.core.mayWrite || !siblingsOf(held, from.space).includes(space))
+    throw new SharingRefused("You need to be able to edit in both places.");
+  const note = unusedId(held, from);
+  const to = { space, note };
+  await untilReadable(core);
+  // Read before the text: an edit that arrives in between then counts as late, and is not missed.
+  const copied = await editsOf(from);
+  await withPair(from, to, async (original, copy) => {
+    const row = tree.get().get(from.note);
+    if (row?.kind !== "page" || tree.get().is("trashed", from.note))
+      throw new SharingRefused("This note has been moved or deleted.");
+    if (row.published !== undefined) throw new SharingRefused("Stop publishing this note first.");
+    const [{ content }, labels] = [original.text, labelsOf(from)];
+    if (!(await copyFiles(from, to, content))) throw new SharingRefused(fileMissing);
+    original.createBase(note).put(content, copyOrigin);
+    storeLabels(original, note, labels);
+    copy.text.put(redacted(held, space, content), copyOrigin);
+    markInitialText(copy.doc);
+    await Promise.all([original.commit(), copy.commit()]);
+    // In this order, a crash leaves the note in one place or in both.
+    await recordMove(space.core, { note, original: from.note, copied: new Map() });
+    const { title, icon, tags, template, createdMs } = row;
+    await space.catalog.createNotes([{ id: note, title, icon, tags, template, createdMs }]);
+    await from.space.trashNote(from.note, true);
+  });
+  copied.set(core.log, core.head.get());
+  // Late edits never reach the whole space unasked.
+  if (space.within !== undefined)
+    await recordMove(space.core, { note, original: from.note, copied });
+  if (from.space.favourites.get().includes(from.note)) await space.setFavourite(note, true);
+  return note;
+}
+
+/** @param move the id that the move gave the note. */
+export const hasLateEdits = (from: NoteRef, move: DocumentId): Promise<boolean> =>
+  withNote(from, (original) => {
+    const base = original.base(move);
+    if (base === undefined) return false;
+    const before = storedLabels(original, move);
+    const isRelabelled = labelsOf(from).some((label, at) => label !== before[at]);
+    return isRelabelled || !isSame(base.content, original.text.content);
+  });
+
+export const ignoreLateEdits = (from: NoteRef, move: DocumentId): Promise<void> =>
+  withNote(from, (original) => {
+    original.base(move)?.put(original.text.content, copyOrigin);
+    storeLabels(original, move, labelsOf(from));
+  });
+
+/** @param isAllowed is asked after the text has been read, so its answer covers every edit in it. */
+export const mergeLateText = (
+  held: NoteSpaces,
+  from: NoteRef,
+  to: NoteRef,
+  move: DocumentId,
+  isAllowed?: () => Promise<boolean>,
+): Promise<void> =>
+  withPair(from, to, async (original, copy) => {
+    const base = original.base(move);
+    if (base === undefined) return;
+    const [before, after] = [base.content, original.text.content];
+    if (isSame(before, after) || (await isAllowed?.()) === false) return;
+    if (!(await copyFiles(from, to, after))) throw new SharingRefused(fileMissing);
+    // Another device has merged meanwhile.
+    if (!isSame(before, base.content)) return;
+    const [mine, theirs] = [copy.text.content, redacted(held, to.space, after)];
+    const merged = merge(redacted(held, to.space, before), mine, theirs);
+    copy.text.put(new NoteForm().allow(merged, mine, theirs), copyOrigin);
+    await copy.commit();
+    base.put(after, copyOrigin);
+  });
+
+export const mergeLateLabels = (
+  from: NoteRef,
+  { space, note }: NoteRef,
+  move: DocumentId,
+): Promise<void> =>
+  withNote(from, async (original) => {
+    const [oldTitle, oldIcon, oldTags = ""] = storedLabels(original, move);
+    const [title, icon, tags] = labelsOf(from);
+    if (title !== oldTitle) await space.renameNote(note, title);
+    if (icon !== oldIcon) await space.setNoteIcon(note, icon || undefined);
+    await space.tagNote(note, { add: onlyIn(tags, oldTags), remove: onlyIn(oldTags, tags) });
+    storeLabels(original, move, [title, icon, tags]);
+  });
+
+const onlyIn = (tags: string, others: string): string[] =>
+  tags.split(" ").filter((tag) => tag !== "" && !others.split(" ").includes(tag));
+
+type Labels = readonly [title: string, icon: string, tags: string];
+
+function labelsOf({ space, note }: NoteRef): Labels {
+  const { title = "", icon = "", tags = [] } = space.tree.get().get(note) ?? {};
+  return [title, icon, tags.join(" ")];
+}
+
+function storeLabels({ doc }: PairedNote, move: DocumentId, labels: Labels): void {
+  basesOf(doc).set(`${move}/labels`, labels);
+}
+
+function storedLabels({ doc }: PairedNote, move: DocumentId): readonly string[] {
+  const stored = basesOf(doc).get(`${move}/labels`);
+  return Array.isArray(stored) ? stored.map(String) : [];
+}
+
+function redacted(held: NoteSpaces, audience: NoteSpace, content: Content): Content {
+  if (isOnlyMe(audience.core)) return content;
+  const trees = [audience, parentOf(held, audience)].map(({ tree }) => tree.get());
+  return withoutTitles(content, (note) => trees.some((tree) => tree.get(note as DocumentId)));
+}
+
+function unusedId(held: NoteSpaces, { space, note }: NoteRef): DocumentId {
+  const lineage = lineageOf(note);
+  for (;;) {
+    const id = (lineage + space.catalog.newNoteId().slice(lineage.length)) as DocumentId;
+    if (
+      !held.all
+        .get()
+        .some(({ tree, deletedNotes }) => tree.get().get(id) ?? deletedNotes.get().has(id))
+    )
+      return id;
+  }
+}

@@ -1,0 +1,46 @@
+/** Notes together with the spaces that hold them. */
+import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { SpaceCatalog } from "../catalog/catalog.ts";
+import { hostsGuests } from "../core/hidden-spaces.ts";
+import type { OpenSpace } from "../core/open-space.ts";
+import type { SpaceDirectory } from "../core/space-directory.ts";
+import type { OpenNotes } from "../notes/open-notes.ts";
+
+export interface NoteSpace extends OpenSpace {
+  readonly catalog: SpaceCatalog;
+  readonly openNotes: OpenNotes;
+}
+
+export interface NoteSpaces extends SpaceDirectory<NoteSpace> {
+  part(tag: SpaceTag, event: "leave"): Promise<void>;
+}
+
+export interface NoteRef {
+  readonly space: NoteSpace;
+  readonly note: DocumentId;
+}
+
+export const parentOf = (held: NoteSpaces, space: NoteSpace): NoteSpace =>
+  (space.within && held.space(space.within)) ?? space;
+
+/** The other open audiences of the same space. */
+export const siblingsOf = (held: NoteSpaces, space: NoteSpace): readonly NoteSpace[] =>
+  held.all
+    .get()
+    .filter((other) => other !== space && !hostsGuests(other.core))
+    .filter(({ within, tag }) => (within ?? tag) === (space.within ?? space.tag));
+
+/** Undefined if several audiences have that id, which only a modified app can cause. */
+export function findOriginal(
+  held: NoteSpaces,
+  movedTo: NoteSpace,
+  note: DocumentId,
+): NoteRef | undefined {
+  const [space, ...more] = siblingsOf(held, movedTo).filter(({ tree }) => tree.get().get(note));
+  return space === undefined || more.length > 0 ? undefined : { space, note };
+}
+
+export function canEdit({ core }: NoteSpace, member: MemberId | undefined): boolean {
+  const known = member && core.membership.get().members.get(member);
+  return known !== undefined && !known.hasLeft && known.role !== "reader";
+}

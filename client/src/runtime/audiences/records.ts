@@ -1,0 +1,98 @@
+/** Records of moves and guest links, in the settings of a note's space (docs/protocol/audiences.md). */
+import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
+import { compareStamps } from "@skein/shared/crdt/crdt.ts";
+import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
+import { encodeSetting, understandSetting } from "@skein/shared/space/setting.ts";
+import type { GuestRole } from "../api/note-sharing.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+export interface MoveRecord {
+  readonly note: DocumentId;
+  readonly original: DocumentId;
+  readonly by: MemberId;
+  /** The original's edits at the time of the move. Empty if later ones are never merged automatically. */
+  readonly copied: VersionVector;
+}
+
+export interface LinkRecord {
+  readonly space: SpaceTag;
+  readonly by: MemberId;
+  /** Undefined once it is revoked. */
+  readonly grant: { readonly note: DocumentId; readonly role: GuestRole } | undefined;
+}
+
+export interface Records {
+  readonly moves: readonly MoveRecord[];
+  readonly links: readonly LinkRecord[];
+}
+
+/** So many fit into a setting. */
+const logsMax = 350;
+const appliedMsMax = 10_000;
+
+export async function readRecords(core: SpaceCore): Promise<Records> {
+  await core.ready;
+  const operations = await core.device.models.operations(core.tag, core.documents.settings);
+  const moves = new Map<string, MoveRecord>();
+  const links = new Map<string, LinkRecord>();
+  for (const operation of operations.toSorted(compareStamps)) {
+    const setting = understandSetting(operation);
+    const by = core.memberOf(operation.id.replica);
+    if (setting.kind !== "known" || by === undefined) continue;
+    const [kind, id = ""] = setting.op.key.split("/");
+    const [version, note, ...rest] = new TextDecoder().decode(setting.op.value).split(" ");
+    if (kind === "guest") {
+      const [role] = rest;
+      const isLive = version === "1" && (role === "reader" || role === "editor");
+      const grant = isLive ? ({ note: note as DocumentId, role } as const) : undefined;
+      links.set(id, { space: id as SpaceTag, by, grant });
+    } else if (kind === "moved" && version === "1") {
+      const copied = new Map(
+        rest.map((log) => [log.slice(0, 32) as ReplicaId, Number(log.slice(33))]),
+      );
+      moves.set(id, { note: id as DocumentId, original: note as DocumentId, by, copied });
+    }
+  }
+  return { moves: [...moves.values()], links: [...links.values()] };
+}
+
+export function recordMove(
+  core: SpaceCore,
+  { note, original, copied }: Omit<MoveRecord, "by">,
+): Promise<void> {
+  const logs = copied.size > logsMax ? [] : Array.from(copied, (log) => log.join(":"));
+  return write(core, `moved/${note}`, ["1", original, ...logs].join(" "));
+}
+
+export const recordLink = (
+  core: SpaceCore,
+  space: SpaceTag,
+  grant: LinkRecord["grant"],
+): Promise<void> =>
+  write(core, `guest/${space}`, grant === undefined ? "" : `1 ${grant.note} ${grant.role}`);
+
+async function write(core: SpaceCore, key: string, text: string): Promise<void> {
+  const value = new TextEncoder().encode(text);
+  await core.append(core.documents.settings, () => [encodeSetting({ key, value })]);
+  await untilReadable(core);
+}
+
+/** Waits until the read models have what this device has written. */
+export const untilReadable = (core: SpaceCore): Promise<void> =>
+  core.untilApplied(core.head.get(), appliedMsMax);
+
+/** Returns a function that stops. */
+export function watchDocument(
+  core: SpaceCore,
+  document: DocumentId,
+  onChange: () => void,
+): () => void {
+  const stops = [
+    core.onApplied.on(
+      (entries) => entries.some((entry) => entry.document === document) && onChange(),
+    ),
+    core.onFilled.on((filled) => filled === document && onChange()),
+    core.onMissed.on(onChange),
+  ];
+  return () => stops.forEach((stop) => stop());
+}

@@ -1,0 +1,151 @@
+/** Notes for one person, a private channel, the whole space and a guest. */
+import { expect } from "@playwright/test";
+import { untilIdle } from "../support/idle.ts";
+import { createEditLink, moveNote, openAudience } from "./harness/audiences.ts";
+import type { DeviceTab } from "./harness/device.ts";
+import { arrive, pairUp } from "./harness/people.ts";
+import { test } from "./harness/test.ts";
+
+/** Every row of a device's database, and the secret keys of each space. Bytes become Latin-1. */
+const databaseOf = ({ page }: DeviceTab) =>
+  page.evaluate(async () => {
+    const done = <T>(request: IDBRequest<T>) =>
+      new Promise<T>((resolve, reject) => {
+        request.onsuccess = () => resolve(request.result);
+        request.onerror = () => reject(new Error("the database cannot be read"));
+      });
+    const leaves = (value: unknown, path = ""): [string, string][] => {
+      if (value instanceof Uint8Array || value instanceof ArrayBuffer)
+        return [[path, new TextDecoder("latin1").decode(value)]];
+      if (value instanceof Map || value instanceof Set) return leaves([...value], path);
+      if (typeof value !== "object" || value === null) return [[path, String(value)]];
+      return Object.entries(value).flatMap(([key, inner]) => leaves(inner, `${path}.${key}`));
+    };
+    const database = await done(indexedDB.open("skein"));
+    const keys: Record<string, string[]> = {};
+    let text = "";
+    for (const name of database.objectStoreNames) {
+      const store = database.transaction(name).objectStore(name);
+      const [ids, rows] = await Promise.all([done(store.getAllKeys()), done(store.getAll())]);
+      text += leaves([ids, rows]).join();
+      for (const [at, id] of name === "spaces" ? ids.entries() : []) {
+        keys[id as string] = leaves(rows[at]).flatMap(([path, key]) =>
+          /contentKeys|seeds/.test(path) && key.length === 32 ? [key] : [],
+        );
+      }
+    }
+    database.close();
+    return { text, keys };
+  });
+
+const openSpaceOf = ({ page }: DeviceTab): string => new URL(page.url()).hash.split("/")[2] ?? "";
+
+test("only a note's audience holds its title, its text and its keys", async ({
+  browser,
+  relay,
+}) => {
+  const { link, ...pair } = await pairUp(browser, relay);
+  const [owner, ben] = [pair.ana.tab, pair.ben.tab];
+  const { tab: cleo } = await arrive(browser, relay, "Cleopatra");
+  await cleo.join(link);
+  const { page } = ben;
+  const dialog = page.getByRole("dialog");
+  const garden = openSpaceOf(ben);
+  const draft = async (title: string, text: string): Promise<void> => {
+    await page.getByRole("button", { name: "New private note" }).click();
+    const field = page.getByRole("textbox", { name: "Title of the note" });
+    await expect(field).toBeFocused();
+    await field.fill(title);
+    await field.press("Enter");
+    await expect(ben.editor).toBeFocused();
+    await page.keyboard.insertText(text);
+    await expect(page.getByRole("region", { name: "Notes for Only me" })).toContainText(title);
+  };
+
+  await draft("Newsletter", "Harvest on Sunday");
+  await moveNote(ben, "Everyone in Garden", /future members of Garden.*comments are not carried/);
+  await owner.openNote("Newsletter");
+  await expect(owner.editor).toHaveText("Harvest on Sunday");
+
+  await draft("Resignation", "Moving to Lisbon ");
+  const mine = openSpaceOf(ben);
+  await page.keyboard.type("[[Newsl");
+  await page.getByRole("option", { name: "Newsletter" }).click();
+  await ben.editor.getByRole("link", { name: "Newsletter" }).click();
+  await expect(ben.editor).toContainText("Harvest");
+  await page.getByRole("button", { name: "Note options" }).click();
+  await page.getByRole("menuitem", { name: "Links to this note" }).click();
+  await expect(page.getByRole("list", { name: "Links from Only me" })).toContainText("Resignation");
+
+  await ben.newChannel("committee", { isPrivate: true });
+  const committee = openSpaceOf(ben);
+  await draft("Grievances", "The treasurer is late");
+  await moveNote(ben, "Private channel committee", /anyone added to committee/);
+  await page.getByRole("button", { name: /^Members \(/ }).click();
+  await page.getByRole("button", { name: "Add members" }).click();
+  await expect(dialog).toContainText(/also see 1 note.*Grievances/);
+  await dialog.getByText("Cleopatra", { exact: true }).click();
+  await dialog.getByRole("button", { name: "Add", exact: true }).click();
+  await cleo.openNote("Grievances");
+  await cleo.type(" again");
+  await cleo.page.keyboard.press("Shift+Home");
+  await cleo.page.keyboard.press("Control+Alt+m");
+  await cleo.page.getByRole("complementary").getByRole("textbox").fill("Between ourselves");
+  await cleo.page.keyboard.press("Enter");
+  await page.getByRole("button", { name: "Comments (1 new)" }).click();
+  await expect(page.getByRole("complementary")).toContainText("Between ourselves");
+
+  // A new page lists and finds them without having opened their audiences.
+  await ben.openChannel();
+  await untilIdle(ben, cleo);
+  await page.reload();
+  await expect(page.getByRole("region", { name: "Notes for committee" })).toContainText(
+    "Grievances",
+  );
+  await page.getByRole("button", { name: "Find", exact: true }).click();
+  await dialog.getByRole("combobox").fill("lisbon");
+  await dialog.getByRole("option", { name: /Resignation/ }).click();
+  await expect(ben.editor).toContainText("Lisbon");
+
+  await ben.openNote("Grievances");
+  await expect(ben.editor).toContainText("treasurer");
+  const { tab: guest } = await arrive(browser, relay, "Gus");
+  await guest.join(await createEditLink(ben));
+  await expect(guest.editor).toContainText("The treasurer is late again");
+  await expect(guest.page.getByRole("link", { name: "general" })).toHaveCount(0);
+  await guest.type(", says Gus");
+  await expect.poll(() => cleo.lines()).toEqual(["The treasurer is late again, says Gus"]);
+  await expect(cleo.page.getByRole("button", { name: "Private + guests" })).toBeVisible();
+
+  await untilIdle(owner, ben, cleo, guest);
+  const full = await databaseOf(ben);
+  const personal = ["Resignation", "Moving to Lisbon"];
+  for (const [tab, spaces, texts, known] of [
+    [
+      owner,
+      [mine, committee, openSpaceOf(guest)],
+      [...personal, "Grievances", "treasurer"],
+      "Harvest",
+    ],
+    [cleo, [mine], personal, "treasurer"],
+    [
+      guest,
+      [garden, mine, committee],
+      [...personal, "Garden", "Harvest", "Between ourselves"],
+      "treasurer",
+    ],
+  ] as const) {
+    const { text } = await databaseOf(tab);
+    const keys = spaces.flatMap((space) => full.keys[space] ?? []);
+    expect(keys.length).toBeGreaterThanOrEqual(3 * spaces.length);
+    const secrets = [...texts, ...spaces, ...keys];
+    expect(secrets.filter((secret) => !full.text.includes(secret))).toEqual([]);
+    expect([known, ...secrets].filter((secret) => text.includes(secret))).toEqual([known]);
+  }
+  await expect(guest.members).not.toContainText("Cleopatra");
+
+  await openAudience(ben);
+  await dialog.getByRole("button", { name: "Revoke" }).click();
+  await expect(guest.page.getByText(/removed you from “Grievances”/).first()).toBeVisible();
+  await expect(guest.editor).toHaveAttribute("contenteditable", "false");
+});

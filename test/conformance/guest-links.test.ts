@@ -1,0 +1,150 @@
+/** Sharing one note with people outside its space. */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { Element } from "@skein/client/model/content/content.ts";
+import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
+import {
+  arrive,
+  eventually,
+  inviteFrom,
+  joined,
+  type Person,
+  spaceOf,
+  together,
+} from "../support/app-people.ts";
+import { AppWorld, type RelayHost } from "../support/app-world.ts";
+import { restart, token, untilHas } from "../support/hosting.ts";
+import { untilIdle } from "../support/idle.ts";
+import {
+  append,
+  attach,
+  edit,
+  fileText,
+  linesOf,
+  paragraph,
+  sharingOf,
+  untilReads,
+  written,
+} from "../support/note-places.ts";
+import { alsoOn } from "../support/second-device.ts";
+
+let world: AppWorld;
+let relay: RelayHost;
+beforeEach(() => {
+  world = new AppWorld();
+  relay = world.relay();
+});
+afterEach(() => world.end());
+
+const idle = (...people: Person[]) => untilIdle(...people.map(({ browser }) => browser));
+const untilOut = ({ space }: Person) =>
+  expect.poll(() => space.isRemoved.get(), eventually).toBe(true);
+
+async function visit(link: string, name = "Gus") {
+  const person = await arrive(world, name);
+  const space = await joined(person.tab, link);
+  return { ...person, space, copy: { space: space.tag, note: guestNoteId(space.tag) } };
+}
+
+it("a guest edits with the members through any of the host's devices, until a member revokes the link", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const phone = await alsoOn(world, ben);
+  const plan = await written(ben, ben.space, "Plan", "Dig");
+  const map = await attach(ben, plan, "Map");
+  const payroll = await attach(ben, await written(ben, ben.space, "Pay", "May"), "Payroll");
+  const link = await (await sharingOf(ben, plan)).createLink("editor");
+  const gus = await visit(link);
+  await untilReads(gus, gus.copy, "Dig");
+  const hosted = await untilHas(phone.tab, gus.space);
+  await idle(ana, ben, phone, gus);
+  for (const space of [gus.space, hosted])
+    expect(space.authors().map(({ name }) => name)).toEqual(["Ben", "Gus"]);
+  expect(await fileText(gus, gus.copy, map)).toBe("Map");
+
+  await Promise.all([
+    append(gus, gus.copy, "Sow"),
+    edit(ana, plan, (now) => now.with(0, paragraph("Dig deep"))),
+  ]);
+  await append(gus, gus.copy, new Element("file", { file: payroll }, []));
+  const seeds = await attach(gus, gus.copy, "Seeds");
+  await expect.poll(() => fileText(ana, plan, seeds), eventually).toBe("Seeds");
+  await untilReads(ana, plan, "Dig deep", "Sow");
+  await untilReads(gus, gus.copy, "Dig deep", "Sow");
+  await idle(ana, ben, phone, gus);
+  expect(await fileText(gus, gus.copy, payroll)).toBeUndefined();
+
+  ben.tab.close();
+  await edit(gus, gus.copy, (now) => now.slice(1));
+  await untilReads(ana, plan, "Sow");
+
+  await phone.tab.app.setOffline(true);
+  const sharing = await sharingOf(ana, plan);
+  expect(sharing.links.get()).toEqual([{ space: gus.space.tag, role: "editor", creator: "Ben" }]);
+  await expect(sharing.move(await ana.tab.app.onlyMe(ana.space.tag))).rejects.toThrow("Revoke");
+  await sharing.revokeLink(gus.space.tag);
+  await append(ana, plan, "Secret");
+  await append(gus, gus.copy, "Late");
+  await idle(ana, gus);
+  await phone.tab.app.setOffline(false);
+  await untilOut(gus);
+  await expect.poll(() => phone.space.inner.all.get().length, eventually).toBe(0);
+  expect([await linesOf(ana, plan), await linesOf(gus, gus.copy)]).toEqual([
+    ["Sow", "Secret"],
+    ["Sow", "Late"],
+  ]);
+  expect(await ana.tab.app.join(link)).toMatchObject({ reason: "unknown or revoked" });
+});
+
+it("a member of a private relay shares a private note with readers, within the quota", async () => {
+  restart(relay, { token });
+  const { tab } = await arrive(world, "Ana");
+  const tag = await tab.app.createSpace("Garden");
+  await vi.waitUntil(async () => (await tab.app.enterToken(tag, token)) === "taken", eventually);
+  const ben = await visit(await inviteFrom(spaceOf(tab, tag)), "Ben");
+  const mine = spaceOf(ben.tab, await ben.tab.app.onlyMe(tag));
+  const poem = await written(ben, mine, "Poem", "Roses");
+  await idle(ben);
+  const sharing = await sharingOf(ben, poem);
+  const link = await sharing.createLink("reader");
+  const [gus, hal] = [await visit(link), await visit(link, "Hal")];
+  await append(ben, poem, "Violets");
+  await mine.renameNote(poem.note, "Ode");
+  await untilReads(gus, gus.copy, "Roses", "Violets");
+  await expect.poll(() => gus.space.notes.get(), eventually).toMatchObject([{ title: "Ode" }]);
+  expect(gus.space.core.mayWrite).toBe(false);
+
+  relay.memberSpacesMax = 0;
+  await expect(sharing.createLink("reader")).rejects.toThrow("did not accept");
+  await expect.poll(() => ben.space.sync.get().waiting, eventually).toBe(0);
+  expect(sharing.links.get()).toHaveLength(1);
+  await idle(ben, gus, hal);
+  await mine.trashNote(poem.note, true);
+  await Promise.all([gus, hal].map(untilOut));
+});
+
+it.each(["leaves", "is removed", "finds the note deleted"])(
+  "links end when their host %s",
+  async (how) => {
+    const [ana, ben] = await together(world, "Ana", "Ben");
+    const plan = await written(ben, ben.space, "Plan", "Dig");
+    const sharing = await sharingOf(ben, plan);
+    const link = await sharing.createLink("editor");
+    const gus = await visit(link);
+    await ana.space.restrictInvites(true);
+    await idle(ana, ben, gus);
+    await expect(sharing.createLink("reader")).rejects.toThrow("can invite");
+    if (how === "leaves") await ben.tab.app.leave(ben.space.tag);
+    else if (how === "is removed") await ana.space.removeMember(ben.space.core.me);
+    else {
+      await ben.tab.app.setOffline(true);
+      await ana.space.trashNote(plan.note, true);
+      await ana.space.deleteNotes([plan.note]);
+      await idle(ana);
+      await ben.tab.app.setOffline(false);
+    }
+    await untilOut(gus);
+    await expect
+      .poll(() => ben.space.core.device.store.heads(gus.space.tag), eventually)
+      .toEqual([]);
+    expect(await ana.tab.app.join(link)).toMatchObject({ reason: "unknown or revoked" });
+  },
+);
