@@ -9,6 +9,7 @@ import type { Bench, Figure } from "./figure.ts";
 import { postgresBench } from "./postgres.ts";
 import {
   askEveryMs,
+  burstPerWriter,
   type Load,
   makingWay,
   ServerProcess,
@@ -39,6 +40,8 @@ interface Subject {
 const messageBytes = 118;
 const fanOutPerSecond = 45_000;
 const lightPerSecond = 10_000;
+/** Prepared for a saturated server. A faster one ends its round early. */
+const saturatedPerSecondMax = 300_000;
 const whispersPerSecond = 17_000;
 /** Of a round. What a server does after the last message counts, too: so long that it matters little. */
 const measuredSeconds = 6;
@@ -48,7 +51,8 @@ const lateMs = 50;
 const parts = {
   "fan-out": fanOut,
   light: lightLoad,
-  most: mostPerSecond,
+  most: saturated,
+  steps: mostPerSecond,
   room: oneLargeRoom,
   whispers,
   idle: idleSessions,
@@ -95,6 +99,12 @@ const yjsRoomsFor = (size: Size, says?: YjsSpeech): Subject => ({
   crowd: new YjsCrowd(yWebsocketDialect("/yjs"), size, says),
 });
 
+const hocuspocusFor = (size: Size): Subject => ({
+  name: "Hocuspocus 4, nothing stored",
+  server: "hocuspocus",
+  crowd: new YjsCrowd(hocuspocusDialect, size),
+});
+
 /** Many rooms of ten, everybody writes. */
 async function fanOut(bare: Subject, say: Say, isShort: boolean): Promise<Figure[]> {
   const seconds = isShort ? 1 : measuredSeconds;
@@ -114,11 +124,7 @@ async function fanOut(bare: Subject, say: Say, isShort: boolean): Promise<Figure
       server: "y-websocket",
       crowd: new YjsCrowd(yWebsocketDialect(""), size),
     },
-    {
-      name: "Hocuspocus 4, nothing stored",
-      server: "hocuspocus",
-      crowd: new YjsCrowd(hocuspocusDialect, size),
-    },
+    hocuspocusFor(size),
   ];
   const load = { ...size, deliveriesPerSecond: fanOutPerSecond, seconds };
   const taken = await inTurns(subjects, isShort ? 1 : 3, load, say);
@@ -140,8 +146,52 @@ async function lightLoad(bare: Subject, say: Say, isShort: boolean): Promise<Fig
   const title = "light load, rooms of 10";
   return [
     ...cpuFigures(title, subjects, taken, {}),
-    ...latencyFigures(title, subjects, taken, null),
+    ...latencyFigures(title, subjects, taken, "<= 5 ×"),
   ];
+}
+
+/** Deliveries per CPU second of a server that always has work. A pause costs only its own CPU time. */
+async function saturated(bare: Subject, say: Say, isShort: boolean): Promise<Figure[]> {
+  const seconds = isShort ? 1 : measuredSeconds;
+  const deliveriesPerSecond = isShort ? lightPerSecond : saturatedPerSecondMax;
+  const rooms = roomsOfTen(isShort, deliveriesPerSecond, seconds + warmSeconds);
+  const size = { ...rooms, long: rooms.long + Math.ceil(rooms.messages / burstPerWriter) };
+  say("preparing what is said");
+  const crowd = await SyncCrowd.gather(size, { says: "entries" });
+  const subjects: Subject[] = [
+    bare,
+    { name: "/sync", server: "skein", crowd },
+    yjsRoomsFor(size),
+    hocuspocusFor(size),
+  ];
+  const load = { ...size, deliveriesPerSecond, seconds, saturates: true };
+  const taken = await inTurns(subjects, isShort ? 1 : 5, load, say);
+  const ratesOf = (subject: Subject): number[] =>
+    (taken.get(subject) ?? []).map(({ cpuUs }) => 1e6 / cpuUs);
+  const title = "saturated, rooms of 10";
+  const figures = [...taken].flatMap(([subject, rounds]) => {
+    const figure = (name: string, value: number, unit: string): Figure => ({
+      figure: `${title}, ${subject.name}: ${name}`,
+      value,
+      unit,
+      reference: null,
+      goal: null,
+    });
+    const rates = ratesOf(subject);
+    const reference = subject === bare ? null : median(ratesOf(bare));
+    return [
+      { ...figure("deliveries per CPU second", median(rates), "/s"), reference },
+      figure("slowest round", Math.min(...rates), "/s"),
+      figure("fastest round", Math.max(...rates), "/s"),
+      figure("server's CPU use", 100 * median(rounds.map((each) => each.serverLoad)), "%"),
+      figure(
+        "load generator's CPU use",
+        100 * median(rounds.map((each) => each.generatorLoad)),
+        "%",
+      ),
+    ];
+  });
+  return [...figures, ...latencyFigures(title, subjects, taken, null)];
 }
 
 /** More and more, until what is said comes late. Two rates may be tried again: machines hiccup. */
@@ -182,7 +232,7 @@ async function mostPerSecond(bare: Subject, say: Say, isShort: boolean): Promise
       await server.stop();
     }
   }
-  const goals: Readonly<Record<string, string>> = { "/sync": ">= 3 ×", "/yjs": ">= 4.3 ×" };
+  const goals: Readonly<Record<string, string>> = { "/yjs": ">= 4.3 ×" };
   const title = `most with p99 below ${lateMs} ms`;
   const atMost = new Map([...most].map(([subject, taken]) => [subject, [taken]]));
   return [

@@ -87,6 +87,8 @@ export interface Load extends Size {
   /** Messages that arrive, of all together. */
   readonly deliveriesPerSecond: number;
   readonly seconds: number;
+  /** Sends as fast as the server delivers. `deliveriesPerSecond` only caps the total. */
+  readonly saturates?: boolean;
 }
 
 export interface Taken {
@@ -95,6 +97,8 @@ export interface Taken {
   readonly deliveriesPerSecond: number;
   /** Share of its core that the load generator used. Near 1, it is the limit. */
   readonly generatorLoad: number;
+  /** Share of its core that the server used while the load lasted. */
+  readonly serverLoad: number;
   readonly p50Ms: number;
   /** 99 % of messages took no longer, in ms. */
   readonly p99Ms: number;
@@ -107,8 +111,8 @@ export async function underLoad(load: Load): Promise<Taken> {
   const server = await ServerProcess.start(load.server);
   try {
     const crowd = await Speakers.enter(server, load);
-    await crowd.speak(load.deliveriesPerSecond, warmSeconds);
-    const taken = await crowd.speak(load.deliveriesPerSecond, load.seconds);
+    await crowd.speak(load.deliveriesPerSecond, warmSeconds, load.saturates);
+    const taken = await crowd.speak(load.deliveriesPerSecond, load.seconds, load.saturates);
     crowd.close();
     return taken;
   } finally {
@@ -165,7 +169,7 @@ export class Speakers {
     return heard;
   }
 
-  async speak(deliveriesPerSecond: number, seconds: number): Promise<Taken> {
+  async speak(deliveriesPerSecond: number, seconds: number, saturates = false): Promise<Taken> {
     const heardBefore = this.#heard;
     const asking = new Asking(this.#first);
     // Each once a second, and each at a moment of its own, as devices have.
@@ -179,11 +183,16 @@ export class Speakers {
     const before = await this.#server.usage();
     const began = performance.now();
     const ownBefore = process.cpuUsage();
-    const said = await this.#pace(deliveriesPerSecond / this.#others, seconds);
+    const messagesPerSecond = deliveriesPerSecond / this.#others;
+    const said = await (saturates
+      ? this.#saturate(asking, messagesPerSecond * seconds, seconds)
+      : this.#pace(messagesPerSecond, seconds));
     // What is still on its way then is late by as much as `p99Ms` tells.
     const tookSeconds = (performance.now() - began) / 1_000;
     const own = process.cpuUsage(ownBefore);
     const { p50Ms, p99Ms, said: asked } = await asking.end();
+    const serverLoad =
+      ((await this.#server.usage()).cpuMs - before.cpuMs) / (performance.now() - began);
     await this.#quiet();
     // Not what is counted at the other end: some servers join messages, some answer authors, too.
     const deliveries = (said + asked) * this.#others;
@@ -194,6 +203,7 @@ export class Speakers {
       cpuUs: ((after.cpuMs - before.cpuMs) * 1_000) / deliveries,
       deliveriesPerSecond: deliveries / tookSeconds,
       generatorLoad: (own.user + own.system) / 1e6 / tookSeconds,
+      serverLoad,
       p50Ms,
       p99Ms,
       arrivedShare,
@@ -212,6 +222,23 @@ export class Speakers {
       }
       await new Promise((resolve) => setTimeout(resolve, 1));
     }
+  }
+
+  /**
+   * Sends a burst behind each probe, so the server always has work and its backlog stays bounded. Probes
+   * pace it because deliveries cannot be counted on a server that merges messages.
+   */
+  async #saturate(asking: Asking, messagesMax: number, seconds: number): Promise<number> {
+    const untilMs = performance.now() + seconds * 1_000;
+    const burst = burstPerWriter * this.#writers.length;
+    let said = 0;
+    for (; performance.now() < untilMs && said + burst <= messagesMax; said += burst) {
+      await asking.nextProbe();
+      for (let round = 0; round < burstPerWriter; round++) {
+        for (const writer of this.#writers) writer.say();
+      }
+    }
+    return said;
   }
 
   /** One member says so many, no faster than another hears them and the server confirms them. */
@@ -246,6 +273,7 @@ export class Speakers {
   }
 }
 
+export const burstPerWriter = 2;
 const tickSlices = 25;
 const quietMs = 1_000;
 const passingMax = 8;
@@ -261,10 +289,16 @@ class Asking {
   readonly #ended: Promise<void>;
   #isOver = false;
   #said = 0;
+  #onProbe: (() => void) | undefined;
 
   constructor(room: readonly Member[]) {
     this.#room = room;
     this.#ended = this.#ask();
+  }
+
+  /** Resolves when the next probe is sent, which then follows the last without a pause. */
+  nextProbe(): Promise<void> {
+    return new Promise((resolve) => (this.#onProbe = resolve));
   }
 
   async end(): Promise<Pick<Taken, "p50Ms" | "p99Ms"> & { readonly said: number }> {
@@ -292,8 +326,11 @@ class Asking {
       });
       author?.say();
       this.#said++;
+      this.#onProbe?.();
+      this.#onProbe = undefined;
       const tooLong = new Promise((resolve) => setTimeout(resolve, tooLongMs));
       await Promise.race([heard, tooLong]);
+      if (this.#onProbe !== undefined) continue;
       await new Promise((resolve) => setTimeout(resolve, askEveryMs));
     }
   }
