@@ -12,7 +12,7 @@
 import { isIP } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Histogram } from "prom-client";
-import { createClient, ErrorReply } from "redis";
+import { ErrorReply, RedisClient } from "redis";
 import type { ScriptRunner } from "../limits/fleet-rates.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import type { Log } from "../base/log.ts";
@@ -347,6 +347,9 @@ class Channel {
     this.#resolve();
   }
 }
+
+// The library's own `createClient` builds a class for each new URL, which blocks the relay for 50 ms.
+const createClient = RedisClient.factory({ RESP: 3 });
 
 function newClient(url: string, { busOpenWithinMs }: RelayLimits) {
   const { protocol, hostname } = new URL(url);
