@@ -359,6 +359,10 @@ class SyncSpeaker implements Speaker, Wire, Listener {
 
   // Listener
 
+  get spokenAtMs(): number {
+    return this.#line.spokenAtMs;
+  }
+
   wasSpokenTo(): boolean {
     return this.#line.hasSpoken();
   }

@@ -54,6 +54,41 @@ describe("beats", () => {
     expect(last?.beatsAtMs).not.toEqual([]);
   });
 
+  it("follow each connection's own last write, and after the first fill only full gaps", () => {
+    const beats = new Beats();
+    const startMs = performance.now();
+    const lines = [10, 40, 70, 230].map((entryEveryMs) => {
+      const line = {
+        entryEveryMs,
+        roundsLeft: 0,
+        spokenAtMs: startMs,
+        filledGapsMs: [] as number[],
+        wasSpokenTo: () => false,
+        send() {
+          line.filledGapsMs.push(performance.now() - line.spokenAtMs);
+          line.spokenAtMs = performance.now();
+        },
+      };
+      return line;
+    });
+    let longestGapMs = 0;
+    for (let ms = 0; ms < 2_000; ms++) {
+      for (const line of lines) {
+        longestGapMs = Math.max(longestGapMs, performance.now() - line.spokenAtMs);
+        if (ms % line.entryEveryMs > 0) continue;
+        beats.stir(line);
+        line.spokenAtMs = performance.now();
+      }
+      vi.advanceTimersByTime(1);
+    }
+    expect(longestGapMs).toBeLessThanOrEqual(limits.beatAfterMs);
+    expect(lines.slice(0, 2).map(({ filledGapsMs }) => filledGapsMs.length)).toEqual([0, 1]);
+    const laterGapsMs = lines.flatMap(({ filledGapsMs }) => filledGapsMs.slice(1));
+    expect(Math.min(...laterGapsMs)).toBeGreaterThan(0.9 * limits.beatAfterMs);
+    vi.advanceTimersByTime(limits.beatsForMs);
+    expect(vi.getTimerCount()).toBe(0);
+  });
+
   it("are spared where there is something to say anyway", () => {
     const beats = new Beats();
     const [busy, quiet] = [newListener(), newListener()];

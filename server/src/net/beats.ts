@@ -6,9 +6,10 @@
 import { encodeFrame } from "@skein/shared/protocol/codec.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 
-/** A round passes over who was sent something since the last one: nobody waits for longer than two. */
-const roundMs = limits.beatAfterMs / 2;
-const rounds = Math.ceil(limits.beatsForMs / roundMs);
+/** A device watches for silence only once it has had a beat, so the first fills a shorter gap. */
+const firstGapMs = limits.beatAfterMs / 2;
+/** Beats due within this time share a timer. */
+const slackMs = 3;
 
 /** At a time: a tenth of a processor. Who comes beyond is given none, and misses none. */
 const listenersMax = 1_000;
@@ -20,33 +21,59 @@ const beat = encodeFrame({ type: "pong", token: 0 });
 export interface Listener {
   /** 0 = it is given no beats. Changed here alone. */
   roundsLeft: number;
+  /** `performance.now()` of the last write. Without it, `wasSpokenTo` is polled, which costs more beats. */
+  readonly spokenAtMs?: number;
   /** Whether anything has left for it since this was asked last. */
   wasSpokenTo(): boolean;
   send(frame: Uint8Array): void;
 }
 
+interface Period {
+  untilMs: number;
+  /** The silence that the next beat fills, and the earliest time that it can have passed. */
+  gapMs: number;
+  dueMs: number;
+}
+
 export class Beats {
-  readonly #listeners = new Set<Listener>();
+  readonly #periods = new Map<Listener, Period>();
   #beating: NodeJS.Timeout | undefined;
 
   /** An entry has come from it, or goes there. */
   stir(listener: Listener): void {
-    if (listener.roundsLeft === 0) {
-      if (this.#listeners.size >= listenersMax) return;
-      this.#listeners.add(listener);
-      this.#beating ??= setInterval(() => this.#round(), roundMs).unref();
+    const nowMs = performance.now();
+    const untilMs = nowMs + limits.beatsForMs;
+    const period = this.#periods.get(listener);
+    if (period !== undefined) period.untilMs = untilMs;
+    else if (this.#periods.size < listenersMax) {
+      this.#periods.set(listener, { untilMs, gapMs: firstGapMs, dueMs: nowMs + firstGapMs });
+      listener.roundsLeft = 1;
+      this.#beating ??= setTimeout(() => this.#round(), firstGapMs).unref();
     }
-    listener.roundsLeft = rounds;
   }
 
   #round(): void {
-    for (const listener of this.#listeners) {
-      // What is sent here counts in the next round.
-      if (!listener.wasSpokenTo()) listener.send(beat);
-      if (--listener.roundsLeft === 0) this.#listeners.delete(listener);
+    const nowMs = performance.now();
+    let nextMs = nowMs + limits.beatAfterMs;
+    for (const [listener, period] of this.#periods) {
+      if (period.dueMs <= nowMs + slackMs) beatIfSilent(listener, period, nowMs);
+      if (period.dueMs <= period.untilMs) nextMs = Math.min(nextMs, period.dueMs);
+      else {
+        this.#periods.delete(listener);
+        listener.roundsLeft = 0;
+      }
     }
-    if (this.#listeners.size > 0) return;
-    clearInterval(this.#beating);
     this.#beating = undefined;
+    if (this.#periods.size === 0) return;
+    this.#beating = setTimeout(() => this.#round(), Math.floor(nextMs - nowMs)).unref();
   }
+}
+
+function beatIfSilent(listener: Listener, period: Period, nowMs: number): void {
+  const { spokenAtMs = listener.wasSpokenTo() ? nowMs : Number.NEGATIVE_INFINITY } = listener;
+  period.dueMs = spokenAtMs + period.gapMs;
+  if (period.dueMs > nowMs + slackMs) return;
+  listener.send(beat);
+  if (listener.spokenAtMs !== undefined) period.gapMs = limits.beatAfterMs;
+  period.dueMs = nowMs + period.gapMs;
 }

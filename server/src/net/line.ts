@@ -158,6 +158,10 @@ export class Line {
     return hasWritten;
   }
 
+  get spokenAtMs(): number {
+    return this.#outlet.writtenAtMs;
+  }
+
   /** Asks, below what is spoken, whether the other side is there. */
   ping(): void {
     if (this.#ws.readyState === this.#ws.OPEN) this.#ws.ping();

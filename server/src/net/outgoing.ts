@@ -99,6 +99,8 @@ class Rounds {
 export class Outlet {
   /** Set by each write. Who wants to know of the next takes it back. */
   hasWritten = false;
+  /** `performance.now()` of the last write. */
+  writtenAtMs: number = Number.NEGATIVE_INFINITY;
   readonly #outgoing: Outgoing;
   readonly #ws: WebSocket;
   readonly #socket: Duplex;
@@ -156,6 +158,7 @@ export class Outlet {
     // After a close frame nothing may follow.
     if (batch === undefined || this.#ws.readyState !== this.#ws.OPEN) return;
     this.hasWritten = true;
+    this.writtenAtMs = performance.now();
     const pieces = batch.pieces();
     const waits = this.#socket.writableLength > 0;
     if (pieces.length > 1) this.#socket.cork();
