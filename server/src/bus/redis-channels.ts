@@ -348,8 +348,10 @@ class Channel {
   }
 }
 
+/** Published and heard over one connection, which only version 3 of its protocol allows. */
+const resp3 = { RESP: 3 } as const;
 // The library's own `createClient` builds a class for each new URL, which blocks the relay for 50 ms.
-const createClient = RedisClient.factory({ RESP: 3 });
+const createClient = RedisClient.factory(resp3);
 
 function newClient(url: string, { busOpenWithinMs }: RelayLimits) {
   const { protocol, hostname } = new URL(url);
@@ -358,8 +360,7 @@ function newClient(url: string, { busOpenWithinMs }: RelayLimits) {
   const socket = { reconnectStrategy: false, connectTimeout: busOpenWithinMs } as const;
   return createClient({
     url,
-    // Published and heard over one connection, which only version 3 of its protocol allows.
-    RESP: 3,
+    ...resp3,
     // As operators find it in CLIENT LIST. Telling more takes a command that they would have to allow.
     name: "skein",
     disableClientInfo: true,

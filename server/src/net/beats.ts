@@ -37,7 +37,6 @@ interface Period {
 
 export class Beats {
   readonly #periods = new Map<Listener, Period>();
-  #beating: NodeJS.Timeout | undefined;
 
   /** An entry has come from it, or goes there. */
   stir(listener: Listener): void {
@@ -48,7 +47,7 @@ export class Beats {
     else if (this.#periods.size < listenersMax) {
       this.#periods.set(listener, { untilMs, gapMs: firstGapMs, dueMs: nowMs + firstGapMs });
       listener.roundsLeft = 1;
-      this.#beating ??= setTimeout(() => this.#round(), firstGapMs).unref();
+      if (this.#periods.size === 1) setTimeout(() => this.#round(), firstGapMs).unref();
     }
   }
 
@@ -63,9 +62,8 @@ export class Beats {
         listener.roundsLeft = 0;
       }
     }
-    this.#beating = undefined;
     if (this.#periods.size === 0) return;
-    this.#beating = setTimeout(() => this.#round(), Math.floor(nextMs - nowMs)).unref();
+    setTimeout(() => this.#round(), Math.floor(nextMs - nowMs)).unref();
   }
 }
 
