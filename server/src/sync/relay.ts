@@ -136,6 +136,8 @@ export class Relay implements ConnectionHost {
       party: "relay",
       initiator: false,
       durable: true,
+      // Heartbeats speed up failover, which needs another relay.
+      declines: this.#options.bus.isAlone === true ? capabilities.beats : 0,
       hasInboxes: this.#options.store.addressedRegisters !== undefined,
     });
     const { helloSignatures: rate, env } = this.#options;

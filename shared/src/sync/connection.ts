@@ -125,6 +125,8 @@ export interface ConnectionOptions {
   readonly durable: boolean;
   /** This side is a relay that stores addressed registers. */
   readonly hasInboxes?: boolean;
+  /** Capabilities of the other side that this side does not use. */
+  readonly declines?: number;
 }
 
 /** What the other side calls a log. */
@@ -462,7 +464,7 @@ export class Connection {
     if (equalBytes(greet.nonce, this.nonce)) return this.end(codes.malformed, "nonce is ours");
     // The frame's buffer is the transport's: what outlives the step is copied.
     this.#state = { kind: "greeted", greet: { ...greet, nonce: greet.nonce.slice() } };
-    this.#theirCapabilities = greet.capabilities;
+    this.#theirCapabilities = greet.capabilities & ~(this.#options.declines ?? 0);
     this.#options.host.onGreeted(this);
   }
 
