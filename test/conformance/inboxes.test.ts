@@ -93,10 +93,13 @@ it.each(["foreign", "forged", "oversized"])(
       fault === "oversized" ? 5_000 : 10,
     );
     if (fault === "forged") register.bytes.fill(0, 114, 178);
+    await world.settle(30_000);
     const { session } = reader;
     session.sendRegister(register);
     await world.settle(30_000);
     expect(session.isClosed).toBe(fault !== "foreign");
     expect(await stored()).toMatchObject([{ number: 1 }]);
+    expect(author.session.isClosed).toBe(false);
+    expect([...author.replica.exchange.holdings.addressed]).toMatchObject([{ number: 1 }]);
   },
 );

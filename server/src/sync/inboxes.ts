@@ -43,6 +43,10 @@ interface InboxesOptions {
   readonly explain: (error: unknown) => unknown;
 }
 
+interface Unverified extends StoredRegister {
+  readonly source: Session;
+}
+
 interface Subscriber {
   filter: InboxFilter;
   /** The newest list, until it is answered. */
@@ -55,9 +59,8 @@ export class Inboxes implements InboxEnd {
   readonly #options: InboxesOptions;
   readonly #onIdle: () => void;
   readonly #subscribers = new Map<Session, Subscriber>();
-  #unsaved = new Map<string, StoredRegister>();
-  #saving: readonly StoredRegister[] = [];
-  #verifying = 0;
+  #unsaved = new Map<string, Unverified>();
+  #saving: readonly Unverified[] = [];
   #saveAtMs = Infinity;
   #retryAtMs = Infinity;
 
@@ -67,7 +70,7 @@ export class Inboxes implements InboxEnd {
   }
 
   get isIdle(): boolean {
-    return this.#unsaved.size + this.#saving.length + this.#verifying === 0;
+    return this.#unsaved.size + this.#saving.length === 0;
   }
 
   onFrame(session: Session, frame: InboxFrame): void {
@@ -83,18 +86,19 @@ export class Inboxes implements InboxEnd {
     this.tick(session, nowMs);
   }
 
-  onRegister(source: Session, publicKey: Uint8Array, bytes: Uint8Array): void {
-    if (bytes.length > inboxLimits.registerBytesMax) {
+  /** Recipients verify the signature themselves, so only the version that is stored is verified here. */
+  onRegister(source: Session, register: StoredRegister): void {
+    if (register.bytes.length > inboxLimits.registerBytesMax) {
       return source.leave(codes.tooLarge, 0, "the addressed register is too large");
     }
-    const { suite, tag, effects } = this.#options;
-    this.#verifying++;
-    effects.start(verifyRegister(suite, tag, publicKey.slice(), bytes.slice()), (verdict) => {
-      this.#verifying--;
-      if (isRefusal(verdict)) source.connection.end(codeOfFault(verdict.fault), verdict.words);
-      else this.#accept(verdict, source);
-      this.#onIdle();
-    });
+    // The store is not keeping up. The next list recovers what is dropped.
+    if (this.#unsaved.size >= 2 * unsavedMax) return this.#retryLater();
+    const key = keyOf(register);
+    if (!newerRegister(register, this.#unsaved.get(key))) return;
+    this.#unsaved.set(key, { ...register, source });
+    // Other relays answer lists from the store alone.
+    const mayWait = this.send(register, source) && this.#options.bus.isAlone === true;
+    this.#saveWithin(mayWait && this.#unsaved.size < unsavedMax ? saveAfterMs : 0);
   }
 
   /** Returns whether a device of the addressed member got it. */
@@ -134,38 +138,43 @@ export class Inboxes implements InboxEnd {
     this.#saveWithin(0);
   }
 
-  #accept(register: StoredRegister, source: Session): void {
-    const key = keyOf(register);
-    if (!newerRegister(register, this.#unsaved.get(key))) return;
-    this.#unsaved.set(key, register);
-    // Other relays answer lists from the store alone.
-    const mayWait = this.send(register, source) && this.#options.bus.isAlone === true;
-    const mustSave = source.isClosed || this.#unsaved.size >= unsavedMax;
-    this.#saveWithin(mayWait && !mustSave ? saveAfterMs : 0);
-  }
-
   #saveWithin(delayMs: number): void {
     if (this.#unsaved.size === 0) return;
-    const { env, store, tag, bus, effects } = this.#options;
+    const { env, effects } = this.#options;
     const nowMs = env.clock.now();
     this.#saveAtMs = Math.min(this.#saveAtMs, nowMs + delayMs);
     if (nowMs < this.#saveAtMs || this.#saving.length > 0) return;
     this.#saving = [...this.#unsaved.values()];
     this.#unsaved = new Map();
     this.#saveAtMs = Infinity;
-    // Also after a failure, which may have stored some of them.
     const finish = (): void => {
-      for (const register of bus.isAlone === true ? [] : this.#saving) {
-        bus.publish(tag, encodePublication({ kind: "register", register }));
-      }
       this.#saving = [];
       this.#saveWithin(saveAfterMs);
       this.#onIdle();
     };
-    effects.start(store.putRegisters(tag, this.#saving), finish, (error) => {
+    effects.start(this.#save(this.#saving), finish, (error) => {
       this.#failed(error);
       finish();
     });
+  }
+
+  async #save(batch: readonly Unverified[]): Promise<void> {
+    const { suite, store, tag, bus } = this.#options;
+    const verifying = batch.map(async ({ publicKey, bytes, source }) => {
+      const verdict = await verifyRegister(suite, tag, publicKey, bytes);
+      if (!isRefusal(verdict)) return [verdict];
+      source.connection.end(codeOfFault(verdict.fault), verdict.words);
+      return [];
+    });
+    const verified = (await Promise.all(verifying)).flat();
+    try {
+      await store.putRegisters(tag, verified);
+    } finally {
+      // A failed write may have stored some of them.
+      for (const register of bus.isAlone === true ? [] : verified) {
+        bus.publish(tag, encodePublication({ kind: "register", register }));
+      }
+    }
   }
 
   #answer(session: Session, subscriber: Subscriber): void {
@@ -190,6 +199,10 @@ export class Inboxes implements InboxEnd {
 
   #failed(error: unknown): void {
     this.#options.explain(error);
+    this.#retryLater();
+  }
+
+  #retryLater(): void {
     this.#retryAtMs = Math.min(this.#retryAtMs, this.#options.env.clock.now() + retryAfterMs);
   }
 }

@@ -433,17 +433,25 @@ export class Exchange implements SessionOwner, IntakeHost {
     const parts = parseRegister(bytes);
     if (isMalformed(parts)) return session.connection.end(codeOfFault(parts.fault), parts.message);
     if (isAddressed(parts) && !session.withRelay) {
-      if (session.proven.has(parts.replica)) this.inbox?.onRegister?.(session, publicKey, bytes);
-      return;
+      const { replica, name, number, bodyHash } = parts;
+      if (!session.proven.has(replica)) return;
+      const copies = {
+        publicKey: publicKey.slice(),
+        bodyHash: bodyHash.slice(),
+        bytes: bytes.slice(),
+      };
+      return this.inbox?.onRegister?.(session, { replica, name, number, ...copies });
     }
     // Who may only read speaks for themselves at a relay, and fills nobody's room with made-up replicas.
     if (this.#options.forwards === "verified" && !session.mayBring(parts.replica)) return;
     if (!this.#isNewRegister(parts, session)) return;
-    if (!this.isReplicaKey(parts.replica, publicKey)) {
+    if (!isAddressed(parts) && !this.isReplicaKey(parts.replica, publicKey)) {
       return session.connection.end(codes.entryRefused, "register is not of its replica's key");
     }
     effects.start(verifyRegister(suite, tag, publicKey, bytes), (verdict) => {
       if (isRefusal(verdict)) {
+        // A relay forwards these before verifying them.
+        if (isAddressed(parts)) return;
         return session.connection.end(codeOfFault(verdict.fault), verdict.words);
       }
       if (!this.#isNewRegister(verdict, session)) return;

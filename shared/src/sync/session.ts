@@ -63,7 +63,7 @@ export interface InboxEnd {
   /** Passes on a stored register. */
   send(register: StoredRegister): unknown;
   /** A relay verifies and stores them itself, and keeps them out of its holdings. */
-  onRegister?(session: Session, publicKey: Uint8Array, register: Uint8Array): void;
+  onRegister?(session: Session, unverified: StoredRegister): void;
   tick?(session: Session, nowMs: number): void;
 }
 
