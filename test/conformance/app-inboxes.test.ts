@@ -77,7 +77,7 @@ it("reach an absent author and devices linked later, across restarts", async () 
   await vi.waitFor(() => expect(markAt(bensPhone).has(ana.space.core.log)).toBe(true), eventually);
   // The restarted reader's next receipt must repeat its mark.
   await back.channel.post("Pears");
-  await idle(ana, ben, dan);
+  await idle(ana, ben, bensPhone, dan);
   bensLaptop.tab.close();
   expect((await another(ben)).channel.firstUnread.get()).toBe(keyOf(bensPhone, "Pears"));
 });

@@ -1,6 +1,6 @@
 /**
  * The same workload in virtual time, with toy ciphers of the real sizes. Sync and receipts run on the shipped
- * core and relay, with members taking turns to write. Presence runs in its own simulation and is added.
+ * core and relay, with twelve members taking turns to write. Presence runs in its own simulation and is added.
  * WebSocket headers, heartbeats and the personal space are not counted.
  */
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
@@ -19,9 +19,10 @@ export async function simulateTeam(
   const devices = await inboxDevices(world, count);
   const relay = world.relay(new MemoryRelayStore());
   await Promise.all(devices.map((device) => device.connect(relay)));
-  // As after joining: every clock has a row for every member.
-  await Promise.all(devices.map((device) => device.post("Joined")));
-  await world.until(() => devices.every(({ replica }) => replica.applied.vector.size === count));
+  // The others only read: a log and a whole clock for each would take gigabytes in one process.
+  const authors = devices.slice(0, messages);
+  await Promise.all(authors.map((device) => device.post("Joined")));
+  await world.until(() => devices.every(({ replica }) => replica.applied.vector.size === messages));
   const pass = async (ms: number): Promise<void> => {
     for (let passed = 0; passed < ms; passed += 5_000) await world.settle(5_000);
   };
@@ -31,7 +32,7 @@ export async function simulateTeam(
   const settled = bytes();
   await pass(idleMs);
   const rested = bytes();
-  for (const author of devices.slice(0, messages)) {
+  for (const author of authors) {
     const readers = devices.filter((device) => device !== author);
     await author.post(messageText);
     await world.settle(1_000);
